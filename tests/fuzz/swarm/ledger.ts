@@ -36,6 +36,8 @@ export class Ledger {
   readonly tables = blank();
   /** Number of changes. */
   commits = 0;
+  /** Number of changes with which a node asked for a new certificate, or got it. */
+  renewals = 0;
   readonly #onChange: (change: Change) => void;
   #versions = new Map<string, StoreObject>();
   #removed = new Set<string>();
@@ -61,6 +63,8 @@ export class Ledger {
       table.delete(id);
     }
     this.commits++;
+    if ([old, after].some((object) => object && 'certificate' in object && object.certificate === 'renew'))
+      this.renewals++;
     this.#onChange({ kind, before: old, after });
   }
 

@@ -47,7 +47,10 @@ function settle(world: World, findProblems: (world: World) => string[]): void {
   }
 }
 
-/** Checks that a settled swarm stays so: it commits nothing, and the number of events per minute does not grow. */
+/**
+ * Checks that a settled swarm stays so: it commits nothing, and the number of events per minute does not grow. A node that
+ * was demoted while there was no quorum asks for its certificate after longer and longer pauses, so it may still renew once.
+ */
 function checkIdle(world: World): void {
   world.pass(2 * minute);
   const measureMinute = (): { commits: number; steps: number } => {
@@ -56,8 +59,11 @@ function checkIdle(world: World): void {
     world.pass(minute);
     return { commits: world.ledger.commits - commits, steps: world.clock.steps - steps };
   };
+  const { renewals } = world.ledger;
   const [first, next] = [measureMinute(), measureMinute()];
-  if (first.commits + next.commits > 0) throw new Error('the settled swarm still commits changes');
+  const demoted = world.ledger.nodes.filter(({ id, role }) => role === 'worker' && world.wereManagers.has(id));
+  const allowed = Math.min(world.ledger.renewals - renewals, 2 * demoted.length);
+  if (first.commits + next.commits > allowed) throw new Error('the settled swarm still commits changes');
   if (next.steps > 1.2 * first.steps + 100)
     throw new Error(`the settled swarm needs more and more events: ${String(first.steps)}, ${String(next.steps)}`);
 }

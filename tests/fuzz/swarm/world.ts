@@ -51,6 +51,8 @@ export class World {
   readonly ledger: Ledger;
   /** Managers that left without a demotion. The raft group still counts them as members. */
   readonly departedManagers = new Set<string>();
+  /** The nodes that have ever been managers. */
+  readonly wereManagers = new Set<string>();
   /** The version of each object's last write that was confirmed to a client. */
   readonly acknowledged = new Map<string, number>();
   /** Objects that a client asked to remove. The removal may happen much later. */
@@ -65,6 +67,7 @@ export class World {
     const { checkChange, checkState } = invariants();
     this.ledger = new Ledger((change) => {
       checkChange(this.ledger, change);
+      if (change.kind === 'node' && change.after?.role === 'manager') this.wereManagers.add(change.after.id);
       if (this.#checkScheduled) return;
       this.#checkScheduled = true;
       this.clock.soon(() => {
@@ -231,6 +234,9 @@ export class World {
     const up = this.machines.filter(({ powered, running, member }) => powered && running && member.isManager);
     const settled = managers.every(({ role, spec }) => role === spec.Role);
     if (!settled || up.length + this.departedManagers.size < managers.length || up.length - 1 <= managers.length / 2)
+      return false;
+    // A manager that was cut off when another one joined has no address for it, so the two make no majority.
+    if (!up.every(({ member }) => managers.every(({ id }) => member.managers.some((known) => known.nodeId === id))))
       return false;
     this.departedManagers.add(nodeId);
     return true;
