@@ -231,7 +231,11 @@ export class World {
   allowLeave({ member: { nodeId } }: Machine): boolean {
     const managers = this.ledger.nodes.filter(({ role, spec }) => role === 'manager' || spec.Role === 'manager');
     if (!managers.some(({ id }) => id === nodeId)) return true;
-    const up = this.machines.filter(({ powered, running, member }) => powered && running && member.isManager);
+    // Leaving takes as long as the machine's tasks need to stop.
+    const up = this.machines.filter(
+      ({ powered, running, member }) =>
+        powered && running && member.isManager && !this.departedManagers.has(member.nodeId),
+    );
     const settled = managers.every(({ role, spec }) => role === spec.Role);
     if (!settled || up.length + this.departedManagers.size < managers.length || up.length - 1 <= managers.length / 2)
       return false;
