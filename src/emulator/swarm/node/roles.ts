@@ -21,18 +21,22 @@ export function manageRoles(leader: Leader, raft: Raft): void {
       rethrowBugs(outcome);
     });
   };
-  watch(leader, ({ kind, after }) => {
-    if (kind === 'node' && after) look(after.id);
+  watch(leader, ({ kind, before, after }) => {
+    if (kind === 'node') look((after ?? before)!.id);
   });
-  for (const { id } of store.all('node')) look(id);
+  for (const { id } of [...store.all('node'), ...raft.members.values()]) look(id);
 }
 
-/** Ends at once for a node that has its role. A manager becomes a worker only after it has left the raft group. */
+/**
+ * Ends at once for a node that has its role. A manager becomes a worker only after it has left the raft group. It leaves
+ * that also if its node is removed in the meantime.
+ */
 function* changeRole({ scope, store }: Leader, raft: Raft, id: string): Co<void> {
   for (;;) {
     const node = store.get('node', id);
-    if (!node || node.role === node.spec.Role) return;
-    const member = node.spec.Role === 'worker' ? raft.members.get(id) : undefined;
+    if (node && node.role === node.spec.Role) return;
+    const member = node?.spec.Role === 'manager' ? undefined : raft.members.get(id);
+    if (!member && !node) return;
     if (!member) break;
     // A leader cannot remove itself: its successor does.
     if (raft.leader === id) raft.transfer();

@@ -130,3 +130,22 @@ describe('a role that changes again before the node has adopted it', () => {
     goesOn(lab, 'web');
   });
 });
+
+describe('a manager that is removed right after its demotion', () => {
+  it('leaves the raft group, so that the others can do without it', () => {
+    const lab = new Cluster(3);
+    lab.form(3);
+    const { nodeId } = lab.machine(1).member;
+    // The leader hands over first, and its successor takes it out of the group: the removal comes between the two.
+    setRole(lab, 1, 'worker');
+    lab.do(lab.machine(2).member.control!.removeNode(nodeId, true));
+    lab.pass(20 * second);
+    lab.machine(1).member.stop();
+    lab.pass(20 * second);
+    const { member } = lab.machine(2);
+    expect(member.managers.map((each) => each.nodeId)).not.toContain(nodeId);
+    const { id, meta, spec } = lab.do(member.control!.get('node', lab.machine(3).member.nodeId));
+    lab.do(member.control!.updateNode(id, meta.version, { ...spec, Role: 'worker' }));
+    lab.until(() => !lab.machine(3).member.isManager);
+  });
+});
