@@ -23,7 +23,10 @@ export const pathsOf = (facts: Facts): string[] =>
 export function placesOf(facts: Facts, owner: number | undefined): TreeSource {
   const missing = (facts.needs ?? []).flatMap(({ anyOf }) => anyOf.map((need) => need.replace(/^file /, '')));
   const all = pathsOf(facts);
-  const folders = all.map((path) => (isFile(path) ? path.replace(/\/[^/]*$/, '') : path)).filter((path) => path !== '');
+  // A socket is mounted or made at the start, which a folder in its place would prevent.
+  const folders = all
+    .map((path) => (isFile(path) || path.endsWith('.sock') ? path.replace(/\/[^/]*$/, '') : path))
+    .filter((path) => path !== '');
   return {
     ...Object.fromEntries(
       folders.map((path) => [

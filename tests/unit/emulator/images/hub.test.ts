@@ -37,6 +37,15 @@ describe('the hub', () => {
     },
   );
 
+  it('makes no folder of a socket that a variable names, so that one can be mounted there', () => {
+    const clock = new Clock(0);
+    const options = { name: 'h', address: '10.9.0.1', clock, chance: new Chance('h'), fabric: new Fabric(clock) };
+    const host = createHost(options);
+    const root = host.makeTree(find('tecnativa/docker-socket-proxy')?.files() ?? {});
+    const { files } = host.createSpace({ id: 'c', hostname: 'c', root });
+    expect([files.exists('/var/run'), files.exists('/var/run/docker.sock')]).toEqual([true, false]);
+  });
+
   it.each(names)('%s: every tag names itself, and its program is where its configuration says', (name) => {
     const tags = hub.tags(name) ?? [];
     // For a few images, only the form of the tags is known.
