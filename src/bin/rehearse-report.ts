@@ -37,7 +37,7 @@ const changes: Readonly<Record<ServiceChange['change'], string>> = {
 };
 
 function fieldLine({ field, from, to, restarts, place }: FieldChange): string[] {
-  const change = from === undefined ? `set to ${to ?? ''}` : to === undefined ? `${from} removed` : `${from} → ${to}`;
+  const change = from === undefined ? `${to ?? ''} added` : to === undefined ? `${from} removed` : `${from} → ${to}`;
   return [`    ${field}`, change, restarts ? 'restarts tasks' : '', shown(place)];
 }
 
