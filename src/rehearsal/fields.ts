@@ -97,7 +97,7 @@ const entriesOf = (map: unknown): string[] =>
   );
 
 /** What the client writes where the file says nothing. */
-const defaults: Readonly<Record<string, unknown>> = { Parallelism: 1, MaxFailureRatio: 0 };
+const defaults: Readonly<Record<string, unknown>> = { Parallelism: 1, MaxFailureRatio: 0, Order: 'stop-first' };
 
 const isDefault = (value: unknown, path: string): boolean =>
   isEmpty(value) || defaults[path.replace(/.*\./, '')] === value;

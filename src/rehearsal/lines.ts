@@ -24,6 +24,13 @@ interface Found {
   readonly text?: string;
 }
 
+/** An entry of a list as text. Ports and volumes in the long syntax begin as in the short one. */
+function entryText(entry: unknown): string {
+  if (isScalar(entry)) return String(entry.value);
+  const first = isMap(entry) ? (entry.get('published') ?? entry.get('source')) : undefined;
+  return typeof first === 'string' || typeof first === 'number' ? `${first}:` : '';
+}
+
 /** Follows a path as far as the document has it. An entry of a list is found by its beginning: `8080:`. */
 function follow(document: Document, path: readonly string[]): Found {
   let node: unknown = document.contents;
@@ -36,8 +43,8 @@ function follow(document: Document, path: readonly string[]): Found {
       found = { depth: i + 1, offset: pair.key.range?.[0] ?? found.offset };
       node = pair.value;
     } else if (isSeq(node)) {
-      const entry = node.items.find((each) => isScalar(each) && String(each.value).startsWith(key));
-      if (!isScalar(entry)) break;
+      const entry = node.items.find((each) => key !== '' && entryText(each).startsWith(key));
+      if (!isScalar(entry) && !isMap(entry)) break;
       found = { depth: i + 1, offset: entry.range?.[0] ?? found.offset };
       node = entry;
     } else break;

@@ -87,6 +87,8 @@ async function deployOnce(scene: Scene): Promise<{
       deployed,
       settled,
     };
+  // The next release would replace the tasks that tell why.
+  const late = took === undefined ? await behind(stage) : [];
   const ports = await answeringPorts(stage);
   const release: Release | undefined = ran
     ? { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: courses }
@@ -97,7 +99,7 @@ async function deployOnce(scene: Scene): Promise<{
     facts: {
       ...facts,
       ...(took === undefined ? {} : { upAfter: seconds(took) }),
-      notUp: took === undefined ? await behind(stage) : [],
+      notUp: late,
       silentPorts: ports.silent,
       pathlessPorts: ports.pathless,
       unnamedVolumes: unnamedVolumes(settled, name),
@@ -124,10 +126,11 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
     losses: isTried ? await loseEach(scene, nodes) : [],
   };
   const content = contentOf(deployed.printed, scene.lines);
+  const supplied = [...scene.suppliedBefore, ...deployed.supplied];
   return {
     ...facts,
-    findings: findingsOf({ facts, content, lines: scene.lines, files: input.stack.files }),
-    assumptions: assumptionsOf(scene, deployed.supplied),
+    findings: findingsOf({ facts, content, lines: scene.lines, files: input.stack.files, supplied }),
+    assumptions: assumptionsOf(scene, facts, supplied),
     untried: untriedOf(scene, content, nodes, mostLosses),
     scripts: scene.scripts(),
   };

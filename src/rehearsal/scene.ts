@@ -52,6 +52,8 @@ export class Scene {
   readonly twin: TwinLab | undefined;
   /** Why the stack that should run before could not be deployed as a whole. */
   beforeRefusal: string | undefined;
+  /** What was supplied for that stack, and so is there already for the next one. */
+  suppliedBefore: readonly Supplied[] = [];
   readonly #labs = new Map<TrialName, Lab>();
 
   constructor(input: RehearsalInput) {
@@ -101,7 +103,8 @@ export class Scene {
     this.#labs.set(trial, lab);
     const stage = new Stage(lab, name, this.#variables, this.twin && leftOut);
     if (before) {
-      const { refusal } = await stage.bring(before);
+      const { refusal, supplied } = await stage.bring(before);
+      this.suppliedBefore = supplied;
       const { stderr, exit } = refusal === undefined ? await stage.deploy(before) : { stderr: refusal, exit: 1 };
       if (exit !== 0) this.beforeRefusal = stderr.trim().split('\n').at(-1) ?? '';
       await stage.settle(limit);

@@ -5,7 +5,7 @@ import type { ReadFiles } from './lines.ts';
 export interface StackContent {
   readonly services?: Readonly<Record<string, ServiceContent>>;
   readonly volumes?: Readonly<Record<string, VolumeContent | null>>;
-  readonly configs?: Readonly<Record<string, { readonly external?: boolean } | null>>;
+  readonly configs?: Readonly<Record<string, { readonly external?: boolean; readonly file?: string } | null>>;
 }
 
 export interface ServiceContent {

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { mix, second, type Micros } from '../emulator/sim/index.ts';
-import { advanceTo, runCommand, type Lab, type View } from '../lab/index.ts';
+import { advanceTo, runCommand, type Lab, type ServiceView, type View } from '../lab/index.ts';
 import {
   besideOf,
   folder,
@@ -55,13 +55,21 @@ export const isUnnamed = (volume: string): boolean => /^[\da-f]{64}$/.test(volum
 const isUpdating = (view: View, stack: string): boolean =>
   [...servicesOf(view, stack).values()].some(({ update }) => /^(updating|rollback_started)$/.test(update?.state ?? ''));
 
-/** Whether every service of a stack has its wanted tasks and none is being updated. */
-function isUp(view: View, stack: string): boolean {
-  if (isUpdating(view, stack)) return false;
-  return [...servicesOf(view, stack).values()].every(({ mode, running, desired, completed }) =>
-    mode.endsWith('job') ? running + completed >= desired : running >= desired,
-  );
+/** Whether a service has its wanted tasks, or these have done their work and are not restarted. */
+function hasTasks({ swarm }: View, { id, mode, running, desired, completed }: ServiceView): boolean {
+  if (mode.endsWith('job')) return running + completed >= desired;
+  if (mode === 'replicated' && running >= desired) return true;
+  const tasks = Object.values(swarm?.tasks ?? {}).filter(({ serviceId }) => serviceId === id);
+  // A global service does not count a task that waits for its restart as a wanted one.
+  if (tasks.some(({ desiredState }) => desiredState === 'ready')) return false;
+  const current = tasks.filter(({ upToDate }) => upToDate);
+  const isDone = current.every(({ state, desiredState }) => state === 'complete' && desiredState === 'shutdown');
+  return running >= desired || (current.length > 0 && isDone);
 }
+
+/** Whether every service of a stack has its wanted tasks and none is being updated. */
+const isUp = (view: View, stack: string): boolean =>
+  !isUpdating(view, stack) && [...servicesOf(view, stack).values()].every((service) => hasTasks(view, service));
 
 /** A lab on which one thing is tried, as a person at a manager would do it. */
 export class Stage {

@@ -10,16 +10,17 @@ export type Run = (line: string) => ReturnType<typeof runCommand>;
  * counts as complete.
  */
 export async function notUp(run: Run): Promise<string[]> {
-  const { stdout } = await run("docker service ls --format '{{.Name}} {{.Replicas}}'");
-  const behind = stdout.split('\n').flatMap((line) => {
-    const [, name = '', running = '', wanted = ''] = /^(\S+) (\d+)\/(\d+)/.exec(line) ?? [];
-    return name !== '' && Number(running) < Number(wanted) ? [name] : [];
-  });
+  const { stdout } = await run("docker service ls --format '{{.Name}} {{.Mode}} {{.Replicas}}'");
   const left: string[] = [];
-  for (const name of behind) {
+  for (const line of stdout.split('\n')) {
+    const [, name = '', mode = '', running = '', wanted = ''] = /^(\S+) (\D+) (\d+)\/(\d+)/.exec(line) ?? [];
+    const isShort = Number(running) < Number(wanted);
+    if (!isShort && mode !== 'global') continue;
     const { stdout: states } = await run(`docker service ps ${name} --format '{{.DesiredState}} {{.CurrentState}}'`);
-    const last = states.split('\n').filter((line) => line !== '');
-    if (last.length === 0 || !last.every((line) => line.startsWith('Shutdown Complete'))) left.push(name);
+    const last = states.split('\n').filter((each) => each !== '');
+    const isComplete = last.length > 0 && last.every((each) => each.startsWith('Shutdown Complete'));
+    // A global service whose tasks all wait for their restart shows 0/0.
+    if (isShort ? !isComplete : last.some((each) => each.startsWith('Ready'))) left.push(name);
   }
   return left;
 }

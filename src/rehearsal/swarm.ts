@@ -19,8 +19,9 @@ export interface SwarmSize {
  * @param text the file, with its variables filled in
  */
 export function headerFor(text: string, size: SwarmSize, seed: string, own?: OwnRegistries): LabHeader {
-  const { names, nodes } = hostsFor(text);
-  const asksForWorkers = /node\.role\s*(==\s*worker|!=\s*manager)/.test(text);
+  const uncommented = text.replace(/(^|\s)#.*$/gm, '');
+  const { names, nodes } = hostsFor(uncommented);
+  const asksForWorkers = /node\.role\s*(==\s*worker|!=\s*manager)/.test(uncommented);
   const least = Math.max(nodes, size.hosts);
   const managers = Math.min(size.managers, least);
   const topology = topologyOf({

@@ -3,6 +3,7 @@ import type { StackNode } from './losses.ts';
 import type { Scene } from './scene.ts';
 import type { StackContent } from './stack-content.ts';
 import type { Supplied } from './supply/index.ts';
+import type { Facts } from './types.ts';
 import type { TwinLab } from '../twin/index.ts';
 
 /* What a rehearsal takes for granted, and what it does not try. */
@@ -47,7 +48,7 @@ function copied({ plugins, skipped }: TwinLab): Text[] {
   return found;
 }
 
-export function assumptionsOf(scene: Scene, supplied: readonly Supplied[]): Text[] {
+export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
   const { cpus, memory, startsIn } = scene.assumptions;
   const { hosts, managers } = scene.size;
   const found: Text[] = [];
@@ -71,6 +72,12 @@ export function assumptionsOf(scene: Scene, supplied: readonly Supplied[]): Text
         { why: scene.beforeRefusal },
       ),
     );
+  // The client goes through a map of Go, whose order differs each time.
+  if (changes.length > 1 && changes.some(({ change }) => change === 'refused'))
+    found.push({
+      ko: '여기서는 파일에 적힌 순서대로 서비스를 배포했어요. 실제 Docker는 순서가 매번 달라서, 중단되기 전에 배포되는 서비스도 달라질 수 있어요.',
+      en: 'Services are sent in the order of the file. Docker sends them in no fixed order, so it may reach others before it stops.',
+    });
   if (scene.twin) found.push(...copied(scene.twin));
   if (scene.ownImages.length > 0)
     found.push(
@@ -94,7 +101,7 @@ export function assumptionsOf(scene: Scene, supplied: readonly Supplied[]): Text
         { name, value: JSON.stringify(value) },
       ),
     );
-  return found;
+  return found.filter(({ en }, i) => found.findIndex((other) => other.en === en) === i);
 }
 
 export function untriedOf(

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import type { ReadFiles } from '../lines.ts';
 import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
+import type { Supplied } from '../supply/index.ts';
 import type { Course, Cure, Facts, Finding, Place, StackFile } from '../types.ts';
 
 /** All that findings are derived from. */
@@ -9,6 +10,8 @@ export interface Context {
   readonly content: StackContent;
   readonly lines: ReadFiles;
   readonly files: readonly StackFile[];
+  /** What the files expect, and had to be made up. */
+  readonly supplied: readonly Supplied[];
 }
 
 /** Derives findings of one kind. */
@@ -22,13 +25,12 @@ export const linesFor = (service: string, part: object): Cure => ({
   lines: written({ services: { [service]: part } }),
 });
 
+/** A key in a service: `deploy.replicas`, or its parts where these may have dots. */
+type Key = string | readonly string[];
+
 /** The service and the line of the first of these keys that the file has, or else of the service. */
-export function at(
-  { lines }: Context,
-  service: string,
-  ...keys: readonly string[]
-): { service: string; place?: Place } {
-  const path = (key: string): string[] => ['services', service, ...key.split('.')];
+export function at({ lines }: Context, service: string, ...keys: readonly Key[]): { service: string; place?: Place } {
+  const path = (key: Key): string[] => ['services', service, ...(typeof key === 'string' ? key.split('.') : key)];
   const place = lines.lineOf(path(keys.find((key) => lines.has(path(key))) ?? ''));
   return place ? { service, place } : { service };
 }
@@ -52,12 +54,20 @@ export function buildFor(context: Context, service: string): Cure {
   };
 }
 
-/** Whether a service reads files that the rehearsal may have had to make up: configs from outside, and folders of a node. */
-export function hasUnknownFiles({ content }: Context, service: string): boolean {
-  const { configs = [], volumes = [] } = content.services?.[service] ?? {};
+/** Whether a service reads files that may hold its settings: configs, and files or folders of a node. */
+export function hasFiles(context: Context, service: string): boolean {
+  const { configs = [], volumes = [] } = contentFor(context, service);
+  return configs.length > 0 || volumes.some(({ type, source = '' }) => type === 'bind' && !source.endsWith('.sock'));
+}
+
+/** Whether some of these are unknown here: configs from outside, and files that had to be made up. */
+export function hasUnknownFiles(context: Context, service: string): boolean {
+  const { content, supplied } = context;
+  const { configs = [], volumes = [] } = contentFor(context, service);
+  const isMadeUp = (path?: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
   return (
-    configs.some(({ source }) => content.configs?.[source]?.external) ||
-    volumes.some(({ type, source = '' }) => type === 'bind' && !source.endsWith('.sock'))
+    configs.some(({ source }) => content.configs?.[source]?.external || isMadeUp(content.configs?.[source]?.file)) ||
+    volumes.some(({ type, source }) => type === 'bind' && isMadeUp(source))
   );
 }
 

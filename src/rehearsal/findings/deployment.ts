@@ -1,7 +1,17 @@
 import { faultsOf } from '../../lab/compose-files.ts';
 import { say, type Text } from '../../lessons/text.ts';
 import type { Cure, Finding, Place } from '../types.ts';
-import { at, buildFor, contentFor, hasUnknownFiles, linesFor, written, type Context, type Rule } from './context.ts';
+import {
+  at,
+  buildFor,
+  contentFor,
+  hasFiles,
+  hasUnknownFiles,
+  linesFor,
+  written,
+  type Context,
+  type Rule,
+} from './context.ts';
 
 /* Findings about the deployment: what Docker refuses, and which services do not come up. */
 
@@ -37,6 +47,47 @@ function creation(message: string): Cure | undefined {
 const changedFile = /failed to update (config|secret) (\S+): .*only updates to Labels are allowed/;
 const takenPort = /failed to (?:create|update) service (\S+): .*port '(\d+)' is already in use by service '([^']+)'/;
 
+const targetOf = (context: Context, service: string, port: string): number =>
+  contentFor(context, service).ports?.find(({ published }) => String(published) === port)?.target ?? 80;
+
+/** The next port that no service of the files publishes. */
+function freePort({ content }: Context, after: number): number {
+  const used = Object.values(content.services ?? {}).flatMap(({ ports = [] }) =>
+    ports.map(({ published }) => published),
+  );
+  let port = after + 1;
+  while (used.includes(port)) port++;
+  return port;
+}
+
+/** A port that another service has, which may be one that the files no longer have. */
+function portTaken(context: Context, service: string, port: string, owner: string): Finding {
+  const { name: stack, changes } = context.facts;
+  const isLeft = changes.some((each) => each.change === 'left' && `${stack}_${each.service}` === owner);
+  const options = context.files.map(({ name }) => `-c ${name}`).join(' ');
+  return {
+    kind: 'port-taken',
+    weight: 'serious',
+    ...at(context, service, `ports.${port}:`, 'ports'),
+    what: say(
+      isLeft
+        ? {
+            ko: '{port}번 포트는 파일에서 빠진 {owner} 서비스가 아직 쓰고 있어요. --prune을 붙이면 파일에 없는 서비스를 모두 지운 다음에 배포해요.',
+            en: 'Port {port} is still published by the service {owner}, which the file no longer has. --prune first removes all such services.',
+          }
+        : {
+            ko: '{port}번 포트는 이미 {owner} 서비스가 쓰고 있어요. 포트 하나는 스웜 전체에서 서비스 하나만 공개할 수 있으니, 이 줄의 포트를 바꾸세요.',
+            en: 'Port {port} is already published by the service {owner}. In a swarm, only one service can publish a port: write another one in place of this line.',
+          },
+      { port, owner },
+    ),
+    cure: isLeft
+      ? { commands: [`docker stack deploy --prune ${options} ${stack}`] }
+      : linesFor(service, { ports: [`${freePort(context, Number(port))}:${targetOf(context, service, port)}`] }),
+    lesson: 'ingress#busy-port',
+  };
+}
+
 export const refusal: Rule = (context) => {
   const { refusal: message, name: stack, deployedAt } = context.facts;
   if (message === undefined) return [];
@@ -64,26 +115,7 @@ export const refusal: Rule = (context) => {
     ];
   }
   const [, taken = '', port = '', owner = ''] = takenPort.exec(message) ?? [];
-  if (taken !== '') {
-    const service = taken.replace(`${stack}_`, '');
-    return [
-      {
-        kind: 'port-taken',
-        weight: 'serious',
-        ...at(context, service, `ports.${port}`, 'ports'),
-        what: say(
-          {
-            ko: '{port}번 포트는 이미 {owner} 서비스가 쓰고 있어요. 포트 하나는 스웜 전체에서 서비스 하나만 공개할 수 있어요.',
-            en: 'Port {port} is already published by the service {owner}. In a swarm, only one service can publish a port.',
-          },
-          { port, owner },
-        ),
-        cure: linesFor(service, { ports: [`${Number(port) + 1}:${targetOf(context, service, port)}`] }),
-        lesson: 'ingress#busy-port',
-        moment,
-      },
-    ];
-  }
+  if (taken !== '') return [{ ...portTaken(context, taken.replace(`${stack}_`, ''), port, owner), moment }];
   const [, unnamed] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
   const cure = unnamed === undefined ? created : buildFor(context, unnamed);
@@ -103,9 +135,6 @@ export const refusal: Rule = (context) => {
     },
   ];
 };
-
-const targetOf = (context: Context, service: string, port: string): number =>
-  contentFor(context, service).ports?.find(({ published }) => String(published) === port)?.target ?? 80;
 
 interface Reason {
   readonly pattern: RegExp;
@@ -196,6 +225,22 @@ export const late: Rule = (context) =>
     ];
   });
 
+/** What is said of a silent port, by the files that its service mounts. */
+const silence = {
+  none: {
+    ko: '{S|은/는} 실행 중이지만 {port}번 포트가 응답하지 않아요. 컨테이너 안의 {target}번 포트에서 듣는 프로그램이 있는지 확인하세요.',
+    en: '{S} runs, but port {port} does not answer. Check that its program listens on port {target} in the container.',
+  },
+  known: {
+    ko: '{S|은/는} 실행 중이지만 여기서는 {port}번 포트가 응답하지 않아요. 마운트하는 설정 파일에서 프로그램이 컨테이너 안의 {target}번 포트를 열도록 했는지 확인하세요.',
+    en: '{S} runs, but port {port} does not answer here. Check that its mounted files make its program listen on port {target} in the container.',
+  },
+  unknown: {
+    ko: '{S}의 {port}번 포트는 확인하지 못했어요. 마운트하는 설정 파일의 내용을 여기서는 알 수 없어요. 그 설정으로 프로그램이 컨테이너 안의 {target}번 포트에서 듣는지 확인하세요.',
+    en: 'Port {port} of {S} could not be tried: what its mounted files say is unknown here. Check that they make its program listen on port {target} in the container.',
+  },
+} as const;
+
 /** Published ports behind which nothing answers although the service runs. */
 export const silentPorts: Rule = (context) =>
   context.facts.silentPorts.flatMap((port): Finding[] => {
@@ -206,25 +251,14 @@ export const silentPorts: Rule = (context) =>
     // A service that does not run has a finding of its own.
     if (service === undefined || context.facts.notUp.some((each) => each.service === service)) return [];
     const target = targetOf(context, service, String(port));
-    // A program may listen where its own configuration says, which the rehearsal does not have.
-    const isUnknown = hasUnknownFiles(context, service);
+    // A program may listen where its own files say, which the rehearsal may not have, or not understand.
+    const files = hasUnknownFiles(context, service) ? 'unknown' : hasFiles(context, service) ? 'known' : 'none';
     return [
       {
         kind: 'silent-port',
-        weight: isUnknown ? 'note' : 'serious',
-        ...at(context, service, `ports.${port}`, 'ports'),
-        what: say(
-          isUnknown
-            ? {
-                ko: '{S}의 {port}번 포트는 확인하지 못했어요. 마운트하는 설정 파일의 내용을 여기서는 알 수 없어요. 그 설정으로 프로그램이 컨테이너 안의 {target}번 포트에서 듣는지 확인하세요.',
-                en: 'Port {port} of {S} could not be tried: what its mounted files say is unknown here. Check that they make its program listen on port {target} in the container.',
-              }
-            : {
-                ko: '{S|은/는} 실행 중이지만 {port}번 포트가 응답하지 않아요. 컨테이너 안의 {target}번 포트에서 듣는 프로그램이 있는지 확인하세요.',
-                en: '{S} runs, but port {port} does not answer. Check that its program listens on port {target} in the container.',
-              },
-          { S: service, port, target },
-        ),
+        weight: files === 'none' ? 'serious' : 'note',
+        ...at(context, service, `ports.${port}:`, 'ports'),
+        what: say(silence[files], { S: service, port, target }),
         lesson: 'ingress#publish',
         moment: { trial: 'release', at: context.facts.deployedAt },
       },

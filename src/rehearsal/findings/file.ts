@@ -108,8 +108,8 @@ export const furtherDocuments: Rule = ({ lines }) =>
 
 const mounted = {
   file: {
-    ko: '{S|이/가} 마운트하는 {path} 파일은 모든 노드의 같은 경로에 있어야 해요. 없는 노드에서는 태스크가 거부돼요. 설정 파일이면 컨피그로 바꾸세요.',
-    en: '{S} mounts the file {path}, which must be at the same place on every node: the others reject its tasks. If it has settings, make it a config.',
+    ko: '{S|이/가} 마운트하는 {path} 파일은 모든 노드의 같은 경로에 있어야 해요. 없는 노드에서는 태스크가 거부돼요. 설정 파일이면 이 줄을 지우고 컨피그를 쓰세요.',
+    en: '{S} mounts the file {path}, which must be at the same place on every node: the others reject its tasks. If it has settings, use a config in place of this line.',
   },
   folder: {
     ko: '{S|이/가} 마운트하는 {path} 폴더는 모든 노드의 같은 경로에 있어야 해요. 없는 노드에서는 태스크가 거부돼요. 프로그램의 파일이면 이미지에 넣으세요.',
@@ -129,7 +129,7 @@ export const mountedFiles: Rule = (context) =>
         return {
           kind: 'mounted-file',
           weight: 'note',
-          ...at(context, service, 'volumes'),
+          ...at(context, service, ['volumes', `${path}:`], 'volumes'),
           what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
           ...(isFile
             ? {
