@@ -1,10 +1,11 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
 import type { View } from '../lab/index.ts';
 import { answeringPorts, follow } from './release.ts';
-import type { Scene } from './scene.ts';
+import { limit, type Scene } from './scene.ts';
 import { isUnnamed, mountsOf, servicesOf, type Stage } from './stage.ts';
 import type { Loss } from './types.ts';
 import { visitEvery } from './visitors.ts';
+import { readyContainers } from './watch.ts';
 
 /** How long a swarm is watched after a loss: it notices a dead node after 15 s or so. */
 const watched: Micros = 90 * second;
@@ -48,6 +49,22 @@ function waitingIn(stage: Stage): Loss['waiting'] {
   return found.filter(({ service, why }, i) => found.findIndex((o) => o.service === service && o.why === why) === i);
 }
 
+/** Whether a service without a ready task has one on its way, and none has failed since that time. */
+function isComingBack({ lab, name }: Stage, since: Micros): boolean {
+  const view = lab.view();
+  const ready = readyContainers(view);
+  return [...servicesOf(view, name).values()].some(({ id }) => {
+    if (ready.has(id)) return false;
+    const tasks = Object.values(view.swarm?.tasks ?? {}).filter(
+      (task) => task.serviceId === id && task.createdAt >= since,
+    );
+    return (
+      tasks.some(({ state }) => state === 'preparing' || state === 'starting') &&
+      !tasks.some(({ state }) => state === 'failed' || state === 'rejected')
+    );
+  });
+}
+
 /**
  * What it costs to lose a node.
  *
@@ -59,10 +76,16 @@ export async function lose(scene: Scene, node: string, registry = false): Promis
   const { answering } = await answeringPorts(stage);
   const before = lab.view();
   const leader = nodesOf(before, name).find((each) => each.name === node)?.leader ?? false;
-  const { courses } = await follow(stage, answering, async (ask) => {
+  const { courses, result: at } = await follow(stage, answering, async (ask) => {
     if (registry) lab.input({ type: 'registry', reachable: false, slowness: 1 });
     lab.input({ type: 'power', host: node, on: false });
-    for (const end = lab.now + watched; lab.now < end; await stage.pass(visitEvery)) ask();
+    const cut = lab.now;
+    // A large image, or a health check with a long interval, takes longer.
+    while (lab.now - cut < watched || (lab.now - cut < limit && isComingBack(stage, cut))) {
+      ask();
+      await stage.pass(visitEvery);
+    }
+    return lab.now;
   });
   const leftData = [...servicesOf(before, name)].flatMap(([service, { id }]) => {
     const old = volumesOn(before, id, node);
@@ -74,6 +97,7 @@ export async function lose(scene: Scene, node: string, registry = false): Promis
     of: registry ? 'registry' : 'node',
     node,
     leader,
+    at,
     isLed: lab.view().swarm?.leader !== undefined,
     services: courses,
     leftData,

@@ -78,6 +78,10 @@ export const awayIn = ({ without, ports }: Course): number => Math.max(without, 
 export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
   mode === 'replicated' && replicas === 1;
 
+/** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
+export const runsOnce = ({ deploy, ports = [] }: ServiceContent): boolean =>
+  deploy?.restart_policy?.condition === 'none' && ports.length === 0;
+
 /** Published ports that speak TCP. */
 export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
 

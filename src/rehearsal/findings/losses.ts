@@ -8,6 +8,7 @@ import {
   hasData,
   isSingle,
   linesFor,
+  runsOnce,
   seemsDatabase,
   tcpPorts,
   type Context,
@@ -18,17 +19,17 @@ import {
 
 const nodeLosses = ({ facts }: Context): Loss[] => facts.losses.filter((loss) => loss.of === 'node');
 
-const momentOf = ({ of, node }: Loss, { worst }: Pick<Course, 'worst'>): NonNullable<Finding['moment']> => ({
+/** The moment at which a service has the fewest tasks; without a service, that at which the swarm has reacted. */
+const momentOf = ({ of, node, at: end }: Loss, course?: Course): NonNullable<Finding['moment']> => ({
   trial: of === 'registry' ? 'registry' : `node ${node}`,
-  at: worst,
+  at: course?.worst ?? end,
 });
 
 /** Data that stays on a dead node while the service begins anew elsewhere. */
 function leftData(context: Context, service: string): Finding[] {
   for (const loss of nodeLosses(context)) {
     const left = loss.leftData.find((each) => each.service === service);
-    const course = loss.services.find((each) => each.service === service);
-    if (!left || !course || localVolumes(context.content, contentFor(context, service)).length === 0) continue;
+    if (!left || localVolumes(context.content, contentFor(context, service)).length === 0) continue;
     return [
       {
         kind: 'left-data',
@@ -46,19 +47,26 @@ function leftData(context: Context, service: string): Finding[] {
           commands: [`docker node update --label-add ${service}=true ${loss.node}`],
         },
         lesson: 'volumes#pin',
-        moment: momentOf(loss, course),
+        moment: momentOf(loss),
       },
     ];
   }
   return [];
 }
 
-/** A second node for a service that only one may run. */
-function spareNode(context: Context, service: string, node: string): Cure {
-  const other = nodeLosses(context).find((loss) => loss.node !== node)?.node ?? 'NODE';
+/**
+ * A second node for a service that only one may run. Another constraint would not help: those of several files all apply.
+ */
+function spareNode(context: Context, service: string): Cure | undefined {
+  const { constraints = [] } = contentFor(context, service).deploy?.placement ?? {};
+  const labels = constraints.flatMap((constraint) => {
+    const [, key, value = ''] = /^\s*node\.labels\.(\S+?)\s*==\s*(\S+)\s*$/i.exec(constraint) ?? [];
+    return key === undefined ? [] : [`--label-add ${key}=${value}`];
+  });
+  if (labels.length === 0 || constraints.some((each) => /node\.(hostname|id)\s*==/i.test(each))) return undefined;
+  // A node has one value for each label, so another service might lose its node.
   return {
-    ...linesFor(service, { deploy: { placement: { constraints: [`node.labels.${service} == true`] } } }),
-    commands: [node, other].map((name) => `docker node update --label-add ${service}=true ${name}`),
+    commands: [`docker node update ${labels.join(' ')} NODE    # a second node, without other values for these`],
   };
 }
 
@@ -71,10 +79,12 @@ function withoutPlace(context: Context, service: string): Finding[] {
     if (!waiting || !course || course.before === 0) continue;
     const hasData = localVolumes(context.content, contentFor(context, service)).length > 0;
     const values = { S: service, node: loss.node, why: waiting.why };
-    const what = hasData
+    const isPinned = hasData && /constraints/.test(waiting.why);
+    const cure = hasData || !/constraints/.test(waiting.why) ? undefined : spareNode(context, service);
+    const what = isPinned
       ? {
-          ko: '{node} 노드가 고장 나면 {S|은/는} 그 노드가 돌아올 때까지 멈춰요. 데이터가 그 노드에 있으므로 옮겨 갈 수 없어요.',
-          en: 'If the node {node} fails, {S} is down until it is back. It cannot move, because its data is there.',
+          ko: '{node} 노드가 고장 나면 {S|은/는} 그 노드가 돌아올 때까지 멈춰요. 배치 제약 조건 때문에 데이터가 있는 그 노드에서만 실행돼요.',
+          en: 'If the node {node} fails, {S} is down until it is back. Its constraints keep it there, with its data.',
         }
       : course.isDown
         ? {
@@ -87,7 +97,7 @@ function withoutPlace(context: Context, service: string): Finding[] {
           };
     return [
       {
-        kind: hasData ? 'pinned-data' : 'no-spare-place',
+        kind: isPinned ? 'pinned-data' : 'no-spare-place',
         weight: course.isDown && !hasData ? 'serious' : 'note',
         ...at(
           context,
@@ -98,13 +108,43 @@ function withoutPlace(context: Context, service: string): Finding[] {
           'deploy',
         ),
         what: say(what, values),
-        ...(hasData || !/constraints/.test(waiting.why) ? {} : { cure: spareNode(context, service, loss.node) }),
+        ...(cure ? { cure } : {}),
         lesson: /max replicas/.test(waiting.why) ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
-        moment: momentOf(loss, course),
+        moment: momentOf(loss),
       },
     ];
   }
   return [];
+}
+
+/** A service that has a place, and yet no task that works when the trial ends. */
+function staysDown(context: Context, loss: Loss, course: Course): Finding[] {
+  // A swarm without a leader has a finding of its own.
+  if (!loss.isLed) return [];
+  const { service } = course;
+  const content = contentFor(context, service);
+  const isRestarted = content.deploy?.restart_policy?.condition !== 'none';
+  return [
+    {
+      kind: isRestarted ? 'stays-down' : 'not-restarted',
+      weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
+      ...at(context, service, 'deploy.restart_policy.condition', 'deploy'),
+      what: say(
+        isRestarted
+          ? {
+              ko: '{node} 노드가 고장 나면 {S|이/가} 멈추고, {seconds}초가 지나도 다시 동작하지 않아요.',
+              en: 'If the node {node} fails, {S} is down, and still does not work {seconds} s later.',
+            }
+          : {
+              ko: '{S|은/는} 재시작 조건이 none이라서, 실행 중에 {node} 노드가 고장 나도 새 태스크가 시작되지 않아요. 한 번만 실행하는 작업에만 쓰세요.',
+              en: 'If the node {node} fails while {S} runs, no new task starts, because its restart condition is none. That suits only work that is done once.',
+            },
+        { S: service, node: loss.node, seconds: Math.round(course.without) },
+      ),
+      lesson: 'self-healing#exits-zero',
+      moment: momentOf(loss),
+    },
+  ];
 }
 
 /** A time without any task, until the swarm has replaced those of the dead node. */
@@ -121,6 +161,7 @@ function outage(context: Context, service: string): Finding[] {
   const { loss, course, seconds } = worst;
   const content = contentFor(context, service);
   const isVisited = tcpPorts(content).length > 0;
+  if (course.isDown) return staysDown(context, loss, course);
   return [
     {
       kind: 'one-replica',
@@ -133,7 +174,7 @@ function outage(context: Context, service: string): Finding[] {
         },
         { S: service, node: loss.node, seconds: Math.round(seconds) },
       ),
-      ...(isSingle(content) && !hasData(context, service) && !seemsDatabase(context, service)
+      ...(isSingle(content) && !runsOnce(content) && !hasData(context, service) && !seemsDatabase(context, service)
         ? { cure: linesFor(service, { deploy: { replicas: 2 } }) }
         : {}),
       lesson: 'node-failure#power-off',
@@ -155,8 +196,7 @@ export const nodes: Rule = (context) =>
 /** A swarm that nobody leads after the loss of one node. */
 export const leader: Rule = (context) => {
   const loss = nodeLosses(context).find(({ isLed }) => !isLed);
-  const [course] = loss?.services ?? [];
-  if (!loss || !course) return [];
+  if (!loss || loss.services.length === 0) return [];
   const others = nodeLosses(context).filter(({ node }) => node !== loss.node);
   return [
     {
@@ -178,7 +218,7 @@ export const leader: Rule = (context) => {
         ],
       },
       lesson: 'quorum#two-are-worse',
-      moment: momentOf(loss, course),
+      moment: momentOf(loss),
     },
   ];
 };
@@ -211,7 +251,7 @@ export const registry: Rule = (context) => {
       ),
       cure: { commands: [...images].map((image) => `docker pull ${image}    # on every node`) },
       lesson: 'delivery',
-      moment: momentOf(loss, first),
+      moment: momentOf(loss),
     },
   ];
 };

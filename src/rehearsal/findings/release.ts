@@ -9,6 +9,7 @@ import {
   seemsDatabase,
   isSingle,
   linesFor,
+  runsOnce,
   tcpPorts,
   type Context,
   type Rule,
@@ -55,7 +56,8 @@ export const gaps: Rule = (context) =>
   (context.facts.release?.services ?? []).flatMap((course): Finding[] => {
     const { service, before, fewest, worst, firstLost = worst } = course;
     const [lost, asked] = [lostIn(course), askedIn(course)];
-    if (before === 0 || (fewest > 0 && lost === 0)) return [];
+    const content = contentFor(context, service);
+    if (before === 0 || (fewest > 0 && lost === 0) || runsOnce(content)) return [];
     const moment = { trial: 'release', at: firstLost };
     const requests =
       asked === 0
@@ -154,7 +156,7 @@ function rollback(context: Context, service: string): object {
 
 function brokenFinding(context: Context, release: BrokenRelease): Finding[] {
   const { service, kind, outcome, left, before } = release;
-  if (before === 0) return [];
+  if (before === 0 || runsOnce(contentFor(context, service))) return [];
   const values = { S: service, left, before };
   const moment = { trial: kind, at: release.at };
   const isVisited = tcpPorts(contentFor(context, service)).length > 0;
