@@ -131,7 +131,7 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
     ...facts,
     findings: findingsOf({ facts, content, lines: scene.lines, files: input.stack.files, supplied }),
     assumptions: assumptionsOf(scene, facts, supplied),
-    untried: untriedOf(scene, content, nodes, mostLosses),
+    untried: untriedOf(scene, facts, content, nodes, mostLosses),
     scripts: scene.scripts(),
   };
 }

@@ -1,8 +1,8 @@
 import { say, type Text } from '../lessons/text.ts';
 import type { StackNode } from './losses.ts';
 import type { Scene } from './scene.ts';
-import type { StackContent } from './stack-content.ts';
-import type { Supplied } from './supply/index.ts';
+import type { ServiceContent, StackContent } from './stack-content.ts';
+import { repositoryOf, type Supplied } from './supply/index.ts';
 import type { Facts } from './types.ts';
 import type { TwinLab } from '../twin/index.ts';
 
@@ -106,6 +106,7 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
 
 export function untriedOf(
   scene: Scene,
+  { release, losses }: Facts,
   { services = {} }: StackContent,
   nodes: readonly StackNode[],
   most: number,
@@ -115,6 +116,22 @@ export function untriedOf(
     found.push({
       ko: '직접 만든 이미지의 프로그램은 실행하지 않았어요. 실제 시작 시간과 메모리 사용량은 다를 수 있어요.',
       en: 'The programs in your own images did not run. Their real start and use of memory may differ.',
+    });
+  const isPublic = ({ image = '' }: ServiceContent): boolean => !scene.ownImages.includes(repositoryOf(image));
+  if (release && Object.values(services).some(isPublic))
+    found.push({
+      ko: '공개 이미지의 프로그램은 흉내만 냈어요. 실제 프로그램은 시작이 더 오래 걸리거나 포트에서 HTTP로 응답하지 않을 수 있어요.',
+      en: 'The programs in public images are only imitated. Real ones may take longer to start, or speak no HTTP on a port.',
+    });
+  if (release?.isNext)
+    found.push({
+      ko: '다음 배포는 같은 이미지에 --force를 써서 해 봤어요. 실제로 새 이미지를 쓰면 내려받는 시간만큼 더 오래 멈출 수 있어요.',
+      en: 'The next release was tried with --force and the same images. The download of a new one can make each pause longer.',
+    });
+  if (losses.length > 0)
+    found.push({
+      ko: '각 상황은 한 번씩만 해 봤어요. 태스크가 어느 노드로 가는지, 고장 난 업데이트가 어디까지 진행되는지는 할 때마다 다를 수 있어서 숫자도 달라질 수 있어요.',
+      en: 'Each trial ran once. Which node gets a task, and how far a broken update gets, is partly chance: numbers may differ.',
     });
   const udp = Object.entries(services).flatMap(([name, { ports = [] }]) =>
     ports.filter(({ protocol }) => protocol === 'udp').map(({ published }) => `${name} ${published ?? ''}/udp`),

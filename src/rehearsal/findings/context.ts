@@ -90,6 +90,12 @@ export const hasData = (context: Context, service: string): boolean =>
   localVolumes(context.content, contentFor(context, service)).length > 0 ||
   context.facts.unnamedVolumes.some((each) => each.service === service);
 
+/** Whether a service may keep data in a folder of its node, or in a volume on another server. */
+export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
+  volumes.some(
+    ({ type, source = '', read_only: isFixed }) => type !== 'tmpfs' && !isFixed && !source.endsWith('.sock'),
+  );
+
 const databases =
   /(^|[-_./])(db|database|postgres(ql)?|mysql|mariadb|galera|mongo(db)?|redis|elasticsearch|rabbitmq|kafka|etcd|influxdb|cassandra)([-_:.\d]|$)/i;
 

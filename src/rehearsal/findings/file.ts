@@ -6,9 +6,12 @@ import {
   at,
   buildFor,
   contentFor,
+  hasData,
   imageFor,
   linesFor,
+  runsOnce,
   seemsDatabase,
+  writesToFolder,
   written,
   type Context,
   type Rule,
@@ -251,3 +254,30 @@ export const unnamedData: Rule = (context) => {
     };
   });
 };
+
+/** Databases without any volume. Their images name none either, so the folder of their data is unknown. */
+export const withoutVolume: Rule = (context) =>
+  services(context).flatMap(([service, content]): Finding[] => {
+    const { refusal, notUp } = context.facts;
+    // Only a container that runs shows the volumes of its image.
+    if (refusal !== undefined || notUp.some((each) => each.service === service)) return [];
+    if (!seemsDatabase(context, service) || runsOnce(content) || caches.test(content.image ?? '')) return [];
+    // Tools are often named after the database that they serve.
+    if (/exporter|admin|express|backup|migrat|proxy|[-_]ui\b/i.test(`${service} ${content.image ?? ''}`)) return [];
+    if (hasData(context, service) || writesToFolder(content)) return [];
+    return [
+      {
+        kind: 'no-volume',
+        weight: 'note',
+        ...at(context, service, 'image'),
+        what: say(
+          {
+            ko: '{S|은/는} 데이터베이스로 보이는데 볼륨이 없어요. 업데이트하거나 태스크가 바뀌면 저장한 데이터가 사라져요.',
+            en: '{S} seems to be a database, but has no volume: what it has stored is lost with every new task.',
+          },
+          { S: service },
+        ),
+        lesson: 'volumes#mount',
+      },
+    ];
+  });

@@ -10,6 +10,7 @@ import {
   quotedValues,
   sharedFolders,
   unnamedData,
+  withoutVolume,
 } from './file.ts';
 import { leader, nodes, registry } from './losses.ts';
 import { broken, gaps } from './release.ts';
@@ -24,6 +25,7 @@ const rules: readonly Rule[] = [
   leader,
   nodes,
   unnamedData,
+  withoutVolume,
   dividedData,
   sharedFolders,
   registry,

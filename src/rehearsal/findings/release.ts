@@ -11,6 +11,7 @@ import {
   linesFor,
   runsOnce,
   tcpPorts,
+  writesToFolder,
   type Context,
   type Rule,
 } from './context.ts';
@@ -51,6 +52,17 @@ const isChecked = (context: Context, service: string): boolean => {
 const lostIn = ({ ports }: Course): number => ports.reduce((sum, { lost }) => sum + lost, 0);
 const askedIn = ({ ports }: Course): number => ports.reduce((sum, { asked }) => sum + asked, 0);
 
+const pauses = {
+  'pause-for-data': {
+    ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 같은 데이터를 태스크 두 개가 함께 쓰면 안 되므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
+    en: '{S} is away for about {seconds} s during an update. That is right, because two tasks must not share its data. Check that its clients reconnect.',
+  },
+  'pause-for-database': {
+    ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 데이터베이스라면 태스크 두 개의 데이터가 서로 달라지므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
+    en: '{S} is away for about {seconds} s during an update. For a database that is right, because a second task would have other data. Check that its clients reconnect.',
+  },
+} as const;
+
 /** Services that do not answer while they are updated. */
 export const gaps: Rule = (context) =>
   (context.facts.release?.services ?? []).flatMap((course): Finding[] => {
@@ -65,23 +77,37 @@ export const gaps: Rule = (context) =>
         : say({ ko: '(요청 {asked}개 중 {lost}개 실패)', en: ': {lost} of {asked} requests fail' }, { lost, asked });
     const values = { S: service, lost, asked, seconds: Math.ceil(awayIn(course)), requests };
     const check = isChecked(context, service) ? {} : { healthcheck: checkFor(context, service) };
-    if (fewest === 0 && (hasData(context, service) || seemsDatabase(context, service)))
+    const { parallelism = 1 } = content.deploy?.update_config ?? {};
+    if (fewest === 0 && parallelism > 0 && parallelism < before)
       return [
         {
-          kind: 'pause-for-data',
-          weight: 'note',
-          ...at(context, service, 'deploy.update_config.order', 'volumes'),
+          kind: 'ends-meanwhile',
+          weight: asked > 0 ? 'serious' : 'note',
+          ...at(context, service, 'image'),
           what: say(
             {
-              ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 같은 데이터를 태스크 두 개가 함께 쓰면 안 되므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
-              en: '{S} is away for about {seconds} s during an update. That is right, because two tasks must not share its data. Check that its clients reconnect.',
+              ko: '{S}의 태스크는 차례로 교체되지만, 그사이 나머지 태스크도 멈춰요. 함께 업데이트되는 다른 서비스가 없어서일 수 있어요. 약 {seconds}초 동안 응답할 태스크가 없어요{requests}.',
+              en: 'The tasks of {S} are replaced in turn, but the others fail meanwhile, perhaps for lack of a service that is updated too. For about {seconds} s none answers{requests}.',
             },
             values,
           ),
+          lesson: 'self-healing#how-it-died',
+          moment,
+        },
+      ];
+    if (fewest === 0 && (hasData(context, service) || seemsDatabase(context, service))) {
+      const kind = hasData(context, service) || writesToFolder(content) ? 'pause-for-data' : 'pause-for-database';
+      return [
+        {
+          kind,
+          weight: 'note',
+          ...at(context, service, 'deploy.update_config.order', 'volumes'),
+          what: say(pauses[kind], values),
           lesson: 'rolling-updates#policy',
           moment,
         },
       ];
+    }
     if (fewest === 0)
       return [
         {
@@ -89,7 +115,7 @@ export const gaps: Rule = (context) =>
           weight: asked > 0 ? 'serious' : 'note',
           ...at(context, service, 'deploy.update_config.order', 'deploy.update_config', 'deploy.replicas', 'deploy'),
           what: say(
-            isSingle(contentFor(context, service))
+            isSingle(content)
               ? {
                   ko: '{S|은/는} 태스크가 하나뿐이고, 업데이트할 때 새 태스크보다 먼저 멈춰요. 약 {seconds}초 동안 응답할 태스크가 없어요{requests}.',
                   en: '{S} has one task, which stops before the new one starts. For about {seconds} s none answers{requests}.',
@@ -109,6 +135,26 @@ export const gaps: Rule = (context) =>
               }
             : {}),
           lesson: 'rolling-updates#no-gap',
+          moment,
+        },
+      ];
+    const ofHost = tcpPorts(content).find(
+      ({ mode, published }) => mode === 'host' && course.ports.some((each) => each.port === published && each.lost > 0),
+    );
+    if (ofHost)
+      return [
+        {
+          kind: 'host-port',
+          weight: 'note',
+          ...at(context, service, `ports.${ofHost.published ?? ''}:`, 'ports'),
+          what: say(
+            {
+              ko: '{S|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 업데이트하는 동안 요청 {asked}개 중 {lost}개가 실패해요. 앞단의 로드 밸런서가 다른 노드로 다시 요청하게 하세요.',
+              en: '{S} publishes port {port} in host mode, so a node does not answer there while its task is replaced. {lost} of {asked} requests fail during an update. Let a load balancer in front try another node.',
+            },
+            { ...values, port: ofHost.published ?? '' },
+          ),
+          lesson: 'ingress#host-mode',
           moment,
         },
       ];
@@ -154,10 +200,15 @@ function rollback(context: Context, service: string): object {
   return { deploy: { update_config: { ...order, failure_action: 'rollback' } } };
 }
 
+const failures = {
+  exits: { ko: '바로 종료되면', en: 'ends at once' },
+  silent: { ko: '응답하지 않으면', en: 'never answers' },
+} as const;
+
 function brokenFinding(context: Context, release: BrokenRelease): Finding[] {
   const { service, kind, outcome, left, before } = release;
   if (before === 0 || runsOnce(contentFor(context, service))) return [];
-  const values = { S: service, left, before };
+  const values = { S: service, left, before, fails: failures[kind] };
   const moment = { trial: kind, at: release.at };
   const isVisited = tcpPorts(contentFor(context, service)).length > 0;
   if (outcome === 'stopped' && left < before)
@@ -169,8 +220,8 @@ function brokenFinding(context: Context, release: BrokenRelease): Finding[] {
         what: say(
           left === 0
             ? {
-                ko: '{S}의 새 이미지가 바로 종료되면, 업데이트는 멈추지만 남은 태스크가 없어요. 직접 롤백할 때까지 서비스가 중단돼요.',
-                en: 'If the new image of {S} ends at once, the update stops, but no task is left. The service is down until somebody rolls it back.',
+                ko: '{S}의 새 이미지가 {fails}, 업데이트는 멈추지만 남은 태스크가 없어요. 직접 롤백할 때까지 서비스가 중단돼요.',
+                en: 'If the new image of {S} {fails}, the update stops, but no task is left. The service is down until somebody rolls it back.',
               }
             : {
                 ko: '{S}의 새 이미지가 고장 나 있으면 업데이트가 중간에 멈추고, 직접 롤백할 때까지 태스크 {before}개 중 {left}개만 일해요.',
