@@ -14,6 +14,7 @@ import {
 } from './file.ts';
 import { leader, nodes, registry } from './losses.ts';
 import { broken, gaps } from './release.ts';
+import { withVersion } from './version.ts';
 
 const rules: readonly Rule[] = [
   refusal,
@@ -37,6 +38,9 @@ const rules: readonly Rule[] = [
 
 /** All findings, the serious ones first. */
 export function findingsOf(context: Context): Finding[] {
-  const found = rules.flatMap((rule) => rule(context));
+  const found = withVersion(
+    context,
+    rules.flatMap((rule) => rule(context)),
+  );
   return [...found.filter(({ weight }) => weight === 'serious'), ...found.filter(({ weight }) => weight === 'note')];
 }
