@@ -153,7 +153,7 @@ export interface Loss {
   readonly node: string;
   /** Whether it was the leader. */
   readonly leader: boolean;
-  /** When the swarm has reacted, in microseconds since the Unix epoch. */
+  /** The end of the trial, in microseconds since the Unix epoch. */
   readonly at: number;
   /** Whether the swarm has a leader afterwards. Without one, nothing is replaced. */
   readonly isLed: boolean;

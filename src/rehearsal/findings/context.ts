@@ -78,9 +78,15 @@ export const awayIn = ({ without, ports }: Course): number => Math.max(without, 
 export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
   mode === 'replicated' && replicas === 1;
 
+const chores = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
+
 /** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
-export const runsOnce = ({ deploy, ports = [] }: ServiceContent): boolean =>
-  deploy?.restart_policy?.condition === 'none' && ports.length === 0;
+export function runsOnce(context: Context, service: string): boolean {
+  const { deploy, ports = [] } = contentFor(context, service);
+  const condition = deploy?.restart_policy?.condition;
+  // Many servers are restarted on failure too, so there only the name tells.
+  return ports.length === 0 && (condition === 'none' || (condition === 'on-failure' && chores.test(service)));
+}
 
 /** Published ports that speak TCP. */
 export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');

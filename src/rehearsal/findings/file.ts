@@ -261,7 +261,7 @@ export const withoutVolume: Rule = (context) =>
     const { refusal, notUp } = context.facts;
     // Only a container that runs shows the volumes of its image.
     if (refusal !== undefined || notUp.some((each) => each.service === service)) return [];
-    if (!seemsDatabase(context, service) || runsOnce(content) || caches.test(content.image ?? '')) return [];
+    if (!seemsDatabase(context, service) || runsOnce(context, service) || caches.test(content.image ?? '')) return [];
     // Tools are often named after the database that they serve.
     if (/exporter|admin|express|backup|migrat|proxy|[-_]ui\b/i.test(`${service} ${content.image ?? ''}`)) return [];
     if (hasData(context, service) || writesToFolder(content)) return [];

@@ -174,7 +174,10 @@ function outage(context: Context, service: string): Finding[] {
         },
         { S: service, node: loss.node, seconds: Math.round(seconds) },
       ),
-      ...(isSingle(content) && !runsOnce(content) && !hasData(context, service) && !seemsDatabase(context, service)
+      ...(isSingle(content) &&
+      !runsOnce(context, service) &&
+      !hasData(context, service) &&
+      !seemsDatabase(context, service)
         ? { cure: linesFor(service, { deploy: { replicas: 2 } }) }
         : {}),
       lesson: 'node-failure#power-off',

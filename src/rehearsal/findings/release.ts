@@ -18,7 +18,7 @@ import {
 
 /* Findings about releases: requests that get lost, and broken images that nobody stops. */
 
-/** Checks of images that do not speak HTTP. */
+/** Checks of images that do not speak HTTP on their ports. */
 const checks: readonly (readonly [image: RegExp, test: string])[] = [
   [/postgres|postgis|timescale/, 'pg_isready -U postgres'],
   [/mariadb/, 'healthcheck.sh --connect --innodb_initialized'],
@@ -26,6 +26,8 @@ const checks: readonly (readonly [image: RegExp, test: string])[] = [
   [/redis|valkey/, 'redis-cli ping'],
   [/mongo/, `mongosh --quiet --eval 'db.runCommand("ping").ok'`],
   [/rabbitmq/, 'rabbitmq-diagnostics -q ping'],
+  // Its published ports are inputs, which seldom speak HTTP.
+  [/logstash/, 'curl -fs http://localhost:9600/'],
   // These have no shell.
   [/(^|\/)(traefik:v?1[.\d]*|portainer(-ce|-ee)?(:[\d.]+|:latest)?)$/, 'COMMAND'],
 ];
@@ -69,7 +71,7 @@ export const gaps: Rule = (context) =>
     const { service, before, fewest, worst, firstLost = worst } = course;
     const [lost, asked] = [lostIn(course), askedIn(course)];
     const content = contentFor(context, service);
-    if (before === 0 || (fewest > 0 && lost === 0) || runsOnce(content)) return [];
+    if (before === 0 || (fewest > 0 && lost === 0) || runsOnce(context, service)) return [];
     const moment = { trial: 'release', at: firstLost };
     const requests =
       asked === 0
@@ -207,7 +209,7 @@ const failures = {
 
 function brokenFinding(context: Context, release: BrokenRelease): Finding[] {
   const { service, kind, outcome, left, before } = release;
-  if (before === 0 || runsOnce(contentFor(context, service))) return [];
+  if (before === 0 || runsOnce(context, service)) return [];
   const values = { S: service, left, before, fails: failures[kind] };
   const moment = { trial: kind, at: release.at };
   const isVisited = tcpPorts(contentFor(context, service)).length > 0;

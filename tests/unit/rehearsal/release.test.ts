@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { rehearse, type Rehearsal } from '../../../src/rehearsal/index.ts';
+import { cureOf, rehearse, type Rehearsal } from '../../../src/rehearsal/index.ts';
 import { findingIn, stackOf } from './stacks.ts';
 
 const text = `services:
@@ -14,6 +14,12 @@ const text = `services:
     image: alpine:3.19
     command: sh -c 'until nslookup tasks.orders-db; do sleep 1; done; while nslookup tasks.orders-db; do sleep 0.5; done; exit 1'
     deploy: { replicas: 2 }
+  init-data:
+    image: acme.io/tools:1
+    deploy: { restart_policy: { condition: on-failure } }
+  logs:
+    image: logstash:8.15.0
+    ports: ["5044:5044"]
 `;
 
 describe('the next release', () => {
@@ -37,6 +43,14 @@ describe('the next release', () => {
     const own = rehearsal.findings.filter(({ service }) => service === 'worker');
     expect(own.map(({ kind }) => kind)).not.toContain('gap');
     expect(own.find(({ kind }) => kind === 'ends-meanwhile')).not.toHaveProperty('cure');
+  });
+
+  it('advises no second task for work that is done once, and tried again if it fails', () => {
+    expect(cureOf(rehearsal.findings).lines).not.toContain('init-data');
+  });
+
+  it('advises no HTTP check on the input port of Logstash', () => {
+    expect(cureOf(rehearsal.findings).lines).toContain('localhost:9600');
   });
 
   it('says what its numbers leave out', () => {
