@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import type { ReadFiles } from '../lines.ts';
 import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
-import type { Supplied } from '../supply/index.ts';
+import { quoted, type Supplied } from '../supply/index.ts';
 import type { Course, Cure, Facts, Finding, Place, StackFile } from '../types.ts';
 
 /** All that findings are derived from. */
@@ -41,16 +41,19 @@ export const contentFor = ({ content }: Context, service: string): ServiceConten
 export const imageFor = (context: Context, service: string): string =>
   contentFor(context, service).image || `REGISTRY/${service}:1`;
 
+/** A path as a word of a command that the reader types. Variables of the stack file are left to the shell. */
+export const typed = (path: string): string => (/^[\w./~${}:-]+$/.test(path) ? path : quoted(path));
+
 /** How to build a service's image for a swarm, and the image's line in the stack file where that has none. */
 export function buildFor(context: Context, service: string): Cure {
   const textOf = (...keys: readonly string[]) => context.lines.textOf(['services', service, ...keys]);
   const folder = textOf('build', 'context') ?? textOf('build') ?? '.';
   const file = textOf('build', 'dockerfile');
   const image = imageFor(context, service);
-  const from = file === undefined ? '' : `-f ${folder.replace(/\/?$/, '/')}${file} `;
+  const from = file === undefined ? '' : `-f ${typed(folder.replace(/\/?$/, '/') + file)} `;
   return {
     ...(textOf('image') === undefined ? linesFor(service, { image }) : {}),
-    commands: [`docker build -t ${image} ${from}${folder} && docker push ${image}`],
+    commands: [`docker build -t ${image} ${from}${typed(folder)} && docker push ${image}`],
   };
 }
 

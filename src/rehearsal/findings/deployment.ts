@@ -8,6 +8,7 @@ import {
   hasFiles,
   hasUnknownFiles,
   linesFor,
+  typed,
   written,
   type Context,
   type Rule,
@@ -64,7 +65,7 @@ function freePort({ content }: Context, after: number): number {
 function portTaken(context: Context, service: string, port: string, owner: string): Finding {
   const { name: stack, changes } = context.facts;
   const isLeft = changes.some((each) => each.change === 'left' && `${stack}_${each.service}` === owner);
-  const options = context.files.map(({ name }) => `-c ${name}`).join(' ');
+  const options = context.files.map(({ name }) => `-c ${typed(name)}`).join(' ');
   return {
     kind: 'port-taken',
     weight: 'serious',

@@ -1,6 +1,6 @@
 import { faultsOf } from '../../lab/compose-files.ts';
 import type { Finding } from '../types.ts';
-import type { Context } from './context.ts';
+import { typed, type Context } from './context.ts';
 
 /* Docker refuses stack files whose versions differ, and keys that are newer than the version of their file. */
 
@@ -12,7 +12,7 @@ const inVersion = (version: string, lines: string): string => `version: "${versi
 /** Gives the lines of cures a version with which they can be deployed together with the stack files. */
 export function withVersion({ lines, files }: Context, findings: readonly Finding[]): Finding[] {
   const own = lines.textOf(['version']);
-  if (own === undefined) return [...findings];
+  if (own === undefined || !/^\d+(\.\d+)?$/.test(own)) return [...findings];
   const isTooOld = findings.some(
     ({ cure }) =>
       cure?.lines !== undefined && faultsOf(inVersion(own, cure.lines)).length > faultsOf(cure.lines).length,
@@ -21,7 +21,7 @@ export function withVersion({ lines, files }: Context, findings: readonly Findin
   const raising = files.flatMap(({ name, text }) => {
     const line = text.split('\n').findIndex((each) => /^\ufeff?version\s*:/.test(each)) + 1;
     return isTooOld && line > 0
-      ? [`sed -i.old '${line}s/${own}/${sufficient}/' ${name}    # these lines need a newer version`]
+      ? [`sed -i.old '${line}s/${own}/${sufficient}/' ${typed(name)}    # these lines need a newer version`]
       : [];
   });
   return findings.map((finding) => {

@@ -43,7 +43,9 @@ export function rehearsalText({ task, result }: { task: Task; result: Result }, 
     ...(refusal === undefined ? [] : [`## ${w.refused}`, block(refusal)]),
     ...titled('serious', w.serious),
     ...titled('note', w.notes),
-    ...(cure.lines === undefined || findings.length < 2 ? [] : [`## ${w.allCures}`, w.allCuresWhat, block(cure.lines)]),
+    ...(cure.lines === undefined || findings.length < 2
+      ? []
+      : [`## ${w.allCures}`, w.allCuresWhat, ...helpText(cure, w)]),
     ...outlineOf(rehearsal, w).flatMap(({ title, paragraphs, entries }) => [
       `## ${title}`,
       ...paragraphs,

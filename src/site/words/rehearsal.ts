@@ -46,7 +46,8 @@ export const rehearsalWords = {
     see: 'See it in the lab',
     labName: 'Rehearsal of {name}',
     allCures: 'Everything that helps, in one file',
-    allCuresWhat: 'Save it as cure.yml, and deploy it together with yours:',
+    allCuresWhat:
+      'Save the lines as cure.yml. Run the commands below them, if there are any, then deploy both files together.',
     changes: 'What changes',
     change: {
       made: 'is made',
@@ -58,7 +59,7 @@ export const rehearsalWords = {
     },
     restarts: '{replaced} of {ran} tasks restart',
     noRestart: 'no task restarts',
-    set: 'set to {to}',
+    set: '{to} added',
     removed: '{from} removed',
     upAfter: 'All services are up after {n} s.',
     notUp: '{service} does not come up: {why}',
@@ -133,7 +134,7 @@ export const rehearsalWords = {
     see: '실습에서 보기',
     labName: '{name} 미리 배포',
     allCures: '해결 방법을 모두 모은 파일',
-    allCuresWhat: 'cure.yml로 저장해서 원래 파일과 함께 배포하세요.',
+    allCuresWhat: 'cure.yml로 저장하세요. 아래에 명령이 있으면 먼저 실행하고, 원래 파일과 함께 배포하면 돼요.',
     changes: '바뀌는 것',
     change: {
       made: '새로 만들어져요',

@@ -30,4 +30,16 @@ describe('the file with the cures', () => {
     expect(commands).toEqual(["sed -i.old '2s/3.3/3.8/' shop.yml    # these lines need a newer version"]);
     expect(await refusalOf(fileIn('3.8'), lines)).toBeUndefined();
   });
+
+  it('quotes names of files and folders in its commands where a shell needs that', async () => {
+    const text = `${fileIn('3.3')}  app:\n    image: registry.example.com/app:1\n    build: ./my app\n`;
+    const { findings } = await rehearse({
+      name: 'shop',
+      stack: { files: [{ name: 'shop (1).yml', text }] },
+      onlyChanges: true,
+    });
+    const commands = cureOf(findings).commands?.join('\n');
+    expect(commands).toContain("'2s/3.3/3.8/' 'shop (1).yml' ");
+    expect(commands).toContain("docker build -t registry.example.com/app:1 './my app' &&");
+  });
 });

@@ -58,6 +58,13 @@ test('a page without storage works', () => {
   expect(keptRehearsal()).toBeUndefined();
 });
 
+test('the file with all cures comes with the commands that it needs', () => {
+  const cure = { lines: 'version: "3.8"', commands: ['sed -i.old 1s/3.3/3.8/ shop.yml'] };
+  const findings = [...rehearsal.findings, ...rehearsal.findings];
+  const report = rehearsalText({ ...done, result: { rehearsal: { ...rehearsal, findings }, cure } }, 'en');
+  expect(report.split('## Everything that helps')[1]).toContain(cure.commands[0]);
+});
+
 test('a report is saved as Markdown, in the language of the page', () => {
   const english = rehearsalText(done, 'en');
   expect(english).toMatch(/^# Rehearsal of shop\n\n/);

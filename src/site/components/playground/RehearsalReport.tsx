@@ -52,7 +52,7 @@ export function RehearsalReport(props: Props): JSX.Element {
           <summary>{w.allCures}</summary>
           <div>
             <p>{w.allCuresWhat}</p>
-            <Help cure={{ lines: cure.lines }} w={w} />
+            <Help cure={cure} w={w} />
           </div>
         </details>
       )}
