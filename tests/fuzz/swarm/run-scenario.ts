@@ -31,6 +31,7 @@ export function runScenario({ shape, operations }: Scenario): World {
     }),
   );
   settle(world, (settling) => [...unsettled(settling), ...differingStores(settling)]);
+  finishUpdates(world);
   checkIdle(world);
   return world;
 }
@@ -45,6 +46,15 @@ function settle(world: World, findProblems: (world: World) => string[]): void {
     if (world.clock.now >= end) throw new Error(`not settled:\n  ${problems.join('\n  ')}`);
     world.pass(10 * second);
   }
+}
+
+/** Waits while an update makes progress: that of a global service looks settled between two nodes. */
+function finishUpdates(world: World): void {
+  const isUpdating = (): boolean =>
+    world.ledger.services.some(({ updateStatus }) => /^(updating|rollback_started)$/.test(updateStatus?.state ?? ''));
+  const end: Micros = world.clock.now + SETTLE_LIMIT;
+  for (let commits = -1; commits !== world.ledger.commits && isUpdating() && world.clock.now < end; world.pass(minute))
+    ({ commits } = world.ledger);
 }
 
 /**
