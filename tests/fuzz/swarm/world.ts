@@ -67,7 +67,8 @@ export class World {
     const { checkChange, checkState } = invariants();
     this.ledger = new Ledger((change) => {
       checkChange(this.ledger, change);
-      if (change.kind === 'node' && change.after?.role === 'manager') this.wereManagers.add(change.after.id);
+      const node = change.after && this.ledger.tables.node.get(change.after.id);
+      if (node?.role === 'manager') this.wereManagers.add(node.id);
       if (this.#checkScheduled) return;
       this.#checkScheduled = true;
       this.clock.soon(() => {
