@@ -18,19 +18,26 @@ const created2024: Micros = 1_714_765_761_000_000;
 
 /** The images of one host, by ID (models moby daemon/images). */
 export class ImageStore {
-  readonly #images = new Map<string, Image>();
+  readonly #stored = new Map<string, Image>();
+  /** The registry's images, where the host has them all and nobody has looked yet: their IDs take long to hash. */
+  #unread: readonly RemoteImage[] = [];
 
   constructor(registry: Registry, cached: 'all' | readonly string[]) {
-    if (cached === 'all') {
-      for (const remote of registry.images)
-        for (const tag of remote.definition.tags)
-          this.add(requireReference(`${remote.definition.repository}:${tag}`), remote);
-    } else {
+    if (cached === 'all') this.#unread = [...registry.images];
+    else
       for (const name of cached) {
         const ref = requireReference(name);
         this.add(ref, registry.resolve(ref));
       }
-    }
+  }
+
+  get #images(): Map<string, Image> {
+    const unread = this.#unread;
+    this.#unread = [];
+    for (const remote of unread)
+      for (const tag of remote.definition.tags)
+        this.add(requireReference(`${remote.definition.repository}:${tag}`), remote);
+    return this.#stored;
   }
 
   get all(): readonly Image[] {
