@@ -19,26 +19,6 @@ function* nothing(): Co<void> {
   // Standard error is closed: the message is lost.
 }
 
-/** A here-document: an open file that holds a text. */
-export function textFile(text: string): OpenFile {
-  const state = { at: 0 };
-  const file: OpenFile = {
-    kind: 'pipe',
-    terminal: undefined,
-    *read(max = 65_536): Co<string> {
-      const piece = text.slice(state.at, state.at + max);
-      state.at += piece.length;
-      return piece;
-    },
-    *write(): Co<void> {
-      throw new Errno('EBADF');
-    },
-    dup: () => file,
-    close: () => undefined,
-  };
-  return file;
-}
-
 /** Reads a line (without its newline) one character at a time, so that the next reader gets the rest. */
 export function* readLine(file: OpenFile, stop = '\n', limit = Infinity): Co<{ text: string; ended: boolean }> {
   let text = '';

@@ -1,9 +1,9 @@
 import type { Redirection } from 'unbash';
-import type { OpenFile } from '../host/index.ts';
+import { Errno, type OpenFile } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
 import { expandQuoted, expandText } from './expand.ts';
 import { ShellError } from './flow.ts';
-import { openTarget, textFile } from './io.ts';
+import { openTarget } from './io.ts';
 import type { Io, Shell } from './state.ts';
 
 /** The files of a command after its redirections, and the files to close when it ends. */
@@ -67,4 +67,24 @@ function* both(sh: Shell, target: string, mode: 'w' | 'a', files: Map<number, Op
   opened.push(file);
   files.set(1, file);
   files.set(2, file);
+}
+
+/** A here-document: an open file that holds a text. */
+function textFile(text: string): OpenFile {
+  const state = { at: 0 };
+  const file: OpenFile = {
+    kind: 'pipe',
+    terminal: undefined,
+    *read(max = 65_536): Co<string> {
+      const piece = text.slice(state.at, state.at + max);
+      state.at += piece.length;
+      return piece;
+    },
+    *write(): Co<void> {
+      throw new Errno('EBADF');
+    },
+    dup: () => file,
+    close: () => undefined,
+  };
+  return file;
 }

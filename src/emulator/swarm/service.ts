@@ -1,4 +1,4 @@
-import type { ServiceSpec, UpdateConfig } from '../api/index.ts';
+import type { ServiceSpec } from '../api/index.ts';
 import { fromNanoseconds, second, type Micros } from '../sim/index.ts';
 import type { Service, Task } from './objects.ts';
 
@@ -21,9 +21,8 @@ export function jobSize(spec: ServiceSpec): { total: number; concurrent: number 
   return { concurrent, total: spec.Mode.ReplicatedJob?.TotalCompletions ?? concurrent };
 }
 
-/** Default values of moby/swarmkit api/defaults. Specs do not contain them. */
+/** The default of moby/swarmkit api/defaults. Specs do not contain it. */
 const RESTART_DELAY = 5 * second;
-const MONITOR = 5 * second;
 
 export interface Restarting {
   condition: string;
@@ -39,25 +38,5 @@ export function restartOf(task: Task): Restarting {
     delay: policy?.Delay === undefined ? RESTART_DELAY : fromNanoseconds(policy.Delay),
     maxAttempts: policy?.MaxAttempts ?? 0,
     window: fromNanoseconds(policy?.Window ?? 0),
-  };
-}
-
-export interface Updating {
-  parallelism: number;
-  delay: Micros;
-  monitor: Micros;
-  action: string;
-  ratio: number;
-  order: string;
-}
-
-export function updatingOf(config: UpdateConfig | undefined): Updating {
-  return {
-    parallelism: config?.Parallelism ?? 1,
-    delay: fromNanoseconds(config?.Delay ?? 0),
-    monitor: config?.Monitor === undefined ? MONITOR : fromNanoseconds(config.Monitor),
-    action: config?.FailureAction || 'pause',
-    ratio: config?.MaxFailureRatio ?? 0,
-    order: config?.Order || 'stop-first',
   };
 }

@@ -88,14 +88,14 @@ export const faults: readonly Fault[] = [
   // Updates
   fault(
     'an update replaces one task at a time',
-    'swarm/service.ts',
+    'swarm/orchestrator/updating.ts',
     'config?.Parallelism ?? 1',
     'config?.Parallelism || 9',
     '05',
   ),
   fault(
     'an update stops the old task first',
-    'swarm/service.ts',
+    'swarm/orchestrator/updating.ts',
     "config?.Order || 'stop-first'",
     "'start-first'",
     '05',
@@ -107,7 +107,7 @@ export const faults: readonly Fault[] = [
     'this.#isRollback',
     '26',
   ),
-  fault('an update watches for 5 s', 'swarm/service.ts', 'MONITOR = 5', 'MONITOR = 20', '05'),
+  fault('an update watches for 5 s', 'swarm/orchestrator/updating.ts', 'MONITOR = 5', 'MONITOR = 20', '05'),
   fault(
     'an unchanged task is not replaced',
     'swarm/orchestrator/task.ts',

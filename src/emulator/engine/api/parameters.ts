@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/index.ts';
-import { hour, minute, parseRfc3339, second, type Micros } from '../../sim/index.ts';
+import { parseRfc3339, type Micros } from '../../sim/index.ts';
 import { TypedRegExp } from '../../text/regex.ts';
 import type { Query } from './query.ts';
 
@@ -49,7 +49,7 @@ export function sizeOf(query: Query): { rows: number; cols: number } {
  */
 export const instant = (query: Query, name: string): Micros | undefined => instantOf(query.get(name) ?? '');
 
-function instantOf(text: string): Micros | undefined {
+export function instantOf(text: string): Micros | undefined {
   if (text === '' || text === '0') return undefined;
   const m = /^(\d+)(?:\.(\d+))?$/.exec(text);
   if (m) return Number(m[1]) * 1_000_000 + Number((m[2] ?? '').padEnd(6, '0').slice(0, 6));
@@ -62,21 +62,6 @@ function instantOf(text: string): Micros | undefined {
 export function tailOf(query: Query): number | undefined {
   const text = query.get('tail') ?? '';
   return /^\d+$/.test(text) ? Number(text) : undefined;
-}
-
-const units: Readonly<Record<string, Micros>> = { h: hour, m: minute, s: second, ms: 1000 };
-
-/**
- * The instant before which an object must have been created for a prune to remove it: `until` is an instant, or a time
- * span before the present.
- */
-export function untilOf(filters: Filters, now: Micros): Micros {
-  const [text, ...more] = filters.get('until');
-  if (text === undefined) return Infinity;
-  if (more.length > 0) throw new ApiError(400, 'more than one until filter specified');
-  if (!/^(?:\d+(?:\.\d+)?(?:h|ms?|s))+$/.test(text)) return instantOf(text) ?? Infinity;
-  const parts = [...text.matchAll(/([\d.]+)(ms|[hms])/g)];
-  return parts.reduce((at, [, count, unit = 's']) => at - Number(count) * (units[unit] ?? 0), now);
 }
 
 /** The `filters` parameter of a list: `{"name": {"web": true}}`, or the older `{"name": ["web"]}`. */

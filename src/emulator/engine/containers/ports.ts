@@ -1,4 +1,4 @@
-import { ApiError, type Port } from '../../api/index.ts';
+import { ApiError } from '../../api/index.ts';
 import type { Host } from '../../host/index.ts';
 import { NetError } from '../../net/index.ts';
 import type { Cancel } from '../../sim/index.ts';
@@ -187,36 +187,3 @@ function wanted(container: Container): [string, { HostIp: string; HostPort: stri
     for (const port of Object.keys(container.config.ExposedPorts)) bindings[port] ??= [{ HostIp: '', HostPort: '' }];
   return Object.entries(bindings);
 }
-
-/** `NetworkSettings.Ports` of inspect: each binding once per address family. */
-export function portMap(
-  container: Container,
-  bindings: readonly Binding[],
-): Record<string, { HostIp: string; HostPort: string }[] | null> {
-  const map: Record<string, { HostIp: string; HostPort: string }[] | null> = {};
-  if (!container.running && !container.lostPower) return map;
-  for (const port of Object.keys(container.config.ExposedPorts)) map[port] = null;
-  for (const { hostIp, hostPort, containerPort, protocol } of bindings) {
-    const key = `${containerPort}/${protocol}`;
-    const list = (map[key] ??= []);
-    for (const HostIp of families(hostIp)) list.push({ HostIp, HostPort: String(hostPort) });
-  }
-  return map;
-}
-
-/** The `Ports` of a list row. */
-export function portList(container: Container, bindings: readonly Binding[]): Port[] {
-  if (!container.running && !container.lostPower) return [];
-  const rows: Port[] = [];
-  for (const key of Object.keys(container.config.ExposedPorts)) {
-    const [port = '', Type = 'tcp'] = key.split('/');
-    const published = bindings.filter((b) => b.containerPort === Number(port) && b.protocol === Type);
-    if (published.length === 0) rows.push({ PrivatePort: Number(port), Type });
-    for (const b of published)
-      for (const IP of families(b.hostIp))
-        rows.push({ IP, PrivatePort: b.containerPort, PublicPort: b.hostPort, Type });
-  }
-  return rows;
-}
-
-const families = (hostIp: string): string[] => (hostIp === '0.0.0.0' ? ['0.0.0.0', '::'] : [hostIp]);

@@ -6,7 +6,7 @@ import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
 import type { Container } from './container.ts';
 import { humanDuration } from './duration.ts';
-import { portList, portMap } from './ports.ts';
+import { portList, portMap } from './port-lists.ts';
 
 const zeroTime = '0001-01-01T00:00:00Z';
 const time = (at: Micros | undefined): string => (at === undefined ? zeroTime : rfc3339(at));

@@ -3,7 +3,8 @@ import { contains, parseIp } from '../../swarm/allocator/subnet.ts';
 import type { Daemon } from '../daemon.ts';
 import { conflicts } from '../networks/attach.ts';
 import { predefined, type NodeNetwork } from '../networks/network.ts';
-import { checkShared, isShared } from '../networks/shared.ts';
+import { isShared } from '../networks/shared.ts';
+import { checkShared } from '../networks/shared-settings.ts';
 import { limitProblems } from './config.ts';
 import type { Container } from './container.ts';
 

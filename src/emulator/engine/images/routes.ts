@@ -1,6 +1,7 @@
 import { ApiError } from '../../api/index.ts';
 import { load, rfc3339, sleep, type Co } from '../../sim/index.ts';
-import { Filters, untilOf } from '../api/parameters.ts';
+import { Filters } from '../api/parameters.ts';
+import { untilOf } from '../api/until.ts';
 import { flag } from '../api/query.ts';
 import type { Answer, Call, Route } from '../api/call.ts';
 import { durationOf, type Daemon } from '../daemon.ts';

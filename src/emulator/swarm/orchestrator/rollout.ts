@@ -1,7 +1,6 @@
 import type { TaskState } from '../../api/index.ts';
 import { second, sleep, wait, type Co, type Micros } from '../../sim/index.ts';
 import type { Service, Task, UpdateStatus } from '../objects.ts';
-import { updatingOf, type Updating } from '../service.ts';
 import { before, terminal, wanted } from '../states.ts';
 import { watch, type Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -9,6 +8,7 @@ import type { Slot } from './plans.ts';
 import type { Starts } from './starts.ts';
 import { createTask, isOutdated, placeOf } from './task.ts';
 import { Trial } from './trial.ts';
+import { updatingOf, type Updating } from './updating.ts';
 
 /** What a slot's turn leads to. */
 interface Turn {
