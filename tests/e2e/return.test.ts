@@ -1,6 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
+import { fill } from '../../src/site/words/index.ts';
 import { savedWorkWords } from '../../src/site/words/saved-work.ts';
+import { hold, lessons } from './hold.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 /*
@@ -55,6 +57,38 @@ test('a lab comes back after a reload, a link and Back, another language, a clos
   await other.goto('/en/self-healing/');
   await expectTheLab(other);
   await other.context().close();
+});
+
+test('the lab is seen as it was left before it is replayed, and what one does there is done afterwards', async ({
+  page,
+}) => {
+  await page.goto('/en/self-healing/#crash-loop');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker service create -d --name left-here nginx; seq 101 160');
+  await expect(page.locator('.map')).toContainText('left-here');
+
+  // The replay waits for the lesson's code.
+  const release = await hold(page, lessons);
+  await page.reload();
+  const rows = page.locator('.last-rows');
+  await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);
+  expect(await rows.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  await expect(page.locator('.map')).toContainText('left-here');
+  await expect(page.locator('.preparing')).toHaveText(`${en.replaying} 0 %`);
+  expect(await manager.lastRow()).toBe('');
+
+  await page.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker2' }) }).click();
+  await rows.focus();
+  await manager.press('Enter');
+  await manager.type('echo back $((40 + 3');
+  await manager.press('Backspace');
+  await manager.type('2))\n');
+  await expect(rows).toContainText('root@swarm-manager:~# echo back $((40 + 2))');
+  await release();
+  await expect.poll(() => manager.text()).toMatch(/160\n.*\nback 42/);
+  await expect(rows).toHaveCount(0);
+  await expect(page.getByRole('button', { name: fill(en.powerOn, { host: 'swarm-worker2' }) })).toBeVisible();
 });
 
 test.describe('in Safari', () => {

@@ -203,11 +203,19 @@ export type OpenPage = Awaited<ReturnType<typeof openPage>>;
 /** The parts of a terminal's screen that the page's rules need. */
 function screen(host: string, printed: Map<string, string>): Screen {
   const nothing = (): void => undefined;
+  const rows = (): string[] => (printed.get(host) ?? '').replaceAll(/\x1b\[[\d;?]*[a-zA-Z]|\r/g, '').split('\n');
+  const buffer = {
+    get active() {
+      const all = rows();
+      return { length: all.length, getLine: (y: number) => ({ translateToString: () => all[y] }) };
+    },
+  };
   const used: Partial<Screen> = {
+    terminal: { buffer } as unknown as Screen['terminal'],
     write: (data) => void printed.set(host, (printed.get(host) ?? '') + data),
     clear: () => void printed.delete(host),
     size: () => ({ cols: 135, rows: 24 }),
-    textSince: (done) => done((printed.get(host) ?? '').replaceAll(/\x1b\[[\d;?]*[a-zA-Z]|\r/g, '').split('\n')),
+    textSince: (done) => done(rows()),
     follow: nothing,
     focus: nothing,
     mark: nothing,

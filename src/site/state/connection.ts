@@ -16,6 +16,7 @@ import {
   saveScript,
   startScript,
 } from './script.ts';
+import type { LastPicture, SavedLab } from './stored-lab.ts';
 import { takeLab } from './tabs.ts';
 
 /*
@@ -89,6 +90,10 @@ export const replaying = signal(false);
 /** The replay led to another state: another version of the emulator has recorded the script. */
 export const diverged = signal(false);
 let replayUntil = 0;
+/** What the lab will look like at the end of the replay, if that is known. */
+export const lastPicture = signal<LastPicture | undefined>(undefined);
+/** Inputs that wait for the end of the replay: before that, they would change the past. */
+let inputsAfter: Input[] = [];
 /**
  * The end of the script while the lab shows an earlier moment of it. Later lines come at their times, until the learner does
  * something.
@@ -101,7 +106,7 @@ export const isFollowing = (): boolean => replaying.value || scriptEnd.value !==
 export function replayedPercent(): number {
   const from = labPage().header.start;
   const now = clock.value?.now ?? from;
-  return Math.floor((100 * Math.min(now - from, replayUntil - from)) / Math.max(replayUntil - from, 1));
+  return Math.floor(100 * Math.min(1, (now - from) / Math.max(replayUntil - from, 1)));
 }
 
 const scriptOf = (): { name: string; header: LabHeader } => ({ name: labName(), header: labPage().header });
@@ -166,6 +171,7 @@ export function openPageLab(onOpened: (usable: boolean) => void): void {
   void savedScript(scriptOf(), stepWanted()).then(async (saved) => {
     const { shared } = labPage();
     if (!saved && !shared) return openNew();
+    lastPicture.value = saved?.script.picture;
     onOpened(false);
     // Wait for all listeners: each needs every line of the replay.
     await listenersReady;
@@ -205,6 +211,8 @@ export function noteSilence(): void {
 function createLab(): void {
   startScript(scriptOf());
   replaying.value = false;
+  lastPicture.value = undefined;
+  inputsAfter = [];
   if (isLabNew) {
     isLabNew = false;
     sendRate();
@@ -239,13 +247,14 @@ export function continueHere(): void {
 }
 
 /** Starts a new lab and replays a script up to a time. `end`: the script goes on after that, up to this time. */
-export function replay(script: Script, until: number, end?: number): void {
-  startScript(scriptOf(), script.lines);
+export function replay({ lines, picture }: Script & Pick<SavedLab, 'picture'>, until: number, end?: number): void {
+  startScript(scriptOf(), lines);
   replaying.value = true;
+  lastPicture.value = picture;
   replayUntil = until;
   clock.value = undefined;
   const goesOn = end !== undefined;
-  sendLab({ type: 'replay', script: { ...script, header: labPage().header }, until, goesOn });
+  sendLab({ type: 'replay', script: { header: labPage().header, lines }, until, goesOn });
   scriptEnd.value = end;
 }
 
@@ -289,6 +298,7 @@ export function input(message: Input): void {
     firstMark = undefined;
     return;
   }
+  if (replaying.value || lastPicture.value) return void inputsAfter.push(message);
   if (message.type !== 'request' || !message.preview) branch();
   post({ type: 'input', input: message });
 }
@@ -392,8 +402,10 @@ function output(terminal: string, data: string): void {
 function finishReplay(): void {
   replaying.value = false;
   if (scriptEnd.value === undefined) endReplay();
+  lastPicture.value = undefined;
   drawSoon();
   if (latest) for (const listener of [...onReplayed]) listener(latest);
+  for (const each of inputsAfter.splice(0)) input(each);
 }
 
 function receive(message: FromLab): void {

@@ -67,7 +67,7 @@ export function setLink(from: string, to: string, state: LinkState): void {
     latency: state === 'slow' ? slowLatency : 0,
     loss: state === 'lossy' ? lossShare : 0,
   });
-  if (state === 'oneWay') input({ type: 'link', between, cut: true, oneWay: true });
+  if (state === 'oneWay') change({ type: 'link', between, cut: true, oneWay: true });
   announceFor(`${from} → ${to}`, (t) => t.links[state]);
 }
 

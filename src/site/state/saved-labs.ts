@@ -11,6 +11,9 @@ export type { SavedLab };
 
 const database = 'swarmbox';
 
+/** Differs between builds of the site: the name of this script has a hash of all that it loads, the emulator too. */
+export const build = import.meta.url;
+
 /** The reason why the last attempt to store a lab failed. */
 export const notStored = signal<'blocked' | 'full' | undefined>(undefined);
 
@@ -119,7 +122,8 @@ export async function saveLab(name: string, saved: SavedLab, isClosing = false):
   const last = saved.lines.at(-1);
   if (isClosing && last !== stored) {
     try {
-      localStorage.setItem(closedLab + name, JSON.stringify(saved));
+      // There is little room here, and the progress needs it too.
+      localStorage.setItem(closedLab + name, JSON.stringify({ ...saved, picture: undefined }));
     } catch {
       // There is no room, or no storage.
     }

@@ -1,7 +1,8 @@
 import { signal } from '@preact/signals';
-import type { Input, LabHeader, Script, ScriptLine } from '../../lab/index.ts';
+import type { Input, LabHeader, ScriptLine } from '../../lab/index.ts';
 import { sameLab } from './same-lab.ts';
-import { loadLab, notStored, saveLab, setAside } from './saved-labs.ts';
+import { loadLab, notStored, saveLab, setAside, type SavedLab } from './saved-labs.ts';
+import type { LastPicture } from './stored-lab.ts';
 import { takenElsewhere } from './tabs.ts';
 
 /* The lab's script, which is saved in the browser as it grows, so that learners find their cluster again. */
@@ -58,6 +59,13 @@ let lastSaved = 0;
 
 /** The time for a lab's `saved`. It differs from all earlier ones, since earlier labs are stored by it. */
 export const savedNow = (): number => (lastSaved = Math.max(lastSaved + 1, Date.now()));
+
+let takePicture: (() => LastPicture) | undefined;
+
+/** From now on, each save has the picture that this function returns. */
+export function saveWith(picture: () => LastPicture): void {
+  takePicture = picture;
+}
 
 let saving: Promise<unknown> = Promise.resolve();
 
@@ -148,7 +156,7 @@ export function saveScript(isClosing = false): void {
   isPastLimits.value = recorded.length > limits.lines || now - header.start > limits.time;
   if (isPastLimits.value) return;
   isSaved = true;
-  saving = saveLab(name, { header, lines: recorded, now, saved: savedNow() }, isClosing);
+  saving = saveLab(name, { header, lines: recorded, now, saved: savedNow(), picture: takePicture?.() }, isClosing);
 }
 
 /**
@@ -158,7 +166,7 @@ export function saveScript(isClosing = false): void {
 export async function savedScript(
   of: { name: string; header: LabHeader },
   wanted: string | undefined,
-): Promise<{ script: Script; until: number; steps: readonly string[] } | undefined> {
+): Promise<{ script: SavedLab; until: number; steps: readonly string[] } | undefined> {
   const saved = await loadLab(of.name);
   isFree = !saved && !notStored.value;
   if (!saved || !sameLab(saved.header, of.header)) return undefined;

@@ -6,6 +6,7 @@ import {
   input,
   isFollowing,
   labNumber,
+  lastPicture,
   scriptEnd,
   whenCreated,
   whenPrinted,
@@ -45,7 +46,9 @@ export const openedHosts = signal<readonly string[]>([]);
 
 const terminals = new Map<string, Terminal>();
 /** Keys from before the shell's prompt, by host. */
-const typedEarly = new Map<string, string>();
+export const typedEarly = signal<ReadonlyMap<string, string>>(new Map());
+const keepKeys = (host: string, keys: string): void =>
+  void (typedEarly.value = new Map(typedEarly.value).set(host, keys));
 /** Milliseconds after which a terminal takes keys without a prompt: a terminal that was already open prints none. */
 const promptWait = 500;
 /** While true, no terminal is opened: a step is being prepared. */
@@ -73,12 +76,11 @@ export function showFirstTerminal(): void {
   showTerminal(activeHost.peek() || firstHost());
 }
 
-/** The host whose terminal was shown before the lab went back to an earlier state. */
-let hostToReturnTo: string | undefined;
+let isStaying = false;
 
-/** Shows a host's terminal again after the next replay, whichever terminals the replay uses. */
-export function returnTo(host: string): void {
-  hostToReturnTo = host;
+/** Keeps the terminal that is shown in front during the next replay, whichever terminals that uses. */
+export function stayOnTerminal(): void {
+  isStaying = true;
 }
 
 /** Opens a host's terminal before it has a screen, so that the screen starts with the prompt. */
@@ -115,9 +117,10 @@ function connect(host: string, terminal: Terminal): void {
     clearTimeout(timer);
     if (!isOpen(terminal)) return;
     terminal.prompts = true;
-    const typed = typedEarly.get(host);
-    typedEarly.delete(host);
-    if (typed !== undefined) typeInto(host, typed);
+    const typed = typedEarly.value.get(host);
+    if (!typed) return;
+    keepKeys(host, '');
+    typeInto(host, typed);
   };
   const timer = setTimeout(takeKeys, promptWait);
   whenPrinted(idOf(host), takeKeys);
@@ -136,7 +139,7 @@ export function typeInto(host: string, data: string): void {
   const terminal = terminals.get(host);
   terminal?.screen?.follow();
   if (terminal?.prompts && isOpen(terminal)) input({ type: 'terminal.input', terminal: idOf(host), data });
-  else typedEarly.set(host, (typedEarly.get(host) ?? '') + data);
+  else keepKeys(host, (typedEarly.value.get(host) ?? '') + data);
 }
 
 export function resize(host: string, cols: number, rows: number): void {
@@ -192,16 +195,22 @@ if (!import.meta.env.SSR) {
   // in last.
   whenScripted(({ input: line }) => {
     if (!isFollowing()) return;
+    const shown = activeHost.value;
     if (line.type === 'terminal.open' && line.terminal === idOf(line.host)) showTerminal(line.host);
     if (line.type === 'terminal.input' && openedHosts.value.includes(hostOf(line.terminal)))
       activeHost.value = hostOf(line.terminal);
+    if (isStaying) activeHost.value = shown;
+  });
+  lastPicture.subscribe((picture) => {
+    if (!picture || isStaying) return;
+    showTerminal(picture.host);
+    stayOnTerminal();
   });
   scriptEnd.subscribe((end) => {
     if (end === undefined) connectAll();
   });
   whenReplayed(() => {
-    if (hostToReturnTo !== undefined) showTerminal(hostToReturnTo);
-    hostToReturnTo = undefined;
+    isStaying = false;
     holdTerminals(false);
   });
 }

@@ -15,10 +15,12 @@ import {
 } from './connection.ts';
 import { findEarlier } from './earlier-labs.ts';
 import { keepEarlier } from './kept-labs.ts';
+import { takePicture } from './last-picture.ts';
 import { rewindText } from './lesson.ts';
 import { labName, labPage } from './page.ts';
 import { isByLearner, lines, savedNow, saveScript, stepsIn } from './script.ts';
-import { activeHost, hostOf, returnTo } from './terminals.ts';
+import type { LastPicture } from './stored-lab.ts';
+import { hostOf, stayOnTerminal } from './terminals.ts';
 
 /*
  * The timeline of the lab: what happened when, and the way there. At an earlier moment time stands still, or the script goes
@@ -101,18 +103,24 @@ export function happened(from: Micros, to: Micros, t: Messages): string[] {
   return [...new Set([...failed, ...changesBetween(before.view, after.view, t)])];
 }
 
+/** What the page showed when the learner left the present. */
+let present: LastPicture | undefined;
+
 /** Shows the lab as it was at a moment, or the present at the end of the timeline. */
 export function goTo(moment: Micros): void {
   saveScript();
   const end = timelineEnd();
   const isPast = moment < end;
   if (!isPast && scriptEnd.value === undefined) return;
+  if (scriptEnd.value === undefined) present = takePicture();
   const all = lines.value;
   const step = stepsIn(all.filter(({ at }) => at <= moment)).at(-1);
   if (step !== undefined) rewindText(step);
-  returnTo(activeHost.value);
+  stayOnTerminal();
   setPaused(isPast);
-  replay({ header: labPage().header, lines: all }, Math.min(moment, end), isPast ? end : undefined);
+  const script = { header: labPage().header, lines: all };
+  if (isPast) replay(script, moment, end);
+  else replay({ ...script, picture: present }, end);
 }
 
 // The learner goes on from an earlier moment: what came later stays among the earlier labs.

@@ -6,7 +6,7 @@ import { rewindText } from './lesson.ts';
 import { labName, labPage } from './page.ts';
 import { isByLearner, lines, presentScript, savedNow, saveScript, stepsIn } from './script.ts';
 import { keepEarlier } from './kept-labs.ts';
-import { activeHost, hostOf, returnTo } from './terminals.ts';
+import { hostOf, stayOnTerminal } from './terminals.ts';
 
 /*
  * Undo and rewind: a new lab replays the script up to a moment. If that is before the last command, the present lab is
@@ -46,7 +46,7 @@ export function goBackTo(moment: Moment): void {
   const kept = all.slice(0, moment.lineCount);
   const step = stepsIn(kept).at(-1);
   if (step !== undefined) rewindText(step);
-  returnTo(activeHost.value);
+  stayOnTerminal();
   replay({ header: labPage().header, lines: kept }, until);
 }
 

@@ -5,6 +5,8 @@ export type { SavedLab };
 
 export const notStored: typeof original = signal(undefined);
 
+export const build = '';
+
 let recorded: SavedLab | undefined;
 
 /** Makes the next lab begin in the state of this one. */

@@ -1,10 +1,11 @@
 import { effect } from '@preact/signals';
 import { followAdvice } from '../../state/advice.ts';
 import { startAnnouncements } from '../../state/announce.ts';
-import { latestView, replaying, whenChanged, whenCreated } from '../../state/connection.ts';
+import { latestView, replaying, whenChanged, whenCreated, whenScripted } from '../../state/connection.ts';
 import { findEarlier } from '../../state/earlier-labs.ts';
 import { markUnseen } from '../../state/layout.ts';
 import { watchSilence } from '../../state/responsiveness.ts';
+import { isByLearner } from '../../state/script.ts';
 import { followActivity } from '../../state/skipping.ts';
 import { activeHost, showFirstTerminal, showTerminal, terminalsHeld } from '../../state/terminals.ts';
 import { followRequestPaths } from '../../state/request-trace.ts';
@@ -38,6 +39,12 @@ export function startLab(): boolean {
     if (!terminalsHeld.value && !replaying.value) showAnsweringHost();
   });
   whenCreated(() => void findEarlier());
+  const stop = whenScripted((line) => {
+    if (!isByLearner(line)) return;
+    stop();
+    // A lab is saved also without its picture.
+    import('../../state/last-picture.ts').catch(() => undefined);
+  });
   let swarm: unknown;
   whenChanged((now) => {
     if (swarm !== undefined && swarm !== now.swarm) markUnseen('map');

@@ -120,7 +120,7 @@ function takeTaps(field: HTMLInputElement): () => void {
   const listening = new AbortController();
   const isTap = (event: MouseEvent): boolean =>
     event.target instanceof Element &&
-    event.target.closest('.screen') !== null &&
+    event.target.closest('.screen, .last-rows') !== null &&
     field.checkVisibility() &&
     matchMedia('(pointer: coarse)').matches;
   // The terminal takes the focus at `mousedown`, and browsers open the keyboard at `click`.

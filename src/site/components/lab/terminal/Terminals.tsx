@@ -4,14 +4,17 @@ import type { Messages } from '../../../words/index.ts';
 import type { HostSpec } from '../../../../lab/index.ts';
 import { Icon } from '../../icons.tsx';
 import { fontSize, showTranscript, shortcutsShown, wrapLines } from '../../../state/layout.ts';
-import { replayedPercent, replaying } from '../../../state/connection.ts';
+import { lastPicture, replayedPercent, replaying } from '../../../state/connection.ts';
 import { openedHosts, shownHost, showTerminal, terminalsHeld } from '../../../state/terminals.ts';
+import { lazy } from '../../lazy.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './ScreenView.tsx';
 import { Tabs } from '../Tabs.tsx';
 import { Transcript } from './Transcript.tsx';
 import { Troubles } from './Troubles.tsx';
 import { Unanswered } from './Unanswered.tsx';
+
+const LastRows = lazy(() => import('./LastRows.tsx'));
 
 const sizes = { min: 9, max: 24 };
 
@@ -83,13 +86,14 @@ export function Terminals(props: {
         {opened.map((host) => (
           <ScreenView key={host} host={host} hidden={host !== active} isFirst={host === first} t={t} />
         ))}
-        {replaying.value ? (
+        {replaying.value || lastPicture.value ? (
           <p class="preparing" role="status">
             {t.replaying} <span aria-hidden="true">{replayedPercent()} %</span>
           </p>
         ) : (
           terminalsHeld.value && <p class="preparing">{t.preparing}</p>
         )}
+        {lastPicture.value && <LastRows host={active} t={t} />}
         <Transcript t={t} />
         <Troubles t={t} />
       </div>
