@@ -2,8 +2,9 @@
  * `node bench/page.ts`: how long a built lesson page takes, without a cache, from navigation until a prompt takes keys, and
  * until the shell behind it has answered: when one follows a link on another site, at full CPU speed and at a quarter of it,
  * and from an empty tab. Each time a bare page that shows nothing but an xterm with a prompt is opened too: only the ratio of
- * both means something on a machine that others use. Then an embedded lab, from the press of its button. At last the size of
- * the files that the lesson loads.
+ * both means something on a machine that others use. So is the lesson with a worker that only prints a prompt: a faster
+ * emulator cannot beat that. Then a saved lab after a reload, and an embedded lab from the press of its button. At last the
+ * size of the files that the lesson loads.
  *
  * `--runs 15` takes medians of 15 runs instead of 9.
  */
@@ -14,15 +15,16 @@ import { reportSizes } from '../scripts/budgets.ts';
 import { serveDist } from '../scripts/dist-server.ts';
 import { lessonPath, loadedScripts, timeToPrompt, type PromptTimes } from '../scripts/first-load.ts';
 import { serveBarePage } from './bare-page.ts';
+import { comeBack } from './come-back.ts';
 import { startEmbed, type EmbedStart } from './embed.ts';
 import { median } from './measure.ts';
+import { serveWithoutEmulator } from './no-emulator.ts';
 
 const { values } = parseArgs({ options: { runs: { type: 'string' } } });
 const runs = Number(values.runs ?? 9);
-const target = 2;
 
 const { executablePath, args } = await findBrowser();
-const [server, bare] = [await serveDist(), await serveBarePage()];
+const [server, bare, hollow] = [await serveDist(), await serveBarePage(), await serveWithoutEmulator()];
 const browser = await chromium.launch({ executablePath, args: [...args] });
 
 /** Milliseconds that a browser needs for its own new window. Opening the window would slow the page down. */
@@ -43,22 +45,21 @@ async function measure(address: string, way: OpenedFrom, slowdown = 1): Promise<
   return times;
 }
 
-interface Pair {
-  readonly lesson: PromptTimes;
+interface Run {
   readonly bare: PromptTimes;
+  readonly lesson: PromptTimes;
+  readonly hollow: PromptTimes;
 }
 
-const ends = { drawn: 'until the prompt takes keys', shell: 'until the shell answers' } as const;
-
-/** Prints the ratio between the times of the lesson and of the bare page, which draws no prompt of its own. */
-function report(pairs: readonly Pair[], end: keyof typeof ends): void {
-  const ratios = pairs.map(({ lesson, bare }) => lesson[end] / bare.shell).sort((a, b) => a - b);
+/** Prints the ratio between a time of the lesson and that of the bare page, which draws no prompt of its own. */
+function report(what: string, all: readonly Run[], time: (run: Run) => number, target?: number): void {
+  const ratios = all.map((run) => time(run) / run.bare.shell).sort((a, b) => a - b);
   const ratio = median(ratios);
   console.log(
-    `  ${ends[end]}: lesson ${median(pairs.map(({ lesson }) => lesson[end])).toFixed(0)} ms, ` +
-      `bare terminal ${median(pairs.map(({ bare }) => bare.shell)).toFixed(0)} ms, ` +
-      `ratio ${ratio.toFixed(2)} (${ratios.map((each) => each.toFixed(1)).join(' ')}), ` +
-      `target ${target}${ratio > target ? ', MISSED' : ''}`,
+    `  ${what}: lesson ${median(all.map(time)).toFixed(0)} ms, ` +
+      `bare terminal ${median(all.map(({ bare }) => bare.shell)).toFixed(0)} ms, ` +
+      `ratio ${ratio.toFixed(2)} (${ratios.map((each) => each.toFixed(1)).join(' ')})` +
+      (target === undefined ? '' : `, target ${target}${ratio > target ? ', MISSED' : ''}`),
   );
 }
 
@@ -68,16 +69,23 @@ try {
     ['a link', 4],
     ['an empty tab', 1],
   ] as const) {
-    const pairs: Pair[] = [];
+    const all: Run[] = [];
     for (let run = 0; run < runs; run++)
-      pairs.push({
+      all.push({
         bare: await measure(bare.address, way, slowdown),
         lesson: await measure(server.origin + lessonPath, way, slowdown),
+        hollow: await measure(hollow.origin + lessonPath, way, slowdown),
       });
     console.log(`from ${way}${slowdown > 1 ? `, ${slowdown}× slower CPU` : ''}`);
-    report(pairs, 'drawn');
-    report(pairs, 'shell');
+    report('until the prompt takes keys', all, ({ lesson }) => lesson.drawn, 2);
+    report('until the shell answers', all, ({ lesson }) => lesson.shell, 1.5);
+    report('the same without an emulator', all, ({ hollow }) => hollow.shell);
   }
+  const returns = await comeBack(browser, server, runs);
+  console.log(
+    `reload of a saved lab: its picture after ${median(returns.map(({ picture }) => picture)).toFixed(0)} ms, ` +
+      `${median(returns.map(({ picture, replayed }) => picture / replayed)).toFixed(2)} of the time until it is replayed`,
+  );
   const embeds: (EmbedStart & { ratio: number })[] = [];
   for (let run = 0; run < runs; run++) {
     const lesson = await measure(server.origin + lessonPath, 'an empty tab');
@@ -96,4 +104,5 @@ try {
   await browser.close();
   server.close();
   bare.close();
+  hollow.close();
 }
