@@ -1,10 +1,12 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
+import { fill } from '../../src/site/words/index.ts';
 import { ko } from '../../src/site/words/ko.ts';
+import { playgroundWords } from '../../src/site/words/playground.ts';
 import { recallWords } from '../../src/site/words/recall.ts';
+import { timelineWords } from '../../src/site/words/timeline.ts';
 import { hold } from './hold.ts';
-import type { HostTerminal } from './host-terminal.ts';
-import { languages, openLesson, type Language } from './host-terminal.ts';
+import { HostTerminal, languages, openLesson, type Language } from './host-terminal.ts';
 
 const words = { ko, en };
 const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width: 844, height: 390 } };
@@ -261,4 +263,22 @@ test('a tablet on its side, and a lab of one’s own, have the keys that on-scre
   await page.getByRole('button', { name: /^Three hosts in a swarm/ }).tap();
   await expect(page.locator('.phone-input .keys')).toBeVisible();
   await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
+});
+
+test('a tap on the timeline goes back, and its words make way for typing', async ({ page }) => {
+  await page.goto('/en/lab/');
+  await page.getByRole('button', { name: playgroundWords.en.start }).tap();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.screen.scrollIntoViewIfNeeded();
+  await terminal.expectPrompt();
+  await send(page, 'sleep 1; echo woke$((1+1))');
+  await expect.poll(() => terminal.text()).toContain('woke2');
+  const timeline = page.getByRole('slider', { name: timelineWords.en.label });
+  const { width } = (await timeline.boundingBox())!;
+  await timeline.tap({ position: { x: width / 2, y: 20 } });
+  const tip = timeline.locator('.tip');
+  await expect(tip).toContainText(timelineWords.en.past);
+  await expect(tip).toContainText(fill(timelineWords.en.latest, { what: 'sleep 1' }));
+  await page.locator('.phone-input input').focus();
+  await expect(tip).toBeHidden();
 });

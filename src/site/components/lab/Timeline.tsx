@@ -42,17 +42,18 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const scale = scaleOf([start, ...marks.map(({ at }) => at), end]);
   const isPast = scriptEnd.value !== undefined;
 
-  const inWords = ({ kind, text, host }: Mark): string => {
+  const inWords = ({ kind, text, host, at }: Mark, moment: number): string => {
     if (kind === 'step' || kind === 'goal') return fill(w[kind], { what: stepInWords(text) });
     if (kind === 'election' || kind === 'failure') return fill(w[kind], { what: text });
-    return fill(w.before, { what: kind === 'command' ? text : fill(t.actions[text] ?? text, { host }) });
+    const what = kind === 'command' ? text : fill(t.actions[text] ?? text, { host });
+    return fill(moment > at ? w.latest : w.before, { what });
   };
   /** The last mark at a moment or before it, and what happened from there to the next one. */
   const around = (at: number): { mark: string; then: string } => {
     const i = marks.findLastIndex((mark) => mark.at <= at);
     const mark = marks[Math.max(i, 0)]!;
     const changes = happened(mark.at, marks[i + 1]?.at ?? end, t).slice(0, 6);
-    return { mark: inWords(mark), then: fill(w.then, { what: changes.join(', ') || w.calm }) };
+    return { mark: inWords(mark, at), then: fill(w.then, { what: changes.join(', ') || w.calm }) };
   };
   const timeAt = (event: MouseEvent): number => {
     const { left, width } = rail.current!.getBoundingClientRect();
