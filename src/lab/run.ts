@@ -3,7 +3,10 @@ import { Lab, type LabOptions } from './lab.ts';
 import { Pace } from './pace.ts';
 import type { FromLab, LabHeader } from './port.ts';
 
-/** The most that is kept of what a lab has told, in characters of its terminals; other messages count as 500. */
+/**
+ * The most that is kept of what a lab has told, in characters of its terminals. A line of the script, which the lab has
+ * anyway, counts as 50, and any other message as 500.
+ */
 const mostKept = 5_000_000;
 
 /** A moment that a lab has passed, with the number of events until then. */
@@ -52,7 +55,7 @@ export class Run {
     if (steps > (this.way.at(-1)?.steps ?? 0) * 1.01 + 20) this.way.push({ at: now, steps });
     const last = this.#told.length > this.#sent ? this.#told.at(-1) : undefined;
     const isOutput = message.type === 'terminal.output';
-    this.#size += isOutput ? message.data.length : 500;
+    this.#size += isOutput ? message.data.length : message.type === 'script.line' ? 50 : 500;
     if (isOutput && last?.type === 'terminal.output' && last.terminal === message.terminal) last.data += message.data;
     else this.#told.push({ ...message });
   }

@@ -131,3 +131,14 @@ it('goes back to any moment from a lab that waits near by, and shows what a repl
   page.session.receive({ type: 'create', header });
   page.session.receive({ type: 'rate', rate: 0 });
 });
+
+it('keeps all that a lab has told for as many keys as a page saves', async () => {
+  const run = new Page().session.create(header);
+  run.pace.dispose();
+  run.lab.input({ type: 'terminal.open', terminal, host: 'swarm-manager', cols: 135, rows: 24 });
+  for (let key = 0; key < 20_000; key++) {
+    run.lab.input({ type: 'terminal.input', terminal, data: key % 2 === 0 ? 'a' : '\x7f' });
+    if (key % 1000 === 0) await advanceTo(run.lab, run.lab.now + second);
+  }
+  expect(run.isWhole).toBe(true);
+});
