@@ -1,3 +1,5 @@
+import { Endless } from '../sim/index.ts';
+
 /*
  * Regular expressions from users. JavaScript's engine tries one way after the other, so `(a+)+$` takes practically
  * forever on a line of forty letters. Patterns with this risk run here instead: the search remembers the positions in
@@ -8,6 +10,8 @@ type Op =
   | { readonly kind: 'char'; readonly fits: (c: string) => boolean }
   | { readonly kind: 'check'; readonly holds: (text: string, at: number) => boolean }
   | { readonly kind: 'save'; readonly slot: number }
+  /** The text of a group, once more. */
+  | { readonly kind: 'again'; readonly group: number; readonly same: (a: string, b: string) => boolean }
   /** Continues at `first`; if that fails, at `second`. */
   | { kind: 'fork'; first: number; second: number }
   | { readonly kind: 'end' };
@@ -26,13 +30,16 @@ type Node =
       readonly lazy: boolean;
     };
 
-/** The pattern needs a feature of JavaScript's engine, such as a backreference. */
+/** The pattern needs a feature of JavaScript's engine, such as a named group. */
 class Unknown extends Error {}
 
 /** The most steps of a compiled pattern. Useful patterns have far fewer; `x{1000}{1000}` has a million. */
 const MOST_OPS = 20_000;
 /** Up to this length of the text, JavaScript's engine is fast enough for patterns without nested repetitions. */
 const SHORT = 1_000;
+
+/** The most states that a search with backreferences remembers: there they grow with a power of the text's length. */
+const MOST_STATES = 200_000;
 
 const isWord = (c: string | undefined): boolean => c !== undefined && /\w/.test(c);
 
@@ -44,6 +51,9 @@ class Parser {
   /** Whether the pattern has nested repetitions, for which the time may double with each letter. */
   nested = false;
   repeats = 0;
+  /** The groups that backreferences name. */
+  readonly named: number[] = [];
+  #looks = 0;
 
   constructor(source: string, flags: string) {
     this.#source = source;
@@ -110,8 +120,16 @@ class Parser {
       const wanted = atom === '\\b';
       return check((text, at) => (isWord(text[at - 1]) !== isWord(text[at])) === wanted);
     }
-    if (/^\\[1-9kc]/.test(atom)) throw new Unknown();
+    if (/^\\[kc]/.test(atom)) throw new Unknown();
+    if (/^\\[1-9]/.test(atom)) return this.#again(Number(atom[1]));
     return { kind: 'op', op: { kind: 'char', fits: this.#fits(atom) } };
+  }
+
+  #again(group: number): Node {
+    if (this.#looks > 0 || /\d/.test(this.#source.charAt(this.#at))) throw new Unknown();
+    this.named.push(group);
+    const plain = (text: string): string => (this.#flags.includes('i') ? text.toLowerCase() : text);
+    return { kind: 'op', op: { kind: 'again', group, same: (a, b) => plain(a) === plain(b) } };
   }
 
   #fits(atom: string): (c: string) => boolean {
@@ -131,7 +149,10 @@ class Parser {
     this.#at += open.length;
     if (open === '(?') throw new Unknown();
     const slot = open === '(' ? ++this.groups : 0;
+    const looks = Number(/[=!]$/.test(open));
+    this.#looks += looks;
     const inner = this.choice();
+    this.#looks -= looks;
     if (!this.#take(')')) throw new Unknown();
     if (open === '(') return { kind: 'group', slot, inner };
     if (open === '(?:') return inner;
@@ -207,6 +228,9 @@ function repeat({ inner, min, max, lazy }: Node & { kind: 'repeat' }, ops: Op[])
 function find(ops: readonly Op[], text: string, from: number, sticky: boolean, points = false): number[] | undefined {
   const words = Math.ceil(ops.length / 32);
   const seen: Uint32Array[] = [];
+  // With backreferences, the same position may succeed after other texts in their groups.
+  const named = ops.flatMap((op) => (op.kind === 'again' ? [2 * op.group, 2 * op.group + 1] : []));
+  const states = new Set<string>();
   for (let start = from; start <= text.length; start++) {
     const slots: number[] = [start];
     // Alternatives that have not been tried: positions, and slots whose old values must be restored first.
@@ -220,11 +244,17 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
       }
       let [pc, at] = next;
       for (;;) {
-        const tried = (seen[at - from] ??= new Uint32Array(words));
-        const bit = 1 << (pc & 31);
-        if (((tried[pc >> 5] ?? 0) & bit) !== 0) break;
-        tried[pc >> 5] = (tried[pc >> 5] ?? 0) | bit;
         const op = ops[pc] as Op;
+        if (named.length === 0) {
+          const tried = (seen[at - from] ??= new Uint32Array(words));
+          const bit = 1 << (pc & 31);
+          if (((tried[pc >> 5] ?? 0) & bit) !== 0) break;
+          tried[pc >> 5] = (tried[pc >> 5] ?? 0) | bit;
+        } else if (op.kind === 'fork') {
+          const state = [pc, at, ...named.map((slot) => slots[slot])].join();
+          if (states.has(state)) break;
+          if (states.add(state).size > MOST_STATES) throw new Endless();
+        }
         if (op.kind === 'end') {
           slots[1] = at;
           return slots;
@@ -235,6 +265,10 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
           at += c.length;
         } else if (op.kind === 'check') {
           if (!op.holds(text, at)) break;
+        } else if (op.kind === 'again') {
+          const before = text.slice(slots[2 * op.group], slots[2 * op.group + 1] ?? 0);
+          if (!op.same(before, text.slice(at, at + before.length))) break;
+          at += before.length;
         } else if (op.kind === 'save') {
           open.push([op.slot, slots[op.slot], true]);
           slots[op.slot] = at;
@@ -253,7 +287,7 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
 
 /**
  * A regular expression from a user. It gives the same results as `RegExp`, in a time that only grows with the length of
- * the text. Patterns with backreferences run in JavaScript's engine.
+ * the text. With backreferences inside or beside nested repetitions, a search may throw Endless.
  */
 export class TypedRegExp extends RegExp {
   #ops: readonly Op[] | undefined;
@@ -266,7 +300,8 @@ export class TypedRegExp extends RegExp {
     const parser = new Parser(this.source, this.flags);
     try {
       const tree = parser.choice();
-      if (parser.repeats > 0) this.#ops = [...compile(tree), { kind: 'end' }];
+      const isOurs = parser.named.every((group) => parser.nested && group <= parser.groups);
+      if (parser.repeats > 0 && isOurs) this.#ops = [...compile(tree), { kind: 'end' }];
     } catch (error) {
       if (!(error instanceof Unknown)) throw error;
     }

@@ -59,3 +59,22 @@ describe('TypedRegExp', () => {
     );
   });
 });
+
+describe('backreferences beside nested repetitions', () => {
+  it.each([
+    ['^(\\w+ ?)+=\\1$', '', 'one two=two'],
+    ['^(\\w+ ?)+=\\1$', '', 'one two=three'],
+    ['(a+)+b\\1', '', 'xaaaabaa'],
+    ['(ab|cd)+-\\1', 'i', 'abCD-cd'],
+    ['(x)?(a+)+\\1b', '', 'aaab'],
+  ])('%s with flags "%s" finds in %s what RegExp finds', (source, flags, text) => {
+    const found = (pattern: RegExp) => pattern.exec(text)?.slice();
+    expect(found(new TypedRegExp(source, flags))).toEqual(found(new RegExp(source, flags)));
+  });
+
+  it('end on a line that would take RegExp years, and give up on one that is far longer', () => {
+    const pattern = new TypedRegExp('(a+)+\\1b');
+    expect(pattern.test('a'.repeat(60))).toBe(false);
+    expect(() => pattern.test('a'.repeat(5000))).toThrow('stopped by Swarmbox');
+  });
+});
