@@ -3,10 +3,10 @@ import { parseRfc3339, type Micros } from '../../sim/index.ts';
 import { TypedRegExp } from '../../text/regex.ts';
 import type { Query } from './query.ts';
 
-const MOST = { int: 2n ** 63n - 1n, uint32: 2n ** 32n - 1n, uint64: 2n ** 64n - 1n };
+const MOST = { int: 2n ** 63n - 1n, uint64: 2n ** 64n - 1n };
 
 /** The error of Go's strconv for the digits of a number; undefined if the number is valid. */
-function wrong(digits: string, most: bigint): string | undefined {
+export function wrong(digits: string, most: bigint): string | undefined {
   if (!/^\d+$/.test(digits)) return 'invalid syntax';
   return BigInt(digits) > most ? 'value out of range' : undefined;
 }
@@ -30,17 +30,6 @@ export function versionOf(query: Query, kind: 'swarm' | 'service' | 'node' | 'se
   if (!problem) return Number(text);
   const reason = ` '${text}': strconv.ParseUint: parsing ${JSON.stringify(text)}: ${problem}`;
   throw new ApiError(400, `invalid ${kind} version${kind === 'secret' || kind === 'config' ? '' : reason}`);
-}
-
-/** `h` and `w`: the size of a terminal. Throws ApiError 400. */
-export function sizeOf(query: Query): { rows: number; cols: number } {
-  const side = (name: string, says: string): number => {
-    const text = query.get(name) ?? '';
-    const problem = wrong(text.replace(/^-/, ''), MOST.uint32) ?? (text.startsWith('-') ? 'value out of range' : '');
-    if (problem) throw new ApiError(400, `invalid resize ${says} ${JSON.stringify(text)}: ${problem}`);
-    return Number(text);
-  };
-  return { rows: side('h', 'height'), cols: side('w', 'width') };
 }
 
 /**

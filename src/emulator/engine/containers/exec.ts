@@ -3,7 +3,7 @@ import { charactersOf } from '../../api/detach-keys.ts';
 import { Errno, type OpenFile } from '../../host/index.ts';
 import { Channel, run, type Co, type Source } from '../../sim/index.ts';
 import { objectBody } from '../api/body.ts';
-import { sizeOf } from '../api/parameters.ts';
+import { sizeOf } from '../api/terminal-size.ts';
 import { streamType, type Route } from '../api/call.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Container, Exec, ExecConfig } from './container.ts';

@@ -2,7 +2,8 @@ import { ApiError, type ContainerCreate, type HostConfig } from '../../api/index
 import { charactersOf } from '../../api/detach-keys.ts';
 import { load, sleep, wait, type Co } from '../../sim/index.ts';
 import { objectBody } from '../api/body.ts';
-import { Filters, sizeOf, whole } from '../api/parameters.ts';
+import { Filters, whole } from '../api/parameters.ts';
+import { sizeOf } from '../api/terminal-size.ts';
 import { untilOf } from '../api/until.ts';
 import { flag } from '../api/query.ts';
 import { streamType, type Answer, type Call, type Route } from '../api/call.ts';

@@ -1,4 +1,4 @@
-import type { NodeSpec } from '../../api/index.ts';
+import { ApiError, type NodeSpec } from '../../api/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { objectBody } from '../api/body.ts';
 import { Filters, versionOf } from '../api/parameters.ts';
@@ -7,7 +7,6 @@ import type { Answer, Call, Route } from '../api/call.ts';
 import type { Daemon } from '../daemon.ts';
 import { presentNode } from './present.ts';
 import { shaped } from './shape.ts';
-import { normalNode } from './validate.ts';
 
 const known = ['name', 'id', 'label', 'node.label', 'role', 'membership'];
 
@@ -66,4 +65,17 @@ export function routes(daemon: Daemon): Route[] {
     ],
     ['POST', '/nodes/{id}/update', update],
   ];
+}
+
+/**
+ * A node's role and availability in lower case: the daemon compares them without regard to case. Throws 400 for unknown
+ * and missing ones.
+ */
+function normalNode(spec: NodeSpec): NodeSpec {
+  const [Role, Availability] = [spec.Role?.toLowerCase(), spec.Availability?.toLowerCase()];
+  if (!/^(worker|manager)$/.test(Role ?? ''))
+    throw new ApiError(400, `invalid Role: ${JSON.stringify(spec.Role ?? '')}`);
+  if (!/^(active|pause|drain)$/.test(Availability ?? ''))
+    throw new ApiError(400, `invalid Availability: ${JSON.stringify(spec.Availability ?? '')}`);
+  return { ...spec, Role, Availability } as NodeSpec;
 }

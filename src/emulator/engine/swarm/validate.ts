@@ -1,11 +1,4 @@
-import {
-  ApiError,
-  type Mount,
-  type NodeSpec,
-  type ServiceSpec,
-  type TaskSpec,
-  type UpdateConfig,
-} from '../../api/index.ts';
+import { ApiError, type Mount, type ServiceSpec, type TaskSpec, type UpdateConfig } from '../../api/index.ts';
 
 const invalid = (message: string): ApiError => new ApiError(400, message);
 
@@ -52,18 +45,6 @@ export function normalMount({ BindOptions, ...mount }: Mount): Mount {
     ...mount,
     BindOptions: { Propagation: Propagation || 'rprivate', ...(NonRecursive ? { NonRecursive } : {}) },
   };
-}
-
-/**
- * A node's role and availability in lower case: the daemon compares them without regard to case. Throws 400 for unknown
- * and missing ones.
- */
-export function normalNode(spec: NodeSpec): NodeSpec {
-  const [Role, Availability] = [spec.Role?.toLowerCase(), spec.Availability?.toLowerCase()];
-  if (!/^(worker|manager)$/.test(Role ?? '')) throw invalid(`invalid Role: ${JSON.stringify(spec.Role ?? '')}`);
-  if (!/^(active|pause|drain)$/.test(Availability ?? ''))
-    throw invalid(`invalid Availability: ${JSON.stringify(spec.Availability ?? '')}`);
-  return { ...spec, Role, Availability } as NodeSpec;
 }
 
 /** Any other isolation becomes the default one; none is refused (models isolationToGRPC). */
