@@ -123,6 +123,7 @@ class Values {
     if (places.size === pairs.length) return false;
     const lineOf = (i: number): number => this.#source.lineOf((pairs[i] as [Tree, Tree])[0].at) + 1;
     names.forEach((name, first) => {
+      if (this.mistakes.length >= MOST_MISTAKES) return;
       for (const i of places.get(name) as number[])
         if (i > first && this.mistakes.length < MOST_MISTAKES)
           this.mistakes.push(
