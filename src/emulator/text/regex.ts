@@ -287,7 +287,8 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
 
 /**
  * A regular expression from a user. It gives the same results as `RegExp`, in a time that only grows with the length of
- * the text. With backreferences inside or beside nested repetitions, a search may throw Endless.
+ * the text. Patterns with backreferences run in JavaScript's engine, unless they have nested repetitions: then a search
+ * takes longer, and throws Endless past MOST_STATES.
  */
 export class TypedRegExp extends RegExp {
   #ops: readonly Op[] | undefined;
