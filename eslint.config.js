@@ -71,6 +71,20 @@ export default defineConfig(
     },
   },
   {
+    files: ['tests/{e2e,every-page,generators}/**/*.ts'],
+    ignores: ['tests/e2e/fixtures.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          name: '@playwright/test',
+          importNames: ['test'],
+          message: 'Import it from tests/e2e/fixtures.ts, so that uncaught page errors fail the test.',
+        },
+      ],
+    },
+  },
+  {
     files: ['src/**/*.tsx'],
     ...a11y.configs.recommended,
     plugins: { ...a11y.configs.recommended.plugins, 'react-hooks': reactHooks },

@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import jobs from '../../content/jobs/lab.ts';
 import { violations } from '../axe.ts';
 import { classWords } from '../../src/site/words/class.ts';
@@ -6,6 +6,7 @@ import { en } from '../../src/site/words/en.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { planWords } from '../../src/site/words/plans.ts';
 import { sharingWords } from '../../src/site/words/sharing.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 const w = classWords.en;

@@ -1,4 +1,4 @@
-import { expect, test, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import modes from '../../content/service-modes/lab.ts';
 import { findBrowser } from '../../scripts/browser.ts';
@@ -9,6 +9,7 @@ import { classWords } from '../../src/site/words/class.ts';
 import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 const w = classWords.en;

@@ -1,9 +1,10 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { lessons } from '../../content/lessons.ts';
 import { challengeWords } from '../../src/site/words/challenges.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
 import { en } from '../../src/site/words/en.ts';
+import { test } from './fixtures.ts';
 import { languages, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';
 

@@ -1,6 +1,7 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { advanceTo, apply, createLab, headerOf, type FromLab, type Script, type View } from '../../src/lab/index.ts';
 import { minute, second } from '../../src/emulator/sim/index.ts';
+import { test } from './fixtures.ts';
 import { openLesson } from './host-terminal.ts';
 
 const terminal = 'tab:swarm-manager';

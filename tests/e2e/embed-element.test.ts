@@ -1,4 +1,5 @@
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test as base } from './fixtures.ts';
 import { EmbeddedLab, openHost } from './embed-host.ts';
 
 /* What pages and frameworks do with the element. */

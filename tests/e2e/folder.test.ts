@@ -1,7 +1,8 @@
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { serveIn, type FileServer } from './file-server.ts';
+import { test as base } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 const folder = '/docs/swarm/';

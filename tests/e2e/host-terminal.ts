@@ -1,4 +1,5 @@
-import { expect, test, type CDPSession, type Locator, type Page } from '@playwright/test';
+import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 
 export const languages = ['ko', 'en'] as const;
 export type Language = (typeof languages)[number];
@@ -149,27 +150,4 @@ export async function compose(devtools: CDPSession, stages: readonly string[]): 
       selectionEnd: stage.length,
     });
   await devtools.send('Input.insertText', { text: stages.at(-1) ?? '' });
-}
-
-/**
- * The longest time between two frames during some work, in milliseconds: the time for which the page did not respond.
- */
-export async function longestPause(page: Page, work: () => Promise<void>): Promise<number> {
-  await page.evaluate(() => {
-    const watch = { longest: 0, last: performance.now(), on: true };
-    Object.assign(globalThis, { watch });
-    const frame = (): void => {
-      const now = performance.now();
-      watch.longest = Math.max(watch.longest, now - watch.last);
-      watch.last = now;
-      if (watch.on) requestAnimationFrame(frame);
-    };
-    requestAnimationFrame(frame);
-  });
-  await work();
-  return page.evaluate(() => {
-    const { watch } = globalThis as unknown as { watch: { longest: number; on: boolean } };
-    watch.on = false;
-    return watch.longest;
-  });
 }

@@ -1,8 +1,9 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { timelineWords } from '../../src/site/words/timeline.ts';
 import { violations } from '../axe.ts';
+import { test } from './fixtures.ts';
 import { openLesson, sharedLesson } from './host-terminal.ts';
 
 const create = (name: string): string =>

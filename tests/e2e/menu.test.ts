@@ -1,8 +1,9 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { en } from '../../src/site/words/en.ts';
 import { menuWords } from '../../src/site/words/menu.ts';
 import { searchWords } from '../../src/site/words/search.ts';
+import { test } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
 import { openLesson } from './host-terminal.ts';
 

@@ -1,12 +1,13 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { parseSync } from 'rolldown/utils';
 import { violations } from '../axe.ts';
 import { en } from '../../src/site/words/en.ts';
 import { homeWords } from '../../src/site/words/home.ts';
 import { ko } from '../../src/site/words/ko.ts';
+import { test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal, languages } from './host-terminal.ts';
 

@@ -1,10 +1,11 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { en } from '../../src/site/words/en.ts';
 import { timelineWords } from '../../src/site/words/timeline.ts';
 import { termNamed } from '../../src/site/words/glossary.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { ko } from '../../src/site/words/ko.ts';
+import { test } from './fixtures.ts';
 import { hold, lessons } from './hold.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';

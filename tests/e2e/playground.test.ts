@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { createLab, headerOf, runCommand, topologyOf } from '../../src/lab/index.ts';
 import { twinLine } from '../../src/twin/index.ts';
 import { en } from '../../src/site/words/en.ts';
@@ -7,6 +7,7 @@ import { denseMapWords } from '../../src/site/words/dense-map.ts';
 import { playgroundWords } from '../../src/site/words/playground.ts';
 import { rehearsalWords } from '../../src/site/words/rehearsal.ts';
 import { violations } from '../axe.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 const w = playgroundWords.en;

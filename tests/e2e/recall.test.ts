@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { whys } from '../../src/site/words/look-back.ts';
 import { recallWords } from '../../src/site/words/recall.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 test('a known command is asked for by what it does, and one click away', async ({ page }) => {

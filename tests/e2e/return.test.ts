@@ -1,7 +1,8 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { savedWorkWords } from '../../src/site/words/saved-work.ts';
+import { testOnDisk as test } from './fixtures.ts';
 import { hold, lessons } from './hold.ts';
 import { HostTerminal } from './host-terminal.ts';
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import jobs from '../../content/jobs/lab.ts';
 import { storageLimit } from '../../src/embed/scorm/progress.ts';
@@ -10,6 +10,7 @@ import { asCommand } from '../../src/lessons/index.ts';
 import { en } from '../../src/site/words/en.ts';
 import { sharingWords } from '../../src/site/words/sharing.ts';
 import { EmbeddedLab } from './embed-host.ts';
+import { test } from './fixtures.ts';
 
 /* Tests a course package in a learning system, which `scorm-again` simulates. */
 

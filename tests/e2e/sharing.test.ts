@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { en } from '../../src/site/words/en.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { sharingWords } from '../../src/site/words/sharing.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';
 

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { testOnDisk as test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 /**
  * Data that the first release stored: a lab with two services in a lesson's second step, a wider text, the dark theme.

@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
+import { test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { compose, HostTerminal, openLesson, sharedLesson } from './host-terminal.ts';
 

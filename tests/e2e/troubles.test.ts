@@ -1,7 +1,8 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { searchWords } from '../../src/site/words/search.ts';
 import { fill } from '../../src/site/words/index.ts';
+import { test } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';

@@ -1,8 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
 import { progressKey } from '../../src/site/state/progress.ts';
+import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 
 /* Tests that the site's messages are true when they appear, and appear where the learner is looking. */

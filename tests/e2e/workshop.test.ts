@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { violations } from '../axe.ts';
 import { workshopWords } from '../../src/site/words/workshop.ts';
 import { EmbeddedLab } from './embed-host.ts';
+import { test } from './fixtures.ts';
 
 const w = workshopWords.en;
 

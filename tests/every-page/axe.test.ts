@@ -1,5 +1,6 @@
 import { globSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../e2e/fixtures.ts';
 import { violations } from '../axe.ts';
 
 /* axe on every page, in both languages and themes, from 320 to 1920 pixels. It takes several minutes. */

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { test } from '@playwright/test';
 import { lacking } from '../../scripts/lacking.ts';
 import { EmbeddedLab } from '../e2e/embed-host.ts';
 import { serveIn } from '../e2e/file-server.ts';
+import { test } from '../e2e/fixtures.ts';
 import { generators, type Generator, type Lines } from './generators.ts';
 
 /** The first example of docs/embedding.md, for the site at `address`. */

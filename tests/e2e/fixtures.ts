@@ -1,0 +1,49 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test as base, type BrowserContext } from '@playwright/test';
+
+/** Collects the uncaught errors of all pages and frames of a context. */
+function collectErrors(context: BrowserContext, errors: string[]): void {
+  context.on('weberror', (event) => errors.push(`${event.page()?.url()}: ${event.error().stack}`));
+}
+
+/** The `test` of all browser tests. An uncaught error in any page fails the test, whoever opened that page. */
+export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string[] }>({
+  // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies of a fixture from this pattern.
+  pageErrors: [({}, use) => use([]), { scope: 'worker' }],
+  browser: [
+    async ({ browser, pageErrors }, use) => {
+      const newContext = browser.newContext.bind(browser);
+      browser.newContext = async (options) => {
+        const context = await newContext(options);
+        collectErrors(context, pageErrors);
+        return context;
+      };
+      await use(browser);
+    },
+    { scope: 'worker' },
+  ],
+  failOnPageErrors: [
+    async ({ pageErrors }, use) => {
+      await use();
+      expect(pageErrors.splice(0), 'uncaught errors in the page').toEqual([]);
+    },
+    { auto: true },
+  ],
+});
+
+/**
+ * A `test` whose browser has a profile on disk, as learners' browsers do. Use it for everything about storage:
+ * Playwright's usual contexts are incognito, and keep large values in IndexedDB in another way.
+ */
+export const testOnDisk = test.extend({
+  context: async ({ playwright, launchOptions, pageErrors }, use) => {
+    const profile = await mkdtemp(join(tmpdir(), 'swarmbox-profile-'));
+    const context = await playwright.chromium.launchPersistentContext(profile, launchOptions);
+    collectErrors(context, pageErrors);
+    await use(context);
+    await context.close();
+    await rm(profile, { recursive: true, force: true, maxRetries: 3 });
+  },
+});
