@@ -1,7 +1,7 @@
 import type { LabHeader } from '../../lab/index.ts';
 import type { SharedLab } from '../../sharing/index.ts';
 import { labNames, removeLab } from './kept-labs.ts';
-import { loadLab, saveLab, type SavedLab } from './saved-labs.ts';
+import { loadLab, notStored, saveLab, type SavedLab } from './saved-labs.ts';
 import { savedNow } from './script.ts';
 
 /*
@@ -62,14 +62,17 @@ export async function deleteLab(name: string): Promise<void> {
   await Promise.all((await keysOf(name)).map(removeLab));
 }
 
-/** Gives a lab a name that no other has. */
-export async function renameLab(from: string, to: string): Promise<void> {
-  for (const key of await keysOf(from)) {
+/** Gives a lab a name that no other has. Returns false, and deletes nothing, if a copy could not be stored. */
+export async function renameLab(from: string, to: string): Promise<boolean> {
+  const keys = await keysOf(from);
+  for (const key of keys) {
     const lab = await loadLab(key);
     const renamed = key
       .replace(`earlier/${labKey(from)}/`, () => `earlier/${labKey(to)}/`)
       .replace(/^(lab|start) .*$/s, (_, kind: string) => `${kind} ${to}`);
     if (lab) await saveLab(renamed, lab);
-    await removeLab(key);
+    if (notStored.value) return false;
   }
+  await Promise.all(keys.map(removeLab));
+  return true;
 }

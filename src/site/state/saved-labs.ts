@@ -53,7 +53,8 @@ async function attempt<T>(mode: IDBTransactionMode, work: MakeRequests<T>, makes
     const transaction = db.transaction(labStore, mode);
     const request = work(transaction.objectStore(labStore), transaction);
     // Without this, the browser commits in a later task, which does not run if the page is being closed.
-    if (!makesMore) transaction.commit();
+    // Chromium completes a committed read before it has read a large value, so only writes are committed.
+    if (mode === 'readwrite' && !makesMore) transaction.commit();
     // Some browsers report a lack of room only at the end of a transaction.
     transaction.oncomplete = () => resolve(request.result);
     transaction.onabort = () => reject(transaction.error ?? new Error('no store'));

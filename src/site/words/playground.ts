@@ -9,6 +9,10 @@ export const playgroundWords = {
     open: 'Open {name}',
     rename: 'Rename',
     newName: 'New name for {name}',
+    notChanged: {
+      full: 'Your browser’s storage is full, so nothing was changed. Delete a lab you no longer need, then try again.',
+      blocked: 'Your browser blocks storage for this site, so nothing was changed.',
+    },
     renamed: 'Renamed to {name}',
     delete: 'Delete',
     sure: 'Delete {name}? This cannot be undone.',
@@ -92,6 +96,10 @@ export const playgroundWords = {
     open: '{name} 열기',
     rename: '이름 바꾸기',
     newName: '{name}의 새 이름',
+    notChanged: {
+      full: '브라우저 저장 공간이 가득 차서 바꾸지 못했어요. 필요 없는 실습을 지운 뒤 다시 해 보세요.',
+      blocked: '브라우저가 이 사이트의 저장소를 막고 있어서 바꾸지 못했어요.',
+    },
     renamed: '이름을 바꿨어요: {name}',
     delete: '삭제',
     sure: '{name}: 삭제할까요? 되돌릴 수 없어요.',

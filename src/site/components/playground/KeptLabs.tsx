@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { deleteLab, freeName, ownLabs, renameLab, type OwnLab } from '../../state/own-labs.ts';
+import { notStored } from '../../state/saved-labs.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { playgroundWords } from '../../words/playground.ts';
 import { addressOf } from './address.ts';
@@ -12,6 +13,7 @@ export function KeptLabs(props: { locale: Locale; nameInWords: (name: string) =>
   const [labs, setLabs] = useState<readonly OwnLab[]>([]);
   const [changing, setChanging] = useState<{ name: string; how: 'rename' | 'delete' }>();
   const [said, setSaid] = useState('');
+  const [problem, setProblem] = useState('');
   const heading = useRef<HTMLHeadingElement>(null);
   const list = async (): Promise<void> => {
     setLabs(await ownLabs());
@@ -27,7 +29,8 @@ export function KeptLabs(props: { locale: Locale; nameInWords: (name: string) =>
   const rename = async (from: string, wanted: string): Promise<void> => {
     const others = labs.map(({ name }) => name).filter((name) => name !== from);
     const to = freeName(wanted.trim() || from, others);
-    if (to !== from) await renameLab(from, to);
+    if (to !== from && !(await renameLab(from, to))) return setProblem(w.notChanged[notStored.value ?? 'blocked']);
+    setProblem('');
     setSaid(fill(w.renamed, { name: to }));
     await changed();
   };
@@ -86,6 +89,11 @@ export function KeptLabs(props: { locale: Locale; nameInWords: (name: string) =>
           </li>
         ))}
       </ul>
+      {problem !== '' && (
+        <p class="in bad" role="alert">
+          {problem}
+        </p>
+      )}
       <p class="vh" role="status">
         {said}
       </p>
