@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
 import type { HostSpec } from '../../../../lab/index.ts';
@@ -26,8 +26,11 @@ export function Terminals(props: {
 }): JSX.Element {
   const { hosts, t, children } = props;
   const first = hosts[0]?.name ?? '';
-  const active = shownHost(hosts);
-  const opened = openedHosts.value.length > 0 ? openedHosts.value : [first];
+  // Hydration reuses the page's elements without correcting them, so the first render must match the built page.
+  const [isHydrated, setHydrated] = useState(false);
+  useLayoutEffect(() => setHydrated(true), []);
+  const active = isHydrated ? shownHost(hosts) : first;
+  const opened = isHydrated && openedHosts.value.length > 0 ? openedHosts.value : [first];
   const resizeText = (by: number): void => {
     fontSize.value = Math.max(sizes.min, Math.min(sizes.max, fontSize.value + by));
   };
