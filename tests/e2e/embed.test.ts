@@ -2,9 +2,10 @@ import { createServer } from 'node:http';
 import { pathToFileURL } from 'node:url';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { EmbeddedLab, openHost, type HostSite } from './embed-host.ts';
+import { test as base } from './fixtures.ts';
 
 const test = base.extend<{ host: (html: string, headers?: Record<string, string>) => Promise<string> }>({
   host: async ({ page }, use) => {
@@ -253,6 +254,33 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await again.start();
   await expect(large.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
   await expect(large.locator('.checks .ok')).toHaveCount(1);
+});
+
+test('Next step keeps the reader’s cluster after a solved step, and reports no step that nobody solved', async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  const steps = ['one', 'two', 'three'].map((id) => ({
+    id,
+    title: id,
+    checks: [['conv', id, 1]],
+    solution: [`docker service create -d --name ${id} nginx`],
+  }));
+  await host(`${element(baseURL, json(JSON.stringify({ hosts: 1, steps })))}<script>
+    completed = [];
+    document.querySelector('swarm-lab').addEventListener('complete', ({ detail }) => completed.push(detail.step));
+  </script>`);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await lab!.type(`echo mine > note; ${steps[0]!.solution[0]}`);
+  await expect.poll(() => page.evaluate('completed')).toEqual(['one']);
+  const next = lab!.frame.locator('.step-choice button').last();
+  await next.click();
+  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'two');
+  await lab!.type('cat note');
+  await lab!.expectRow(/^mine$/);
+  expect(await page.evaluate('completed')).toEqual(['one']);
 });
 
 test('a set-up that never ends is stopped with a message', async ({ page, host, baseURL }) => {

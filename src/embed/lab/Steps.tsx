@@ -8,7 +8,7 @@ import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
 import GoalBox from '../../site/components/lesson/GoalBox.tsx';
 import { Icon } from '../../site/components/icons.tsx';
 import { richText } from '../../site/components/RichText.tsx';
-import { labStep, openStep, shownStep, standing, stepAt } from '../../site/state/lesson.ts';
+import { labStep, nextStep, openStep, shownStep, standing, stepAt } from '../../site/state/lesson.ts';
 import type { Words } from '../words.ts';
 import { blocksOf } from './markup.ts';
 
@@ -75,7 +75,7 @@ function StepChoice({ steps, w }: { steps: readonly Step[]; w: Words }): JSX.Ele
         class={`btn icon s ${solved ? 'primary' : 'quiet'}`}
         aria-label={w.next}
         aria-disabled={at >= steps.length - 1}
-        onClick={() => to(at + 1)}
+        onClick={nextStep}
       >
         <Icon name="next" size={14} />
       </button>

@@ -146,8 +146,9 @@ const firstShown = (): string => stepShown() ?? lesson.value!.steps[0]!.id;
 function goToStep(walkthrough: Walkthrough<unknown>, view: View): void {
   isOwnCluster.value = givesOwnCluster;
   givesOwnCluster = false;
-  labStep.value = shownStep.value;
+  // In this order: otherwise the new step would have the old step's results for a moment.
   standing.value = undefined;
+  labStep.value = shownStep.value;
   advice.value = undefined;
   lastBefore = transcript.value.at(-1)?.id ?? lastBefore;
   preparing.value = true;
