@@ -61,6 +61,18 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ...bannedSyntax],
     },
   },
+  // The client runs in pages, frames and tests alike, so whatever it needs of a page is passed to it.
+  {
+    files: ['src/client/**/*.ts'],
+    ignores: ['src/client/storage/browser.ts'],
+    rules: {
+      'no-restricted-globals': [
+        'error',
+        ...'window document location history navigator localStorage sessionStorage indexedDB'.split(' '),
+        ...'addEventListener requestAnimationFrame matchMedia Worker BroadcastChannel'.split(' '),
+      ],
+    },
+  },
   {
     files: ['tests/**/*.ts', 'bench/**/*.ts'],
     rules: {

@@ -8,8 +8,9 @@ import path from 'node:path';
  */
 export const layers = {
   content: { may: ['lessons'] },
-  embed: { may: ['site', 'lessons', 'lab', 'sharing'], packages: 'any' },
-  site: { may: ['lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'], packages: 'any' },
+  embed: { may: ['site', 'client', 'lessons', 'lab', 'sharing'], packages: 'any' },
+  site: { may: ['client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'], packages: 'any' },
+  client: { may: ['lessons', 'lab', 'sharing'], packages: ['@preact/signals-core', 'idb'] },
   lessons: { may: ['lab'] },
   library: { may: ['lab', 'twin', 'sim'], packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'] },
   rehearsal: { may: ['lessons', 'lab', 'twin', 'api', 'sim'], packages: ['yaml'] },

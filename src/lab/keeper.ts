@@ -69,7 +69,6 @@ export class Keeper implements LabKeeper {
     if (!found) return undefined;
     this.#remove(found);
     found.lab.forget();
-    found.pace.setRate(1);
     this.#arrangeSoon();
     return found;
   }

@@ -80,8 +80,11 @@ export async function runCommand(
 
 /** Milliseconds of real time that one slice of work may take before the session handles new messages. */
 const sliceLimit = 8;
-/** Above this rate, time pauses after `idleLimit` without an input, so that no script takes minutes to replay. */
-const fastRate = 60;
+/**
+ * Above these rates, time pauses after `idleLimit` without an input, so that no script takes minutes to replay. Programs
+ * outside a served lab can use it without making inputs, so it gets more room than the lab of a page.
+ */
+const fastRate = { page: 1, served: 60 };
 const idleLimit: Micros = hour;
 
 /**
@@ -261,7 +264,7 @@ export class Pace {
 
   /** The time at which the lab pauses by itself. */
   #end(): Micros {
-    return this.#rate > fastRate ? this.#lastInput + idleLimit : Infinity;
+    return this.#rate > fastRate[this.#keepsUp ? 'served' : 'page'] ? this.#lastInput + idleLimit : Infinity;
   }
 
   /** Real milliseconds until the next event is due, at most a tenth of a second so that the clock on the page moves. */

@@ -124,14 +124,22 @@ export interface Script {
   lines: readonly ScriptLine[];
 }
 
+/** Options of the messages that start a lab. */
+interface Start {
+  /** Any number. `ready` and `failed` repeat it, so that messages of this lab can be told from those of earlier ones. */
+  run?: number;
+  /** The rate with which the lab starts; 1 when absent. */
+  rate?: number;
+}
+
 /** Messages to the lab. Only `input` is part of the script. */
 export type ToLab =
-  | { type: 'create'; header: LabHeader }
+  | ({ type: 'create'; header: LabHeader } & Start)
   /**
    * Replays a script up to a time (that of its last line when absent), then continues live. `goesOn`: the lines after that
    * time still come at theirs, until `branch`.
    */
-  | { type: 'replay'; script: Script; until?: Micros; goesOn?: boolean }
+  | ({ type: 'replay'; script: Script; until?: Micros; goesOn?: boolean } & Start)
   /** Forgets the lines of the replayed script that have not come yet. */
   | { type: 'branch' }
   /** Adds new lines to a replayed script, and runs up to a time. A page that watches another person's lab uses this. */
@@ -157,7 +165,7 @@ export type ToLab =
 
 /** Messages from the lab. */
 export type FromLab =
-  | { type: 'ready' }
+  | { type: 'ready'; run?: number }
   | { type: 'view'; view: View }
   | { type: 'patch'; patches: readonly Patch[] }
   | { type: 'terminal.output'; terminal: string; data: string }
@@ -181,10 +189,10 @@ export type FromLab =
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }
   | { type: 'script'; script: Script }
-  /** The virtual time and its rate, sent at most once a frame. */
-  | { type: 'clock'; now: Micros; rate: number }
+  /** The virtual time and its rate, and the number of events so far. Sent at most once a frame. */
+  | { type: 'clock'; now: Micros; rate: number; events: number }
   /** `missing`: code of the emulator could not be fetched. Otherwise it stopped with an error. */
-  | { type: 'failed'; message: string; missing?: true };
+  | { type: 'failed'; message: string; missing?: true; run?: number };
 
 /** The user's end of the connection to a lab. */
 export interface LabPort {

@@ -69,13 +69,12 @@ export class Run {
   send(send: (message: FromLab) => void, again = false): void {
     if (again) {
       this.#sent = 0;
-      send({ type: 'ready' });
       send({ type: 'view', view: this.#view });
     }
     const told = this.#told.slice(this.#sent);
     if (!this.isWhole) this.#told = [];
     this.#sent = this.#told.length;
     for (const message of told) send(message);
-    send({ type: 'clock', now: this.pace.now, rate: this.pace.rate });
+    send({ type: 'clock', now: this.pace.now, rate: this.pace.rate, events: this.lab.cluster.clock.steps });
   }
 }

@@ -26,8 +26,12 @@ export class LabSession {
   readonly #send: (message: FromLab) => void;
   readonly #options: LabOptions;
   #run: Run | undefined;
+  /** A lab that waits at its start for the first request. */
+  #anticipated: Run | undefined;
   /** Whether time stops when a command of an `exec` is done. */
   #stopsAfterExec = false;
+  /** The number that the latest `create` or `replay` has given its lab. */
+  #id: { run?: number } = {};
 
   constructor(options: LabOptions, send: (message: FromLab) => void) {
     this.#options = options;
@@ -39,23 +43,25 @@ export class LabSession {
     try {
       this.#handle(message);
     } catch (error) {
-      this.#send({ type: 'failed', message: describe(error) });
+      this.#send({ type: 'failed', message: describe(error), ...this.#id });
     }
   }
 
   #handle(message: ToLab): void {
+    if (message.type === 'create' || message.type === 'replay')
+      this.#id = message.run === undefined ? {} : { run: message.run };
     switch (message.type) {
       case 'create':
-        this.#show(this.create(message.header));
+        this.#show(this.#newRun(message.header), message.rate);
         return;
       case 'replay': {
         const { script } = message;
         const until = message.until ?? script.lines.at(-1)?.at ?? script.header.start;
-        const run = this.keeper?.take(script, until) ?? this.create(script.header);
+        const run = this.keeper?.take(script, until) ?? this.#newRun(script.header);
         const rest = script.lines.slice(run.lab.script().lines.length);
         run.lab.replay(message.goesOn ? rest : rest.filter(({ at }) => at <= until));
         run.pace.runTo(until);
-        this.#show(run);
+        this.#show(run, message.rate);
         return;
       }
       case 'branch':
@@ -98,6 +104,20 @@ export class LabSession {
     }
   }
 
+  /** Creates a lab ahead of time. The next `create` or `replay` uses it if it has the same header. */
+  anticipate(header: LabHeader): void {
+    this.#anticipated = this.create(header);
+    this.#anticipated.pace.setRate(0);
+  }
+
+  #newRun(header: LabHeader): Run {
+    const run = this.#anticipated;
+    this.#anticipated = undefined;
+    if (run && JSON.stringify(run.lab.header) === JSON.stringify(header)) return run;
+    run?.pace.dispose();
+    return this.create(header);
+  }
+
   /** Makes a lab that nobody sees yet. */
   create(header: LabHeader): Run {
     const run = new Run(
@@ -108,7 +128,8 @@ export class LabSession {
         this.keeper?.worked(worked);
       },
       (failed, error, missing) => {
-        if (failed === this.#run) this.#send({ type: 'failed', message: describe(error), ...(missing && { missing }) });
+        if (failed === this.#run)
+          this.#send({ type: 'failed', message: describe(error), ...(missing && { missing }), ...this.#id });
         else if (!missing) this.keeper?.drop(failed);
       },
     );
@@ -119,11 +140,14 @@ export class LabSession {
   }
 
   /** Makes a lab the one that the user sees. */
-  #show(run: Run): void {
+  #show(run: Run, rate = 1): void {
     const before = this.#run;
     this.#run = run;
     if (before && this.keeper) this.keeper.keep(before);
     else before?.pace.dispose();
+    this.#stopsAfterExec = false;
+    run.pace.setRate(rate);
+    this.#send({ type: 'ready', ...this.#id });
     run.send(this.#send, true);
   }
 

@@ -1,6 +1,6 @@
 import { catalogue, hub } from '../emulator/images/index.ts';
 import { LabSession } from './session.ts';
-import type { FromLab, ToLab } from './port.ts';
+import type { FromLab, LabHeader, ToLab } from './port.ts';
 import { prefetch } from './prefetch.ts';
 
 /* The lab of a page, in the Web Worker whose entry is worker.ts. */
@@ -24,6 +24,9 @@ const session = new LabSession({ images: catalogue(), hub }, (message) => {
   prompted = true;
   setTimeout(prefetch, drawing);
 });
+
+/** Creates a lab ahead of the page's request for it. */
+export const anticipate = (header: LabHeader): void => session.anticipate(header);
 
 /** Takes a message from the page. */
 export const receive = (message: ToLab): void => session.receive(message);

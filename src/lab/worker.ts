@@ -1,4 +1,4 @@
-import type { FromLab, ToLab } from './port.ts';
+import type { FromLab, LabHeader, ToLab } from './port.ts';
 
 /*
  * The entry of a page's Web Worker. Parts that are loaded later import the emulator's modules again, and WebKit
@@ -12,15 +12,13 @@ const scope = self as unknown as {
   onmessage: (event: { data: ToLab }) => void;
 };
 
-/**
- * The page can pass the first message as the worker's name: browsers deliver real messages only when the page's scripts
- * pause.
- */
-const early: ToLab[] = scope.name.startsWith('{') ? [JSON.parse(scope.name) as ToLab] : [];
+const early: ToLab[] = [];
 scope.onmessage = ({ data }) => early.push(data);
 
 import('./worker-lab.ts').then(
-  ({ receive }) => {
+  ({ receive, anticipate }) => {
+    // A page can pass the header of its lab as the worker's name, long before its scripts are ready to ask for the lab.
+    if (scope.name.startsWith('{')) anticipate(JSON.parse(scope.name) as LabHeader);
     for (const message of early) receive(message);
     scope.onmessage = ({ data }) => receive(data);
   },

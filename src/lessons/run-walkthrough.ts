@@ -24,7 +24,7 @@ export interface WalkthroughRun {
  */
 export function runWalkthrough(
   walkthrough: Walkthrough<unknown>,
-  { view, tracker, send, onDone }: { view: View; tracker?: Tracker; send: (input: Input) => void; onDone: () => void },
+  { view, tracker, send, onDone }: { view: View; tracker?: Tracker; send: (input: Input) => void; onDone?: () => void },
 ): WalkthroughRun {
   let current = tracker;
   /** ID of the execution that must finish before the walkthrough continues. */
@@ -43,7 +43,7 @@ export function runWalkthrough(
     for (let next = walkthrough.next(now); ; next = walkthrough.next(now)) {
       if (next.done) {
         done = true;
-        onDone();
+        onDone?.();
         return;
       }
       instructions++;

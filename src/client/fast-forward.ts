@@ -1,0 +1,49 @@
+import { signal } from '@preact/signals-core';
+import type { View } from '../lab/index.ts';
+import { unsettled } from '../lessons/waiting.ts';
+import type { LabController } from './controller.ts';
+import type { Micros } from './phase.ts';
+import type { LabRun } from './run.ts';
+
+const second: Micros = 1_000_000;
+/** Fast-forwarding ends when the cluster has been neither busy nor changing for `quietTime`, or at the limit. */
+const [quietTime, limit] = [2 * second, 120 * second];
+/** The page does not offer to skip a shorter wait. */
+const longWait = 3 * second;
+
+/** Runs time fast until the cluster has finished its work. */
+export class FastForward {
+  /** The cluster has been busy for a while, so the learner can only wait. */
+  readonly isWorthIt = signal(false);
+  readonly #lab: LabController;
+  readonly #onEnd: (hasSettled: boolean) => void;
+  #began: Micros = 0;
+
+  constructor(lab: LabController, onEnd: (hasSettled: boolean) => void) {
+    this.#lab = lab;
+    this.#onEnd = onEnd;
+    lab.eachRun((run) => this.#follow(run));
+  }
+
+  toggle(): void {
+    const { time, run, isReady } = this.#lab;
+    this.#began = run?.now ?? 0;
+    time.setFastForwarding(isReady && !time.isFastForwarding);
+  }
+
+  #follow(run: LabRun): void {
+    const { time } = this.#lab;
+    /** `since`: when the cluster became busy, or when it last changed. */
+    let last: { since: Micros; isBusy: boolean; swarm: View['swarm'] } | undefined;
+    run.on('view', (view) => {
+      const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view)];
+      const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
+      last = { since, isBusy, swarm };
+      this.isWorthIt.value = isBusy && now - since >= longWait;
+      const hasSettled = !isBusy && now - Math.max(since, this.#began) >= quietTime;
+      if (!time.isFastForwarding || (!hasSettled && now - this.#began < limit)) return;
+      time.setFastForwarding(false);
+      this.#onEnd(hasSettled);
+    });
+  }
+}

@@ -1,0 +1,82 @@
+import { signal } from '@preact/signals-core';
+import { hintLevels } from '../lessons/hints.ts';
+import { withAnswer, withHint, withPrediction, withStep, type Answer, type Progress } from '../lessons/progress.ts';
+import type { Question } from '../lessons/question.ts';
+import type { Lesson } from '../lessons/schema.ts';
+import type { ProgressStore } from './storage/progress-store.ts';
+
+/** What the learner has achieved in a lesson. Every change is stored at once. */
+export class LessonProgress {
+  readonly store: ProgressStore;
+  readonly #lesson: Lesson;
+  readonly #current;
+
+  constructor(lesson: Lesson, store: ProgressStore) {
+    this.store = store;
+    this.#lesson = lesson;
+    this.#current = signal(store.read(lesson));
+  }
+
+  get current(): Progress {
+    return this.#current.value;
+  }
+
+  /** Whether a step was ever solved, with or without its solution. */
+  isSolved(step: string): boolean {
+    const state = this.current.steps[step];
+    return state === 'solved' || state === 'shown';
+  }
+
+  /** The number of a step's hints that are open. The last one is the solution. */
+  hintLevel(step: string): number {
+    return this.current.hints[step] ?? 0;
+  }
+
+  answerTo(question: Question): Answer | undefined {
+    const place = this.questions().find((each) => each.question === question);
+    return place && this.current.answers?.[`${place.step}/${place.check}`];
+  }
+
+  /** The questions among the checks of a step, or of all steps. */
+  questions(ofStep?: string): { question: Question; step: string; check: number }[] {
+    return this.#lesson.steps
+      .filter(({ id }) => ofStep === undefined || id === ofStep)
+      .flatMap(({ id: step, checks }) =>
+        checks.flatMap(({ question }, check) => (question ? [{ question, step, check }] : [])),
+      );
+  }
+
+  openHint(step: string, level: number): void {
+    this.#update((progress) => withHint(progress, step, level));
+  }
+
+  predict(step: string, prediction: string, option: string): void {
+    this.#update((progress) => withPrediction(progress, step, prediction, option));
+  }
+
+  recordAnswer(question: Question, answer: Answer): void {
+    const place = this.questions().find((each) => each.question === question);
+    if (place) this.#update((progress) => withAnswer(progress, place.step, place.check, answer));
+  }
+
+  /** Forgets the answers to the questions of a step, or of all steps. */
+  forgetAnswers(ofStep?: string): void {
+    for (const { step, check } of this.questions(ofStep))
+      this.#update((progress) => withAnswer(progress, step, check, undefined));
+  }
+
+  recordStep(step: string, state: 'begun' | 'skipped' | 'solved'): void {
+    const wasShown = state === 'solved' && this.hintLevel(step) >= hintLevels;
+    this.#update((progress) => withStep(progress, step, wasShown ? 'shown' : state));
+  }
+
+  /** Remembers the step at which the lesson opens next time. */
+  recordPlace(step: string): void {
+    if (this.#lesson.steps.length > 1) this.#update((progress) => ({ ...progress, at: step }));
+  }
+
+  #update(change: (progress: Progress) => Progress): void {
+    this.#current.value = change(this.#current.peek());
+    this.store.write(this.#current.peek(), !this.#lesson.kind);
+  }
+}

@@ -1,0 +1,264 @@
+import { batch, signal } from '@preact/signals-core';
+import type { ScriptLine, View } from '../lab/index.ts';
+import { rightAnswer } from '../lessons/answers.ts';
+import type { Question } from '../lessons/question.ts';
+import type { Lesson, Step } from '../lessons/schema.ts';
+import { later, settledView } from '../lessons/settled-view.ts';
+import { createTracker, type Standing, type Tracker } from '../lessons/tracker.ts';
+import { begin, walkthroughTo, type Walkthrough } from '../lessons/walkthrough.ts';
+import type { LabController } from './controller.ts';
+import { LessonProgress } from './lesson-progress.ts';
+import type { LabRun } from './run.ts';
+import { markedStep, stepsIn } from './script.ts';
+import type { ProgressStore } from './storage/progress-store.ts';
+import { solutionKey, type SavedLab } from './storage/saved-lab.ts';
+
+/** The results of a step's checks. They carry the step's ID, so they can never be taken for those of another step. */
+export interface StepResults extends Standing {
+  readonly step: string;
+}
+
+/** The step that the page shows first. */
+export interface FirstStep {
+  readonly id: string;
+  /** `link`: an address names it; `progress`: the learner was there last; `default`: neither. */
+  readonly from: 'link' | 'progress' | 'default';
+}
+
+/** Why the learner's cluster was replaced. `skipped`: a step was left unsolved; `conflict`: the next set-up failed. */
+export type Rebuild = 'skipped' | 'conflict';
+
+/** The step that a run has reached. */
+interface Attempt {
+  readonly step: Step;
+  readonly tracker: Tracker;
+  /** Whether the step has been solved in this run. */
+  isSolved: boolean;
+}
+
+/** The page's clock may be this many microseconds behind the lab's. */
+const clockDelay = 1_000_000;
+
+/**
+ * Runs a lesson in a lab, on the site and in embeds alike. The text may show any step. The lab is at the step whose mark
+ * is the last in its script, and only that step's checks are evaluated. When the text is ahead, the lab catches up.
+ */
+export class LessonRunner {
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  /** The number of steps that a teacher has opened; undefined if all are open. */
+  readonly openSteps = signal<number | undefined>(undefined);
+  /** Set when the learner's cluster was replaced to reach a step. It is then the newest of the earlier labs. */
+  readonly rebuild = signal<Rebuild | undefined>(undefined);
+  readonly #lab: LabController;
+  readonly #shownStep;
+  readonly #labStep = signal<string | undefined>(undefined);
+  readonly #results = signal<StepResults | undefined>(undefined);
+  #origin: FirstStep['from'];
+  #attempt: Attempt | undefined;
+
+  constructor(lab: LabController, lesson: Lesson, store: ProgressStore, first: FirstStep) {
+    this.lesson = lesson;
+    this.progress = new LessonProgress(lesson, store);
+    this.#lab = lab;
+    this.#shownStep = signal(first.id);
+    this.#origin = first.from;
+    lab.eachRun((run) => this.#follow(run));
+  }
+
+  /** The step whose text is shown. */
+  get shownStep(): string {
+    return this.#shownStep.value;
+  }
+
+  /** The step that the lab is at; undefined until one has begun. */
+  get labStep(): string | undefined {
+    return this.#labStep.value;
+  }
+
+  /** The results of the lab's step; undefined during a replay or a preparation. */
+  get results(): StepResults | undefined {
+    return this.#results.value;
+  }
+
+  /** The results of a step, if the lab is at that step. */
+  resultsOf(step: string): StepResults | undefined {
+    return this.results?.step === step ? this.results : undefined;
+  }
+
+  /** The position of a step in the lesson; -1 if there is no such step. */
+  indexOf(step: string | undefined): number {
+    return this.lesson.steps.findIndex(({ id }) => id === step);
+  }
+
+  /** Whether a saved lab is continued. A link to a step that it never reached gets a new lab instead. */
+  accepts(saved: SavedLab): boolean {
+    return this.#origin !== 'link' || this.#stepsIn(saved.lines).includes(this.shownStep);
+  }
+
+  /** Brings a new lab to the step that is shown. */
+  setUp(view: View): Walkthrough<View> {
+    return walkthroughTo(this.lesson, this.shownStep, view);
+  }
+
+  /** Goes to a step. The lab stays as it is if it has already been there, and continues if it has solved the one before. */
+  goTo(step: string): void {
+    const [from, to] = [this.shownStep, this.indexOf(step)];
+    if (to < 0 || step === from || to >= (this.openSteps.value ?? Infinity)) return;
+    if (to === this.indexOf(from) + 1 && !this.progress.isSolved(from)) this.progress.recordStep(from, 'skipped');
+    this.#navigate(step);
+    this.#catchUp();
+  }
+
+  next(): void {
+    this.goTo(this.lesson.steps[this.indexOf(this.shownStep) + 1]?.id ?? '');
+  }
+
+  previous(): void {
+    const step = this.lesson.steps[this.indexOf(this.shownStep) - 1];
+    if (step) this.#navigate(step.id);
+  }
+
+  /** Starts the lab over at the beginning of a step. */
+  restartStep(step = this.shownStep): void {
+    this.progress.forgetAnswers(step);
+    this.#navigate(step);
+    this.rebuild.value = undefined;
+    this.#lab.restart();
+  }
+
+  /** Starts over at the first step. Solved steps stay solved. */
+  restartLesson(): void {
+    this.progress.forgetAnswers();
+    this.restartStep(this.lesson.steps[0]!.id);
+  }
+
+  /** Records an answer, and judges it by the lab's current state. If the lab is not ready, it is judged when it is. */
+  answer(question: Question, option: string): void {
+    const view = this.#lab.isReady ? this.#lab.run?.view : undefined;
+    this.progress.recordAnswer(question, { option, right: view && rightAnswer(question, view) === option });
+    if (view) this.#attempt?.tracker.answer(question, option);
+    this.#publish();
+  }
+
+  /** Whether the step's goal will be met without further input, as far as the page can tell. */
+  canOnlyWait(): boolean {
+    const view = this.#lab.run?.view;
+    if (!view || !this.#attempt) return false;
+    const settled = settledView(view);
+    return this.#attempt.tracker.wouldHold([settled, later(settled)]);
+  }
+
+  #navigate(step: string): void {
+    // A speed that suited one step would let hours pass in the next.
+    if (step !== this.shownStep) this.#lab.time.resetSpeed();
+    this.#origin = 'progress';
+    this.#show(step);
+  }
+
+  #show(step: string): void {
+    if (step === this.shownStep) return;
+    this.#shownStep.value = step;
+    this.progress.recordPlace(step);
+  }
+
+  #follow(run: LabRun): void {
+    this.#attempt = undefined;
+    batch(() => {
+      this.#results.value = this.#labStep.value = undefined;
+      if (run.origin === 'switch') this.rebuild.value = undefined;
+    });
+    // The text goes back with the lab. A lab that is reopened leads only if the page knows no better step.
+    const { phase } = this.#lab;
+    if (phase.is === 'replaying' && (run.origin !== 'restore' || this.#origin === 'default')) {
+      const last = this.#stepsIn(run.recording!.lines.filter(({ at }) => at <= phase.until)).at(-1);
+      if (last !== undefined) this.#show(last);
+    }
+    run.on('line', (line) => this.#readMark(run, line));
+    run.on('view', (view) => {
+      this.#attempt?.tracker.update(view);
+      this.#publish();
+    });
+    run.on('ready', () => {
+      const step = this.#attempt?.step.id;
+      if (step !== undefined) this.progress.recordStep(step, 'begun');
+      this.#repeatAnswers();
+      this.#publish();
+      this.#catchUp();
+    });
+  }
+
+  #readMark(run: LabRun, { input, at }: ScriptLine): void {
+    if (this.#attempt && markedStep(input, 'goal') === this.#attempt.step.id) this.#attempt.isSolved = true;
+    const step = this.#stepNamed(markedStep(input, 'step'));
+    if (!step || !run.view) return;
+    const tracker = createTracker(step, { ...run.view, clock: { ...run.view.clock, now: at } });
+    this.#attempt = { step, tracker, isSolved: false };
+    batch(() => {
+      this.#results.value = undefined;
+      this.#labStep.value = step.id;
+    });
+    // The past is being played back.
+    if (!this.#lab.isReady) return;
+    this.#show(step.id);
+    this.#repeatAnswers();
+  }
+
+  /** Answers are not part of the script, so new checks have to be told them. */
+  #repeatAnswers(): void {
+    for (const { question } of this.#attempt ? this.progress.questions(this.#attempt.step.id) : []) {
+      const given = this.progress.answerTo(question);
+      if (given) this.answer(question, given.option);
+    }
+  }
+
+  #publish(): void {
+    const attempt = this.#attempt;
+    if (!attempt || !this.#lab.isReady) return;
+    const { step, tracker } = attempt;
+    batch(() => {
+      if (tracker.standing.met && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
+      this.#results.value = { ...tracker.standing, step: step.id };
+    });
+  }
+
+  #recordSolved(attempt: Attempt): void {
+    const { id } = attempt.step;
+    const { header, autosave } = this.#lab;
+    const run = this.#lab.run!;
+    if (!attempt.isSolved) run.send({ type: 'mark', name: `goal ${id}` });
+    attempt.isSolved = true;
+    if (this.progress.isSolved(id)) return;
+    this.progress.recordStep(id, 'solved');
+    autosave.saveAs(solutionKey(this.lesson.id, id), { header, lines: [...run.lines], now: run.now + clockDelay });
+  }
+
+  /** Brings the lab to the step that is shown, if that is a later one. A busy lab does so as soon as it is ready. */
+  #catchUp(): void {
+    const [shown, reached] = [this.indexOf(this.shownStep), this.indexOf(this.labStep)];
+    const { isReady, phase } = this.#lab;
+    if (shown <= reached || !(isReady || phase.is === 'failed')) return;
+    const isSolved = this.#attempt !== undefined && (this.#attempt.isSolved || this.#attempt.tracker.standing.met);
+    if (!isReady || !isSolved || shown > reached + 1) return this.#rebuild('skipped');
+    batch(() => (this.#results.value = this.rebuild.value = undefined));
+    const step = this.lesson.steps[shown]!;
+    this.#lab.prepare(
+      (view) => begin(this.lesson, step, view),
+      () => this.#rebuild('conflict'),
+    );
+  }
+
+  #rebuild(reason: Rebuild): void {
+    if (this.#lab.run?.hasWork) this.rebuild.value = reason;
+    this.#lab.restart();
+  }
+
+  /** The steps of this lesson that began in a script. The lesson may have had other steps when it was recorded. */
+  #stepsIn(lines: readonly ScriptLine[]): string[] {
+    return stepsIn(lines).flatMap((name) => this.#stepNamed(name)?.id ?? []);
+  }
+
+  #stepNamed(name: string | undefined): Step | undefined {
+    return name === undefined ? undefined : this.lesson.steps.find(({ id, was }) => id === name || was === name);
+  }
+}

@@ -1,0 +1,112 @@
+import type { Input, ScriptLine } from '../lab/index.ts';
+import { hostOf } from './script.ts';
+
+/* The moments of a script that a learner can go back to. */
+
+export interface Moment {
+  /** The number of script lines before the moment. */
+  lineCount: number;
+  kind: 'command' | 'action' | 'step';
+  /** The command, the action (the type of the input, `unplug` or `plug`), or the step's ID. */
+  text: string;
+  /** The host; empty for a step. */
+  host: string;
+}
+
+const actions: ReadonlySet<Input['type']> = new Set([
+  'file.write',
+  'power',
+  'engine',
+  'link',
+  'link.quality',
+  'disk',
+  'clock',
+  'registry',
+  'request',
+]);
+
+/** An input's action, and the host, link or address that it applies to. */
+function actionOf(input: Input, next: Input | undefined): Pick<Moment, 'text' | 'host'> {
+  if (input.type === 'link' && next?.type === 'link' && next.between[0] === input.between[0])
+    return { text: input.cut ? 'unplug' : 'plug', host: input.between[0] };
+  return { text: input.type, host: placeOf(input) };
+}
+
+/**
+ * Whether an input came from the same press of a button as those before it: pulling a cable makes one `link` for each
+ * other host, and changing a link makes a `link`, a `link.quality`, and another `link` where only one direction is cut.
+ */
+function isSamePress(press: readonly Input[], input: Input): boolean {
+  const last = press.at(-1);
+  if (!last || !('between' in last) || !('between' in input)) return false;
+  const isLinkOf = (other: Input): boolean => 'between' in other && other.between.join() === input.between.join();
+  if (input.type === 'link.quality') return last.type === 'link' && !last.oneWay && isLinkOf(last);
+  if (input.oneWay) return last.type === 'link.quality' && isLinkOf(last);
+  const isCable =
+    last.type === 'link' && !last.oneWay && last.cut === input.cut && last.between[0] === input.between[0];
+  return isCable && !press.some(isLinkOf);
+}
+
+/** The host, link or address that an input names. */
+function placeOf(input: Input): string {
+  if ('host' in input) return input.host;
+  if ('between' in input) return input.between.join(' – ');
+  return input.type === 'request' ? input.url : '';
+}
+
+/**
+ * The moments before each command and each action on the map, and the beginnings of the steps; oldest first. Typed text is a
+ * command once Enter or Ctrl-C follows it.
+ */
+export function moments(lines: readonly ScriptLine[]): Moment[] {
+  let found: Moment[] = [];
+  const typed = new Map<string, { from: number; text: string }>();
+  let press: Input[] = [];
+  for (const [i, { input }] of lines.entries()) {
+    if (!actions.has(input.type)) press = [];
+    if (input.type === 'mark' && input.name.startsWith('step ')) {
+      // Ignore actions before the first step, which prepare it. In a challenge, the list would reveal what is broken.
+      if (!found.some(({ kind }) => kind === 'step')) found = found.filter(({ kind }) => kind === 'command');
+      found.push({ lineCount: i + 1, kind: 'step', text: input.name.slice('step '.length), host: '' });
+    } else if (input.type === 'request' && input.preview) continue;
+    else if (actions.has(input.type)) {
+      if (isSamePress(press, input)) press.push(input);
+      else {
+        press = [input];
+        found.push({ lineCount: i, kind: 'action', ...actionOf(input, lines[i + 1]?.input) });
+      }
+    } else if (input.type === 'terminal.input') {
+      const { terminal, data } = input;
+      const line = typed.get(terminal) ?? { from: i, text: '' };
+      line.text = afterKeys(line.text, data);
+      if (/[\r\x03]/.test(data)) {
+        typed.delete(terminal);
+        const text = line.text.trim();
+        if (text !== '') found.push({ lineCount: line.from, kind: 'command', text, host: hostOf(terminal) });
+      } else typed.set(terminal, line);
+    }
+  }
+  return found;
+}
+
+/** The text of a line after more keys: Backspace erases, and control keys are ignored. */
+function afterKeys(before: string, keys: string): string {
+  let text = before;
+  for (const key of keys.replaceAll(/\x1b\[?[\d;]*[A-Za-z~]?/g, '')) {
+    if (key === '\x7f') text = text.slice(0, -1);
+    else if (key === '\x15') text = '';
+    else if (key === '\x03') text = text === '' ? '^C' : text;
+    else if (key === '\r') text += ' ';
+    else if (key >= ' ') text += key;
+  }
+  return text;
+}
+
+/**
+ * The moment that undo returns to: before the last command or action of this step. Undefined where there is nothing to
+ * undo.
+ */
+export function lastMoment(all: readonly Moment[]): Moment | undefined {
+  const last = all.at(-1);
+  return last?.kind === 'step' ? undefined : last;
+}

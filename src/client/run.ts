@@ -1,0 +1,191 @@
+import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
+import { apply } from '../lab/patch.ts';
+import type { Micros } from './phase.ts';
+import { isByLearner, sameInput } from './script.ts';
+import type { SavedLab } from './storage/saved-lab.ts';
+
+/**
+ * Why a run was started. `new`: from nothing; `restore`: to bring back the lab that the page opens with; `switch`: to
+ * open an earlier lab; `rewind`: to go to another moment of the current lab.
+ */
+export type RunOrigin = 'new' | 'restore' | 'switch' | 'rewind';
+
+export interface TerminalSize {
+  readonly cols: number;
+  readonly rows: number;
+}
+
+interface RunEvents {
+  /** The first view, each change of it, and its clock once a virtual second. */
+  view: [view: View];
+  /** An input has been applied, whether it was just sent or is replayed. */
+  line: [line: ScriptLine];
+  output: [terminal: string, data: string];
+  /** The replay or the preparation is over, or the lab has left the past. Queued input is sent right after this. */
+  ready: [];
+}
+
+interface Terminal extends TerminalSize {
+  /** Undefined until the emulator has opened the terminal. */
+  openedAt: Micros | undefined;
+  output: string;
+}
+
+const second: Micros = 1_000_000;
+/** The characters of a terminal's output that are kept for a screen that is attached later. */
+const scrollback = 200_000;
+/** A terminal that has printed no prompt after this time takes keys anyway: its host may be off. */
+const promptTimeout: Micros = 500_000;
+
+/**
+ * One run of a lab in the emulator, as the page knows it. Starting over, undo and the timeline each start a new run, so
+ * everything that depends on a run is kept here or in its listeners, and nothing has to be reset.
+ */
+export class LabRun {
+  readonly header: LabHeader;
+  readonly origin: RunOrigin;
+  /** The inputs that the emulator has applied. */
+  readonly lines: ScriptLine[] = [];
+  /** The whole lab that this run replays. Undefined from the moment at which the run goes its own way. */
+  recording: SavedLab | undefined;
+  /** The latest view. Undefined until the emulator has started the run. */
+  view: View | undefined;
+  now: Micros;
+  /** The number of events that the emulator has run, which measures the work of a replay. */
+  events = 0;
+  /** Whether the learner has done anything that is worth saving. */
+  hasWork: boolean;
+  readonly #post: (message: ToLab) => void;
+  #listeners: { [K in keyof RunEvents]?: Set<(...values: RunEvents[K]) => void> } = {};
+  /** Inputs that were sent, but have not come back as lines yet. */
+  readonly #inFlight: Input[] = [];
+  readonly #terminals = new Map<string, Terminal>();
+  /** Each function takes a message, and returns whether it was waiting for it. Undefined means that the run is over. */
+  readonly #waiting = new Set<(message: FromLab | undefined) => boolean>();
+  #rate: number | undefined;
+  #hasEnded = false;
+
+  constructor(header: LabHeader, origin: RunOrigin, post: (message: ToLab) => void, recording?: SavedLab) {
+    this.header = header;
+    this.origin = origin;
+    this.#post = post;
+    this.recording = recording;
+    this.now = header.start;
+    this.hasWork = recording?.lines.some(isByLearner) ?? false;
+  }
+
+  /** Adds a listener for as long as the run lasts. Returns a function that removes it earlier. */
+  on<K extends keyof RunEvents>(type: K, listener: (...values: RunEvents[K]) => void): () => void {
+    const listeners: Set<typeof listener> = this.#listeners[type] ?? new Set();
+    this.#listeners = { ...this.#listeners, [type]: listeners.add(listener) };
+    return () => listeners.delete(listener);
+  }
+
+  emit<K extends keyof RunEvents>(type: K, ...values: RunEvents[K]): void {
+    // A listener may start another run. The remaining listeners must then hear no more of this one.
+    for (const listener of [...(this.#listeners[type] ?? [])]) if (!this.#hasEnded) listener(...values);
+  }
+
+  /** Whether the emulator has applied every input that was sent. */
+  get isInSync(): boolean {
+    return this.#inFlight.length === 0;
+  }
+
+  /** The applied lines, followed by the inputs that are on their way, as if they had been applied at this moment. */
+  linesWithInFlight(): readonly ScriptLine[] {
+    const { lines, now } = this;
+    if (this.isInSync) return lines;
+    return [...lines, ...this.#inFlight.map((input, i) => ({ at: now, seq: lines.length + i, input }))];
+  }
+
+  /** Sends an input at once. The learner's input goes through the controller's queue instead. */
+  send(input: Input): void {
+    this.#inFlight.push(input);
+    this.#noteTerminal(input);
+    this.#post({ type: 'input', input });
+  }
+
+  /** Calls back with the next message that passes a test, or with undefined if the run ends before that. */
+  await(isAnswer: (message: FromLab) => boolean, onAnswer: (message: FromLab | undefined) => void): void {
+    this.#waiting.add((message) => {
+      if (message && !isAnswer(message)) return false;
+      onAnswer(message);
+      return true;
+    });
+  }
+
+  /** The size of a terminal; undefined if it was never opened. */
+  sizeOf(terminal: string): TerminalSize | undefined {
+    return this.#terminals.get(terminal);
+  }
+
+  outputOf(terminal: string): string {
+    return this.#terminals.get(terminal)?.output ?? '';
+  }
+
+  /** Whether a terminal's shell is there to read keys. Earlier keys would be echoed twice. */
+  takesKeys(id: string): boolean {
+    const { openedAt, output = '' } = this.#terminals.get(id) ?? {};
+    return output !== '' || (openedAt !== undefined && (this.#rate === 0 || this.now - openedAt >= promptTimeout));
+  }
+
+  receive(message: FromLab): void {
+    if (message.type === 'view') this.#show(message.view);
+    else if (message.type === 'patch' && this.view) this.#show(apply(this.view, message.patches));
+    else if (message.type === 'clock') this.#tick(message);
+    else if (message.type === 'script.line') this.#addLine(message.line);
+    else if (message.type === 'terminal.output') this.#print(message.terminal, message.data);
+    for (const take of this.#waiting) if (take(message)) this.#waiting.delete(take);
+  }
+
+  /** Gives up waiting for answers, because the emulator will send none. */
+  abandonAnswers(): void {
+    for (const take of this.#waiting) take(undefined);
+    this.#waiting.clear();
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    this.abandonAnswers();
+  }
+
+  #show(view: View): void {
+    this.view = view;
+    this.now = Math.max(this.now, view.clock.now);
+    this.emit('view', view);
+  }
+
+  #tick({ now, rate, events }: Extract<FromLab, { type: 'clock' }>): void {
+    this.now = Math.max(this.now, now);
+    this.events = events;
+    this.#rate = rate;
+    const { view } = this;
+    // Some checks measure time, so they need a new view even when nothing else changes.
+    if (view && now - view.clock.now >= second) this.#show({ ...view, clock: { ...view.clock, now } });
+  }
+
+  #addLine(line: ScriptLine): void {
+    const { input } = line;
+    if (this.#inFlight[0] && sameInput(this.#inFlight[0], input)) this.#inFlight.shift();
+    else this.#noteTerminal(input);
+    if (input.type === 'terminal.open') this.#terminals.get(input.terminal)!.openedAt ??= line.at;
+    this.lines.push(line);
+    this.now = Math.max(this.now, line.at);
+    this.emit('line', line);
+  }
+
+  #noteTerminal(input: Input): void {
+    if (input.type !== 'terminal.open' && input.type !== 'terminal.resize') return;
+    const { terminal, cols, rows } = input;
+    const known = this.#terminals.get(terminal);
+    if (known || input.type === 'terminal.open')
+      this.#terminals.set(terminal, { openedAt: undefined, output: '', ...known, cols, rows });
+  }
+
+  #print(id: string, data: string): void {
+    const terminal = this.#terminals.get(id);
+    if (terminal) terminal.output += data;
+    if (terminal && terminal.output.length > 2 * scrollback) terminal.output = terminal.output.slice(-scrollback);
+    this.emit('output', id, data);
+  }
+}

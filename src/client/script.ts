@@ -1,0 +1,35 @@
+import type { Input, LabHeader, Script, ScriptLine } from '../lab/index.ts';
+
+/* Questions about a lab's script. */
+
+/**
+ * Whether an input is of a kind that learners make. The page itself runs set-up commands, writes marks, opens terminals
+ * and previews published ports.
+ */
+export const isByLearner = ({ input }: { readonly input: Input }): boolean =>
+  !/^(exec|mark|terminal\.(open|resize|close))$/.test(input.type) && !(input.type === 'request' && input.preview);
+
+/** The ID of the step that a mark names. A `step` mark begins the step, and a `goal` mark says that it was solved. */
+export const markedStep = (input: Input, kind: 'step' | 'goal'): string | undefined =>
+  input.type === 'mark' && input.name.startsWith(`${kind} `) ? input.name.slice(kind.length + 1) : undefined;
+
+/** The steps that began in a script, in order. */
+export const stepsIn = (lines: readonly ScriptLine[]): string[] =>
+  lines.flatMap(({ input }) => markedStep(input, 'step') ?? []);
+
+/** The ID of the terminal that the page opens on a host. */
+export const terminalOf = (host: string): string => `tab:${host}`;
+
+export const hostOf = (terminal: string): string => terminal.replace(/^tab:/, '');
+
+/** Whether a lab with one header can replay the scripts of the other. */
+export const sameHeader = (a: LabHeader, b: LabHeader): boolean =>
+  JSON.stringify({ ...a, emulator: '' }) === JSON.stringify({ ...b, emulator: '' });
+
+export const sameInput = (a: Input, b: Input): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** Whether a script begins with all lines of another. */
+export const startsWith = (script: Script, prefix: Script): boolean =>
+  prefix.lines.length <= script.lines.length &&
+  sameHeader(script.header, prefix.header) &&
+  prefix.lines.every(({ at, input }, i) => at === script.lines[i]!.at && sameInput(input, script.lines[i]!.input));

@@ -1,0 +1,217 @@
+import { signal } from '@preact/signals-core';
+import type { Input } from '../../lab/index.ts';
+import { problemOf, type StorageProblem } from './backend.ts';
+import type { LabStore } from './lab-store.ts';
+import { versionOf, type LabWrite, type Version } from './lab-write.ts';
+import type { EarlierLab, SavedLab } from './saved-lab.ts';
+
+/** Messages between the tabs of one browser. A BroadcastChannel also works over plain http, where Web Locks do not. */
+export interface TabChannel {
+  postMessage: (name: string) => void;
+  addEventListener: (type: 'message', listener: (event: { data: unknown }) => void) => void;
+}
+
+/**
+ * A lab beyond these limits would take too long to replay. They count work, not time: an idle swarm of three hosts runs
+ * about 10,000 events an hour.
+ */
+const limits = { lines: 20_000, events: 5_000_000 };
+
+/**
+ * Keeps one page's lab in the store. Writes wait in an outbox until storage has taken them, so a write that fails is
+ * reported and tried again, and a page that closes can hand its outbox to the journal.
+ */
+export class Autosave {
+  /** Why the latest work is not stored; undefined if it is. */
+  readonly problem = signal<StorageProblem | undefined>(undefined);
+  /** The lab has outgrown the limits. Its last saved state stays. */
+  readonly isTooLarge = signal(false);
+  /** Another tab has opened the lab since. Work in this tab is then saved as an earlier lab. */
+  readonly isOpenElsewhere = signal(false);
+  /** The earlier labs, newest first. */
+  readonly earlier = signal<readonly EarlierLab[]>([]);
+  readonly #store: LabStore;
+  readonly #name: string;
+  readonly #tabs: TabChannel | undefined;
+  #outbox: LabWrite[] = [];
+  #writing: LabWrite | undefined;
+  #flushing: Promise<void> | undefined;
+  /** The page's lab as it was last loaded or put into the outbox. */
+  #latest: { lab: SavedLab; version: Version } | undefined;
+  /** The last lab that storage is known to have. */
+  #stored: SavedLab | undefined;
+  #lastStamp = 0;
+  /** The number of lines at which the lab outgrew the limits. */
+  #tooLargeAt = Infinity;
+
+  constructor(store: LabStore, name: string, tabs?: TabChannel) {
+    this.#store = store;
+    this.#name = name;
+    this.#tabs = tabs;
+  }
+
+  /** Makes this the tab that saves the lab, and loads it. Resolves to undefined if there is none, or storage fails. */
+  async load(): Promise<SavedLab | undefined> {
+    this.#tabs?.addEventListener('message', ({ data }) => {
+      if (data === this.#name) this.isOpenElsewhere.value = true;
+    });
+    this.#tabs?.postMessage(this.#name);
+    try {
+      const lab = await this.#store.load(this.#name);
+      this.#lastStamp = lab?.saved ?? 0;
+      void this.#listEarlier();
+      return lab;
+    } catch (error) {
+      this.problem.value = problemOf(error);
+      return undefined;
+    }
+  }
+
+  /** The page continues the loaded lab, so later saves may replace it. */
+  adopt(lab: SavedLab): void {
+    this.#stored = lab;
+    this.#latest = { lab, version: { key: this.#name, saved: lab.saved } };
+  }
+
+  /** @param events the number of events that a replay of the lab runs */
+  save(lab: SavedLab, events: number): void {
+    // A replay counts its events from zero again, so a lab stays too large until it has fewer lines.
+    const isTooLarge =
+      lab.lines.length > limits.lines || events > limits.events || lab.lines.length >= this.#tooLargeAt;
+    this.#tooLargeAt = isTooLarge ? Math.min(this.#tooLargeAt, lab.lines.length) : Infinity;
+    this.isTooLarge.value = isTooLarge;
+    if (isTooLarge) return;
+    const latest = this.#latest?.lab;
+    const hasNewLines = latest?.lines.length !== lab.lines.length || latest.lines.at(-1) !== lab.lines.at(-1);
+    // A tab in the background adds no earlier lab only because its clock has advanced.
+    const hasChanged = latest?.now !== lab.now || latest.picture?.host !== lab.picture?.host;
+    if (hasNewLines || (hasChanged && !this.isOpenElsewhere.peek())) this.#saveVersion(lab);
+    else this.#flush();
+  }
+
+  /** Turns the saved lab into an earlier lab, because the page is about to start another one. */
+  retire(): void {
+    const latest = this.#latest;
+    this.#latest = undefined;
+    this.#tooLargeAt = Infinity;
+    this.isTooLarge.value = false;
+    if (!latest) return;
+    if (latest.version.key !== this.#name) void this.#listEarlier();
+    else if (!this.isOpenElsewhere.peek()) this.#add(this.#name, 'earlier', latest.lab, latest.version);
+  }
+
+  /** Keeps the saved lab among the earlier ones, because the page is about to cut off its end. */
+  keepCopy(): void {
+    if (this.#latest?.version.key === this.#name) this.#add(this.#name, 'earlier', this.#latest.lab);
+    else this.#latest = undefined;
+  }
+
+  /** Makes an earlier lab the page's lab. */
+  switchTo({ key, lab }: EarlierLab): void {
+    this.#latest = { lab, version: { key, saved: lab.saved } };
+    this.#tooLargeAt = Infinity;
+    this.earlier.value = this.earlier.peek().filter((other) => other.key !== key);
+    this.#saveVersion(lab);
+  }
+
+  /** Stores a lab under a key of its own. */
+  saveAs(key: string, lab: SavedLab): void {
+    this.#add(key, 'plain', lab);
+  }
+
+  /** Makes this the tab that saves the lab again. The other tab's work becomes an earlier lab. */
+  takeOver(): void {
+    this.isOpenElsewhere.value = false;
+    this.#tabs?.postMessage(this.#name);
+    if (this.#latest) this.#saveVersion(this.#latest.lab);
+  }
+
+  /** Resolves when every write has been tried. */
+  flushed(): Promise<void> {
+    return this.#flushing ?? Promise.resolve();
+  }
+
+  /** Hands the outbox and the undelivered inputs to the journal. */
+  suspend(inputs: readonly Input[]): void {
+    const { journal } = this.#store;
+    journal.addInputs(this.#name, inputs);
+    for (const write of this.#outbox)
+      journal.addWrite(write, this.#outbox.find((other) => replaces(write, other))?.lab ?? this.#stored);
+  }
+
+  /** Takes back what `suspend` has handed to the journal, in this page or an earlier one. Returns the inputs. */
+  resume(): Input[] {
+    for (const write of this.#outbox) this.#store.journal.removeWrite(write);
+    return this.#store.journal.takeInputs(this.#name);
+  }
+
+  #saveVersion(lab: SavedLab): void {
+    const isElsewhere = this.isOpenElsewhere.peek();
+    const previous = this.#latest?.version;
+    // The other tab has loaded the current lab, so that one must stay.
+    const obsolete = isElsewhere && previous?.key === this.#name ? undefined : previous;
+    const write = this.#add(this.#name, isElsewhere ? 'earlier' : 'current', lab, obsolete);
+    this.#latest = { lab, version: versionOf(write) };
+  }
+
+  #add(name: string, as: LabWrite['as'], lab: SavedLab, obsolete?: Version): LabWrite {
+    // The time identifies the version, so it must grow even if the computer's clock is set back.
+    const saved = (this.#lastStamp = Math.max(this.#lastStamp + 1, Date.now()));
+    const write: LabWrite = { name, as, lab: { ...lab, saved }, replaces: obsolete };
+    this.#outbox.push(write);
+    this.#merge();
+    this.#flush();
+    return write;
+  }
+
+  /** Drops waiting writes that later ones make obsolete, so that the outbox stays short while storage is slow or full. */
+  #merge(): void {
+    const merged: LabWrite[] = [];
+    for (const write of this.#outbox) {
+      const at = merged.findIndex((other) => replaces(write, other) && ![write, other].includes(this.#writing!));
+      const [obsolete] = at < 0 ? [] : merged.splice(at, 1);
+      merged.push(obsolete ? { ...write, replaces: obsolete.replaces } : write);
+    }
+    this.#outbox = merged;
+  }
+
+  #flush(): void {
+    if (this.#outbox.length > 0) this.#flushing ??= this.#writeAll();
+  }
+
+  async #writeAll(): Promise<void> {
+    const failures = new Map<SavedLab, StorageProblem>();
+    const next = (): LabWrite | undefined => this.#outbox.find(({ lab }) => !failures.has(lab));
+    for (let write = next(); write; write = next()) {
+      this.#writing = write;
+      try {
+        const hasEarlierChanged = await this.#store.write(write);
+        this.#outbox = this.#outbox.filter((other) => other !== write);
+        this.#store.journal.removeWrite(write);
+        if (write.name === this.#name) this.#stored = write.lab;
+        if (hasEarlierChanged) await this.#listEarlier();
+      } catch (error) {
+        failures.set(write.lab, problemOf(error));
+      }
+      this.#writing = undefined;
+      this.#merge();
+    }
+    this.#flushing = undefined;
+    this.problem.value = this.#outbox.map(({ lab }) => failures.get(lab)).at(-1);
+  }
+
+  async #listEarlier(): Promise<void> {
+    // If this fails, the list stays as it is. No work is at risk.
+    const all = await this.#store.earlierLabs(this.#name).catch(() => this.earlier.peek());
+    this.#lastStamp = Math.max(this.#lastStamp, all[0]?.lab.saved ?? 0);
+    // While the lab is open elsewhere, this tab's own lab is among them.
+    const own = [this.#latest?.version, ...this.#outbox.map((write) => write.replaces)];
+    this.earlier.value = all.filter(({ key }) => !own.some((version) => version?.key === key));
+  }
+}
+
+/** Whether a write makes the version that another one stores obsolete. */
+function replaces(write: LabWrite, other: LabWrite): boolean {
+  const { key, saved } = versionOf(other);
+  return write.replaces?.key === key && write.replaces.saved === saved;
+}

@@ -1,0 +1,112 @@
+import { openDB, type IDBPDatabase } from 'idb';
+import {
+  problemOf,
+  StorageError,
+  type KeyValueStore,
+  type LabReader,
+  type LabTransaction,
+  type StorageBackend,
+} from './backend.ts';
+import type { SavedLab } from './saved-lab.ts';
+
+interface Schema {
+  labs: { key: string; value: SavedLab };
+}
+
+/** Milliseconds after which a database that does not open counts as blocked. Safari sometimes never answers. */
+const openTimeout = 10_000;
+
+/** The browser's storage: labs in IndexedDB, and small values in localStorage. */
+export class BrowserBackend implements StorageBackend {
+  readonly values = localValues;
+  #database: Promise<IDBPDatabase<Schema>> | undefined;
+  #hasAskedToPersist = false;
+
+  read<T>(work: (labs: LabReader) => Promise<T>): Promise<T> {
+    return this.#transact('readonly', work);
+  }
+
+  write<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {
+    this.#askToPersist();
+    return this.#transact('readwrite', work);
+  }
+
+  async #transact<T>(mode: 'readonly' | 'readwrite', work: (labs: LabTransaction) => Promise<T>): Promise<T> {
+    try {
+      const transaction = await this.#begin(mode as 'readwrite');
+      const { store } = transaction;
+      const result = work({
+        keys: async () => (await store.getAllKeys()).filter((key) => typeof key === 'string'),
+        get: async (key) => store.get(key),
+        put: async (key, lab) => store.put(lab, key),
+        delete: async (key) => store.delete(key),
+      });
+      // Some browsers report a lack of room only at the end of a transaction.
+      const [value] = await Promise.all([
+        result.catch((error: unknown) => abort(transaction, error)),
+        transaction.done,
+      ]);
+      return value;
+    } catch (error) {
+      throw new StorageError(problemOf(error), { cause: error });
+    }
+  }
+
+  async #begin(mode: 'readwrite') {
+    const database = await this.#open();
+    try {
+      return database.transaction('labs', mode);
+    } catch {
+      // The browser has closed the connection, as Safari does after some time in the background.
+      this.#database = undefined;
+      return (await this.#open()).transaction('labs', mode);
+    }
+  }
+
+  #open(): Promise<IDBPDatabase<Schema>> {
+    return (this.#database ??= new Promise<IDBPDatabase<Schema>>((resolve, reject) => {
+      const opening = openDB<Schema>('swarmbox', 1, {
+        upgrade: (database) => database.createObjectStore('labs'),
+        terminated: () => (this.#database = undefined),
+      });
+      const timer = setTimeout(() => reject(new Error('The database does not open.')), openTimeout);
+      void opening.then(resolve, reject).finally(() => clearTimeout(timer));
+    }).catch((error: unknown) => {
+      this.#database = undefined;
+      throw error;
+    }));
+  }
+
+  /** Asks the browser, once, to keep the site's storage when the disk runs low. */
+  #askToPersist(): void {
+    if (this.#hasAskedToPersist || !('storage' in navigator)) return;
+    this.#hasAskedToPersist = true;
+    navigator.storage.persist().catch(() => undefined);
+  }
+}
+
+/** Undoes the changes of a transaction whose work has failed, and passes the error on. */
+function abort(transaction: { abort: () => void }, error: unknown): never {
+  try {
+    transaction.abort();
+  } catch {
+    // The browser has already aborted it.
+  }
+  throw error;
+}
+
+/** Even reading the global `localStorage` throws where storage is blocked. */
+function withLocalStorage<T>(work: (storage: Storage) => T): T {
+  try {
+    return work(localStorage);
+  } catch (error) {
+    throw new StorageError(problemOf(error), { cause: error });
+  }
+}
+
+export const localValues: KeyValueStore = {
+  keys: () => withLocalStorage((storage) => Array.from({ length: storage.length }, (_, i) => storage.key(i)!)),
+  get: (key) => withLocalStorage((storage) => storage.getItem(key) ?? undefined),
+  set: (key, value) => withLocalStorage((storage) => storage.setItem(key, value)),
+  delete: (key) => withLocalStorage((storage) => storage.removeItem(key)),
+};

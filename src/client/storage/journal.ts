@@ -1,0 +1,109 @@
+import type { Input } from '../../lab/index.ts';
+import { isInput } from '../../lab/valid.ts';
+import { startsWith } from '../script.ts';
+import type { KeyValueStore, LabReader } from './backend.ts';
+import type { LabWrite } from './lab-write.ts';
+import { earlierKey, type SavedLab } from './saved-lab.ts';
+
+const prefixes = {
+  write: 'swarmbox unsaved ',
+  inputs: 'swarmbox unsent ',
+  /** Earlier releases left a whole lab under this prefix and its name. */
+  lab: 'swarmbox closed lab ',
+};
+
+/** The most writes that are kept for one name, so that a database which never works cannot fill up the journal. */
+const maxWrites = 8;
+
+/** A write whose first `omitted` lines are left out, because the version that it replaces has them. */
+type Entry = LabWrite & { readonly omitted?: number };
+
+/**
+ * What a closing page could not finish. A browser may end a page before its database has stored anything, but a small
+ * value is written at once. The next page moves these writes into the database, and delivers the inputs.
+ */
+export class Journal {
+  readonly #values: KeyValueStore;
+
+  constructor(values: KeyValueStore) {
+    this.#values = values;
+  }
+
+  /** @param base the stored lab that the write replaces, if it is known */
+  addWrite(write: LabWrite, base: SavedLab | undefined): void {
+    const lab = { ...write.lab, picture: undefined };
+    const store = (entry: Entry): boolean => this.#set(keyOf(write), entry);
+    const older = this.#keys(prefixes.write).filter((key) => key.replace(/^\D*\d+ /, '') === write.name);
+    for (const key of older.slice(0, 1 - maxWrites)) this.remove(key);
+    if (store({ ...write, lab }) || !base || !startsWith(lab, base)) return;
+    // There is room for a few megabytes, and a lab with files may be larger.
+    store({ ...write, lab: { ...lab, lines: lab.lines.slice(base.lines.length) }, omitted: base.lines.length });
+  }
+
+  removeWrite(write: LabWrite): void {
+    this.remove(keyOf(write));
+  }
+
+  /** The keys of all writes, oldest first. */
+  writeKeys(): string[] {
+    return [...this.#keys(prefixes.lab), ...this.#keys(prefixes.write)];
+  }
+
+  /** The write under a key, with all its lines. Undefined if it is gone or cannot be read. */
+  async readWrite(key: string, labs: LabReader): Promise<LabWrite | undefined> {
+    const value = this.#get(key);
+    const name = key.slice(prefixes.lab.length);
+    const entry = (key.startsWith(prefixes.lab) ? { name, as: 'current', lab: value } : value) as Entry | undefined;
+    if (!Array.isArray(entry?.lab?.lines)) return undefined;
+    const { omitted, ...write } = entry;
+    const { replaces } = write;
+    if (!omitted || !replaces) return write;
+    // Another tab may have turned that version into an earlier lab.
+    const candidates = [await labs.get(replaces.key), await labs.get(earlierKey(write.name, replaces.saved ?? 0))];
+    const base = candidates.find((lab) => lab && lab.saved === replaces.saved);
+    return base && { ...write, lab: { ...write.lab, lines: [...base.lines.slice(0, omitted), ...write.lab.lines] } };
+  }
+
+  addInputs(name: string, inputs: readonly Input[]): void {
+    if (inputs.length > 0) this.#set(prefixes.inputs + name, [...this.takeInputs(name), ...inputs]);
+  }
+
+  /** Returns the inputs that wait for a lab, and removes them. */
+  takeInputs(name: string): Input[] {
+    const inputs = this.#get(prefixes.inputs + name);
+    this.remove(prefixes.inputs + name);
+    return Array.isArray(inputs) ? inputs.filter(isInput) : [];
+  }
+
+  remove(key: string): void {
+    attempt(() => this.#values.delete(key));
+  }
+
+  #keys(prefix: string): string[] {
+    return (attempt(() => this.#values.keys()) ?? []).filter((key) => key.startsWith(prefix)).sort();
+  }
+
+  #get(key: string): unknown {
+    return attempt((): unknown => JSON.parse(this.#values.get(key) ?? 'null')) ?? undefined;
+  }
+
+  #set(key: string, value: unknown): boolean {
+    return (
+      attempt(() => {
+        this.#values.set(key, JSON.stringify(value));
+        return true;
+      }) ?? false
+    );
+  }
+}
+
+const keyOf = ({ name, lab }: LabWrite): string => `${prefixes.write}${String(lab.saved).padStart(15, '0')} ${name}`;
+
+/** The journal is a last resort. When it fails, the page is closing, and nobody is left to tell. */
+function attempt<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+import { signal } from '@preact/signals-core';
+import { mergeProgress, newProgress, parseProgress, serialize, type Progress } from '../../lessons/progress.ts';
+import type { Lesson } from '../../lessons/schema.ts';
+import { problemOf, type KeyValueStore, type StorageProblem } from './backend.ts';
+
+export const progressPrefix = 'swarmbox:progress:';
+
+/** The key of a lesson's progress. */
+export const progressKey = (lesson: string): string => progressPrefix + lesson;
+
+/** The key of the lesson that the learner worked on last. */
+export const lastLessonKey = 'swarmbox:last-lesson';
+
+/** Stores the learner's progress in lessons. */
+export class ProgressStore {
+  /** Why the latest progress is not stored; undefined if it is. */
+  readonly problem = signal<StorageProblem | undefined>(undefined);
+  readonly #values: KeyValueStore;
+
+  constructor(values: KeyValueStore) {
+    this.#values = values;
+  }
+
+  read(lesson: Lesson): Progress {
+    try {
+      return parseProgress(this.#values.get(progressKey(lesson.id)), lesson);
+    } catch (error) {
+      this.problem.value = problemOf(error);
+      return newProgress(lesson.id);
+    }
+  }
+
+  /**
+   * Stores progress. Whatever another tab or another version of the lesson has achieved is kept.
+   *
+   * @param isInCourse whether the course continues from this lesson, which it does not from a challenge or a guide
+   */
+  write(progress: Progress, isInCourse: boolean): void {
+    const key = progressKey(progress.lesson);
+    try {
+      const merged = mergeProgress(progress, storedProgress(this.#values.get(key), progress.lesson));
+      // Restarting a step removes its answers, so the stored ones must not come back.
+      this.#values.set(key, serialize({ ...merged, answers: progress.answers ?? {} }));
+      if (isInCourse) {
+        this.#values.set(lastLessonKey, progress.lesson);
+        // LookBack.astro reads this at the beginning of a lesson.
+        this.#values.set('swarmbox:last-day', new Date().toDateString());
+      }
+      this.problem.value = undefined;
+    } catch (error) {
+      this.problem.value = problemOf(error);
+    }
+  }
+}
+
+/** Stored progress, including steps that the lesson may not have. Opening the lesson leaves out what is invalid. */
+export function storedProgress(text: string | undefined, lesson: string): Progress {
+  try {
+    const stored: unknown = JSON.parse(text ?? '{}');
+    const { steps, hints, ...rest } = (typeof stored === 'object' ? { ...stored } : {}) as Partial<Progress>;
+    return { ...newProgress(lesson), ...rest, steps: { ...steps }, hints: { ...hints } };
+  } catch {
+    return newProgress(lesson);
+  }
+}

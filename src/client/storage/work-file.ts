@@ -1,0 +1,144 @@
+import { isPlain } from '../../lab/checks.ts';
+import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
+import { mergeProgress } from '../../lessons/progress.ts';
+import { fromText, SharingError, toText } from '../../sharing/index.ts';
+import { startsWith, stepsIn } from '../script.ts';
+import type { KeyValueStore, LabTransaction } from './backend.ts';
+import type { LabStore } from './lab-store.ts';
+import { applyWrite } from './lab-write.ts';
+import { progressKey, progressPrefix, storedProgress } from './progress-store.ts';
+import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
+
+/*
+ * Everything that a learner has in this browser as one file: progress, results of challenges, settings, and the labs
+ * with their files. The file is JSON:
+ *
+ *   swarmbox  1, the format
+ *   saved     when it was written, ISO 8601
+ *   stored    what the site keeps in localStorage, by key
+ *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/sharing.md)
+ */
+
+const workFile = record({
+  stored: entries(anything),
+  labs: list(record({ name: text(), saved: count, lab: text() })),
+});
+
+/** Why a file is refused. `other`: it is another kind of file; `damaged`: it is incomplete; `newer`: of a later release. */
+export type WorkFault = 'other' | 'damaged' | 'newer';
+
+export class WorkFileError extends Error {
+  readonly fault: WorkFault;
+
+  constructor(fault: WorkFault, options?: ErrorOptions) {
+    super(`The file with saved work cannot be read: ${fault}`, options);
+    this.fault = fault;
+  }
+}
+
+/** The membership in a class is left out: in two browsers, both would act as the same learner. */
+const isExported = (key: string): boolean =>
+  key === 'starlight-theme' || (key.startsWith('swarmbox:') && !/^swarmbox:class(-left)?$/.test(key));
+
+/** The limits of links do not apply: whatever the browser could store must fit into its backup. */
+const textOptions = { unlimited: true };
+
+/**
+ * Writes all of the learner's work as the text of a file. `skipped` names the labs that are too damaged to be written.
+ * @throws StorageError
+ */
+export async function exportWork(store: LabStore): Promise<{ text: string; skipped: string[] }> {
+  const { values } = store;
+  const stored = Object.fromEntries(values.keys().flatMap((key) => (isExported(key) ? [[key, values.get(key)]] : [])));
+  const labs: Read<typeof workFile>['labs'][number][] = [];
+  const skipped: string[] = [];
+  for (const name of await store.read((all) => all.keys())) {
+    const lab = await store.load(name);
+    if (!lab) continue;
+    try {
+      const { now, saved = 0, header, lines } = lab;
+      labs.push({ name, saved, lab: await toText({ script: { header, lines }, until: now }, textOptions) });
+    } catch {
+      skipped.push(name);
+    }
+  }
+  const file = { swarmbox: 1, saved: new Date().toISOString(), stored, labs };
+  return { text: `${JSON.stringify(file, undefined, 1)}\n`, skipped };
+}
+
+/** What an import has added. `skipped` names the labs that could not be read, or for which there was no room. */
+export interface ImportResult {
+  readonly lessons: number;
+  readonly labs: number;
+  readonly skipped: readonly { readonly name: string; readonly cause: unknown }[];
+}
+
+/**
+ * Adds the work in a file to this browser. If both have a lab of the same name, the newer one is opened from now on, and
+ * the other becomes an earlier lab. A lab that cannot be added does not keep the rest from being added.
+ *
+ * @throws WorkFileError if the file as a whole cannot be read; StorageError if not even the progress can be stored
+ */
+export async function importWork(store: LabStore, source: string): Promise<ImportResult> {
+  const file = parse(source);
+  for (const [key, value] of Object.entries(file.stored)) addValue(store.values, key, value);
+  const skipped: { name: string; cause: unknown }[] = [];
+  let labs = 0;
+  for (const { name, saved, lab: packed } of file.labs)
+    try {
+      const { script, until } = await fromText(packed, textOptions);
+      const lab = { ...script, now: until, saved };
+      if (await store.update((all) => addLab(all, name, lab))) placeAtStepOf(store.values, name, lab);
+      if (!parseEarlierKey(name) && !isSolutionKey(name) && !hasCurrentLab(name, file.labs)) labs++;
+    } catch (cause) {
+      if (cause instanceof SharingError && cause.fault === 'newer') throw new WorkFileError('newer', { cause });
+      skipped.push({ name, cause });
+    }
+  return { lessons: Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length, labs, skipped };
+}
+
+/** A named lab has up to two entries, but counts once. */
+const hasCurrentLab = (key: string, labs: readonly { name: string }[]): boolean =>
+  key.startsWith('start ') && labs.some(({ name }) => name === `lab ${key.slice('start '.length)}`);
+
+function parse(source: string): { stored: Record<string, string>; labs: Read<typeof workFile>['labs'] } {
+  let value: unknown;
+  try {
+    value = JSON.parse(source.replace(/^\ufeff/, ''));
+  } catch (error) {
+    throw new WorkFileError(/^\s*\{\s*"swarmbox"/.test(source) ? 'damaged' : 'other', { cause: error });
+  }
+  const format = isPlain(value) ? value['swarmbox'] : undefined;
+  if (typeof format !== 'number') throw new WorkFileError('other');
+  if (format !== 1) throw new WorkFileError('newer');
+  const file = read(workFile, value);
+  if (!file) throw new WorkFileError('damaged');
+  return { labs: file.labs, stored: readable(file.stored, (key) => (isExported(key) ? text() : undefined)) };
+}
+
+/** Adds a stored value of the file. If this browser has the key too, only progress is merged. */
+function addValue(values: KeyValueStore, key: string, value: string): void {
+  const own = values.get(key);
+  if (own === undefined) values.set(key, value);
+  else if (key.startsWith(progressPrefix)) {
+    const lesson = key.slice(progressPrefix.length);
+    values.set(key, JSON.stringify(mergeProgress(storedProgress(own, lesson), storedProgress(value, lesson))));
+  }
+}
+
+/** Returns whether the lab has taken the place of one that this browser had. */
+async function addLab(labs: LabTransaction, name: string, lab: SavedLab & { saved: number }): Promise<boolean> {
+  const own = await labs.get(name);
+  if (!own) await labs.put(name, lab);
+  if (!own || parseEarlierKey(name) || isSolutionKey(name) || (startsWith(own, lab) && own.now >= lab.now))
+    return false;
+  await applyWrite(labs, { name, as: 'current', lab }, true);
+  return lab.saved > (own.saved ?? 0);
+}
+
+/** Makes a lesson open at the last step that began in its lab. */
+function placeAtStepOf(values: KeyValueStore, lesson: string, { lines }: SavedLab): void {
+  const [stored, at] = [values.get(progressKey(lesson)), stepsIn(lines).at(-1)];
+  if (stored !== undefined && at !== undefined)
+    values.set(progressKey(lesson), JSON.stringify({ ...storedProgress(stored, lesson), at }));
+}

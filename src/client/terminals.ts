@@ -1,0 +1,133 @@
+import { signal } from '@preact/signals-core';
+import type { LabController } from './controller.ts';
+import type { LabRun, TerminalSize } from './run.ts';
+import { hostOf, terminalOf } from './script.ts';
+
+/** Displays the output of a terminal. */
+export interface TerminalScreen {
+  readonly write: (data: string) => void;
+  readonly clear: () => void;
+  readonly size: () => TerminalSize;
+  /** Scrolls to the newest output. */
+  readonly follow: () => void;
+}
+
+/** The terminals of a lab, one per host, and the screens that display them. A screen may be attached at any time. */
+export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
+  readonly #lab: LabController;
+  readonly #screens = new Map<string, Screen>();
+  readonly #active;
+  readonly #opened;
+  #hasLearnerChosen = false;
+
+  constructor(lab: LabController) {
+    this.#lab = lab;
+    const first = lab.header.topology.hosts[0]?.name ?? '';
+    this.#active = signal(first);
+    this.#opened = signal<readonly string[]>([first]);
+    lab.eachRun((run) => this.#follow(run));
+  }
+
+  /** The host whose terminal is in front. */
+  get active(): string {
+    return this.#active.value;
+  }
+
+  /** The hosts that need a screen. */
+  get opened(): readonly string[] {
+    return this.#opened.value;
+  }
+
+  /** Brings a host's terminal to the front. */
+  show(host: string): void {
+    this.#hasLearnerChosen = true;
+    this.#activate(host);
+  }
+
+  /** Sends keys to a host's terminal. Returns false if the lab refuses them. */
+  type(host: string, data: string): boolean {
+    this.#screens.get(host)?.follow();
+    return this.#lab.send({ type: 'terminal.input', terminal: terminalOf(host), data });
+  }
+
+  /** Shows a host's terminal, types a command and presses Enter. */
+  runCommand(host: string, command: string): void {
+    this.show(host);
+    this.type(host, `${command.trim().replaceAll('\n', '\r')}\r`);
+  }
+
+  /** The keys that were typed on a host, and still wait for the lab. */
+  queuedKeys(host: string): string {
+    return this.#lab.queue.keysFor(terminalOf(host));
+  }
+
+  screenOf(host: string): Screen | undefined {
+    return this.#screens.get(host);
+  }
+
+  /** Connects a screen, which first gets all output so far. Returns a function that disconnects it. */
+  attach(host: string, screen: Screen): () => void {
+    this.#screens.set(host, screen);
+    const output = this.#lab.run?.outputOf(terminalOf(host));
+    if (output) screen.write(output);
+    this.fit(host);
+    return () => this.#screens.get(host) === screen && this.#screens.delete(host);
+  }
+
+  /** Opens a host's terminal in the lab, or gives it the size of its screen. Only a live lab is changed. */
+  fit(host: string): void {
+    const { run, phase, isReadOnly } = this.#lab;
+    const size = this.#screens.get(host)?.size();
+    if (!run || !size || phase.is !== 'live' || isReadOnly) return;
+    const terminal = terminalOf(host);
+    const [cols, rows] = [Math.min(size.cols, 1000), Math.min(size.rows, 1000)];
+    const known = run.sizeOf(terminal);
+    if (!known) run.send({ type: 'terminal.open', terminal, host, cols, rows });
+    else if (known.cols !== cols || known.rows !== rows) run.send({ type: 'terminal.resize', terminal, cols, rows });
+  }
+
+  #follow(run: LabRun): void {
+    for (const screen of this.#screens.values()) screen.clear();
+    this.#showRecorded(run);
+    run.on('output', (terminal, data) => this.#screens.get(hostOf(terminal))?.write(data));
+    run.on('line', ({ input }) => {
+      // While the past is played back, the learner sees the terminal that is being typed in.
+      if (input.type === 'terminal.input' && this.#lab.phase.is === 'past') this.#activate(hostOf(input.terminal));
+    });
+    run.on('ready', () => {
+      for (const host of this.#screens.keys()) this.fit(host);
+    });
+    const stop = run.on('ready', () => {
+      stop();
+      if (run.origin === 'new') this.#showPoweredHost(run);
+    });
+  }
+
+  /** Opens the terminals that a replay uses. A lab that is reopened also shows the one that was in front. */
+  #showRecorded({ recording, origin }: LabRun): void {
+    const inputs = recording?.lines.map(({ input }) => input) ?? [];
+    for (const input of inputs) if (input.type === 'terminal.open') this.#open(hostOf(input.terminal));
+    if (origin === 'rewind' || (origin === 'restore' && this.#hasLearnerChosen)) return;
+    const lastTyped = inputs.findLast((input) => input.type === 'terminal.input');
+    const host = recording?.picture?.host ?? (lastTyped && hostOf(lastTyped.terminal));
+    if (host !== undefined) this.#activate(host);
+  }
+
+  /** A step may begin with the first host switched off. */
+  #showPoweredHost({ view }: LabRun): void {
+    const powered = Object.values(view?.hosts ?? {}).find((host) => host.powered);
+    if (powered && view?.hosts[this.#active.peek()]?.powered === false) this.#activate(powered.name);
+  }
+
+  #activate(host: string): void {
+    if (this.#open(host)) this.#active.value = host;
+  }
+
+  /** Returns false if the lab has no such host: a script may come from anywhere. */
+  #open(host: string): boolean {
+    if (!this.#lab.header.topology.hosts.some(({ name }) => name === host)) return false;
+    const opened = this.#opened.peek();
+    if (!opened.includes(host)) this.#opened.value = [...opened, host];
+    return true;
+  }
+}

@@ -1,0 +1,134 @@
+import type { View } from '../lab/index.ts';
+import type { LabController } from './controller.ts';
+import { lastMoment, moments, type Moment } from './moments.ts';
+import { scriptEnd, type Micros } from './phase.ts';
+import type { LabRun } from './run.ts';
+import { markedStep, sameHeader } from './script.ts';
+import type { EarlierLab } from './storage/saved-lab.ts';
+import { createWatch, marksIn, type TimelineMark } from './timeline-marks.ts';
+
+/** The cluster at one moment, with the events since the sample before. */
+interface Sample {
+  view: View;
+  marks: readonly TimelineMark[];
+}
+
+const second: Micros = 1_000_000;
+/** At one sample a second, these cover more than an hour of changes. */
+const maxSamples = 5000;
+
+/** A lab's history: what happened when, and the ways back to it by the slider, by undo and through earlier labs. */
+export class Timeline {
+  readonly #lab: LabController;
+  /** The samples of the current run, in order. */
+  #samples: Sample[] = [];
+  /** The samples from before the learner went back. They cover the part of the script that the run has yet to reach. */
+  #ahead: readonly Sample[] = [];
+
+  constructor(lab: LabController) {
+    this.#lab = lab;
+    lab.eachRun((run) => this.#follow(run));
+  }
+
+  /** The time at which the timeline ends: the present, even if the learner has gone back. */
+  get end(): Micros {
+    const { phase, clock, run, header } = this.#lab;
+    if (phase.is === 'replaying') return phase.end ?? phase.until;
+    return scriptEnd(phase) ?? clock.value?.now ?? run?.now ?? header.start;
+  }
+
+  /** The moment that the lab shows, or the last one that it was asked to go to. */
+  get position(): Micros {
+    const { phase, clock, queue } = this.#lab;
+    const wanted = queue.lastMoment ?? (phase.is === 'replaying' ? phase.until : clock.value?.now);
+    return Math.min(wanted ?? Infinity, this.end);
+  }
+
+  /** The marks in order, from just before the learner's first action. */
+  marks(): TimelineMark[] {
+    const own = marksIn(this.#lab.lines);
+    const prepared = this.#preparedAt();
+    const first = own.find(({ kind, at }) => (kind === 'command' || kind === 'action') && at + 1 >= prepared);
+    return [...own, ...this.#allSamples().flatMap(({ marks }) => marks)]
+      .filter(({ at }) => first && at >= first.at)
+      .sort((a, b) => a.at - b.at);
+  }
+
+  /** The time of the next mark after a moment, or of the last one before it. */
+  nextMark(moment: Micros, direction: 1 | -1): Micros | undefined {
+    const marks = this.marks();
+    if (direction < 0) return marks.findLast(({ at }) => at < moment)?.at;
+    return marks.find(({ at }) => at > moment)?.at ?? this.end;
+  }
+
+  /** The cluster at two moments, and the tasks that failed in between. */
+  between(from: Micros, to: Micros): { before: View; after: View; failed: string[] } | undefined {
+    const all = this.#allSamples();
+    const before = all.findLast(({ view }) => view.clock.now <= from) ?? all[0];
+    const after = all.findLast(({ view }) => view.clock.now <= to);
+    const failed = all
+      .flatMap(({ marks }) => marks)
+      .flatMap(({ kind, at, text }) => (kind === 'failure' && at > from && at <= to ? [text] : []));
+    return before && after && { before: before.view, after: after.view, failed };
+  }
+
+  /** Shows the lab as it was at a moment. The end of the timeline leads back to the present. */
+  goTo(moment: Micros): void {
+    this.#lab.seek(moment >= this.end ? Infinity : Math.max(moment, this.#preparedAt()));
+  }
+
+  /** The moments that the learner can go back to, oldest first. */
+  moments(): Moment[] {
+    return moments(this.#lab.lines);
+  }
+
+  /** Undoes the last command or action of the current step. Returns it, or undefined if there is none. */
+  undo(): Moment | undefined {
+    const last = lastMoment(this.moments());
+    if (last) this.#lab.rewind(last.lineCount, this.#lab.lines[last.lineCount]!.at);
+    return last;
+  }
+
+  /** The earlier labs that this page can open, newest first. */
+  get earlierLabs(): EarlierLab[] {
+    return this.#lab.autosave.earlier.value.filter(({ lab }) => sameHeader(lab.header, this.#lab.header));
+  }
+
+  /**
+   * When the page handed the lab to the learner: at the last step that began before a terminal was opened. Before
+   * that, the page itself was solving earlier steps.
+   */
+  #preparedAt(): Micros {
+    let at = this.#lab.header.start;
+    for (const line of this.#lab.lines) {
+      if (line.input.type === 'terminal.open') break;
+      if (markedStep(line.input, 'step') !== undefined) at = line.at;
+    }
+    return at;
+  }
+
+  #follow(run: LabRun): void {
+    this.#ahead = run.origin === 'rewind' ? this.#allSamples() : [];
+    const samples: Sample[] = (this.#samples = []);
+    let watch: ReturnType<typeof createWatch> | undefined;
+    run.on('view', (view) => {
+      const marks = (watch ??= createWatch(view))(view);
+      const last = samples.at(-1);
+      if (last && last.view.swarm === view.swarm && last.view.hosts === view.hosts) return;
+      if (last && samples.length > 1 && view.clock.now - last.view.clock.now < second)
+        Object.assign(last, { view, marks: [...last.marks, ...marks] });
+      else if (samples.length < maxSamples) samples.push({ view, marks });
+    });
+    run.on('ready', () => {
+      if (!run.recording) this.#ahead = [];
+    });
+  }
+
+  #allSamples(): Sample[] {
+    const reached = this.#samples.at(-1)?.view.clock.now ?? 0;
+    const { run } = this.#lab;
+    const end = run?.recording?.now ?? 0;
+    const ahead = this.#ahead.filter(({ view: { clock } }) => clock.now > reached && clock.now <= end);
+    return [...this.#samples, ...ahead];
+  }
+}
