@@ -13,7 +13,7 @@ export default {
         'content/**/*.mdx',
         'src/lab/worker.ts',
         'src/rehearsal/worker.ts',
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing}.ts,lab/index.ts,lab/instead/*,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,missing}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/frame/Frame.astro',
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,stacks,way}.ts',

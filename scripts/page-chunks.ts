@@ -18,7 +18,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
   /** All that the prompt needs. */
   first: ['components/lab/boot.ts'],
   /** The components around the terminal, and the code that starts with the lab. */
-  components: ['components/lab/UpperPanes.tsx', 'components/lab/terminal/Terminals.tsx', 'components/lab/start.ts'],
+  components: ['components/lab/UpperPanes.tsx', 'components/lab/terminal/Terminals.tsx'],
 };
 
 export function pageChunks(): Rolldown.CodeSplittingOptions {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { globSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { rolldown, type OutputOptions, type Plugin } from 'rolldown';
+import { rolldown, type OutputOptions } from 'rolldown';
 import { build, type Rolldown } from 'vite';
 
 /*
@@ -16,20 +16,6 @@ const inEmbed = (file: string): string => `${root}src/embed/${file}`;
 /** Files by their path below `embed/v1/`. */
 export type BuiltFiles = ReadonlyMap<string, string | Uint8Array>;
 
-/**
- * Modules of the site that a module of the same name in lab/instead/ replaces. Embedded labs store nothing, for
- * example.
- */
-const replaced =
-  /\/src\/(?:site\/(?:state\/(?:saved-labs|keeps-labs|tabs|progress)|components\/(?:RichText|sharing\/ShareDialog))|lab\/open)\.tsx?$/;
-const instead: Plugin = {
-  name: 'swarmbox:instead',
-  async resolveId(id, importer) {
-    const found = await this.resolve(id, importer, { skipSelf: true });
-    return found && replaced.test(found.id) ? inEmbed(`lab/instead/${basename(found.id)}`) : found;
-  },
-};
-
 /** Builds a script that assigns its exports to a global variable. */
 async function script(input: string, output: OutputOptions = {}, external: RegExp[] = []): Promise<string> {
   const built = await rolldown({
@@ -37,7 +23,6 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     external,
     cwd: root,
     platform: 'browser',
-    plugins: [instead],
     transform: { define: { 'import.meta.env.SSR': 'false', 'process.env.NODE_ENV': '"production"' } },
     checks: { missingNameOptionForIifeExport: false },
   });

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { messages, type Locale } from '../../site/words/index.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
-import { startOf } from '../../lessons/starts.ts';
 import { LiveRegion } from '../../site/components/lab/LiveRegion.tsx';
 import { MapView } from '../../site/components/lab/map/MapView.tsx';
 import { PhoneInput } from '../../site/components/lab/terminal/PhoneInput.tsx';
@@ -10,15 +9,17 @@ import { Terminals } from '../../site/components/lab/terminal/Terminals.tsx';
 import { Tip } from '../../site/components/lab/terminal/Tip.tsx';
 import { TimeBar } from '../../site/components/lab/TimeBar.tsx';
 import { StepNotice } from '../../site/components/lesson/StepNotice.tsx';
-import { createPalette } from '../../site/derived/services.ts';
 import { view, whenCreated } from '../../site/state/connection.ts';
 import { lesson, openStep } from '../../site/state/lesson.ts';
 import { Header } from '../Header.tsx';
 import { HostCards } from '../HostCards.tsx';
 import { words } from '../words.ts';
 import { FileEditor } from './FileEditor.tsx';
+import { openFullSize, shareLab } from './full-size.ts';
 import type { ViewName } from './options.ts';
 import { Steps } from './Steps.tsx';
+import { useLab } from '../../site/components/lab/context.tsx';
+import { ShareButton } from '../../site/components/sharing/ShareButton.tsx';
 
 /** Whether a media query matches. It is updated when the frame's size changes. */
 function useMedia(query: string): boolean {
@@ -32,9 +33,6 @@ function useMedia(query: string): boolean {
   return holds;
 }
 
-let palette = createPalette();
-whenCreated(() => (palette = createPalette()));
-
 interface Props {
   exercise: Exercise;
   locale: Locale;
@@ -42,16 +40,22 @@ interface Props {
   controls: boolean;
   /** The step at which the lab starts, also after a reset. */
   first: string;
-  onFullSize: (event: MouseEvent) => void;
+  /** The exercise as the embedding page contains it; undefined for a lesson. */
+  source: string | undefined;
 }
 
 /** The site's lab in a frame: the cluster and the step beside the terminals, or only one of these. */
-export function EmbeddedLab({ exercise, locale, view: shown, controls, first, onFullSize }: Props): JSX.Element {
+export function EmbeddedLab({ exercise, locale, view: shown, controls, first, source }: Props): JSX.Element {
   const t = messages(locale);
   const w = words[locale];
-  const { hosts } = startOf(exercise.lesson.start);
+  const page = useLab();
+  const { hosts, lesson } = page;
+  const onFullSize = (event: MouseEvent): void => {
+    event.preventDefault();
+    void openFullSize(page, source);
+  };
   const roomy = useMedia('(min-width: 1000px) and (min-height: 600px)');
-  const now = view.value;
+  const { view: now, palette } = page.drawn;
   if (now) palette.learn(now);
   const map = shown === 'map' || roomy;
   const [esc, then, tab, leave] = t.leave;
@@ -60,14 +64,14 @@ export function EmbeddedLab({ exercise, locale, view: shown, controls, first, on
       <Header title={exercise.lesson.title[locale]} w={w} onFullSize={onFullSize} />
       <section class={`lab view-${shown} ${roomy ? 'roomy' : ''}`} aria-label={t.lab}>
         <div class="side">
-          <Steps exercise={exercise} first={first} locale={locale} w={w} />
+          <Steps exercise={exercise} locale={locale} w={w} />
           {!map && now && <HostCards view={now} palette={palette} t={t} w={w} live />}
         </div>
         {map && <MapView hosts={hosts} view={now} palette={palette} t={t} />}
-        <Terminals hosts={hosts} t={t}>
-          <Tip locale={locale} t={t} />
-          {(lesson.value?.steps[0]?.checks.length ?? 0) > 0 && <StepNotice locale={locale} />}
-          <PhoneInput hosts={hosts} t={t} />
+        <Terminals t={t}>
+          <Tip t={t} />
+          <StepNotice t={t} />
+          <PhoneInput t={t} />
           <p class="leave">
             <span>
               <kbd>{esc}</kbd> {then} <kbd>{tab}</kbd> {leave}
@@ -78,7 +82,11 @@ export function EmbeddedLab({ exercise, locale, view: shown, controls, first, on
         </Terminals>
         <FileEditor t={t} />
       </section>
-      {controls && <TimeBar t={t} onReset={() => openStep(first)} />}
+      {controls && (
+        <TimeBar t={t} onReset={() => lesson?.restartStep(first)}>
+          <ShareButton t={t} onClick={() => void shareLab(page, source)} />
+        </TimeBar>
+      )}
       <LiveRegion />
     </>
   );

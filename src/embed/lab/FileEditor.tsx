@@ -2,22 +2,25 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../site/words/index.ts';
 import { editFile, openEdits, opened, refused, saveFile } from '../../site/state/editor.ts';
 import { upperView } from '../../site/state/layout.ts';
+import { useLab } from '../../site/components/lab/context.tsx';
 
 /**
  * An editor for the file that `vi` or `nano` has opened. The site's editor would double the size of an embedded lab.
  */
 export function FileEditor({ t }: { t: Messages }): JSX.Element | null {
-  const file = opened.value;
+  const { editor, layout } = useLab();
+  const { upperView } = layout;
+  const file = editor.opened.value;
   if (upperView.value !== 'editor' || !file) return null;
-  const edits = openEdits();
+  const { edits } = editor;
   return (
     <section class="file" aria-label={t.editor}>
       <div class="row">
         <b class="mono clip grow">
           {file.host}:{file.path}
         </b>
-        {refused.value && <span class="bad">{t.savedElsewhere}</span>}
-        <button type="button" class="btn s primary" aria-disabled={!edits} onClick={saveFile}>
+        {editor.wasRefused.value && <span class="bad">{t.savedElsewhere}</span>}
+        <button type="button" class="btn s primary" aria-disabled={!edits} onClick={() => void editor.save()}>
           {t.save}
         </button>
         <button type="button" class="btn s" onClick={() => (upperView.value = 'map')}>
@@ -29,7 +32,7 @@ export function FileEditor({ t }: { t: Messages }): JSX.Element | null {
         aria-label={fill(t.editorOf, { path: file.path, host: file.host })}
         spellcheck={false}
         value={edits?.text ?? file.content ?? ''}
-        onInput={({ currentTarget }) => editFile(currentTarget.value)}
+        onInput={({ currentTarget }) => editor.edit(currentTarget.value)}
       />
     </section>
   );

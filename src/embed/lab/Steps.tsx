@@ -3,33 +3,35 @@ import { messages, type Locale } from '../../site/words/index.ts';
 import { condition } from '../../site/words/conditions/index.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
 import { firstHost } from '../../lessons/actions.ts';
-import type { Step } from '../../lessons/schema.ts';
 import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
-import GoalBox from '../../site/components/lesson/GoalBox.tsx';
+import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
 import { Icon } from '../../site/components/icons.tsx';
 import { richText } from '../../site/components/RichText.tsx';
 import { labStep, nextStep, openStep, shownStep, standing, stepAt } from '../../site/state/lesson.ts';
 import type { Words } from '../words.ts';
 import { blocksOf } from './markup.ts';
+import type { LessonRunner } from '../../client/lesson-runner.ts';
+import { useLesson } from '../../site/components/lab/context.tsx';
 
 /**
  * All steps with their texts and goals. As on a lesson's page, the document contains each of them, and `data-now` marks
  * the one that is shown.
  */
-export function Steps(props: { exercise: Exercise; first: string; locale: Locale; w: Words }): JSX.Element {
-  const { exercise, first, locale, w } = props;
+export function Steps(props: { exercise: Exercise; locale: Locale; w: Words }): JSX.Element {
+  const { exercise, locale, w } = props;
+  const runner = useLesson()!;
   const { steps } = exercise.lesson;
   // A lab without a task has a single step, whose title is already in the line above.
   const isFree = steps.length === 1 && steps[0]!.checks.length === 0 && exercise.texts.size === 0;
   return (
     <div class={isFree ? 'vh' : 'steps-side'}>
-      {steps.length > 1 && <StepChoice steps={steps} w={w} />}
+      {steps.length > 1 && <StepChoice runner={runner} w={w} />}
       {steps.map((step) => (
         <section
           key={step.id}
           class="step"
           data-step={step.id}
-          data-now={step.id === first ? '' : undefined}
+          data-now={step.id === runner.shownStep ? '' : undefined}
           aria-labelledby={`${step.id}-title`}
           lang={exercise.lang}
         >
@@ -49,13 +51,10 @@ export function Steps(props: { exercise: Exercise; first: string; locale: Locale
   );
 }
 
-function StepChoice({ steps, w }: { steps: readonly Step[]; w: Words }): JSX.Element {
-  const at = stepAt(shownStep.value);
-  const to = (index: number): void => {
-    const step = steps[index];
-    if (step) openStep(step.id);
-  };
-  const solved = labStep.value === shownStep.value && standing.value?.met === true;
+function StepChoice({ runner, w }: { runner: LessonRunner; w: Words }): JSX.Element {
+  const { steps } = runner.lesson;
+  const at = runner.indexOf(runner.shownStep);
+  const solved = runner.resultsOf(runner.shownStep)?.met === true;
   return (
     <div class="row step-choice">
       <button
@@ -63,7 +62,7 @@ function StepChoice({ steps, w }: { steps: readonly Step[]; w: Words }): JSX.Ele
         class="btn icon s quiet"
         aria-label={w.previous}
         aria-disabled={at <= 0}
-        onClick={() => to(at - 1)}
+        onClick={() => runner.previous()}
       >
         <Icon name="back" size={14} />
       </button>
@@ -75,7 +74,7 @@ function StepChoice({ steps, w }: { steps: readonly Step[]; w: Words }): JSX.Ele
         class={`btn icon s ${solved ? 'primary' : 'quiet'}`}
         aria-label={w.next}
         aria-disabled={at >= steps.length - 1}
-        onClick={nextStep}
+        onClick={() => runner.next()}
       >
         <Icon name="next" size={14} />
       </button>

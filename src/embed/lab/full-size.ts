@@ -3,56 +3,46 @@ import { clock } from '../../site/state/connection.ts';
 import { labPage } from '../../site/state/page.ts';
 import { lines, saveScript } from '../../site/state/script.ts';
 import { toText } from '../../sharing/index.ts';
-import { words } from '../words.ts';
+import { words, type Words } from '../words.ts';
+import type { LabPage } from '../../site/state/lab-page.ts';
 
-let exercise: string | undefined;
-
-/** Stores the exercise that the lab belongs to, for the lab's address. */
-export function takeAlong(source: string | undefined): void {
-  exercise = source;
+/** The address that opens a lab in its present state; undefined if the lab does not fit into one. */
+async function addressOf({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {
+  const script = { header: lab.header, lines: lab.lines };
+  const shared = { script, until: timeline.end, ...(exercise === undefined ? {} : { exercise }) };
+  const packed = await toText(shared).catch(() => undefined);
+  return packed && new URL(`#lab=${packed}`, location.href.replace(/[?#].*$/, '')).href;
 }
 
-/** The address that opens this lab in its present state. */
-async function addressOfLab(): Promise<string> {
-  saveScript();
-  const { header } = labPage();
-  const until = clock.value?.now ?? header.start;
-  const packed = await toText({
-    script: { header, lines: lines.value },
-    until,
-    ...(exercise === undefined ? {} : { exercise }),
-  });
-  return new URL(`#lab=${packed}`, location.href.replace(/[?#].*$/, '')).href;
-}
-
-/** Opens the lab in a window of its own. If the embedding page forbids that, shows the address to copy. */
-export async function openFullSize(): Promise<void> {
-  const address = await addressOfLab();
-  const opened = window.open(address);
+/** Opens a lab in a window of its own. If the embedding page forbids that, shows the address to copy. */
+export async function openFullSize(page: LabPage, exercise: string | undefined): Promise<void> {
+  const address = await addressOf(page, exercise);
+  const opened = address === undefined ? null : window.open(address);
   if (opened) opened.opener = null;
-  else showAddress(address, words[labPage().locale].blocked);
+  else showAddress(address, words[page.locale].blocked, words[page.locale]);
 }
 
-/** Shows the lab's address to copy. */
-export async function shareLab(): Promise<void> {
-  showAddress(await addressOfLab(), words[labPage().locale].share);
+/** Shows a lab's address to copy. */
+export async function shareLab(page: LabPage, exercise: string | undefined): Promise<void> {
+  showAddress(await addressOf(page, exercise), words[page.locale].share, words[page.locale]);
 }
 
-function showAddress(address: string, about: string): void {
-  const w = words[labPage().locale];
+/** Shows an address to copy. Without one, it says that the lab is too large. */
+function showAddress(address: string | undefined, about: string, w: Words): void {
   const dialog = document.createElement('dialog');
   dialog.className = 'address';
   dialog.setAttribute('aria-label', w.address);
   const text = document.createElement('p');
-  text.textContent = about;
+  text.textContent = address === undefined ? w.large : about;
   const field = document.createElement('input');
   field.readOnly = true;
-  field.value = address;
+  field.value = address ?? '';
+  field.hidden = address === undefined;
   field.setAttribute('aria-label', w.address);
   dialog.append(text, field);
   dialog.onclose = () => dialog.remove();
   document.body.append(dialog);
   dialog.showModal();
   field.select();
-  void copyText(address);
+  if (address !== undefined) void copyText(address);
 }

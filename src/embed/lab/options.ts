@@ -36,7 +36,7 @@ export interface RunningLab extends PageRequests {
 
 /** The reason why a lab cannot start, in words for the readers and authors of the embedding page. */
 export interface Refusal {
-  why: 'damaged' | 'mistakes';
+  why: 'damaged' | 'large' | 'mistakes';
   /** One line for each mistake. */
   mistakes: readonly string[];
 }

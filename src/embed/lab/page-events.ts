@@ -1,59 +1,61 @@
 import { effect } from '@preact/signals';
-import type { Exercise } from '../../lessons/exercise/index.ts';
+import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { firstHost } from '../../lessons/actions.ts';
+import type { Exercise } from '../../lessons/exercise/index.ts';
 import { hintLevels } from '../../lessons/hints.ts';
-import { failure, replaying, whenChanged, whenCreated } from '../../site/state/connection.ts';
-import { labStep, preparing, progress, shownStep, standing, stepAt } from '../../site/state/lesson.ts';
-import { missing } from '../../site/state/missing-code.ts';
-import { runCommand } from '../../site/state/terminals.ts';
+import type { LabPage } from '../../site/state/lab-page.ts';
 import type { LabEvent } from '../messages.ts';
 import { leftBeside } from './page-requests.ts';
 
 /** Sends the lab's events to the embedding page. */
-export function tellPage(lesson: Exercise['lesson'], tell: (event: LabEvent) => void): void {
-  const { steps } = lesson;
-  let checked = '';
-  let complete = '';
+export function tellPage(page: LabPage, runner: LessonRunner, tell: (event: LabEvent) => void): void {
+  const { lesson, progress } = runner;
   effect(() => {
-    const step = shownStep.value;
-    if (step !== '') tell({ type: 'step', step, index: stepAt(step), steps: steps.length });
+    const step = runner.shownStep;
+    tell({ type: 'step', step, index: runner.indexOf(step), steps: lesson.steps.length });
   });
+  let [checked, complete] = ['', ''];
   effect(() => {
-    const now = standing.value;
-    const step = labStep.value;
-    if (!now || preparing.value || now.verdicts.length === 0) return;
-    const met = now.verdicts.map((verdict) => verdict.met);
+    const { results } = runner;
+    if (!results || results.verdicts.length === 0) return;
+    const { step } = results;
+    const met = results.verdicts.map((verdict) => verdict.met);
     const key = JSON.stringify([step, met]);
-    if (key === checked) return;
+    if (key !== checked) tell({ type: 'check', step, met });
     checked = key;
-    tell({ type: 'check', step, met });
-    if (now.met && complete !== step) {
-      // This step's progress is stored only after this event.
-      const shown = (progress.value.hints[step] ?? 0) >= hintLevels;
-      tell({ type: 'complete', step, left: leftBeside(lesson, step), ...(shown ? { shown } : {}) });
+    const isComplete = results.met && progress.isSolved(step);
+    if (isComplete && complete !== step) {
+      const shown = progress.hintLevel(step) >= hintLevels;
+      tell({ type: 'complete', step, left: leftBeside(runner, step), ...(shown ? { shown } : {}) });
     }
-    complete = now.met ? step : '';
+    complete = isComplete ? step : '';
   });
+  let reported: string | undefined;
   effect(() => {
-    const message = failure.value ?? (missing.value && 'a part of the lab could not be loaded');
-    if (message !== undefined) tell({ type: 'error', message });
+    const message = errorOf(page);
+    if (message !== undefined && message !== reported) tell({ type: 'error', message });
+    reported = message;
   });
 }
 
-/** Calls `ready` once a terminal waits for input, and types the exercise's commands there, again in each new lab. */
-export function whenPrompted({ lesson, run }: Exercise, ready: () => void): void {
-  let prompted = false;
-  let typed = false;
-  whenCreated(() => {
-    prompted = false;
-    // The script of a replayed lab contains the commands.
-    typed = replaying.value;
-  });
-  whenChanged((view) => {
-    if (prompted || preparing.value || replaying.value) return;
-    if (!Object.values(view.terminals).some(({ idle }) => idle)) return;
-    prompted = true;
-    if (!typed) for (const line of run) runCommand(firstHost(lesson), line);
-    ready();
+function errorOf({ lab: { phase, isCodeMissing }, t }: LabPage): string | undefined {
+  const failure = phase.is === 'failed' ? phase.failure : undefined;
+  if (failure?.kind === 'crash') return failure.message;
+  if (failure?.kind === 'endless-setup') return t.endlessSetup;
+  return (failure ?? isCodeMissing.value) ? 'a part of the lab could not be loaded' : undefined;
+}
+
+/** Calls back once in each run, when a terminal waits for input. In a new lab, it first types the exercise's commands. */
+export function whenPrompted({ lab, terminals }: LabPage, { lesson, run: lines }: Exercise, then: () => void): void {
+  lab.eachRun((run) => {
+    let isPrompted = false;
+    const check = (): void => {
+      if (isPrompted || !lab.isReady || !Object.values(run.view?.terminals ?? {}).some(({ idle }) => idle)) return;
+      isPrompted = true;
+      if (run.origin === 'new') for (const line of lines) terminals.runCommand(firstHost(lesson), line);
+      then();
+    };
+    run.on('view', check);
+    run.on('ready', check);
   });
 }

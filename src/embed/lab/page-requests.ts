@@ -1,13 +1,15 @@
 import { effect, signal } from '@preact/signals';
 import { firstHost } from '../../lessons/actions.ts';
-import type { Lesson } from '../../lessons/schema.ts';
 import type { FromLab } from '../../lab/index.ts';
 import { input, replaying, whenAnswered, whenCreated } from '../../site/state/connection.ts';
-import { requestFile } from '../../site/state/host-files.ts';
 import { isSolved, labStep, preparing, shownStep, standing } from '../../site/state/lesson.ts';
 import { runCommand } from '../../site/state/terminals.ts';
 import type { CommandResult, LabRequest, SolvedStep } from '../messages.ts';
+import { readFile } from '../../client/files.ts';
+import type { LessonRunner } from '../../client/lesson-runner.ts';
+import type { LabPage } from '../../site/state/lab-page.ts';
 
+type CommandDone = Extract<FromLab, { type: 'exec.done' }>;
 type Asked<T extends LabRequest['type']> = Extract<LabRequest, { type: T }>;
 
 /** What the embedding page may ask of a running lab. All of it waits until the step has been prepared. */
@@ -21,8 +23,8 @@ export interface PageRequests {
 }
 
 /** The number of steps with conditions that are not solved, apart from this one. */
-export const leftBeside = ({ steps }: Lesson, step: string): number =>
-  steps.filter(({ id, checks }) => id !== step && checks.length > 0 && !isSolved(id)).length;
+export const leftBeside = ({ lesson, progress }: LessonRunner, step: string): number =>
+  lesson.steps.filter(({ id, checks }) => id !== step && checks.length > 0 && !progress.isSolved(id)).length;
 
 /** Resolves once a condition of signals holds. */
 function until(holds: () => boolean): Promise<void> {
@@ -37,16 +39,14 @@ function until(holds: () => boolean): Promise<void> {
 }
 
 /** @returns the requests, and the function to call whenever a new lab has its first prompt */
-export function answerPage(lesson: Lesson, hosts: readonly string[]): { requests: PageRequests; prompted: () => void } {
+export function answerPage(page: LabPage, runner: LessonRunner): { requests: PageRequests; prompted: () => void } {
+  const { lab, terminals } = page;
+  const { lesson } = runner;
+  const hosts = page.hosts.map(({ name }) => name);
   const hasPrompt = signal(false);
-  const ready = (): Promise<void> => until(() => hasPrompt.value && !preparing.value && !replaying.value);
+  const ready = (): Promise<void> => until(() => hasPrompt.value && lab.isReady);
   let count = 0;
-  const commands = new Map<string, (answer?: Extract<FromLab, { type: 'exec.done' }>) => void>();
-  whenAnswered('exec.done', (answer) => commands.get(answer.id)?.(answer));
-  whenCreated(() => {
-    hasPrompt.value = false;
-    for (const end of [...commands.values()]) end();
-  });
+  lab.eachRun(() => (hasPrompt.value = false));
   const known = (host = firstHost(lesson)): string => {
     if (hosts.includes(host)) return host;
     throw new Error(`no host "${host.slice(0, 60)}": ${hosts.join(', ')}`);
@@ -58,43 +58,36 @@ export function answerPage(lesson: Lesson, hosts: readonly string[]): { requests
   const requests: PageRequests = {
     type: async (line) => {
       await ready();
-      for (const each of line.split('\n')) runCommand(firstHost(lesson), each);
+      for (const each of line.split('\n')) terminals.runCommand(firstHost(lesson), each);
     },
     exec: async ({ line, host }) => {
       const on = known(host);
       await ready();
       const id = `page ${++count}`;
-      return new Promise((resolve, reject) => {
-        commands.set(id, (answer) => {
-          commands.delete(id);
-          if (answer) resolve({ stdout: answer.stdout, stderr: answer.stderr, exitCode: answer.exit });
-          else reject(new Error('exec: the lab has begun again'));
-        });
-        input({ type: 'exec', id, host: on, command: line });
-      });
+      const done = await lab.ask(
+        { type: 'input', input: { type: 'exec', id, host: on, command: line } },
+        (message): message is CommandDone => message.type === 'exec.done' && message.id === id,
+      );
+      if (!done) throw new Error('exec: the lab has begun again');
+      return { stdout: done.stdout, stderr: done.stderr, exitCode: done.exit };
     },
     read: async ({ path, host }) => {
       const [on, file] = [known(host), absolute(path)];
       await ready();
-      return new Promise((resolve) => {
-        const stop = whenAnswered('file', (answer) => {
-          if (answer.host !== on || answer.path !== file) return;
-          stop();
-          resolve(answer.content);
-        });
-        requestFile(on, file);
-      });
+      const answer = await readFile(lab, on, file);
+      if (!answer) throw new Error('read: the lab has begun again');
+      return answer.content;
     },
     write: async ({ path, content, host }) => {
       const [on, file] = [known(host), absolute(path)];
       await ready();
-      input({ type: 'file.write', host: on, path: file, content });
+      lab.send({ type: 'file.write', host: on, path: file, content });
     },
-    goal: async ({ step = shownStep.value || lesson.steps[0]!.id }) => {
+    goal: async ({ step = runner.shownStep }) => {
       if (!lesson.steps.some(({ id, checks }) => id === step && checks.length > 0))
         throw new Error(`no step "${step.slice(0, 60)}" with a goal`);
-      await until(() => isSolved(step) || (labStep.value === step && !preparing.value && standing.value?.met === true));
-      return { step, left: leftBeside(lesson, step) };
+      await until(() => runner.progress.isSolved(step));
+      return { step, left: leftBeside(runner, step) };
     },
   };
   return { requests, prompted: () => (hasPrompt.value = true) };

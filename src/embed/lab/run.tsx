@@ -1,38 +1,108 @@
-import { effect } from '@preact/signals';
 import { options as preact, render } from 'preact';
+import { stepsIn } from '../../client/script.ts';
+import { LabStore } from '../../client/storage/lab-store.ts';
+import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
-import { startOf } from '../../lessons/starts.ts';
-import { startLab } from '../../site/components/lab/follow.ts';
+import { headerFor } from '../../lessons/starts.ts';
+import type { SharedLab } from '../../sharing/index.ts';
+import { connectPage } from '../../site/components/lab/connect-page.ts';
+import { LabContext } from '../../site/components/lab/context.tsx';
 import { enterTerminal, shownFrame } from '../../site/components/lab/terminal/enter.ts';
-import { startCommandButtons } from '../../site/components/lesson/command-buttons.ts';
-import { unaided } from '../../site/state/advice.ts';
-import { openPageLab, replaying, startListening } from '../../site/state/connection.ts';
-import { labStep, openStep, preparing, startLesson } from '../../site/state/lesson.ts';
-import { openTerminals } from '../../site/state/terminals.ts';
-import type { Locale } from '../../site/words/index.ts';
+import { MarkupContext } from '../../site/components/RichText.tsx';
+import { LabPage } from '../../site/state/lab-page.ts';
+import { en } from '../../site/words/en.ts';
+import { setMessages, type Locale } from '../../site/words/index.ts';
+import { ko } from '../../site/words/ko.ts';
+import { asSaved } from '../fragment.ts';
 import { EmbeddedLab } from './EmbeddedLab.tsx';
-import { openFullSize, takeAlong } from './full-size.ts';
-import { stopEndlessSetup } from './endless-setup.ts';
-import { runIn } from './instead/open.ts';
-import type { LabOptions, RunningLab } from './options.ts';
-import { answerPage } from './page-requests.ts';
-import { tellPage, whenPrompted } from './page-events.ts';
+import { drawMarkup } from './markup-view.tsx';
 import { leaveWheel } from './mouse-wheel.ts';
+import type { LabOptions, RunningLab } from './options.ts';
+import { tellPage, whenPrompted } from './page-events.ts';
+import { answerPage } from './page-requests.ts';
+import { portTo } from './worker-port.ts';
 
-interface Prepared extends Pick<LabOptions, 'locale' | 'view' | 'controls' | 'worker' | 'startWorker' | 'tell'> {
+interface Prepared extends Omit<LabOptions, 'exercise'> {
   exercise: Exercise;
-  /** The step at which the lab starts, also after a reset. */
-  first: string;
-  /** Sets the language of the site's modules. */
-  speak: (locale: Locale) => void;
+  /** A lab from the frame's address, to continue. */
+  recorded: SharedLab | undefined;
   /** The exercise as the embedding page contains it; undefined for a lesson. */
   source: string | undefined;
 }
 
-/**
- * The site's parts are landmarks. The embedding page may contain several frames, so in a frame these parts become
- * groups.
- */
+/** Draws the lab and starts it. */
+export function run(options: Prepared): RunningLab {
+  const { exercise, source, view, controls, tell } = options;
+  const page = createPage(options);
+  const runner = page.lesson!;
+  /** The step at which the lab starts, also after a reset. */
+  const first = runner.shownStep;
+  const root = document.createElement('div');
+  root.className = 'frame';
+  const draw = (locale: Locale): void => {
+    setMessages({ ko, en }[locale]);
+    page.locale = document.documentElement.lang = locale;
+    render(
+      <LabContext.Provider value={page}>
+        <MarkupContext.Provider value={drawMarkup}>
+          <EmbeddedLab {...{ exercise, source, first, view, controls, locale }} />
+        </MarkupContext.Provider>
+      </LabContext.Provider>,
+      root,
+    );
+  };
+  leaveLandmarks();
+  draw(options.locale);
+  document.body.replaceChildren(root);
+
+  markTaps();
+  leaveWheel();
+  connectPage(page);
+  const { requests, prompted } = answerPage(page, runner);
+  whenPrompted(page, exercise, () => {
+    prompted();
+    tell({ type: 'ready' });
+  });
+  tellPage(page, runner, tell);
+  void page.open();
+  return {
+    ...requests,
+    focus: (isTyping) => {
+      if (isTyping && view !== 'map') return enterTerminal();
+      const target = view === 'map' ? root.querySelector<HTMLElement>('.map [data-target]') : shownFrame();
+      target?.focus({ preventScroll: true });
+    },
+    reset: () => runner.restartStep(first),
+    goTo: (step) => {
+      const to = runner.indexOf(step);
+      if (to < 0)
+        throw new Error(`no step "${step.slice(0, 60)}": ${runner.lesson.steps.map(({ id }) => id).join(', ')}`);
+      // The next step continues a solved one. Any other step starts over.
+      if (to === runner.indexOf(runner.labStep) + 1 && step !== runner.shownStep) runner.goTo(step);
+      else runner.restartStep(step);
+    },
+    setLocale: draw,
+  };
+}
+
+/** An embedded lab stores nothing in the browser, and gets its worker from the frame. */
+function createPage({ exercise: { lesson }, recorded, step, locale, worker, startWorker }: Prepared): LabPage {
+  const header = headerFor(lesson);
+  const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
+  const first =
+    lesson.steps.find(({ id, was }) => wanted !== undefined && [id, was].includes(wanted)) ?? lesson.steps[0]!;
+  const started = [worker];
+  return new LabPage({
+    locale,
+    header,
+    name: lesson.id,
+    lesson: { content: lesson, first: { id: first.id, from: 'progress' } },
+    store: new LabStore(new MemoryBackend(recorded ? { [lesson.id]: asSaved(recorded, header) } : {})),
+    connect: () => portTo(started.pop() ?? startWorker()),
+  });
+}
+
+/** The embedding page may contain several frames, so the parts that are landmarks on the site become groups. */
 function leaveLandmarks(): void {
   const before = preact.vnode?.bind(preact);
   preact.vnode = (vnode) => {
@@ -41,67 +111,10 @@ function leaveLandmarks(): void {
   };
 }
 
-/** Draws the lab and starts it. */
-export function run({ exercise, first, speak, source, ...options }: Prepared): RunningLab {
-  const { lesson } = exercise;
-  const { locale, view, controls, worker, startWorker, tell } = options;
-  takeAlong(source);
-  const onFullSize = (event: MouseEvent): void => {
-    event.preventDefault();
-    void openFullSize();
-  };
-  const root = document.createElement('div');
-  root.className = 'frame';
-  const draw = (now: Locale): void =>
-    render(<EmbeddedLab {...{ exercise, first, onFullSize, view, controls }} locale={now} />, root);
-  runIn(worker, startWorker);
-  leaveLandmarks();
-  draw(locale);
-  document.body.replaceChildren(root);
-
-  openPageLab((usable) => usable && openTerminals());
-  startLab();
-  markTaps();
-  leaveWheel();
-  startCommandButtons(() => labStep.value !== '' && !preparing.value && !replaying.value);
-  stopEndlessSetup();
-  const { requests, prompted } = answerPage(
-    lesson,
-    startOf(lesson.start).hosts.map(({ name }) => name),
-  );
-  whenPrompted(exercise, () => {
-    prompted();
-    tell({ type: 'ready' });
-  });
-  tellPage(lesson, tell);
-  effect(() => {
-    unaided.value = lesson.steps.find(({ id }) => id === labStep.value)?.unaided === true;
-  });
-  startLesson(lesson);
-  startListening();
-  return {
-    ...requests,
-    focus: (isTyping) => {
-      if (isTyping && view !== 'map') return enterTerminal();
-      const target = view === 'map' ? root.querySelector<HTMLElement>('.map [data-target]') : shownFrame();
-      target?.focus({ preventScroll: true });
-    },
-    reset: () => openStep(first),
-    goTo: (step) => {
-      if (!lesson.steps.some(({ id }) => id === step))
-        throw new Error(`no step "${step.slice(0, 60)}": ${lesson.steps.map(({ id }) => id).join(', ')}`);
-      openStep(step);
-    },
-    setLocale: (next) => {
-      speak(next);
-      draw(next);
-    },
-  };
-}
-
 /** Marks a tapped Run button for command-buttons.ts. On a lesson's page, a script of the document does this. */
 function markTaps(): void {
-  document.addEventListener('click', ({ target }) => {
+  const mark = ({ target }: Event): void => {
     if (target instanceof Element) target.closest('[data-run]')?.setAttribute('aria-busy', 'true');
-  });
+  };
+  document.addEventListener('click', mark);
 }

@@ -7,10 +7,14 @@ const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
 const isRuntime = ({ moduleIds }: Rolldown.OutputChunk): boolean =>
   moduleIds.every((id) => id.startsWith('\0rolldown/'));
 
+const lessonModule = /\/content\/(?:(?:guide\/)?([\w-]+)\/lab|challenges\/([\w-]+))\.ts$/;
+
 /** The scripts that the bundler makes, by their paths within the site: `_astro/first.BM7baY_M.js`. */
 export class BuiltScripts {
   /** For each script of the pages, those that it imports, without `import()`. */
   readonly imports = new Map<string, readonly string[]>();
+  /** The script of each lesson, challenge and guide, by its name. */
+  readonly lessons = new Map<string, string>();
   /** All files of the lab's worker. */
   readonly emulator = new Set<string>();
   /** The file that the worker starts with. */
@@ -24,6 +28,10 @@ export class BuiltScripts {
       generateBundle: (_, bundle) => {
         const chunks = chunksOf(bundle);
         const runtimes = new Set(chunks.filter(isRuntime).map(({ fileName }) => fileName));
+        for (const { fileName, facadeModuleId } of chunks) {
+          const [, lesson, challenge] = lessonModule.exec(facadeModuleId ?? '') ?? [];
+          if (lesson ?? challenge) this.lessons.set((lesson ?? challenge)!, fileName);
+        }
         for (const { fileName, imports } of chunks)
           this.imports.set(
             fileName,

@@ -1,16 +1,27 @@
 import type { ClientDirective } from 'astro';
+import { currentPage } from '../state/current-page.ts';
 
-/** In the browser: waits until the page no longer has the class `starting` (see Head.astro). */
-const afterStart: ClientDirective = (load) => {
+/** Resolves when the page no longer has the class `starting`: see Head.astro. */
+function started(): Promise<void> {
   const root = document.documentElement;
-  const isStarting = (): boolean => root.classList.contains('starting');
-  const hydrate = (): void => void load().then((component) => component());
-  if (!isStarting()) return hydrate();
-  new MutationObserver((_, observer) => {
-    if (isStarting()) return;
-    observer.disconnect();
-    hydrate();
-  }).observe(root, { attributeFilter: ['class'] });
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (root.classList.contains('starting')) return;
+      observer.disconnect();
+      resolve();
+    };
+    const observer = new MutationObserver(check);
+    observer.observe(root, { attributeFilter: ['class'] });
+    check();
+  });
+}
+
+/** In the browser: loads a component after the prompt, and hydrates it once the page has its lab. */
+const afterPrompt: ClientDirective = (load) => {
+  void started().then(async () => {
+    const [hydrate] = await Promise.all([load(), currentPage()]);
+    await hydrate();
+  });
 };
 
-export default afterStart;
+export default afterPrompt;

@@ -1,9 +1,9 @@
-import type { ComponentChildren, JSX } from 'preact';
+import { createContext, type ComponentChildren, type JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { CommandWords } from './CommandWords.tsx';
 
-/** A text with `code` between backticks. */
-export function richText(text: string): ComponentChildren {
-  return text.split('`').map((part, i) =>
+const withCode = (text: string): ComponentChildren =>
+  text.split('`').map((part, i) =>
     i % 2 === 1 ? (
       <code key={i}>
         <CommandWords line={part} />
@@ -12,7 +12,11 @@ export function richText(text: string): ComponentChildren {
       part
     ),
   );
-}
 
-/** The same for Astro's components, which cannot draw what a function of Preact returns. */
-export const RichText = ({ text }: { text: string }): JSX.Element => <>{richText(text)}</>;
+/** How the markup of a text is drawn. The site's texts only have `code`; embeds add links and emphasis. */
+export const MarkupContext = createContext(withCode);
+
+/** A text with markup. */
+export const RichText = ({ text }: { text: string }): JSX.Element => <>{useContext(MarkupContext)(text)}</>;
+
+export const richText = (text: string): JSX.Element => <RichText text={text} />;

@@ -1,25 +1,20 @@
 import { signal } from '@preact/signals';
+import type { LabController } from '../../client/controller.ts';
+import { readFile, readFolder, writeFile } from '../../client/files.ts';
+import type { Text } from '../../lessons/text.ts';
 import { namesFile } from '../derived/yaml-fault.ts';
-import { fill, messages } from '../words/index.ts';
-import { moreAdvice } from './advice.ts';
-import { announce } from './announce.ts';
-import { requestFile, requestFolder } from './host-files.ts';
-import { input, whenAnswered, whenChanged, whenCreated } from './connection.ts';
-import { showView, upperView } from './layout.ts';
-import { labPage } from './page.ts';
-
-/*
- * The editor, which shows one file of one host at a time. Saving is an input to the lab like any other. Unsaved edits
- * exist only in the page: they stay when the learner chooses another file, or a new lab starts.
- */
+import { fill, type Messages } from '../words/index.ts';
+import type { Announcer } from './announcer.ts';
+import type { Layout } from './layout.ts';
+import type { FinishedCommand } from './transcript.ts';
 
 export interface HostFile {
   readonly host: string;
   readonly path: string;
 }
 
-interface OpenFile extends HostFile {
-  /** The file as it is on the host; undefined: there is none yet. */
+export interface OpenFile extends HostFile {
+  /** The file as it is on the host; undefined if it does not exist yet. */
   readonly content: string | undefined;
 }
 
@@ -29,149 +24,145 @@ interface Edits extends HostFile {
   readonly from: string | undefined;
 }
 
-/** The open file. It is read again while the lab changes. */
-export const opened = signal<OpenFile | undefined>(undefined);
-/** Unsaved edits, by `keyOf`. */
-export const unsaved = signal<ReadonlyMap<string, Edits>>(new Map());
-/** The last attempt to save did not change the file. */
-export const refused = signal(false);
-/** The directory whose files are listed beside the text. */
-export const folder = signal<HostFile & { readonly names: readonly string[] }>({ host: '', path: '', names: [] });
-
 export const keyOf = ({ host, path }: HostFile): string => `${host}:${path}`;
-/** The edits of the open file. */
-export const openEdits = (): Edits | undefined => opened.value && unsaved.value.get(keyOf(opened.value));
-/** Whether the file has changed on the host since the edits began. */
-export function isOutdated(): boolean {
-  const edits = openEdits();
-  return edits !== undefined && edits.from !== opened.value?.content;
-}
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-let wanted: HostFile | undefined;
-/** Texts that are being saved, by `keyOf`. */
-const saving = new Map<string, { text: string; readsLeft: number }>();
+/** Milliseconds between two reads of the open file while the lab changes. */
+const refreshInterval = 500;
 
-/** Opens a file of a host in the editor, or starts a new one. Relative paths start at /root. */
-export function openFile(host: string, name: string): void {
-  upperView.value = 'editor';
-  showView('map');
-  if (name === '') return;
-  const path = name.startsWith('/') ? name : `/root/${name}`;
-  if (path.endsWith('/')) return showFolder(host, path.slice(0, -1) || '/');
-  wanted = { host, path };
-  refused.value = false;
-  requestFile(host, path);
-  showFolder(host, parentOf(path));
-}
+/**
+ * The state of the editor, which shows one file of one host at a time. Saving is an input to the lab like any other.
+ * Unsaved edits exist only in the page, and stay when the learner chooses another file or the lab starts over.
+ */
+export class Editor {
+  readonly opened = signal<OpenFile | undefined>(undefined);
+  /** Unsaved edits, by `keyOf`. */
+  readonly unsaved = signal<ReadonlyMap<string, Edits>>(new Map());
+  /** The last attempt to save did not change the file. */
+  readonly wasRefused = signal(false);
+  /** The directory whose files are listed beside the text. */
+  readonly folder = signal<HostFile & { readonly names: readonly string[] }>({ host: '', path: '', names: [] });
+  readonly #lab: LabController;
+  readonly #layout: Layout;
+  readonly #announcer: Announcer;
+  readonly #t: () => Messages;
+  #wanted: HostFile | undefined;
+  #refreshTimer: ReturnType<typeof setTimeout> | undefined;
 
-/** Lists a directory of a host beside the text; `..` at its end is the one above. */
-export function showFolder(host: string, name: string): void {
-  const path = name.endsWith('/..') ? parentOf(parentOf(name)) : name;
-  folder.value = {
-    host,
-    path,
-    names: folder.value.host === host && folder.value.path === path ? folder.value.names : [],
-  };
-  requestFolder(host, path);
-}
-
-function setEdits(file: HostFile, now: Edits | undefined): void {
-  const next = new Map(unsaved.value);
-  if (now) next.set(keyOf(file), now);
-  else next.delete(keyOf(file));
-  unsaved.value = next;
-}
-
-/** Stores the learner's changes to the text of the open file. */
-export function editFile(text: string): void {
-  const file = opened.value;
-  if (!file) return;
-  refused.value = false;
-  const { host, path, content } = file;
-  const before = openEdits();
-  setEdits(file, text === (content ?? '') ? undefined : { host, path, text, from: before ? before.from : content });
-}
-
-/** Discards the edits of the open file. */
-export function discardEdits(): void {
-  if (opened.value) setEdits(opened.value, undefined);
-}
-
-/** Writes the edits to the host's file. */
-export function saveFile(): void {
-  const now = openEdits();
-  if (!now) return;
-  const { host, path, text } = now;
-  saving.set(keyOf(now), { text, readsLeft: 5 });
-  input({ type: 'file.write', host, path, content: text });
-  requestFile(host, path);
-}
-
-/** Checks whether the host's file has the saved text, and reads it again if it does not yet. */
-function checkSaved({ host, path, content }: OpenFile): void {
-  const key = keyOf({ host, path });
-  const save = saving.get(key);
-  if (!save) return;
-  // The lab may still be loading code, and writes the file only after that.
-  if (content !== save.text && save.readsLeft-- > 0) {
-    setTimeout(() => requestFile(host, path), 200);
-    return;
+  constructor(lab: LabController, layout: Layout, announcer: Announcer, t: () => Messages) {
+    this.#lab = lab;
+    this.#layout = layout;
+    this.#announcer = announcer;
+    this.#t = t;
+    lab.eachRun((run) => {
+      run.on('view', () => this.#refreshSoon());
+      run.on('ready', () => this.#refreshSoon());
+    });
   }
-  refused.value = content !== save.text;
-  saving.delete(key);
-  if (refused.value) return;
-  announce(fill(messages(labPage().locale).saved, { path, host }));
-  // Keep what was typed after saving.
-  const now = unsaved.value.get(key);
-  if (now) setEdits(now, { ...now, from: content });
-}
 
-/** Reads the shown file and folder again: commands change files, and a new lab has other ones. */
-function refresh(): void {
-  if (upperView.value !== 'editor') return;
-  if (wanted) requestFile(wanted.host, wanted.path);
-  if (folder.value.host !== '') requestFolder(folder.value.host, folder.value.path);
-}
+  /** The unsaved edits of the open file. */
+  get edits(): Edits | undefined {
+    return this.opened.value && this.unsaved.value.get(keyOf(this.opened.value));
+  }
 
-/** Milliseconds between two reads while the lab changes. */
-const pause = 500;
-let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Whether the file has changed on the host since the edits began. */
+  get isOutdated(): boolean {
+    return this.edits !== undefined && this.edits.from !== this.opened.value?.content;
+  }
 
-const askBeforeLeaving = (event: Event): void => event.preventDefault();
+  /** Opens a file of a host, or starts a new one. Relative paths start at /root. */
+  open(host: string, name: string): void {
+    this.#layout.upperView.value = 'editor';
+    this.#layout.showView('map');
+    if (name === '') return;
+    const path = name.startsWith('/') ? name : `/root/${name}`;
+    if (path.endsWith('/')) return this.showFolder(host, path.slice(0, -1) || '/');
+    this.#wanted = { host, path };
+    this.wasRefused.value = false;
+    void this.#readFile(this.#wanted);
+    this.showFolder(host, parentOf(path));
+  }
 
-if (!import.meta.env.SSR) {
-  whenAnswered('file', ({ host, path, content }) => {
-    const file = { host, path, content };
-    checkSaved(file);
-    const now = unsaved.value.get(keyOf(file));
-    if (now && now.text === content) setEdits(file, undefined);
-    if (!wanted || keyOf(wanted) !== keyOf(file)) return;
-    if (!opened.value || keyOf(opened.value) !== keyOf(file) || opened.value.content !== content) opened.value = file;
-  });
-  whenAnswered('folder', ({ host, path, names = [] }) => {
-    const shown = folder.value;
-    if (shown.host === host && shown.path === path && shown.names.join('\n') !== names.join('\n'))
-      folder.value = { host, path, names };
-  });
-  const refreshSoon = (): void => {
-    timer ??= setTimeout(() => {
-      timer = undefined;
-      refresh();
-    }, pause);
-  };
-  whenCreated(refreshSoon);
-  whenChanged(refreshSoon);
-  unsaved.subscribe((now) => {
-    if (now.size > 0) addEventListener('beforeunload', askBeforeLeaving);
-    else removeEventListener('beforeunload', askBeforeLeaving);
-  });
-  // Docker reads the host's file, not the text in the editor.
-  moreAdvice.push(({ host, command }) => {
+  /** Lists a directory beside the text. A path that ends with `..` names the parent directory. */
+  showFolder(host: string, name: string): void {
+    const folder = { host, path: name.endsWith('/..') ? parentOf(parentOf(name)) : name };
+    if (keyOf(folder) !== keyOf(this.folder.value)) this.folder.value = { ...folder, names: [] };
+    void this.#readFolder(folder);
+  }
+
+  /** Takes the learner's changes to the text of the open file. */
+  edit(text: string): void {
+    const file = this.opened.value;
+    if (!file) return;
+    this.wasRefused.value = false;
+    const { host, path, content } = file;
+    const from = this.edits ? this.edits.from : content;
+    this.#setEdits(file, text === (content ?? '') ? undefined : { host, path, text, from });
+  }
+
+  discard(): void {
+    if (this.opened.value) this.#setEdits(this.opened.value, undefined);
+  }
+
+  /** Writes the edits to the host's file. They stay until the host has them. */
+  async save(): Promise<void> {
+    const { edits } = this;
+    if (!edits) return;
+    const { host, path, text } = edits;
+    const file = await writeFile(this.#lab, host, path, text);
+    if (!file) return;
+    this.wasRefused.value = file.content !== text;
+    if (!this.wasRefused.value) {
+      this.#announcer.say(fill(this.#t().saved, { path, host }));
+      // The learner may have gone on typing.
+      const later = this.unsaved.value.get(keyOf(file));
+      if (later) this.#setEdits(file, { ...later, from: text });
+    }
+    this.#show(file);
+  }
+
+  /** A tip for a command that has read a file with unsaved edits. */
+  adviceOn({ host, command }: FinishedCommand): Text | undefined {
     if (!/\bdocker (stack (deploy|up|config)|compose)\b/.test(command)) return undefined;
-    const file = [...unsaved.value.values()].find((each) => each.host === host && namesFile(command, each.path));
-    if (!file) return undefined;
-    const said = fill(messages(labPage().locale).readsSaved, { path: file.path });
-    return { ko: said, en: said };
-  });
+    const file = [...this.unsaved.value.values()].find((each) => each.host === host && namesFile(command, each.path));
+    const tip = file && fill(this.#t().readsSaved, { path: file.path });
+    return tip === undefined ? undefined : { ko: tip, en: tip };
+  }
+
+  #setEdits(file: HostFile, edits: Edits | undefined): void {
+    const next = new Map(this.unsaved.value);
+    if (edits) next.set(keyOf(file), edits);
+    else next.delete(keyOf(file));
+    this.unsaved.value = next;
+  }
+
+  #show({ host, path, content }: OpenFile): void {
+    const file = { host, path, content };
+    const [key, shown] = [keyOf(file), this.opened.value];
+    if (content !== undefined && this.unsaved.value.get(key)?.text === content) this.#setEdits(file, undefined);
+    if (!this.#wanted || keyOf(this.#wanted) !== key) return;
+    if (!shown || keyOf(shown) !== key || shown.content !== content) this.opened.value = file;
+  }
+
+  async #readFile({ host, path }: HostFile): Promise<void> {
+    const file = await readFile(this.#lab, host, path);
+    if (file) this.#show(file);
+  }
+
+  async #readFolder({ host, path }: HostFile): Promise<void> {
+    const answer = await readFolder(this.#lab, host, path);
+    const [names, shown] = [answer?.names ?? [], this.folder.value];
+    if (answer && keyOf(shown) === keyOf(answer) && shown.names.join('\n') !== names.join('\n'))
+      this.folder.value = { host, path, names };
+  }
+
+  /** Reads the file and the directory again, because commands change them, and another run has other ones. */
+  #refreshSoon(): void {
+    this.#refreshTimer ??= setTimeout(() => {
+      this.#refreshTimer = undefined;
+      if (this.#layout.upperView.value !== 'editor' || !this.#lab.isReady) return;
+      if (this.#wanted) void this.#readFile(this.#wanted);
+      if (this.folder.value.host !== '') void this.#readFolder(this.folder.value);
+    }, refreshInterval);
+  }
 }

@@ -6,7 +6,7 @@ import type { Result, Task } from '../../rehearsal/worker.ts';
  */
 
 /** Raise the number when the type changes: an open tab may meet a newer release. */
-const key = 'swarmbox:rehearsal:1';
+const key = 'swarmbox:rehearsal:2';
 
 /** What the form's fields hold. */
 export interface RehearsalFields {

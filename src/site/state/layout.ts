@@ -1,40 +1,44 @@
 import { signal } from '@preact/signals';
-import type { View } from '../../lab/index.ts';
+import type { LabRun } from '../../client/run.ts';
 
 /** A phone shows one of them at a time. */
 export type PhoneView = 'text' | 'terminal' | 'map';
 
 /** The pane above the terminal. */
 export type UpperView = 'map' | 'browser' | 'editor';
-export const upperView = signal<UpperView>('map');
 
-/** Changes the view before the map and the table draw it: challenges hide causes. */
-export const drawn = signal((view: View): View => view);
+/** Which parts of a lab's page are shown, and how. */
+export class Layout {
+  readonly upperView = signal<UpperView>('map');
+  readonly phoneView = signal<PhoneView>('text');
+  /** The views that changed while another one was shown. */
+  readonly unseen = signal<ReadonlySet<PhoneView>>(new Set());
+  /** The font size of the terminals, in pixels. */
+  readonly fontSize = signal(12);
+  readonly wrapLines = signal(false);
+  readonly showTable = signal(false);
+  readonly showTranscript = signal(false);
+  readonly showShortcuts = signal(false);
 
-export const phoneView = signal<PhoneView>('text');
-/** Views that changed while another one was shown. */
-export const unseen = signal<ReadonlySet<PhoneView>>(new Set());
-/** The font size of the terminals, in pixels. */
-export const fontSize = signal(12);
-export const wrapLines = signal(false);
-export const showTable = signal(false);
-export const showTranscript = signal(false);
-/** Whether the list of keyboard shortcuts is open. */
-export const shortcutsShown = signal(false);
+  showView(view: PhoneView): void {
+    this.phoneView.value = view;
+    document.documentElement.dataset['view'] = view;
+    this.unseen.value = new Set([...this.unseen.value].filter((each) => each !== view));
+  }
 
-export function showView(view: PhoneView): void {
-  phoneView.value = view;
-  document.documentElement.dataset['view'] = view;
-  unseen.value = new Set([...unseen.value].filter((each) => each !== view));
-}
+  /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
+  revealTerminal(): void {
+    const glass = document.querySelector('.screen:not([hidden]) .glass');
+    if (!glass?.clientHeight) this.showView('terminal');
+  }
 
-/** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, desktops beside it. */
-export function revealTerminal(): void {
-  const glass = document.querySelector('.screen:not([hidden]) .glass');
-  if (!glass?.clientHeight) showView('terminal');
-}
-
-/** Puts a dot on the tab of a view that has changed while it was hidden. */
-export function markUnseen(view: PhoneView): void {
-  if (phoneView.value !== view && !unseen.value.has(view)) unseen.value = new Set([...unseen.value, view]);
+  /** Puts a dot on the map's tab when the swarm changes while the map is hidden. */
+  watchMap(run: LabRun): void {
+    let before: unknown;
+    run.on('view', ({ swarm }) => {
+      const isUnseen = before !== undefined && before !== swarm && this.phoneView.value !== 'map';
+      if (isUnseen && !this.unseen.value.has('map')) this.unseen.value = new Set([...this.unseen.value, 'map']);
+      before = swarm;
+    });
+  }
 }

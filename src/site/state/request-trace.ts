@@ -1,70 +1,76 @@
 import { signal } from '@preact/signals';
+import type { LabController } from '../../client/controller.ts';
 import type { RequestView } from '../../lab/index.ts';
-import { isRateOverridden, speed, whenChanged, whenCreated } from './connection.ts';
-
-/*
- * The request whose path the map draws: the latest one, hop by hop and for a few seconds, or one that the learner has
- * pinned.
- */
 
 /** Milliseconds of real time: for a hop at 1×, and for the complete path. */
-const [hop, shownFor] = [420, 8000];
+const [hopTime, shownFor] = [420, 8000];
 /** Above this speed the whole path is drawn at once. */
 const animatedUpTo = 10;
 
-export const tracedRequest = signal<RequestView | undefined>(undefined);
-/** The number of the path's stops that are drawn so far. */
-export const hopsShown = signal(0);
-/** The number of a request that stays drawn. */
-export const pinnedRequest = signal<number | undefined>(undefined);
+/** The request whose path the map draws: the latest one, hop by hop and for a few seconds, or a pinned one. */
+export class RequestTrace {
+  readonly request = signal<RequestView | undefined>(undefined);
+  /** The number of the path's stops that are drawn so far. */
+  readonly hopsShown = signal(0);
+  /** The number of a request that stays drawn. */
+  readonly pinned = signal<number | undefined>(undefined);
+  readonly #lab: LabController;
+  #next: RequestView | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
-let next: RequestView | undefined;
-let timer: ReturnType<typeof setTimeout> | undefined;
+  constructor(lab: LabController) {
+    this.#lab = lab;
+    lab.eachRun((run) => {
+      let last: number | undefined;
+      this.pin();
+      run.on('view', ({ requests }) => {
+        const request = requests.at(-1);
+        // Requests of a replay or a preparation are not the learner's doing.
+        const isShown = lab.isReady && !lab.time.isFastForwarding;
+        if (request && request.id !== last && request.hops.length > 1 && isShown) this.#add(request);
+        last = request?.id;
+      });
+    });
+  }
 
-/** Keeps a request drawn until this is called without one. */
-export function pinRequest(request?: RequestView): void {
-  clearTimeout(timer);
-  timer = undefined;
-  pinnedRequest.value = request?.id;
-  tracedRequest.value = request;
-  hopsShown.value = request?.hops.length ?? 0;
-}
+  /** Keeps a request drawn until this is called without one. */
+  pin(request?: RequestView): void {
+    clearTimeout(this.#timer);
+    this.#timer = this.#next = undefined;
+    this.pinned.value = request?.id;
+    this.request.value = request;
+    this.hopsShown.value = request?.hops.length ?? 0;
+  }
 
-/** Begins to follow the requests. */
-export function followRequestPaths(): void {
-  let last = -1;
-  whenCreated((view) => {
-    last = view.requests.at(-1)?.id ?? -1;
-    pinRequest();
-  });
-  whenChanged((view) => {
-    const request = view.requests.at(-1);
-    if (!request || request.id === last) return;
-    last = request.id;
-    if (request.hops.length < 2 || isRateOverridden()) return;
-    if (pinnedRequest.value !== undefined) pinRequest();
-    // Finish the present path first. Of the requests in the meantime, draw the latest next.
-    if (timer && hopsShown.value < (tracedRequest.value?.hops.length ?? 0)) next = request;
-    else draw(request);
-  });
-}
+  #add(request: RequestView): void {
+    if (this.pinned.value !== undefined) this.pin();
+    // The current path is finished first. Of the requests in the meantime, the latest is drawn next.
+    if (this.#timer && this.#hopsLeft() > 0) this.#next = request;
+    else this.#draw(request);
+  }
 
-function draw(request: RequestView): void {
-  clearTimeout(timer);
-  next = undefined;
-  tracedRequest.value = request;
-  const still = speed.value > animatedUpTo || matchMedia('(prefers-reduced-motion: reduce)').matches;
-  hopsShown.value = still ? request.hops.length : 1;
-  timer = setTimeout(showNextHop, still ? shownFor : stepTime());
-}
+  #draw(request: RequestView): void {
+    const isStill = this.#lab.time.speed > animatedUpTo || matchMedia('(prefers-reduced-motion: reduce)').matches;
+    this.#next = undefined;
+    this.request.value = request;
+    this.hopsShown.value = isStill ? request.hops.length : 1;
+    this.#wait(!isStill);
+  }
 
-const stepTime = (): number => hop / Math.max(1, speed.value);
+  #advance(): void {
+    if (this.#hopsLeft() > 0) {
+      this.hopsShown.value++;
+      this.#wait(this.#hopsLeft() > 0 || this.#next !== undefined);
+    } else if (this.#next) this.#draw(this.#next);
+    else this.pin();
+  }
 
-function showNextHop(): void {
-  const length = tracedRequest.value?.hops.length ?? 0;
-  if (hopsShown.value < length) {
-    hopsShown.value++;
-    timer = setTimeout(showNextHop, hopsShown.value < length || next ? stepTime() : shownFor);
-  } else if (next) draw(next);
-  else pinRequest();
+  #wait(isMoving: boolean): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#advance(), isMoving ? hopTime / Math.max(1, this.#lab.time.speed) : shownFor);
+  }
+
+  #hopsLeft(): number {
+    return (this.request.value?.hops.length ?? 0) - this.hopsShown.value;
+  }
 }

@@ -1,16 +1,12 @@
 import type { Terminal } from '@xterm/xterm';
+import type { TerminalScreen } from '../../client/terminals.ts';
 
 /** A terminal on the page: xterm in the page's colours, with the page's keys. */
-export interface Screen {
+export interface Screen extends TerminalScreen {
   /** For what is added after the prompt. */
   readonly terminal: Terminal;
-  write: (data: string) => void;
-  clear: () => void;
   focus: () => void;
-  /** Scrolls to the newest output. */
-  follow: () => void;
   paste: (text: string) => void;
-  size: () => { cols: number; rows: number };
   /** Fits it to its element. */
   fit: () => void;
   setFontSize: (pixels: number) => void;
@@ -22,5 +18,7 @@ export interface Screen {
   /** Scrolls to where it begins. */
   showLastCommand: () => void;
   textSince: (done: (lines: string[]) => void) => void;
+  /** The text of the last rows, without the empty ones at the end. */
+  lastRows: (count: number) => string;
   dispose: () => void;
 }

@@ -1,45 +1,64 @@
-/* The steps as sections of the document. A script in the page chooses the first one to show, before this code runs.
- */
+import { effect } from '@preact/signals';
+import type { FirstStep, LessonRunner } from '../../client/lesson-runner.ts';
+
+/* The steps as sections of the document, and in its address. */
 
 const sections = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.step')];
 
-/** Each step's checks in words, by the step's ID; they are written when the site is built. */
-export const checksOf = new Map<string, readonly string[]>();
-
-/** The step that is shown; undefined on a page without steps. */
-export const stepShown = (): string | undefined => sections().find((each) => 'now' in each.dataset)?.dataset['step'];
-
-/** Whether the first step is shown, or the page has none. */
-export const isFirstStepShown = (): boolean => stepShown() === sections()[0]?.dataset['step'];
-
-/** Shows a step and scrolls to its beginning. */
-export function showStep(id: string): void {
-  for (const each of sections()) each.toggleAttribute('data-now', each.dataset['step'] === id);
-  document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
-}
-
-/** Gives the focus to the heading of the step that is shown. */
-export function focusStep(): void {
-  const heading = document.querySelector<HTMLElement>('.step[data-now] h2');
-  heading?.setAttribute('tabindex', '-1');
-  heading?.focus({ preventScroll: true });
-}
-
-/** The step that the address names; undefined where it names none. */
-export const stepNamed = (): string | undefined =>
-  // Step IDs contain no characters that addresses escape.
+/** The step that the address names. Step IDs contain no characters that addresses escape. */
+const stepInAddress = (): string | undefined =>
   sections().find((each) => each.dataset['step'] === location.hash.slice(1))?.dataset['step'];
 
-/**
- * The state that marks an address as set by the page, not by a link. The browser keeps it when the page is reloaded.
- */
-export interface AddressState {
+/** Marks an address as set by the page, not by a link. The browser keeps this state when the page is reloaded. */
+interface AddressState {
   readonly followed?: true;
 }
 
 /** The step that a link leads to; undefined once the page has set the address itself. */
-export const stepWanted = (): string | undefined =>
-  (history.state as AddressState | null)?.followed ? undefined : stepNamed();
+const linkedStep = (): string | undefined =>
+  (history.state as AddressState | null)?.followed ? undefined : stepInAddress();
 
-/** Whether the page knows the learner's last step, and shows it. */
-export const isPlaceKnown = (): boolean => document.getElementById('text')?.hasAttribute('data-placed') ?? false;
+/** The step to begin with. A script in LessonPage.astro has chosen one before anything was drawn. */
+export function firstStep(): FirstStep {
+  const linked = linkedStep();
+  if (linked !== undefined) return { id: linked, from: 'link' };
+  const id = document.querySelector<HTMLElement>('.step[data-now]')!.dataset['step']!;
+  return { id, from: document.getElementById('text')?.hasAttribute('data-placed') ? 'progress' : 'default' };
+}
+
+/** Shows the section of the runner's step, keeps the step in the address, and follows links to other steps. */
+export function connectSteps(runner: LessonRunner): void {
+  let before = runner.shownStep;
+  effect(() => {
+    const step = runner.shownStep;
+    for (const each of sections()) each.toggleAttribute('data-now', each.dataset['step'] === step);
+    if (step === before) return;
+    before = step;
+    document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
+    // The address may hold something else, such as a class.
+    if (location.hash === '' || stepInAddress() !== undefined)
+      history.replaceState({ followed: true } satisfies AddressState, '', `#${step}`);
+  });
+  addEventListener('hashchange', () => {
+    const linked = linkedStep();
+    if (linked !== undefined) withFocus(runner, () => runner.goTo(linked));
+  });
+}
+
+/** Goes to the next step, and moves the focus to its heading. */
+export const goForward = (runner: LessonRunner): void => withFocus(runner, () => runner.next());
+
+/** Goes to the previous step, and moves the focus to its heading. */
+export const goBack = (runner: LessonRunner): void => withFocus(runner, () => runner.previous());
+
+function withFocus(runner: LessonRunner, navigate: () => void): void {
+  const before = runner.shownStep;
+  navigate();
+  if (runner.shownStep === before) return;
+  // An embed's sections are drawn by a component, in a microtask.
+  queueMicrotask(() => {
+    const heading = document.querySelector<HTMLElement>('.step[data-now] h2');
+    heading?.setAttribute('tabindex', '-1');
+    heading?.focus({ preventScroll: true });
+  });
+}

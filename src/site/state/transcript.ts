@@ -1,7 +1,10 @@
 import { signal } from '@preact/signals';
+import type { LabController } from '../../client/controller.ts';
+import type { LabRun } from '../../client/run.ts';
+import { hostOf, markedStep } from '../../client/script.ts';
+import type { Terminals } from '../../client/terminals.ts';
 import { commandsIn, openQuote } from '../derived/commands.ts';
-import { drawNow, latestView, whenChanged, whenCreated, whenPrinted, whenScripted } from './connection.ts';
-import { hostOf, screenOf } from './terminals.ts';
+import type { Screen } from './screen.ts';
 
 /** A command that ran in a terminal, with its output as the screen showed it. */
 export interface FinishedCommand {
@@ -11,83 +14,95 @@ export interface FinishedCommand {
   output: string;
 }
 
-const limit = 200;
-const listeners = new Set<(ran: FinishedCommand) => void>();
-let count = 0;
-/** Terminals whose shell waits for a command, and whose screen has been read up to the prompt. */
-const ready = new Set<string>();
-/** Terminals whose screen will soon be read again. */
-const waiting = new Set<string>();
-/**
- * The number of times that Enter was pressed in each terminal: a screen that was read before the last time is outdated.
- */
-const entered = new Map<string, number>();
-/** Terminals without output since Enter: their screen still shows the previous prompt. */
-const unanswered = new Set<string>();
-
-/** The commands that ran in the terminals, oldest first, at most 200. */
-export const transcript = signal<readonly FinishedCommand[]>([]);
-
-/** The quote that is still open in the line that a shell is reading; undefined where none is. */
-export const quoteOpen = signal<string | undefined>(undefined);
-
-/** Calls the listener for each command that has finished. */
-export function whenCommandFinished(listener: (ran: FinishedCommand) => void): void {
-  listeners.add(listener);
+/** How far a terminal's screen has been read. */
+interface Reading {
+  /** The shell waits for a command, and the screen has been read up to its prompt. */
+  isUpToDate: boolean;
+  /** How often Enter was pressed. A screen that was read before the last time is outdated. */
+  enterCount: number;
+  /** There was no output since Enter, so the screen still shows the previous prompt. */
+  isUnanswered: boolean;
+  retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
-/** Starts to record commands: the text that a screen gains between two prompts is a command with its output. */
-export function followCommands(): void {
-  whenCreated(() => {
-    ready.clear();
-    unanswered.clear();
-    transcript.value = [];
-  });
-  // The view never shows shell builtins such as `echo` as running: only the Enter key reveals them.
-  whenScripted(({ input }) => {
-    if (input.type !== 'terminal.input' || !/[\r\x0c]/.test(input.data)) return;
-    ready.delete(input.terminal);
-    entered.set(input.terminal, (entered.get(input.terminal) ?? 0) + 1);
-    unanswered.add(input.terminal);
-    whenPrinted(input.terminal, () => unanswered.delete(input.terminal));
-  });
-  whenChanged((view) => {
-    for (const [id, { idle }] of Object.entries(view.terminals))
-      if (!idle) ready.delete(id);
-      else if (!ready.has(id)) readScreen(id);
-  });
-}
+const maxCommands = 200;
+/** Milliseconds after which a screen is read again: a prompt can come after the last change of the view. */
+const retryDelay = 300;
 
-/** Adds the commands that have finished since the last read, once the prompt is back. */
-function readScreen(id: string): void {
-  const host = hostOf(id);
-  const screen = screenOf(host);
-  const before = entered.get(id);
-  screen?.textSince((lines) => {
-    if (ready.has(id)) return;
-    const found = commandsIn(lines);
-    quoteOpen.value = found ? undefined : openQuote(lines);
-    if (found && entered.get(id) === before && !unanswered.has(id)) ready.add(id);
-    else lookAgain(id);
-    if (!found) return;
-    screen.mark();
-    for (const each of found) addCommand({ id: ++count, host, ...each });
-  });
-}
+/** Records commands. The text that a screen gains between two prompts is a command with its output. */
+export class Transcript {
+  /** The latest commands, oldest first. */
+  readonly commands = signal<readonly FinishedCommand[]>([]);
+  /** The quote that is still open in the line that a shell is reading; undefined if none is. */
+  readonly openQuote = signal<string | undefined>(undefined);
+  readonly #lab: LabController;
+  readonly #terminals: Terminals<Screen>;
+  readonly #listeners = new Set<(command: FinishedCommand) => void>();
+  #count = 0;
+  #countBeforeStep = 0;
 
-/** Reads the screen again soon: a prompt can come after the last change of the view. */
-function lookAgain(id: string): void {
-  if (waiting.has(id)) return;
-  waiting.add(id);
-  setTimeout(() => {
-    waiting.delete(id);
-    if (latestView()?.terminals[id]?.idle && !ready.has(id)) readScreen(id);
-  }, 300);
-}
+  constructor(lab: LabController, terminals: Terminals<Screen>) {
+    this.#lab = lab;
+    this.#terminals = terminals;
+    lab.eachRun((run) => this.#follow(run));
+  }
 
-function addCommand(ran: FinishedCommand): void {
-  // The map must not lag behind what the terminal says.
-  drawNow();
-  transcript.value = [...transcript.value, ran].slice(-limit);
-  for (const listener of listeners) listener(ran);
+  /** The commands since the lab's step began. */
+  get commandsOfStep(): FinishedCommand[] {
+    return this.commands.value.filter(({ id }) => id > this.#countBeforeStep);
+  }
+
+  /** Calls the listener for each command that has finished. */
+  onCommand(listener: (command: FinishedCommand) => void): void {
+    this.#listeners.add(listener);
+  }
+
+  #follow(run: LabRun): void {
+    this.commands.value = [];
+    const readings = new Map<string, Reading>();
+    const readingOf = (terminal: string): Reading =>
+      readings.get(terminal) ??
+      readings.set(terminal, { isUpToDate: false, enterCount: 0, isUnanswered: false }).get(terminal)!;
+    run.on('line', ({ input }) => {
+      if (markedStep(input, 'step') !== undefined) this.#countBeforeStep = this.#count;
+      // The view never shows a builtin such as `echo` as running: only the Enter key reveals it.
+      if (input.type !== 'terminal.input' || !/[\r\x0c]/.test(input.data)) return;
+      const reading = readingOf(input.terminal);
+      Object.assign(reading, { isUpToDate: false, isUnanswered: true, enterCount: reading.enterCount + 1 });
+    });
+    run.on('output', (terminal) => (readingOf(terminal).isUnanswered = false));
+    run.on('view', ({ terminals }) => {
+      for (const [terminal, { idle }] of Object.entries(terminals))
+        if (idle) this.#read(run, terminal, readingOf(terminal));
+        else readingOf(terminal).isUpToDate = false;
+    });
+  }
+
+  /** Adds the commands that have finished since the last time, once the prompt is back. */
+  #read(run: LabRun, terminal: string, reading: Reading): void {
+    const isDue = (): boolean => run === this.#lab.run && !reading.isUpToDate;
+    const host = hostOf(terminal);
+    const screen = this.#terminals.screenOf(host);
+    const { enterCount } = reading;
+    if (!screen || !isDue()) return;
+    screen.textSince((lines) => {
+      if (!isDue()) return;
+      const found = commandsIn(lines);
+      this.openQuote.value = found ? undefined : openQuote(lines);
+      reading.isUpToDate = found !== undefined && reading.enterCount === enterCount && !reading.isUnanswered;
+      if (!reading.isUpToDate)
+        reading.retry ??= setTimeout(() => {
+          reading.retry = undefined;
+          if (run.view?.terminals[terminal]?.idle) this.#read(run, terminal, reading);
+        }, retryDelay);
+      if (!found) return;
+      screen.mark();
+      for (const each of found) this.#add({ id: ++this.#count, host, ...each });
+    });
+  }
+
+  #add(command: FinishedCommand): void {
+    this.commands.value = [...this.commands.peek(), command].slice(-maxCommands);
+    for (const listener of this.#listeners) listener(command);
+  }
 }

@@ -184,7 +184,8 @@ export const en = {
   emulatorMissing: 'The emulator could not be loaded: you are offline, or the site has been updated.',
   partMissing: 'A part could not be loaded: you are offline, or the site has been updated.',
   retry: 'Retry',
-  openElsewhere: 'This lab was opened in another tab, so it is no longer saved here.',
+  openElsewhere: 'This lab is open in another tab. What you do here is kept under “Earlier labs”.',
+  endlessSetup: 'The set-up commands of this lab do not end.',
   continueHere: 'Continue here',
   stuck: 'The lab does not get any further.',
   storageFull: 'Your browser has no storage left: a reload or closing the tab loses your latest work.',
@@ -225,8 +226,11 @@ export const en = {
   earlierLab: 'your earlier lab, {n} {n|command|commands}: {what}',
   elsewhereInLab: 'The cluster is at the step “{step}”.',
   bringHere: 'Start this step',
-  ownCluster: 'Your cluster could not be brought to this step, so it starts with one of its own.',
-  backToMine: 'Back to mine',
+  rebuilt: {
+    skipped: 'You skipped a step, so this one starts with a new cluster that has the earlier steps done.',
+    conflict: 'This step could not be set up in your cluster, so it starts with a new one.',
+  },
+  backToMine: 'Back to my cluster',
   pastLimits:
     'This lab has grown too long to be saved. What you did until now is kept; what you do from now on is lost when you leave.',
   diverged: 'The emulator is newer than your saved lab: some things may differ.',

@@ -187,7 +187,8 @@ export const ko: Messages = {
   emulatorMissing: '에뮬레이터를 불러오지 못했어요. 인터넷 연결이 끊겼거나 사이트가 업데이트됐어요.',
   partMissing: '일부를 불러오지 못했어요. 인터넷 연결이 끊겼거나 사이트가 업데이트됐어요.',
   retry: '다시 시도',
-  openElsewhere: '다른 탭에서 이 실습을 열어서 여기서는 더 이상 저장되지 않아요.',
+  openElsewhere: '이 실습이 다른 탭에 열려 있어요. 여기서 하는 작업은 “이전 실습”에 따로 저장돼요.',
+  endlessSetup: '이 실습의 준비 명령이 끝나지 않아요.',
   continueHere: '여기서 계속하기',
   stuck: '실습이 더 진행되지 않아요.',
   storageFull: '브라우저 저장 공간이 부족해요. 새로 고치거나 탭을 닫으면 최근 작업이 사라져요.',
@@ -227,7 +228,10 @@ export const ko: Messages = {
   earlierLab: '이전 실습, 명령 {n}개: {what}',
   elsewhereInLab: '클러스터는 ‘{step}’ 단계에 있어요.',
   bringHere: '이 단계 시작하기',
-  ownCluster: '지금까지 쓰던 클러스터로는 이 단계를 준비할 수 없어서, 이 단계용 클러스터로 시작했어요.',
+  rebuilt: {
+    skipped: '단계를 건너뛰어서, 앞 단계를 마친 새 클러스터로 시작해요.',
+    conflict: '쓰던 클러스터에서는 이 단계를 준비할 수 없어서 새 클러스터로 시작해요.',
+  },
   backToMine: '쓰던 클러스터로 돌아가기',
   pastLimits:
     '실습이 너무 길어져서 더는 저장할 수 없어요. 지금까지 한 일은 남지만, 이제부터 하는 일은 페이지를 떠나면 사라져요.',

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { shownLine } from '../../../lessons/actions.ts';
 import { describeMapAction } from '../../../lessons/map-actions.ts';
 import type { Action } from '../../../lessons/schema.ts';
 import { inMinutes } from '../../derived/challenge-result.ts';
-import { isSolved } from '../../state/lesson.ts';
-import { challenge, result } from '../../state/challenge.ts';
+import { island, LabContext } from '../lab/context.tsx';
 import { challengeStep } from '../../../lessons/challenge.ts';
 import { challengeWords } from '../../words/challenges.ts';
 import { fill, type Locale } from '../../words/index.ts';
@@ -12,9 +12,10 @@ import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
 
 /** How a challenge was solved: the time, the commands, the cause, and the ways that lead to the same result. */
-export default function Report({ locale }: { locale: Locale }): JSX.Element | null {
-  const now = challenge.value;
-  if (!now || !isSolved(challengeStep)) return null;
+function Report({ locale }: { locale: Locale }): JSX.Element | null {
+  const { challenge, lesson } = useContext(LabContext) ?? {};
+  if (!challenge || !lesson?.progress.isSolved(challengeStep)) return null;
+  const { content: now, result } = challenge;
   const w = challengeWords;
   const { took, commands = [] } = result.value ?? {};
   return (
@@ -55,6 +56,8 @@ export default function Report({ locale }: { locale: Locale }): JSX.Element | nu
     </section>
   );
 }
+
+export default island(Report);
 
 /** A command with its host where that matters, or an instruction for the map. */
 function inWords(action: Action, locale: Locale): string {

@@ -1,24 +1,15 @@
 import { useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
 import { classWords } from '../../words/class.ts';
-import {
-  agreed,
-  asked,
-  ended,
-  handRaised,
-  isLate,
-  leaveClass,
-  looked,
-  notes,
-  pausedByTeacher,
-  shownLab,
-} from '../../state/class/learner.ts';
+import type { Learner } from '../../state/class/learner.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { MirrorView } from './MirrorView.tsx';
 
 /** The learner's bar about their class, below the top bar of every page with a lab. */
-export function ClassBar({ locale, code, name }: { locale: Locale; code: string; name: string }): JSX.Element {
+export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner }): JSX.Element {
+  const { notes, isHandRaised, isPausedByTeacher, isAskedToType, allowsTyping, isWatching, isLate, hasEnded } = learner;
+  const { code, name } = learner.member;
   const w = classWords[locale];
   const [aside, setAside] = useState(false);
   const dismiss = (n: number): void => {
@@ -27,34 +18,35 @@ export function ClassBar({ locale, code, name }: { locale: Locale; code: string;
   return (
     <section class="class-bar" aria-label={fill(w.inClass, { code, name })}>
       <div class="row">
-        <span class="grow">{ended.value ? w.ended : fill(w.inClass, { code, name })}</span>
-        {!ended.value && (
+        <span class="grow">{hasEnded.value ? w.ended : fill(w.inClass, { code, name })}</span>
+        {!hasEnded.value && (
           <button
             type="button"
             class="btn s"
-            aria-pressed={handRaised.value}
-            onClick={() => (handRaised.value = !handRaised.value)}
+            aria-pressed={isHandRaised.value}
+            onClick={() => (isHandRaised.value = !isHandRaised.value)}
           >
-            {handRaised.value ? w.raised : w.raise}
+            {isHandRaised.value ? w.raised : w.raise}
           </button>
         )}
-        <button type="button" class="btn s quiet" onClick={leaveClass}>
+        <button type="button" class="btn s quiet" onClick={() => learner.leave()}>
           {w.leave}
         </button>
       </div>
       <div role="status">
-        {isLate.value && !ended.value && <p class="warn">{w.late}</p>}
-        {pausedByTeacher.value && <p>{w.paused}</p>}
-        {asked.value && (
+        {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
+        {isPausedByTeacher.value && <p>{w.paused}</p>}
+        {isAskedToType.value && (
           <Asked
             text={w.asks}
+            onChosen={() => (isAskedToType.value = false)}
             choices={[
-              [w.allow, () => (agreed.value = true)],
+              [w.allow, () => (allowsTyping.value = true)],
               [w.refuse, () => undefined],
             ]}
           />
         )}
-        {agreed.value && <Asked text={w.typing} choices={[[w.stopTyping, () => (agreed.value = false)]]} />}
+        {allowsTyping.value && <Asked text={w.typing} choices={[[w.stopTyping, () => (allowsTyping.value = false)]]} />}
         {notes.value.map(({ n, type, text }) => (
           <div class="row note" key={n}>
             <p class="grow">
@@ -74,7 +66,7 @@ export function ClassBar({ locale, code, name }: { locale: Locale; code: string;
           </div>
         ))}
       </div>
-      {looked.value && (
+      {isWatching.value && (
         <div class={`looked ${aside ? 'aside' : ''}`}>
           <div class="row">
             <h2 class="grow">{w.looked}</h2>
@@ -82,14 +74,24 @@ export function ClassBar({ locale, code, name }: { locale: Locale; code: string;
               {aside ? w.lookAgain : w.ownAgain}
             </button>
           </div>
-          <MirrorView name={w.teacher} w={w} t={messages(locale)} ask={shownLab} every={1000} />
+          <MirrorView
+            name={w.teacher}
+            w={w}
+            locale={locale}
+            ask={(from, lab) => learner.shownLab(from, lab)}
+            every={1000}
+          />
         </div>
       )}
     </section>
   );
 }
 
-function Asked(props: { text: ComponentChildren; choices: readonly (readonly [string, () => void])[] }): JSX.Element {
+function Asked(props: {
+  text: ComponentChildren;
+  onChosen?: () => void;
+  choices: readonly (readonly [string, () => void])[];
+}): JSX.Element {
   return (
     <div class="row note">
       <p class="grow">{props.text}</p>
@@ -99,7 +101,7 @@ function Asked(props: { text: ComponentChildren; choices: readonly (readonly [st
           class="btn s"
           key={word}
           onClick={() => {
-            asked.value = false;
+            props.onChosen?.();
             choose();
           }}
         >

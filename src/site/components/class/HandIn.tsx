@@ -2,9 +2,9 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { codeNumber, codeOf } from '../../../classroom/hand-in-code.ts';
 import { writeHandIn } from '../../../classroom/hand-in-file.ts';
-import { toText } from '../../../sharing/index.ts';
-import { isSolved, lesson, progress } from '../../state/lesson.ts';
-import { solutionsOf } from '../../state/solutions.ts';
+import { SharingError, toText } from '../../../sharing/index.ts';
+import { solutionsOf } from '../../../client/storage/solutions.ts';
+import { useLab } from '../lab/context.tsx';
 import type { Locale, Messages } from '../../words/index.ts';
 import { classWords } from '../../words/class.ts';
 import { copyText } from '../clipboard.ts';
@@ -15,18 +15,21 @@ export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Elem
   const w = classWords[locale];
   const [name, setName] = useState('');
   const [copied, setCopied] = useState(false);
-  const own = lesson.value;
-  if (!own) return null;
-  const { steps, hints } = progress.value;
+  const [problem, setProblem] = useState('');
+  const { lab, lesson: runner, store } = useLab();
+  if (!runner) return null;
+  const { lesson: own, progress } = runner;
+  const { steps, hints } = progress.current;
   const code = codeOf({
     lesson: codeNumber(own),
-    steps: own.steps.map(({ id }) => (isSolved(id) ? (steps[id] as 'solved' | 'shown') : 'open')),
+    steps: own.steps.map(({ id }) => (progress.isSolved(id) ? (steps[id] as 'solved' | 'shown') : 'open')),
     hints: Object.values(hints).reduce((sum, count) => sum + count, 0),
   });
   const save = async (): Promise<void> => {
-    const solved = own.steps.map(({ id }) => id).filter(isSolved);
-    const labs = await solutionsOf(own.id, solved);
-    const texts = labs.map((lab) => toText({ script: lab, until: lab.now, lesson: own.id }));
+    const solved = own.steps.map(({ id }) => id).filter((id) => progress.isSolved(id));
+    await lab.save();
+    const labs = await solutionsOf(store, own.id, solved);
+    const texts = labs.map((each) => toText({ script: each, until: each.now, lesson: own.id }));
     saveFile(`${own.id}.swarmbox.txt`, writeHandIn({ name, lesson: own.id, solved, labs: await Promise.all(texts) }));
   };
   return (
@@ -47,10 +50,20 @@ export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Elem
           <span>{w.handInName}</span>
           <input maxLength={60} value={name} onInput={(event) => setName(event.currentTarget.value)} />
         </label>
-        <button type="button" class="btn" onClick={() => void save()}>
+        <button
+          type="button"
+          class="btn"
+          onClick={() =>
+            void save().then(
+              () => setProblem(''),
+              (error: unknown) => setProblem(error instanceof SharingError ? w.handInTooLarge : t.progressLost),
+            )
+          }
+        >
           {w.handInFile}
         </button>
       </div>
+      {problem !== '' && <p role="alert">{problem}</p>}
     </details>
   );
 }

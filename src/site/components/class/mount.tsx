@@ -1,10 +1,7 @@
 import { render, type JSX } from 'preact';
-import { input, replaying, whenCreated } from '../../state/connection.ts';
-import { openSteps } from '../../state/lesson.ts';
-import { startClass } from '../../state/class/learner.ts';
-import type { ClassLink } from '../../state/class/link.ts';
+import { Learner } from '../../state/class/learner.ts';
 import type { Membership } from '../../state/class/membership.ts';
-import { labPage } from '../../state/page.ts';
+import type { LabPage } from '../../state/lab-page.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
 
@@ -15,20 +12,12 @@ function showBar(bar: JSX.Element): void {
   render(bar, place);
 }
 
-/** Joins this page to a live class. */
-export function takePart(member: Membership): void {
-  startClass(member);
-  showBar(<ClassBar locale={labPage().locale} code={member.code} name={member.name} />);
-}
-
-/** Applies a class link: open steps, hints, files on the first host. */
-export function followLink({ steps, hints = [], files = [] }: ClassLink): void {
-  openSteps.value = steps;
-  const { locale, header } = labPage();
-  const host = header.topology.hosts[0]!.name;
-  whenCreated(() => {
-    // Replaying the script also writes the files.
-    if (!replaying.value) for (const file of files) input({ type: 'file.write', host, ...file });
-  });
-  if (hints.length > 0) showBar(<LinkBar locale={locale} hints={hints} />);
+/** Joins the live class that the learner is a member of, and shows the hints of a class link. */
+export function showClassBars(page: LabPage, member: Membership | undefined, hints: readonly string[]): void {
+  if (member) {
+    const learner = new Learner(page, member);
+    learner.start();
+    showBar(<ClassBar locale={page.locale} learner={learner} />);
+  }
+  if (hints.length > 0) showBar(<LinkBar locale={page.locale} hints={hints} />);
 }

@@ -7,9 +7,18 @@ import {
   storedStates,
   type LessonState,
 } from '../../derived/course-progress.ts';
-import { lastLesson } from '../../state/progress.ts';
+import { lastLessonKey } from '../../../client/storage/progress-store.ts';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
+
+/** The lesson that the learner worked on last; undefined if the browser has not stored it. */
+function lastLesson(): string | undefined {
+  try {
+    return localStorage.getItem(lastLessonKey) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
 export function showProgress(): void {

@@ -1,38 +1,35 @@
-import { useEffect } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { HostSpec } from '../../../lab/index.ts';
 import type { Messages } from '../../words/index.ts';
+import { ShareLab } from '../sharing/ShareLab.tsx';
+import { LabContext } from './context.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { Shortcuts } from './Shortcuts.tsx';
+import { createSitePage, startSitePage, type SiteLab } from './site-page.ts';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
 import { Terminals } from './terminal/Terminals.tsx';
 import { Tip } from './terminal/Tip.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { UpperPanes } from './UpperPanes.tsx';
-import { labPage } from '../../state/page.ts';
 
 /** A lab without a lesson. */
-export default function FreeLab({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
-  useEffect(() => {
-    // Starts the lab as the first script of other pages does, but only now that the terminal's element exists.
-    const begin = async (): Promise<void> => {
-      const { boot } = await import('./boot.ts');
-      boot();
-      const { startHomeLab } = await import('./start.ts');
-      await startHomeLab();
-    };
-    void begin();
-  }, []);
+export default function FreeLab({ lab, t }: { lab: SiteLab; t: Messages }): JSX.Element {
+  const [page] = useState(() => createSitePage(lab));
+  useLayoutEffect(() => startSitePage(page), [page]);
   return (
-    <section class="lab" aria-label={t.lab}>
-      <UpperPanes hosts={hosts} t={t} />
-      <Terminals hosts={hosts} t={t}>
-        <Tip locale={labPage().locale} t={t} />
-        <PhoneInput hosts={hosts} t={t} />
-      </Terminals>
-      <TimeBar t={t} />
-      <Shortcuts t={t} />
-      <LiveRegion />
-    </section>
+    <LabContext.Provider value={page}>
+      <section class="lab" aria-label={t.lab}>
+        <UpperPanes t={t} />
+        <Terminals t={t}>
+          <Tip t={t} />
+          <PhoneInput t={t} />
+        </Terminals>
+        <TimeBar t={t}>
+          <ShareLab t={t} />
+        </TimeBar>
+        <Shortcuts t={t} />
+        <LiveRegion />
+      </section>
+    </LabContext.Provider>
   );
 }

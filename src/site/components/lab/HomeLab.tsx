@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
 import type { HostSpec } from '../../../lab/index.ts';
 import { LiveRegion } from './LiveRegion.tsx';
 import { Shortcuts } from './Shortcuts.tsx';
@@ -9,8 +9,8 @@ import { Tip } from './terminal/Tip.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { UpperPanes } from './UpperPanes.tsx';
 import { Icon } from '../icons.tsx';
-import { view } from '../../state/connection.ts';
-import { settingUp } from '../../state/set-up.ts';
+import { ShareLab } from '../sharing/ShareLab.tsx';
+import { island, LabPlaceholder, useLab } from './context.tsx';
 
 /** Removes the newest container on a host. The swarm replaces it. */
 const endOne = 'docker rm -f $(docker ps -q | head -n 1)';
@@ -59,19 +59,29 @@ function Picture({ children }: { children: ComponentChildren }): JSX.Element {
 }
 
 /** The lab of the front page: map, terminal, time bar, and things to try; `command-buttons.ts` listens to their buttons. */
-export default function HomeLab({ locale, hosts, setup, words, picture }: Props): JSX.Element {
-  const t = messages(locale);
-  useEffect(() => void import('./start.ts').then(({ startHomeLab }) => startHomeLab()), []);
+function HomeLab(props: Props): JSX.Element {
+  return (
+    <LabPlaceholder locale={props.locale} hosts={props.hosts}>
+      <Parts {...props} />
+    </LabPlaceholder>
+  );
+}
+
+export default island(HomeLab);
+
+function Parts({ hosts, setup, words, picture }: Props): JSX.Element {
+  const { lab, drawn, t } = useLab();
+  const { view } = drawn;
   const manager = hosts[0]!.name;
   const worker = hosts[1]!.name;
-  const powered = view.value?.hosts[worker]?.powered ?? true;
-  const services = Object.values(view.value?.swarm?.services ?? {});
-  const hasWeb = !view.value || settingUp.value || services.some(({ name }) => name === 'web');
+  const powered = view?.hosts[worker]?.powered ?? true;
+  const services = Object.values(view?.swarm?.services ?? {});
+  const hasWeb = !view || lab.phase.is === 'preparing' || services.some(({ name }) => name === 'web');
   return (
     <>
-      <UpperPanes hosts={hosts} t={t} picture={<Picture>{picture}</Picture>} isPictured={settingUp.value} />
-      <Terminals hosts={hosts} t={t}>
-        <Tip locale={locale} t={t} />
+      <UpperPanes t={t} picture={<Picture>{picture}</Picture>} />
+      <Terminals t={t}>
+        <Tip t={t} />
         <div class="try needs-js">
           <span class="faint">{words.hint}</span>
           <div class="row">
@@ -92,7 +102,9 @@ export default function HomeLab({ locale, hosts, setup, words, picture }: Props)
           </div>
         </div>
       </Terminals>
-      <TimeBar t={t} />
+      <TimeBar t={t}>
+        <ShareLab t={t} />
+      </TimeBar>
       <Shortcuts t={t} />
       <LiveRegion />
     </>

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { messages, type Locale } from '../../words/index.ts';
+import type { Locale } from '../../words/index.ts';
 import type { HostSpec } from '../../../lab/index.ts';
-import { phoneView } from '../../state/layout.ts';
+import { ShareLab } from '../sharing/ShareLab.tsx';
+import { island, LabPlaceholder, useLab } from './context.tsx';
 import { isForgetful } from '../../state/safari-storage.ts';
-import { isSolved, lesson, resetLesson } from '../../state/lesson.ts';
 import { StepNotice } from '../lesson/StepNotice.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { PhoneBar } from './PhoneBar.tsx';
@@ -22,17 +22,26 @@ const SafariNotice = lazy(() => import('../saved-work/SafariNotice.tsx'));
 const StickyStep = lazy(() => import('./StickyStep.tsx'));
 
 /** The lab beside a lesson: the panes, the terminals below them, and the time bar. */
-export default function LessonLab({ locale, hosts }: { locale: Locale; hosts: readonly HostSpec[] }): JSX.Element {
-  const t = messages(locale);
+function LessonLab(props: { locale: Locale; hosts: readonly HostSpec[] }): JSX.Element {
+  return (
+    <LabPlaceholder {...props}>
+      <Parts />
+    </LabPlaceholder>
+  );
+}
+
+export default island(LessonLab);
+
+function Parts(): JSX.Element {
+  const { lesson: runner, layout, locale, t } = useLab();
   const [forgets, setForgets] = useState(false);
   useEffect(() => setForgets(isForgetful()), []);
-  useEffect(() => void import('./start.ts').then(({ startLessonLab }) => startLessonLab()), []);
-  const hasWork = lesson.value?.steps.some(({ id }) => isSolved(id)) === true;
+  const hasWork = runner?.lesson.steps.some(({ id }) => runner.progress.isSolved(id)) === true;
   return (
     <>
       <Splitter label={t.textAndLab} property="--text-w" orientation="vertical" min={360} max={640} initial={448} />
-      {phoneView.value !== 'text' && <StickyStep locale={locale} t={t} />}
-      <UpperPanes hosts={hosts} t={t} />
+      {layout.phoneView.value !== 'text' && <StickyStep t={t} />}
+      <UpperPanes t={t} />
       <Splitter
         label={t.mapAndTerminal}
         property="--term-h"
@@ -41,15 +50,17 @@ export default function LessonLab({ locale, hosts }: { locale: Locale; hosts: re
         max={720}
         initial={352}
       />
-      <Terminals hosts={hosts} t={t}>
-        <Tip locale={locale} t={t} />
+      <Terminals t={t}>
+        <Tip t={t} />
         {hasWork && forgets && <SafariNotice locale={locale} t={t} />}
-        <StepNotice locale={locale} />
+        <StepNotice t={t} />
         <TerminalFoot t={t} />
         <Suggestions t={t} />
-        <PhoneInput hosts={hosts} t={t} />
+        <PhoneInput t={t} />
       </Terminals>
-      <TimeBar t={t} onReset={resetLesson} />
+      <TimeBar t={t} onReset={() => runner?.restartLesson()}>
+        <ShareLab t={t} />
+      </TimeBar>
       <PhoneBar t={t} />
       <Shortcuts t={t} />
       <LiveRegion />

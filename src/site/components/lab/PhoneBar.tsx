@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { Icon, type IconName } from '../icons.tsx';
-import { phoneView, showView, unseen, type PhoneView } from '../../state/layout.ts';
+import type { PhoneView } from '../../state/layout.ts';
+import { useLab } from './context.tsx';
 
 const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', terminal: 'terminal', map: 'map' };
 
@@ -10,18 +11,19 @@ const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', terminal: '
  * while it was hidden.
  */
 export function PhoneBar({ t }: { t: Messages }): JSX.Element {
+  const { layout } = useLab();
   return (
     <nav class="mbar needs-js" aria-label={t.views}>
       {(['text', 'terminal', 'map'] as const).map((view) => (
         <button
           type="button"
           key={view}
-          aria-current={phoneView.value === view ? 'true' : undefined}
-          onClick={() => showView(view)}
+          aria-current={layout.phoneView.value === view ? 'true' : undefined}
+          onClick={() => layout.showView(view)}
         >
           <Icon name={icons[view]} size={20} />
           <span>{t[view]}</span>
-          {unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
+          {layout.unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
         </button>
       ))}
     </nav>

@@ -1,10 +1,11 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
-import { shortcutsShown } from '../../state/layout.ts';
+import { useLab } from './context.tsx';
 
 /** The dialog with the keyboard shortcuts. */
 export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
+  const { layout } = useLab();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -12,7 +13,7 @@ export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
       ref={dialog}
       class="finder keys-list"
       aria-label={t.shortcuts}
-      onClose={() => (shortcutsShown.value = false)}
+      onClose={() => (layout.showShortcuts.value = false)}
     >
       <form method="dialog" class="row">
         <h2 class="grow">{t.shortcuts}</h2>

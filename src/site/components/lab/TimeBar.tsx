@@ -1,44 +1,38 @@
-import { useRef, useState } from 'preact/hooks';
-import type { JSX, TargetedKeyboardEvent } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { ComponentChildren, JSX, TargetedKeyboardEvent } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
 import { elapsed } from '../../derived/elapsed.ts';
-import { earlier } from '../../state/earlier-labs.ts';
-import { isByLearner, lines } from '../../state/script.ts';
+import { isByLearner } from '../../../client/script.ts';
+import { useLab } from './context.tsx';
 import { lazy } from '../lazy.tsx';
-import { skipping, toggleSkipping } from '../../state/skipping.ts';
-import {
-  clock,
-  isStopped,
-  restartLab,
-  paused,
-  setPaused,
-  setSpeed,
-  speed,
-  stepOnce,
-  view,
-} from '../../state/connection.ts';
 
 const Undo = lazy(() => import('./Undo.tsx'));
-const ShareDialog = lazy(() => import('../sharing/ShareDialog.tsx'));
 const speeds = [1, 10, 100, 1000];
 
+interface Props {
+  t: Messages;
+  /** What Reset does. By default it starts the lab over. */
+  onReset?: (() => void) | undefined;
+  /** Further buttons, before Reset. */
+  children?: ComponentChildren;
+}
+
 /** Pause, step, speed, clock, timeline, undo, reset. While the focus is in it, Space pauses and `.` runs one event. */
-export function TimeBar({ t, onReset = restartLab }: { t: Messages; onReset?: (() => void) | undefined }): JSX.Element {
-  const stopped = paused.value || isStopped.value;
+export function TimeBar({ t, onReset, children }: Props): JSX.Element {
+  const { lab, timeline, fastForward } = useLab();
+  const { time } = lab;
+  const stopped = time.isPaused || (lab.isReady && lab.isStopped);
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === '.') {
-      setPaused(true);
-      stepOnce();
-    } else if (event.key !== ' ' || event.target instanceof HTMLSelectElement) return;
-    else setPaused(!stopped);
+    if (event.key === '.') lab.step();
+    else if (event.key !== ' ' || event.target instanceof HTMLSelectElement) return;
+    else time.setPaused(!stopped);
     event.preventDefault();
   };
-  const [sharing, setSharing] = useState(false);
   // Once the learner has made an input, Undo stays: after an undo the script is empty, and removing the button would
   // lose the focus.
   const used = useRef(false);
-  used.current ||= earlier.value.length > 0 || lines.value.some(isByLearner);
+  used.current ||= timeline.earlierLabs.length > 0 || lab.lines.some(isByLearner);
   return (
     // Keys bubble up from the buttons inside; the bar itself takes no focus.
     // eslint-disable-next-line jsx-a11y-x/no-noninteractive-element-interactions
@@ -48,28 +42,19 @@ export function TimeBar({ t, onReset = restartLab }: { t: Messages; onReset?: ((
         class="btn icon primary"
         aria-label={stopped ? t.resume : t.pause}
         title={stopped ? t.resume : t.pause}
-        onClick={() => setPaused(!stopped)}
+        onClick={() => time.setPaused(!stopped)}
       >
         <Icon name={stopped ? 'play' : 'pause'} />
       </button>
-      <button
-        type="button"
-        class="btn icon hide-s"
-        aria-label={t.step}
-        title={t.step}
-        onClick={() => {
-          setPaused(true);
-          stepOnce();
-        }}
-      >
+      <button type="button" class="btn icon hide-s" aria-label={t.step} title={t.step} onClick={() => lab.step()}>
         <Icon name="step" />
       </button>
       <SpeedChoice t={t} />
       <select
         class="only-s"
         aria-label={t.speed}
-        value={speed.value}
-        onChange={(event) => setSpeed(Number(event.currentTarget.value))}
+        value={time.speed}
+        onChange={(event) => time.setSpeed(Number(event.currentTarget.value))}
       >
         {speeds.map((each) => (
           <option key={each} value={each}>
@@ -80,30 +65,26 @@ export function TimeBar({ t, onReset = restartLab }: { t: Messages; onReset?: ((
       <button
         type="button"
         class="btn icon"
-        aria-label={skipping.value ? t.stopSkipping : t.settle}
-        aria-pressed={skipping.value}
-        title={skipping.value ? t.stopSkipping : t.settle}
-        onClick={toggleSkipping}
+        aria-label={time.isFastForwarding ? t.stopSkipping : t.settle}
+        aria-pressed={time.isFastForwarding}
+        title={time.isFastForwarding ? t.stopSkipping : t.settle}
+        onClick={() => fastForward.toggle()}
       >
-        <Icon name={skipping.value ? 'stop' : 'skip'} />
+        <Icon name={time.isFastForwarding ? 'stop' : 'skip'} />
       </button>
       <span class="clock">
         <Elapsed />
-        <small>{skipping.value ? t.skipping : stopped ? t.paused : fill(t.speedNow, { n: speed.value })}</small>
+        <small>{time.isFastForwarding ? t.skipping : stopped ? t.paused : fill(t.speedNow, { n: time.speed })}</small>
       </span>
       {used.current ? <Undo t={t} /> : <span class="grow" />}
+      {children}
       <button
         type="button"
         class="btn quiet s"
-        aria-label={t.shareLab}
-        title={t.shareLab}
-        onClick={() => setSharing(true)}
+        aria-label={t.reset}
+        title={t.resetLab}
+        onClick={onReset ?? (() => lab.restart())}
       >
-        <Icon name="link" />
-        <span class="hide-m">{t.share}</span>
-      </button>
-      {sharing && <ShareDialog t={t} onClose={() => setSharing(false)} />}
-      <button type="button" class="btn quiet s" aria-label={t.reset} title={t.resetLab} onClick={onReset}>
         <Icon name="reset" />
         <span class="hide-s">{t.reset}</span>
       </button>
@@ -113,17 +94,18 @@ export function TimeBar({ t, onReset = restartLab }: { t: Messages; onReset?: ((
 
 /** The lab's time. It is a component of its own because it is redrawn ten times a second. */
 function Elapsed(): JSX.Element {
-  const start = view.value?.clock.start;
-  return <>{elapsed(clock.value && start !== undefined ? clock.value.now - start : 0)}</>;
+  const { clock, header } = useLab().lab;
+  return <>{elapsed((clock.value?.now ?? header.start) - header.start)}</>;
 }
 
 function SpeedChoice({ t }: { t: Messages }): JSX.Element {
+  const { time } = useLab().lab;
   const onKeyDown = (event: TargetedKeyboardEvent<HTMLDivElement>): void => {
     const move = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
     if (!move || event.altKey) return;
     event.preventDefault();
-    const next = Math.min(speeds.length - 1, Math.max(0, speeds.indexOf(speed.value) + move));
-    setSpeed(speeds[next]!);
+    const next = Math.min(speeds.length - 1, Math.max(0, speeds.indexOf(time.speed) + move));
+    time.setSpeed(speeds[next]!);
     event.currentTarget.querySelectorAll<HTMLElement>('[role=radio]')[next]?.focus();
   };
   return (
@@ -133,9 +115,9 @@ function SpeedChoice({ t }: { t: Messages }): JSX.Element {
           type="button"
           key={each}
           role="radio"
-          aria-checked={speed.value === each}
-          tabIndex={speed.value === each ? 0 : -1}
-          onClick={() => setSpeed(each)}
+          aria-checked={time.speed === each}
+          tabIndex={time.speed === each ? 0 : -1}
+          onClick={() => time.setSpeed(each)}
         >
           {each}×
         </button>

@@ -1,18 +1,17 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { elapsed } from '../../derived/elapsed.ts';
-import { scaleOf, type Mark } from '../../derived/timeline.ts';
-import { clock, replaying, scriptEnd } from '../../state/connection.ts';
-import { keepsLabs } from '../../state/keeps-labs.ts';
-import { labPage } from '../../state/page.ts';
-import { goTo, happened, nextMark, timelineEnd, timelineMarks } from '../../state/timeline.ts';
-import { stepInWords } from '../../state/undo.ts';
+import { scaleOf, type TimelineMark } from '../../../client/timeline-marks.ts';
+import { scriptEnd } from '../../../client/phase.ts';
+import { changesBetween } from '../../derived/announced-changes.ts';
+import { useLab } from './context.tsx';
+import { stepTitle } from './moment-words.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { timelineWords } from '../../words/timeline.ts';
 import { Icon } from '../icons.tsx';
 import { Glyph } from '../status.tsx';
 
-const signs: Readonly<Record<Mark['kind'], JSX.Element>> = {
+const signs: Readonly<Record<TimelineMark['kind'], JSX.Element>> = {
   step: <Icon name="flag" size={12} />,
   command: <Icon name="terminal" size={12} />,
   action: <Icon name="tools" size={12} />,
@@ -24,50 +23,56 @@ const signs: Readonly<Record<Mark['kind'], JSX.Element>> = {
 const second = 1_000_000;
 
 /**
- * A slider through the lab's time. The arrow keys go from mark to mark, with Shift by a second. While one drags, the lab
- * follows as fast as it can.
+ * A slider through the lab's time. The arrow keys go from mark to mark, with Shift by a second. The knob follows the
+ * pointer at once, and the lab as fast as it can.
  */
 export default function Timeline({ t }: { t: Messages }): JSX.Element {
-  const { locale, header } = labPage();
+  const page = useLab();
+  const { lab, timeline, locale } = page;
+  const { header } = lab;
   const w = timelineWords[locale];
   const rail = useRef<HTMLDivElement>(null);
   /** The moment under the pointer. */
   const [pointed, setPointed] = useState<number>();
   const [focused, setFocused] = useState(false);
-  const marks = timelineMarks();
+  const marks = timeline.marks();
   const start = marks[0]?.at;
   if (start === undefined) return <span class="grow" />;
-  const end = Math.max(timelineEnd(), start + 1);
-  const present = Math.min(Math.max(clock.value?.now ?? end, start), end);
+  const end = Math.max(timeline.end, start + 1);
+  const present = Math.min(Math.max(timeline.position, start), end);
   const scale = scaleOf([start, ...marks.map(({ at }) => at), end]);
-  const isPast = scriptEnd.value !== undefined;
+  const isPast = scriptEnd(lab.phase) !== undefined;
 
-  const inWords = ({ kind, text, host, at }: Mark, moment: number): string => {
-    if (kind === 'step' || kind === 'goal') return fill(w[kind], { what: stepInWords(text) });
+  const inWords = ({ kind, text, host, at }: TimelineMark, moment: number): string => {
+    if (kind === 'step' || kind === 'goal') return fill(w[kind], { what: stepTitle(page, text) });
     if (kind === 'election' || kind === 'failure') return fill(w[kind], { what: text });
     const what = kind === 'command' ? text : fill(t.actions[text] ?? text, { host });
     return fill(moment > at ? w.latest : w.before, { what });
+  };
+  const happened = (from: number, to: number): string[] => {
+    const { before, after, failed = [] } = timeline.between(from, to) ?? {};
+    const changes = before && after ? changesBetween(before, after, t) : [];
+    return [...new Set([...failed.map((name) => fill(t.said.failed, { name })), ...changes])];
   };
   /** The last mark at a moment or before it, and what happened from there to the next one. */
   const around = (at: number): { mark: string; then: string } => {
     const i = marks.findLastIndex((mark) => mark.at <= at);
     const mark = marks[Math.max(i, 0)]!;
-    const changes = happened(mark.at, marks[i + 1]?.at ?? end, t).slice(0, 6);
+    const changes = happened(mark.at, marks[i + 1]?.at ?? end).slice(0, 6);
     return { mark: inWords(mark, at), then: fill(w.then, { what: changes.join(', ') || w.calm }) };
   };
   const timeAt = (event: MouseEvent): number => {
     const { left, width } = rail.current!.getBoundingClientRect();
     return scale.time(Math.min(1, Math.max(0, (event.clientX - left) / width)));
   };
-  const go = (at: number): void => {
-    if (!replaying.value) goTo(Math.min(Math.max(at, start), end));
-  };
+  // The clock may have advanced since this was drawn, and the end must still lead to the present.
+  const go = (at: number): void => timeline.goTo(at >= end ? Infinity : Math.max(at, start));
   const onKeyDown = (event: KeyboardEvent): void => {
     const way = ({ ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 } as const)[event.key];
     const to = way
       ? event.shiftKey
         ? present + way * second
-        : nextMark(present, way)
+        : timeline.nextMark(present, way)
       : { Home: start, End: end }[event.key];
     if (to === undefined) return;
     event.preventDefault();
@@ -117,7 +122,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
           <p>{tip.then}</p>
           {isPast && pointed === undefined && (
             <p class="mute">
-              {w.past} {keepsLabs && w.rest}
+              {w.past} {w.rest}
             </p>
           )}
         </div>

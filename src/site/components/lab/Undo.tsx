@@ -2,11 +2,12 @@ import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
-import { lastMoment } from '../../derived/moments.ts';
-import { diverged, isFollowing, replaying } from '../../state/connection.ts';
-import { earlier, openEarlier, type EarlierLab } from '../../state/earlier-labs.ts';
-import { labPage } from '../../state/page.ts';
-import { inWords, stepInWords, undoMoments, undo } from '../../state/undo.ts';
+import { lastMoment, moments } from '../../../client/moments.ts';
+import { stepsIn } from '../../../client/script.ts';
+import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
+import type { LabPage } from '../../state/lab-page.ts';
+import { useLab } from './context.tsx';
+import { momentInWords, stepTitle, undo } from './moment-words.ts';
 import { timelineWords } from '../../words/timeline.ts';
 import Timeline from './Timeline.tsx';
 
@@ -15,15 +16,17 @@ import Timeline from './Timeline.tsx';
  * undo restores the lab that it replaced.
  */
 export default function Undo({ t }: { t: Messages }): JSX.Element {
-  const last = lastMoment(undoMoments());
-  const labBefore = last ? undefined : earlier.value[0];
-  const what = last ? inWords(last, t) : labBefore && earlierInWords(labBefore, t);
-  const off = what === undefined || isFollowing();
+  const page = useLab();
+  const { lab, timeline } = page;
+  const last = lastMoment(timeline.moments());
+  const labBefore = last ? undefined : timeline.earlierLabs[0];
+  const what = last ? momentInWords(page, last) : labBefore && earlierInWords(page, labBefore);
+  const off = what === undefined || lab.phase.is === 'replaying' || lab.phase.is === 'past';
   const label = what === undefined ? t.nothingToUndo : fill(t.undoWhat, { what });
   return (
     <>
       <Timeline t={t} />
-      {diverged.value && <small class="mute hide-m">{t.diverged}</small>}
+      {lab.hasDiverged.value && <small class="mute hide-m">{t.diverged}</small>}
       <button
         type="button"
         class="btn quiet s"
@@ -32,33 +35,34 @@ export default function Undo({ t }: { t: Messages }): JSX.Element {
         title={label}
         onClick={() => {
           if (off) return;
-          if (labBefore) void openEarlier(labBefore);
-          else undo();
+          if (labBefore) lab.switchTo(labBefore);
+          else undo(page);
         }}
       >
         <Icon name="undo" />
         <span class="hide-m">{t.undo}</span>
       </button>
-      {earlier.value.length > 0 && <EarlierLabs t={t} />}
+      {timeline.earlierLabs.length > 0 && <EarlierLabs />}
     </>
   );
 }
 
 /** In the closed list, browsers change the value with every arrow key: that only selects, and Enter confirms. */
-function EarlierLabs({ t }: { t: Messages }): JSX.Element {
+function EarlierLabs(): JSX.Element {
+  const page = useLab();
+  const { lab, timeline, locale } = page;
   const [chosen, setChosen] = useState('');
   const byKey = useRef(false);
-  const { earlier: label } = timelineWords[labPage().locale];
+  const { earlier: label } = timelineWords[locale];
   const open = (wanted: string): void => {
     setChosen('');
-    const lab = earlier.value.find(({ key }) => key === wanted);
-    if (lab && !replaying.value) void openEarlier(lab);
+    const earlier = timeline.earlierLabs.find(({ key }) => key === wanted);
+    if (earlier) lab.switchTo(earlier);
   };
   return (
     <select
       class="hide-s"
       aria-label={label}
-      aria-disabled={replaying.value}
       value={chosen}
       onKeyDown={(event) => {
         byKey.current = event.key !== 'Enter' && event.key !== ' ';
@@ -79,14 +83,17 @@ function EarlierLabs({ t }: { t: Messages }): JSX.Element {
       }}
     >
       <option value="">{label}</option>
-      {earlier.value.map((lab) => (
-        <option key={lab.key} value={lab.key}>
-          {earlierInWords(lab, t)}
+      {timeline.earlierLabs.map((earlier) => (
+        <option key={earlier.key} value={earlier.key}>
+          {earlierInWords(page, earlier)}
         </option>
       ))}
     </select>
   );
 }
 
-const earlierInWords = ({ step, inputs }: EarlierLab, t: Messages): string =>
-  fill(t.earlierLab, { n: inputs, what: step === undefined ? '' : stepInWords(step) }).replace(/: $/, '');
+function earlierInWords(page: LabPage, { lab: { lines } }: EarlierLab): string {
+  const n = moments(lines).filter(({ kind }) => kind !== 'step').length;
+  const step = stepsIn(lines).at(-1);
+  return fill(page.t.earlierLab, { n, what: step === undefined ? '' : stepTitle(page, step) }).replace(/: $/, '');
+}

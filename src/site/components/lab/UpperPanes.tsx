@@ -1,33 +1,31 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
-import type { HostSpec } from '../../../lab/index.ts';
 import { Icon } from '../icons.tsx';
-import { createPalette } from '../../derived/services.ts';
-import { failure, view, whenCreated } from '../../state/connection.ts';
-import { drawn, showTable, upperView, type UpperView } from '../../state/layout.ts';
+import type { UpperView } from '../../state/layout.ts';
+import { useLab } from './context.tsx';
 import { lazy } from '../lazy.tsx';
 import { LayerButtons } from './map/layers/LayerButtons.tsx';
 import { MapView } from './map/MapView.tsx';
 import { Tabs } from './Tabs.tsx';
-
-let palette = createPalette();
-if (!import.meta.env.SSR) whenCreated(() => (palette = createPalette()));
 
 const BrowserPane = lazy(() => import('./browser/BrowserPane.tsx'));
 const ClusterTable = lazy(() => import('./map/ClusterTable.tsx'));
 const EditorPane = lazy(() => import('./editor/EditorPane.tsx'));
 
 interface Props {
-  hosts: readonly HostSpec[];
   t: Messages;
-  /** The map as it will be once the lab is ready, and whether to show it in place of the lab's. */
+  /** The map as it will be once a new lab is set up. It is shown in place of the lab's own until then. */
   picture?: ComponentChildren;
-  isPictured?: boolean;
 }
 
 /** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
-export function UpperPanes({ hosts, t, picture, isPictured = false }: Props): JSX.Element {
-  const now = isPictured ? undefined : view.value && drawn.value(view.value);
+export function UpperPanes({ t, picture }: Props): JSX.Element {
+  const page = useLab();
+  const { lab, hosts, layout } = page;
+  const { view, palette } = page.drawn;
+  const { upperView, showTable } = layout;
+  const isPictured = Boolean(picture) && (lab.phase.is === 'opening' || lab.phase.is === 'preparing');
+  const now = view && !isPictured ? page.asShown(view) : undefined;
   if (now) palette.learn(now);
   const shown = now ? upperView.value : 'map';
   const table = showTable.value && now !== undefined;
@@ -63,7 +61,7 @@ export function UpperPanes({ hosts, t, picture, isPictured = false }: Props): JS
         )}
       </div>
       <div
-        class={`pane ${failure.value === undefined ? '' : 'dimmed'}`}
+        class={`pane ${lab.phase.is === 'failed' ? 'dimmed' : ''}`}
         id="upper-pane"
         role="tabpanel"
         aria-label={t[shown]}
@@ -76,7 +74,7 @@ export function UpperPanes({ hosts, t, picture, isPictured = false }: Props): JS
           <ClusterTable view={now} t={t} />
         ) : (
           <>
-            {!now && picture}
+            {isPictured && picture}
             <MapView hosts={hosts} view={now} palette={palette} t={t} />
           </>
         )}

@@ -1,34 +1,76 @@
 import { effect } from '@preact/signals';
+import { asLesson, type Challenge } from '../../../lessons/challenge.ts';
+import type { Lesson } from '../../../lessons/schema.ts';
+import { readFragment } from '../../state/class/link.ts';
+import type { LabPage } from '../../state/lab-page.ts';
+import { readPageConfig } from '../../state/page-config.ts';
+import { connectSteps, firstStep } from '../../state/steps.ts';
+import { startStepBars } from '../lesson/step-bars.ts';
+import { keepAboveKeyboard } from './keyboard-room.ts';
+import { createSitePage, startSitePage } from './site-page.ts';
 import { showScreen } from './terminal/screens.ts';
-import { failure, openPageLab } from '../../state/connection.ts';
-import { missing, watchParts } from '../../state/missing-code.ts';
-import { labPage } from '../../state/page.ts';
-import { openAhead, openTerminals } from '../../state/terminals.ts';
 
-/**
- * Opens the lab and its first terminal: all that the prompt needs. This is the first script of a page with a lab; the
- * page's head has already started the emulator. The page's components and fonts are loaded after the prompt (`starting`
- * in Head.astro), or at once if the prompt will take longer.
- */
-export function boot(): void {
+const content = '../../../../content';
+const lessons = import.meta.glob<{ default: Lesson }>([
+  '../../../../content/*/lab.ts',
+  '../../../../content/guide/*/lab.ts',
+]);
+const challenges = import.meta.glob<{ default: Challenge }>('../../../../content/challenges/*.ts');
+
+/** The entry of a lesson, a challenge and the home page: opens the lab and shows its first terminal. */
+export async function boot(): Promise<void> {
+  const { locale, header, lesson: name, setup } = readPageConfig();
+  const lesson = name === undefined ? undefined : await loadLesson(name).catch(() => null);
+  if (lesson === null) return reportMissingCode();
+  // A class link has a seed of its own. Its lab is saved apart from the learner's.
+  const seed = readFragment(location.hash)?.seed;
+  const host = header.topology.hosts[0]!.name;
+  const page = createSitePage({
+    locale,
+    header: { ...header, seed: seed ?? header.seed },
+    name: [name ?? 'home', ...(seed === undefined ? [] : [seed])].join(' '),
+    lesson: lesson && { ...lesson, first: firstStep() },
+    setup: setup === undefined ? [] : [{ type: 'exec', id: 'set-up', host, command: setup }],
+  });
+  startSitePage(page);
   const frame = document.querySelector<HTMLElement>('.screen')!;
-  const endStart = (): void => document.documentElement.classList.remove('starting');
+  showScreen(page, frame);
+  endStartAtPrompt(page, frame);
+  if (!page.lesson) return;
+  connectSteps(page.lesson);
+  startStepBars(page.lesson, locale);
+  // Only touch screens have a keyboard that covers the page.
+  if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
+}
 
-  watchParts();
-  // A lab with a set-up opens its terminals after that: set-up.ts.
-  openPageLab((usable) => (usable && labPage().setup === undefined ? openTerminals() : endStart()));
-  // Open the terminal now, so that the lab prints the prompt while the screen is created.
-  openAhead(frame.dataset['host']!);
-  showScreen(frame);
-  // The terminal is hidden, since a phone shows the text first.
-  if (frame.querySelector('.glass')?.clientHeight === 0) endStart();
+async function loadLesson(name: string): Promise<{ content: Lesson; challenge?: Challenge }> {
+  const lesson = lessons[`${content}/${name}/lab.ts`] ?? lessons[`${content}/guide/${name}/lab.ts`];
+  if (lesson) return { content: (await lesson()).default };
+  const challenge = (await challenges[`${content}/challenges/${name}.ts`]!()).default;
+  return { content: asLesson(challenge), challenge };
+}
+
+/** Shows the message of LoadFailure.astro. */
+function reportMissingCode(): void {
+  document.querySelector<HTMLElement>('[data-unloaded]')!.hidden = false;
+  endStart();
+}
+
+/** Lets the page load its components and fonts: see `starting` in Head.astro. */
+const endStart = (): void => document.documentElement.classList.remove('starting');
+
+/** Ends the start as soon as the prompt has been painted, or it is clear that the prompt will take longer. */
+function endStartAtPrompt({ lab, lesson }: LabPage, frame: HTMLElement): void {
+  const [first] = lesson?.lesson.steps ?? [];
+  const isPrepared = !first || first.id !== lesson?.shownStep || Boolean(lesson.lesson.setup ?? first.setup);
+  // A phone shows the text first.
+  if (isPrepared || frame.querySelector('.glass')?.clientHeight === 0) return endStart();
   effect(() => {
-    if (failure.value !== undefined || missing.value) endStart();
+    if (lab.phase.is === 'replaying' || lab.phase.is === 'failed') endStart();
   });
   new MutationObserver((_, observer) => {
     if (!frame.querySelector('.xterm-rows')?.textContent.trim()) return;
     observer.disconnect();
-    // The prompt is in the document, but not yet painted: loading the rest now would delay that.
     requestAnimationFrame(() => setTimeout(endStart));
   }).observe(frame, { childList: true, characterData: true, subtree: true });
 }

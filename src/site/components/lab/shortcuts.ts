@@ -1,6 +1,4 @@
-import { showView, shortcutsShown, upperView } from '../../state/layout.ts';
-import { labPage } from '../../state/page.ts';
-import { activeHost, showTerminal } from '../../state/terminals.ts';
+import type { LabPage } from '../../state/lab-page.ts';
 
 const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map', selector: string]>> = {
   '1': ['text', '#text'],
@@ -12,28 +10,28 @@ const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map
  * Listens to the keyboard shortcuts of a page with a lab: Alt with 1, 2, 3 goes to text, terminal, map; Alt with an arrow in
  * the lab to another host; `?` opens the list. They are off in fields and terminals and while an input method composes.
  */
-export function startShortcuts(): void {
+export function startShortcuts({ layout, terminals, hosts }: LabPage): void {
   document.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.isComposing) return;
     const from = event.target;
     if (from instanceof HTMLElement && from.matches('input, textarea, select, [contenteditable=true]')) return;
     if (event.key === '?') {
       event.preventDefault();
-      shortcutsShown.value = true;
+      layout.showShortcuts.value = true;
     }
     if (!event.altKey || event.shiftKey) return;
     const place = places[event.key];
     if (place) {
       event.preventDefault();
-      showView(place[0]);
-      if (place[0] === 'map') upperView.value = 'map';
+      layout.showView(place[0]);
+      if (place[0] === 'map') layout.upperView.value = 'map';
       document.querySelector<HTMLElement>(place[1])?.focus();
       return;
     }
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (!move || !(from instanceof Element && from.closest('.lab'))) return;
     event.preventDefault();
-    const hosts = labPage().header.topology.hosts.map((host) => host.name);
-    showTerminal(hosts[(hosts.indexOf(activeHost.value) + move + hosts.length) % hosts.length]!);
+    const at = hosts.findIndex(({ name }) => name === terminals.active);
+    terminals.show(hosts[(at + move + hosts.length) % hosts.length]!.name);
   });
 }

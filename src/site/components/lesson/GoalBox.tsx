@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { fill, messages, type Locale, type Messages } from '../../words/index.ts';
 import type { Step } from '../../../lessons/schema.ts';
-import type { Verdict } from '../../../lessons/predicates/predicate.ts';
 import { Icon } from '../icons.tsx';
 import { lazy } from '../lazy.tsx';
 import { richText } from '../RichText.tsx';
-import { paused } from '../../state/connection.ts';
-import { labStep, isSolved, lesson, openHint, progress, resetStep, standing, preparing } from '../../state/lesson.ts';
-import { checksOf } from '../../state/steps.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { hintLevels } from '../../../lessons/hints.ts';
+import { island, LabContext } from '../lab/context.tsx';
 import { QuestionBox } from './QuestionBox.tsx';
 
 const Hints = lazy(() => import('./Hints.tsx'));
@@ -21,17 +21,17 @@ interface Props {
 }
 
 /** A step's goal: one line for each condition, with the present state where it does not hold. */
-export default function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
+export function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
   const t = messages(locale);
-  checksOf.set(step, checks);
-  const here = labStep.value === step && !preparing.value;
-  const verdicts: readonly Verdict[] = (here && standing.value?.verdicts) || [];
-  const solved = isSolved(step);
-  const isMet = (i: number): boolean => verdicts[i]?.met ?? (!here && solved);
+  const page = useContext(LabContext);
+  const runner = page?.lesson;
+  page?.checkTexts.set(step, checks);
+  const verdicts = runner?.resultsOf(step)?.verdicts ?? [];
+  const isMet = (i: number): boolean => verdicts[i]?.met ?? runner?.progress.isSolved(step) ?? false;
   const told = verdicts.map(({ met, message }) => (met ? undefined : message?.[locale]));
   const done = checks.filter((_, i) => isMet(i)).length;
-  const level = progress.value.hints[step] ?? 0;
-  const own = lesson.value?.steps.find((each) => each.id === step);
+  const level = runner?.progress.hintLevel(step) ?? 0;
+  const own = runner?.lesson.steps.find((each) => each.id === step);
   const questions = own?.checks.flatMap(({ question }) => question ?? []) ?? [];
   return (
     <section class={`box goal ${done === checks.length ? 'met' : ''}`} aria-label={t.goal}>
@@ -54,7 +54,7 @@ export default function GoalBox({ locale, step, goal, checks }: Props): JSX.Elem
                 {told[i] && told.indexOf(told[i]) === i && (
                   <small>
                     {richText(told[i])}
-                    {paused.value && ` ${t.goalPaused}`}
+                    {page?.lab.time.isPaused && ` ${t.goalPaused}`}
                   </small>
                 )}
               </span>
@@ -69,19 +69,25 @@ export default function GoalBox({ locale, step, goal, checks }: Props): JSX.Elem
           />
         ))}
       </div>
-      {lesson.value && own && level > 0 && <Hints {...{ lesson: lesson.value, step: own, level, locale, t }} />}
-      <GoalActions t={t} step={step} own={own} level={level} />
+      {runner && own && level > 0 && <Hints {...{ lesson: runner.lesson, step: own, level, locale, t }} />}
+      <GoalActions {...{ t, runner, step, own, level }} />
     </section>
   );
 }
 
-const levels = 3;
+export default island(GoalBox);
 
-function GoalActions(props: { t: Messages; step: string; own: Step | undefined; level: number }): JSX.Element {
-  const { t, step, own, level } = props;
+function GoalActions(props: {
+  t: Messages;
+  runner: LessonRunner | undefined;
+  step: string;
+  own: Step | undefined;
+  level: number;
+}): JSX.Element {
+  const { t, runner, step, own, level } = props;
   // A question may need no command: then there is nothing to show in blanks or as the solution.
   const solvable = own?.solution.length !== 0;
-  const hints = own?.unaided ? 0 : solvable ? levels - 1 : 1;
+  const hints = own?.unaided ? 0 : solvable ? hintLevels - 1 : 1;
   return (
     <div class="acts needs-js">
       {hints > 0 && (
@@ -89,19 +95,24 @@ function GoalActions(props: { t: Messages; step: string; own: Step | undefined; 
           type="button"
           class="btn s"
           aria-disabled={level >= hints}
-          onClick={() => level < hints && openHint(step, level + 1)}
+          onClick={() => level < hints && runner?.progress.openHint(step, level + 1)}
         >
           <Icon name="bulb" size={14} />
           {level >= hints ? t.noMoreHints : fill(t.hint, { n: level + 1, all: hints })}
         </button>
       )}
       {solvable && (
-        <button type="button" class="btn s" aria-disabled={level >= levels} onClick={() => openHint(step, levels)}>
+        <button
+          type="button"
+          class="btn s"
+          aria-disabled={level >= hintLevels}
+          onClick={() => runner?.progress.openHint(step, hintLevels)}
+        >
           {t.solution}
         </button>
       )}
       <span class="grow" />
-      <button type="button" class="btn s quiet" onClick={resetStep}>
+      <button type="button" class="btn s quiet" onClick={() => runner?.restartStep()}>
         {t.resetStep}
       </button>
     </div>

@@ -1,20 +1,12 @@
-import { useRef } from 'preact/hooks';
+import { useContext, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { messages, type Locale } from '../../words/index.ts';
 import { rightAnswer } from '../../../lessons/answers.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
-import { latestView } from '../../state/connection.ts';
-import {
-  hasRun,
-  labStep,
-  isSolved,
-  lesson,
-  savePrediction,
-  progress,
-  standing,
-  preparing,
-} from '../../state/lesson.ts';
+import { hostAt } from '../../../lessons/places.ts';
+import type { LabPage } from '../../state/lab-page.ts';
+import { island, LabContext } from '../lab/context.tsx';
 import { Options } from './Options.tsx';
 
 interface Props {
@@ -29,15 +21,17 @@ interface Props {
  * A question before a command, which is optional and not graded. It shows the answer, and why, as soon as the step's goal
  * is met; learners who have not answered can still do so until that command has run.
  */
-export default function PredictBox({ locale, step, id, question, options }: Props): JSX.Element {
+function PredictBox({ locale, step, id, question, options }: Props): JSX.Element {
   const t = messages(locale);
-  const picked = progress.value.predictions[`${step}/${id}`];
-  const own = lesson.value?.steps.find((each) => each.id === step)?.predictions?.[id];
+  const page = useContext(LabContext);
+  const runner = page?.lesson;
+  const picked = runner?.progress.current.predictions[`${step}/${id}`];
+  const own = runner?.lesson.steps.find((each) => each.id === step)?.predictions?.[id];
   const box = useRef<HTMLElement>(null);
-  const isMet = labStep.value === step && !preparing.value && standing.value?.met === true;
-  const isOpen = isMet && picked === undefined && !commandHasRun(box.current);
-  const over = isSolved(step) && !isOpen;
-  const view = latestView();
+  const isMet = runner?.resultsOf(step)?.met === true;
+  const isOpen = isMet && picked === undefined && page && !commandHasRun(page, box.current);
+  const over = runner?.progress.isSolved(step) && !isOpen;
+  const view = page?.lab.run?.view;
   const right = over && own && view ? rightAnswer(own, view) : undefined;
   return (
     <section ref={box} class={`box quiz ${picked === undefined && !over ? 'open' : ''}`} aria-label={t.predict}>
@@ -57,7 +51,7 @@ export default function PredictBox({ locale, step, id, question, options }: Prop
           pickedWord={t.myGuess}
           marked={right}
           markedWord={t.answer}
-          onPick={(option) => savePrediction(step, id, option)}
+          onPick={(option) => runner?.progress.predict(step, id, option)}
         />
         {right !== undefined && own && <p class="because">{richText(own.reason[locale])}</p>}
       </div>
@@ -65,10 +59,22 @@ export default function PredictBox({ locale, step, id, question, options }: Prop
   );
 }
 
-/** Whether the command below the prediction has run. */
-function commandHasRun(box: HTMLElement | null): boolean {
+export default island(PredictBox);
+
+/**
+ * Whether the command below the prediction has run since the step began. There are several ways to a result, so a
+ * command of the same kind counts too.
+ */
+function commandHasRun({ lab, transcript }: LabPage, box: HTMLElement | null): boolean {
   if (!box) return false;
   const command = box.closest('astro-island')?.nextElementSibling?.querySelector<HTMLElement>('[data-run]');
   const { run, host } = command?.dataset ?? {};
-  return run === undefined || host === undefined || hasRun(run, host);
+  if (run === undefined || host === undefined) return true;
+  const on = lab.run?.view && hostAt(host, lab.run.view);
+  return transcript.commandsOfStep.some(
+    (ran) => (on === undefined || ran.host === on) && kindOf(ran.command) === kindOf(run),
+  );
 }
+
+const kindOf = (line: string): string =>
+  /(?:^|[|;&] *)docker (\w+ (?:ls|ps|inspect|logs)\b|\w+)/.exec(line)?.[1] ?? 'another program';

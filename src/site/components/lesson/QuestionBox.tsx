@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { fill, messages, type Locale } from '../../words/index.ts';
 import type { Question } from '../../../lessons/question.ts';
 import { richText } from '../RichText.tsx';
-import { answerQuestion, answers } from '../../state/lesson.ts';
+import { useLesson } from '../lab/context.tsx';
 import { Options } from './Options.tsx';
 
 /** A question about the lab's current state; answering it correctly is one of the step's conditions. */
@@ -14,7 +14,8 @@ export function QuestionBox(props: {
 }): JSX.Element {
   const { question, number, locale } = props;
   const t = messages(locale);
-  const given = answers.value.get(question);
+  const runner = useLesson();
+  const given = runner?.progress.answerTo(question);
   return (
     <div class="ask">
       <p>
@@ -28,7 +29,7 @@ export function QuestionBox(props: {
         picked={given?.option}
         pickedWord={given?.right === undefined ? t.answerIt : given.right ? t.right : t.wrong}
         grade={given?.right}
-        onPick={(id) => answerQuestion(question, id)}
+        onPick={(id) => runner?.answer(question, id)}
       />
       <p class="because" role="status">
         {given?.right && richText(question.reason[locale])}

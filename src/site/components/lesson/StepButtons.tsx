@@ -1,46 +1,45 @@
 import type { JSX } from 'preact';
 import { fill, messages, type Locale } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
-import {
-  isSolved,
-  labStep,
-  lesson,
-  nextStep,
-  openSteps,
-  previousStep,
-  shownStep,
-  standing,
-  stepAt,
-} from '../../state/lesson.ts';
-import { unsaved } from '../../state/progress.ts';
+import { goBack, goForward } from '../../state/steps.ts';
+import { island, useLesson } from '../lab/context.tsx';
 import { wayOn } from '../../state/way-on.ts';
 
 /**
  * The buttons below a lesson: back, skip, next. Next is enabled once the goal is met; in the last step it is a link, which leads
  * to the next lesson.
  */
-export default function StepButtons({ locale }: { locale: Locale }): JSX.Element {
+function StepButtons({ locale }: { locale: Locale }): JSX.Element {
   const t = messages(locale);
-  const at = stepAt(shownStep.value);
-  const last = lesson.value !== undefined && at === lesson.value.steps.length - 1;
-  const unsolved = lesson.value?.steps.filter(({ id }) => !isSolved(id)).length ?? 0;
-  const closed = !last && at + 1 >= (openSteps.value ?? Infinity);
-  const met = isSolved(shownStep.value) || (labStep.value === shownStep.value && standing.value?.met === true);
+  const runner = useLesson();
+  const { steps = [] } = runner?.lesson ?? {};
+  const at = runner?.indexOf(runner.shownStep) ?? -1;
+  const last = runner !== undefined && at === steps.length - 1;
+  const unsolved = steps.filter(({ id }) => !runner?.progress.isSolved(id)).length;
+  const closed = !last && at + 1 >= (runner?.openSteps.value ?? Infinity);
+  const met = runner && (runner.progress.isSolved(runner.shownStep) || runner.resultsOf(runner.shownStep)?.met);
+  const problem = runner?.progress.store.problem.value;
   return (
     <>
-      <button type="button" class="btn" aria-disabled={at <= 0} onClick={previousStep}>
+      <button type="button" class="btn" aria-disabled={at <= 0} onClick={() => runner && goBack(runner)}>
         <Icon name="back" size={14} />
         {t.back}
       </button>
       {!last && !met && !closed && (
-        <button type="button" class="btn quiet s" onClick={nextStep}>
+        <button type="button" class="btn quiet s" onClick={() => runner && goForward(runner)}>
           {t.skip}
         </button>
       )}
       <span class="grow">
-        {(unsaved.value || closed || (last && met && unsolved > 0)) && (
+        {(problem || closed || (last && met && unsolved > 0)) && (
           <small class="mute">
-            {unsaved.value ? t.progressLost : closed ? t.stepClosed : fill(t.stepsOpen, { n: unsolved })}
+            {problem === 'full'
+              ? t.storageFull
+              : problem
+                ? t.progressLost
+                : closed
+                  ? t.stepClosed
+                  : fill(t.stepsOpen, { n: unsolved })}
           </small>
         )}
       </span>
@@ -54,7 +53,7 @@ export default function StepButtons({ locale }: { locale: Locale }): JSX.Element
           type="button"
           class={met ? 'btn primary' : 'btn'}
           aria-disabled={!met || closed}
-          onClick={() => met && nextStep()}
+          onClick={() => met && goForward(runner)}
         >
           {t.next}
           <Icon name="next" size={14} />
@@ -63,3 +62,5 @@ export default function StepButtons({ locale }: { locale: Locale }): JSX.Element
     </>
   );
 }
+
+export default island(StepButtons);

@@ -1,60 +1,53 @@
 import type { JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Messages } from '../../words/index.ts';
 import { waitingMessage } from '../../../lessons/waiting.ts';
 import { Icon } from '../icons.tsx';
-import {
-  canOnlyWait,
-  isOwnCluster,
-  labStep,
-  lesson,
-  nextStep,
-  openStep,
-  preparing,
-  shownStep,
-  standing,
-  stepAt,
-} from '../../state/lesson.ts';
-import { earlier, openEarlier } from '../../state/earlier-labs.ts';
+import { goForward } from '../../state/steps.ts';
+import { useLab } from '../lab/context.tsx';
 import { wayOn } from '../../state/way-on.ts';
-import { skipping, toggleSkipping, waiting } from '../../state/skipping.ts';
 
 /**
  * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, that the
  * step's goal is met, or that it will be met by waiting.
  */
-export function StepNotice({ locale }: { locale: Locale }): JSX.Element | null {
-  const t = messages(locale);
-  const now = preparing.value ? undefined : standing.value;
-  if (!now) return null;
-  const [mine] = earlier.value;
-  if (isOwnCluster.value && mine)
+export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
+  const { lab, lesson: runner, timeline, fastForward, locale } = useLab();
+  const now = runner?.results;
+  if (!runner || !now) return null;
+  const { steps } = runner.lesson;
+  const [mine] = timeline.earlierLabs;
+  const rebuild = runner.rebuild.value;
+  const isMet = now.met && now.verdicts.length > 0;
+  if (rebuild && !isMet && now.step === runner.shownStep)
     return (
       <div class="notice">
         <Icon name="reset" />
-        <p class="grow">{t.ownCluster}</p>
-        <button type="button" class="btn s" onClick={() => void openEarlier(mine)}>
-          {t.backToMine}
-        </button>
-        <button type="button" class="btn s quiet" onClick={() => (isOwnCluster.value = false)}>
+        <p class="grow">{t.rebuilt[rebuild]}</p>
+        {mine && (
+          <button type="button" class="btn s" onClick={() => lab.switchTo(mine)}>
+            {t.backToMine}
+          </button>
+        )}
+        <button type="button" class="btn s quiet" onClick={() => (runner.rebuild.value = undefined)}>
           {t.close}
         </button>
       </div>
     );
-  if (labStep.value !== shownStep.value) {
-    const step = lesson.value?.steps[stepAt(labStep.value)]?.title[locale] ?? '';
+  if (now.step !== runner.shownStep) {
+    const step = steps[runner.indexOf(now.step)]?.title[locale] ?? '';
     return (
       <div class="notice">
         <Icon name="reset" />
         <p class="grow">{fill(t.elsewhereInLab, { step })}</p>
-        <button type="button" class="btn s" onClick={() => openStep(shownStep.value)}>
+        <button type="button" class="btn s" onClick={() => runner.restartStep()}>
           {t.bringHere}
         </button>
       </div>
     );
   }
-  if (now.met) {
+  if (isMet) {
     const way = wayOn();
-    const last = stepAt(labStep.value) === (lesson.value?.steps.length ?? 0) - 1;
+    const last = now.step === steps.at(-1)?.id;
     return (
       <div class="notice met">
         <Icon name="check" />
@@ -66,20 +59,20 @@ export function StepNotice({ locale }: { locale: Locale }): JSX.Element | null {
             </a>
           )
         ) : (
-          <button type="button" class="btn s" onClick={nextStep}>
+          <button type="button" class="btn s" onClick={() => goForward(runner)}>
             {t.nextStep}
           </button>
         )}
       </div>
     );
   }
-  if (!skipping.value && !(waiting.value && canOnlyWait())) return null;
+  if (!lab.time.isFastForwarding && !(fastForward.isWorthIt.value && !now.met && runner.canOnlyWait())) return null;
   return (
     <div class="notice">
       <Icon name="skip" />
-      <p class="grow">{skipping.value ? t.skipping : waitingMessage[locale]}</p>
-      <button type="button" class="btn s" onClick={toggleSkipping}>
-        {skipping.value ? t.stopSkipping : t.settleShort}
+      <p class="grow">{lab.time.isFastForwarding ? t.skipping : waitingMessage[locale]}</p>
+      <button type="button" class="btn s" onClick={() => fastForward.toggle()}>
+        {lab.time.isFastForwarding ? t.stopSkipping : t.settleShort}
       </button>
     </div>
   );

@@ -1,14 +1,6 @@
-import { effect } from '@preact/signals';
-import { messages } from '../../words/index.ts';
 import { fillLine } from '../../../lessons/actions.ts';
 import { hostAt } from '../../../lessons/places.ts';
-import { announce } from '../../state/announce.ts';
-import { latestView } from '../../state/connection.ts';
-import { setPower } from '../../state/faults.ts';
-import { revealTerminal } from '../../state/layout.ts';
-import { openInEditor } from '../../state/open-file.ts';
-import { labPage } from '../../state/page.ts';
-import { runCommand } from '../../state/terminals.ts';
+import type { LabPage } from '../../state/lab-page.ts';
 import { copyText } from '../clipboard.ts';
 
 /**
@@ -17,61 +9,53 @@ import { copyText } from '../clipboard.ts';
  */
 const [doubleTap, doubleClick] = [500, 2000];
 const atOnce = '[data-copy],[data-edit]';
-const lastRun = new WeakMap<HTMLElement, number>();
 
 /**
  * Listens to all Run, power, Copy and Edit buttons of the page. A script of the document (EarlyClicks.astro) marks a
  * tapped button as busy. Run and power take effect as soon as the lab is ready, the others at once.
- *
- * @param isReady reads signals only
  */
-export function startCommandButtons(isReady: () => boolean): void {
-  effect(() => {
-    if (isReady()) runWaiting();
-  });
+export function startCommandButtons(page: LabPage): void {
+  const { lab, editor, announcer } = page;
+  const lastRun = new WeakMap<HTMLElement, number>();
+  // A command may name a token or a node, which only a lab that is ready can fill in.
+  const runWaiting = (): void => {
+    if (!lab.isReady) return;
+    for (const button of document.querySelectorAll<HTMLElement>('[data-run][aria-busy],[data-power][aria-busy]')) {
+      button.removeAttribute('aria-busy');
+      lastRun.set(button, performance.now());
+      carryOut(page, button);
+    }
+  };
+  lab.eachRun((run) => run.on('ready', () => queueMicrotask(runWaiting)));
   document.addEventListener('click', (event) => {
     const at = event.target instanceof Element ? event.target : undefined;
     const button = at?.closest<HTMLElement>('[data-run],[data-power],[data-copy],[data-edit]');
     if (!button) return;
     const { edit, host = '' } = button.dataset;
     if (button.matches(atOnce)) button.removeAttribute('aria-busy');
-    if (edit !== undefined) return openInEditor(host, edit);
-    if (button.dataset['copy'] !== undefined) void copy(button, button.dataset['copy']);
+    if (edit !== undefined) return editor.open(host, edit);
+    if (button.dataset['copy'] !== undefined) void copy(page, button, button.dataset['copy']);
     else if (event.timeStamp - (lastRun.get(button) ?? -Infinity) < (event.detail > 1 ? doubleClick : doubleTap))
       button.removeAttribute('aria-busy');
-    else if (isReady()) runWaiting();
-    else announce(messages(labPage().locale).runWaits);
+    else if (lab.isReady) runWaiting();
+    else announcer.say(page.t.runWaits);
   });
   for (const button of document.querySelectorAll<HTMLElement>(`:is(${atOnce})[aria-busy]`)) button.click();
 }
 
-const filled = (text: string): string => {
-  const view = latestView();
-  return view ? fillLine(text, view) : text;
-};
-
-/** Carries out the tapped buttons, in the order of the text. */
-function runWaiting(): void {
-  const view = latestView();
-  if (!view) return;
-  for (const button of document.querySelectorAll<HTMLElement>('[data-run][aria-busy],[data-power][aria-busy]')) {
-    button.removeAttribute('aria-busy');
-    lastRun.set(button, performance.now());
-    const { run = '', host = '', power } = button.dataset;
-    if (power !== undefined) {
-      setPower(power, !view.hosts[power]?.powered);
-      continue;
-    }
-    runCommand(hostAt(host, view) ?? labPage().header.topology.hosts[0]?.name ?? host, filled(run));
-    revealTerminal();
-  }
+function carryOut({ lab, hosts, faults, terminals, layout }: LabPage, { dataset }: HTMLElement): void {
+  const view = lab.run!.view!;
+  const { run = '', host = '', power } = dataset;
+  if (power !== undefined) return faults.setPower(power, !view.hosts[power]?.powered);
+  terminals.runCommand(hostAt(host, view) ?? hosts[0]!.name, fillLine(run, view));
+  layout.revealTerminal();
 }
 
 /** Copies a command; if the browser does not allow it, selects the command instead. */
-async function copy(button: HTMLElement, line: string): Promise<void> {
-  const t = messages(labPage().locale);
-  if (await copyText(filled(line))) return announce(t.copied);
+async function copy({ lab, announcer, t }: LabPage, button: HTMLElement, line: string): Promise<void> {
+  const view = lab.run?.view;
+  if (await copyText(view ? fillLine(line, view) : line)) return announcer.say(t.copied);
   const code = button.closest('.cmd')?.querySelector('code');
   if (code) getSelection()?.selectAllChildren(code);
-  announce(t.selected);
+  announcer.say(t.selected);
 }

@@ -1,5 +1,3 @@
-import { announce } from '../../state/announce.ts';
-
 /*
  * The meanings of terms, shown in place. A click, a tap or Enter opens one, and so does a mouse that rests on the term. Escape, a
  * click or the focus elsewhere and scrolling close it; so does a mouse that leaves it, unless it was clicked. The focus stays.
@@ -50,7 +48,7 @@ function press(link: Element): void {
   if (open === term && stays) return close();
   stays = true;
   show(term);
-  announce(meaningOf(term).firstElementChild!.textContent);
+  document.labPage?.announcer.say(meaningOf(term).firstElementChild!.textContent);
 }
 
 export function showMeanings(): void {

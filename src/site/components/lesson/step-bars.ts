@@ -1,7 +1,6 @@
 import { effect } from '@preact/signals';
-import { fill, messages } from '../../words/index.ts';
-import { labPage } from '../../state/page.ts';
-import { isSolved, lesson, openSteps, shownStep, stepAt } from '../../state/lesson.ts';
+import { fill, messages, type Locale } from '../../words/index.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { goToStep } from './go-to-step.ts';
 
 /** Goes to the step of a mark in a progress bar. */
@@ -15,8 +14,8 @@ function open(mark: Element): void {
  * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. Below
  * the last step, what follows the lesson shows once that step is solved.
  */
-export function startStepBars(): void {
-  const t = messages(labPage().locale);
+export function startStepBars(runner: LessonRunner, locale: Locale): void {
+  const t = messages(locale);
   document.querySelector<HTMLElement>('.body')!.addEventListener('click', ({ target, clientX }) => {
     const marks = [...((target as Element).closest('[data-steps]')?.children ?? [])];
     const mark = marks.find((each) => clientX <= each.getBoundingClientRect().right);
@@ -31,27 +30,26 @@ export function startStepBars(): void {
    */
   let before = '';
   effect(() => {
-    if (!lesson.value) return;
-    const { steps } = lesson.value;
-    const now = shownStep.value;
-    const done = steps.filter((step) => isSolved(step.id)).length;
+    const { steps } = runner.lesson;
+    const now = runner.shownStep;
+    const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
     const last = steps.at(-1)?.id;
-    const isOver = now === last && isSolved(now);
+    const isOver = now === last && runner.progress.isSolved(now);
     const isNew = isOver && !ending.hasAttribute('data-now') && now === before;
     before = now;
     ending.toggleAttribute('data-now', isOver);
     if (isNew) ending.scrollIntoView({ block: 'nearest' });
     for (const [i, { id }] of steps.entries()) {
       const section = document.getElementById(id);
-      section?.toggleAttribute('data-solved', isSolved(id));
-      section?.toggleAttribute('data-closed', i >= (openSteps.value ?? Infinity));
+      section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
+      section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
     }
     for (const bar of document.querySelectorAll('[data-steps]')) {
-      bar.setAttribute('aria-label', fill(t.stepsDone, { now: stepAt(now) + 1, all: steps.length, done }));
+      bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {
         const id = steps[i]?.id ?? '';
-        mark.className = id === now ? 'now' : isSolved(id) ? 'done' : '';
-        mark.setAttribute('title', `${i + 1}. ${steps[i]?.title[labPage().locale] ?? ''}`);
+        mark.className = id === now ? 'now' : runner.progress.isSolved(id) ? 'done' : '';
+        mark.setAttribute('title', `${i + 1}. ${steps[i]?.title[locale] ?? ''}`);
       }
     }
   });

@@ -1,39 +1,41 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { deleteLab, freeName, ownLabs, renameLab, type OwnLab } from '../../state/own-labs.ts';
-import { notStored } from '../../state/saved-labs.ts';
+import { problemOf } from '../../../client/storage/backend.ts';
+import type { NamedLab, NamedLabs } from '../../../client/storage/named-labs.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { playgroundWords } from '../../words/playground.ts';
 import { addressOf } from './address.ts';
 
 /** The labs that this browser keeps, to open, rename and delete. */
-export function KeptLabs(props: { locale: Locale; nameInWords: (name: string) => string }): JSX.Element | null {
-  const { locale, nameInWords } = props;
+export function KeptLabs(props: {
+  locale: Locale;
+  named: NamedLabs;
+  nameInWords: (name: string) => string;
+}): JSX.Element | null {
+  const { locale, named, nameInWords } = props;
   const w = playgroundWords[locale];
-  const [labs, setLabs] = useState<readonly OwnLab[]>([]);
+  const [labs, setLabs] = useState<readonly NamedLab[]>([]);
   const [changing, setChanging] = useState<{ name: string; how: 'rename' | 'delete' }>();
   const [said, setSaid] = useState('');
   const [problem, setProblem] = useState('');
   const heading = useRef<HTMLHeadingElement>(null);
-  const list = async (): Promise<void> => {
-    setLabs(await ownLabs());
-    setChanging(undefined);
-  };
-  useEffect(() => void list(), []);
+  // Where storage is blocked there are no labs to list.
+  useEffect(() => void named.list().then(setLabs, () => undefined), [named]);
   if (labs.length === 0) return null;
-  /** After a change, the button that had the focus is gone. */
-  const changed = async (): Promise<void> => {
-    await list();
+  const change = async (done: Promise<unknown>): Promise<void> => {
+    try {
+      await done;
+      setLabs(await named.list());
+    } catch (error) {
+      return setProblem(w.notChanged[problemOf(error)]);
+    }
+    setProblem('');
+    setChanging(undefined);
+    // The button that had the focus is gone.
     heading.current?.focus();
   };
-  const rename = async (from: string, wanted: string): Promise<void> => {
-    const others = labs.map(({ name }) => name).filter((name) => name !== from);
-    const to = freeName(wanted.trim() || from, others);
-    if (to !== from && !(await renameLab(from, to))) return setProblem(w.notChanged[notStored.value ?? 'blocked']);
-    setProblem('');
-    setSaid(fill(w.renamed, { name: to }));
-    await changed();
-  };
+  const rename = (from: string, wanted: string): Promise<void> =>
+    change(named.rename(from, wanted.trim() || from).then((name) => setSaid(fill(w.renamed, { name }))));
   return (
     <section class="box">
       <header>
@@ -64,7 +66,7 @@ export function KeptLabs(props: { locale: Locale; nameInWords: (name: string) =>
                 {changing?.name === name ? (
                   <span class="row" role="alert">
                     {fill(w.sure, { name: nameInWords(name) })}
-                    <button type="button" class="btn s danger" onClick={() => void deleteLab(name).then(changed)}>
+                    <button type="button" class="btn s danger" onClick={() => void change(named.delete(name))}>
                       {w.yes}
                     </button>
                     <button type="button" class="btn s" onClick={() => setChanging(undefined)}>

@@ -4,9 +4,10 @@ import type { LabHeader } from '../../../lab/index.ts';
 import { starts, type StartName } from '../../../lessons/starts.ts';
 import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../sharing/index.ts';
 import { readFragment } from '../../state/class/link.ts';
-import { ownLabName, startOf } from '../../state/own-labs.ts';
-import { openAs } from '../../state/page.ts';
-import { loadLab } from '../../state/saved-labs.ts';
+import { namedLabKey, NamedLabs } from '../../../client/storage/named-labs.ts';
+import type { SavedLab } from '../../../client/storage/saved-lab.ts';
+import { browserStore } from '../../state/browser-store.ts';
+import type { SiteLab } from '../lab/site-page.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, messages, type Locale } from '../../words/index.ts';
 import { playgroundWords } from '../../words/playground.ts';
@@ -14,7 +15,7 @@ import { sharingWords } from '../../words/sharing.ts';
 import { inBrowser } from '../in-browser.tsx';
 import { lazy } from '../lazy.tsx';
 import { addressOf, keepInLanguageLink, labInAddress } from './address.ts';
-import { begin } from './begin.ts';
+import { asSaved, begin } from './begin.ts';
 import { KeptLabs } from './KeptLabs.tsx';
 import { NewLabForm } from './NewLabForm.tsx';
 import { RehearsalForm } from './RehearsalForm.tsx';
@@ -44,19 +45,20 @@ function Playground(props: {
   const t = messages(locale);
   const [found, setFound] = useState<Found>();
   const [problem, setProblem] = useState('');
-  const [running, setRunning] = useState<LabHeader>();
+  const [running, setRunning] = useState<SiteLab>();
+  const [store] = useState(browserStore);
+  const [named] = useState(() => new NamedLabs(store));
   const heading = useRef<HTMLHeadingElement>(null);
 
-  const run = (key: string, of: LabHeader, shared?: SharedLab, name?: string): void => {
-    openAs({ name: key, header: of, ...(shared ? { shared } : {}) });
-    setRunning(of);
+  const run = (key: string, of: LabHeader, start?: SavedLab, name?: string): void => {
+    setRunning({ locale, name: key, header: of, start });
     if (name !== undefined) entitle(nameInWords(name, locale));
   };
   const read = async (text: string): Promise<void> => {
     try {
       const lab = await fromText(text);
       const name = nameOf(text);
-      if (await loadLab(name)) run(name, lab.script.header, lab);
+      if (await store.load(name).catch(() => undefined)) run(name, lab.script.header, asSaved(lab));
       else setFound({ name, lab });
     } catch (error) {
       const fault: SharingFault = error instanceof SharingError ? error.fault : 'damaged';
@@ -65,15 +67,15 @@ function Playground(props: {
     heading.current?.focus();
   };
   const openOwn = async (name: string): Promise<void> => {
-    const start = await startOf(name);
+    const start = await named.startOf(name).catch(() => undefined);
     const known = Object.hasOwn(starts, name) ? starts[name as StartName] : undefined;
-    if (start) run(ownLabName(name), start.script.header, start, name);
-    else if (known) run(ownLabName(name), { ...header, seed: 'lab', topology: known }, undefined, name);
+    if (start) run(namedLabKey(name), start.header, start, name);
+    else if (known) run(namedLabKey(name), { ...header, seed: 'lab', topology: known }, undefined, name);
     else setProblem(fill(w.missing, { name }));
   };
   const start = (wanted: string, lab: SharedLab): void =>
-    void begin(wanted, lab).then((stored) => {
-      if (!stored) run(ownLabName(wanted), lab.script.header, lab, wanted);
+    void begin(named, wanted, lab).then((stored) => {
+      if (!stored) run(namedLabKey(wanted), lab.script.header, asSaved(lab), wanted);
     });
   useEffect(() => {
     const text = location.hash.slice(1);
@@ -94,7 +96,7 @@ function Playground(props: {
   if (running)
     return (
       <>
-        <FreeLab hosts={running.topology.hosts} t={t} />
+        <FreeLab lab={running} t={t} />
         <p class="onward">
           <a class="btn" href={location.pathname}>
             {w.all}
@@ -107,7 +109,7 @@ function Playground(props: {
       <SharedLabBox
         {...{ locale, heading }}
         lab={found.lab}
-        onOpen={() => run(found.name, found.lab.script.header, found.lab)}
+        onOpen={() => run(found.name, found.lab.script.header, asSaved(found.lab))}
       />
     );
   const s = sharingWords[locale];
@@ -127,7 +129,7 @@ function Playground(props: {
           </button>
         ))}
       </div>
-      <KeptLabs locale={locale} nameInWords={(name) => nameInWords(name, locale)} />
+      <KeptLabs locale={locale} named={named} nameInWords={(name) => nameInWords(name, locale)} />
       <NewLabForm locale={locale} onStart={start} />
       <TwinForm locale={locale} onStart={start} />
       <RehearsalForm {...{ locale, titles }} onStart={start} />

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { SharedLab } from '../../../sharing/index.ts';
-import { moments } from '../../derived/moments.ts';
+import { moments } from '../../../client/moments.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { sharingWords } from '../../words/sharing.ts';
 
@@ -14,7 +14,7 @@ export function SharedLabBox(props: {
   const { locale, lab, heading, onOpen } = props;
   const { script, until, lesson } = lab;
   const w = sharingWords[locale];
-  const done = moments(script.lines, (terminal) => terminal).filter(({ kind }) => kind !== 'step').length;
+  const done = moments(script.lines).filter(({ kind }) => kind !== 'step').length;
   const minutes = Math.max(1, Math.round((until - script.header.start) / 60_000_000));
   return (
     <section class="box">

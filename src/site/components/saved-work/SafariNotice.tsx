@@ -5,18 +5,33 @@ import type { Locale, Messages } from '../../words/index.ts';
 import { savedWorkWords } from '../../words/saved-work.ts';
 import { Icon } from '../icons.tsx';
 import { saveWork } from './save.ts';
+import { useLab } from '../lab/context.tsx';
 
 /** Below the terminal, once: that this browser deletes the learner's work, with the button to save it. */
 export default function SafariNotice({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
   const w = savedWorkWords[locale];
+  const { lab, store } = useLab();
+  const [failed, setFailed] = useState(false);
   const [closed, setClosed] = useState(false);
   useEffect(noteTold, []);
   if (closed) return null;
   return (
     <div class="notice">
       <Icon name="bulb" />
-      <p class="grow">{w.safari}</p>
-      <button type="button" class="btn s" onClick={() => void saveWork().then(() => setClosed(true))}>
+      <p class="grow">{failed ? w.notWritten : w.safari}</p>
+      <button
+        type="button"
+        class="btn s"
+        onClick={() =>
+          void lab
+            .save()
+            .then(() => saveWork(store))
+            .then(
+              () => setClosed(true),
+              () => setFailed(true),
+            )
+        }
+      >
         {w.save}
       </button>
       <button type="button" class="btn s quiet" onClick={() => setClosed(true)}>

@@ -2,7 +2,9 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { EncodingError } from '../../../lab/text-file.ts';
 import { textIn } from '../../state/text-in.ts';
-import { openWork, WorkFileError } from '../../state/work-file.ts';
+import { problemOf, StorageError } from '../../../client/storage/backend.ts';
+import { importWork, WorkFileError } from '../../../client/storage/work-file.ts';
+import { browserStore } from '../../state/browser-store.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { savedWorkWords } from '../../words/saved-work.ts';
 import { showProgress } from '../home/progress.ts';
@@ -13,23 +15,29 @@ import { saveWork } from './save.ts';
 function SavedWork({ locale }: { locale: Locale }): JSX.Element {
   const w = savedWorkWords[locale];
   const [said, setSaid] = useState('');
+  const [store] = useState(browserStore);
   const save = async (): Promise<void> => {
     setSaid(w.making);
-    await saveWork().then(
-      () => setSaid(''),
+    await document.labPage?.lab.save();
+    await saveWork(store).then(
+      (skipped) => setSaid(skipped.length > 0 ? fill(w.notSaved, { names: skipped.join(', ') }) : ''),
       () => setSaid(w.notWritten),
     );
   };
   const open = async (file: File): Promise<void> => {
     setSaid(w.reading);
     try {
-      const added = await openWork(await textIn(file));
-      setSaid(fill(w.opened, added));
+      const { skipped, ...added } = await importWork(store, await textIn(file));
+      const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
+        const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
+        return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
+      });
+      setSaid([fill(w.opened, added), ...problems].join(' '));
       showProgress();
     } catch (error) {
       if (error instanceof EncodingError) setSaid(error.encoding === undefined ? w.faults.other : w.faults.encoding);
       else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);
-      else throw error;
+      else setSaid(w.faults[problemOf(error)]);
     }
   };
   return (
@@ -57,5 +65,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
     </div>
   );
 }
+
+const reasonOf = (cause: unknown): string => (cause instanceof StorageError ? cause.problem : 'damaged');
 
 export default inBrowser(SavedWork);

@@ -1,9 +1,11 @@
-import { writeWork } from '../../state/work-file.ts';
+import type { LabStore } from '../../../client/storage/lab-store.ts';
+import { exportWork } from '../../../client/storage/work-file.ts';
 import { saveFile } from '../save-file.ts';
 
-/** Lets the browser save a file with all of the learner's work; its name contains the date. */
-export async function saveWork(): Promise<void> {
-  const text = await writeWork();
+/** Lets the browser save a file with all of the learner's work. Returns the labs that had to be left out. */
+export async function saveWork(store: LabStore): Promise<string[]> {
+  const { text, skipped } = await exportWork(store);
   const day = new Date().toLocaleDateString('sv');
   saveFile(`swarmbox-${day}.json`, text, 'application/json');
+  return skipped;
 }

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Lesson } from '../../../lessons/schema.ts';
 import { siteRoot } from '../../state/class/membership.ts';
-import { shownStep } from '../../state/lesson.ts';
+import { useLesson } from '../lab/context.tsx';
 import type { Locale, Messages } from '../../words/index.ts';
 import { sharingWords } from '../../words/sharing.ts';
 import { saveFile } from '../save-file.ts';
@@ -20,7 +20,8 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
   const embed = `${root}embed/v1/`;
   const { id } = lesson;
   const title = escape(lesson.title[locale]);
-  const step = shownStep.value === lesson.steps[0]!.id ? '' : shownStep.value;
+  const shownStep = useLesson()?.shownStep ?? '';
+  const step = shownStep === lesson.steps[0]!.id ? '' : shownStep;
   const codes = {
     element: `<script src="${embed}embed.js" async></script>
 <swarm-lab lesson="${id}"${step && ` step="${step}"`} lang="${locale}">

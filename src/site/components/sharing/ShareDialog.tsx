@@ -3,14 +3,10 @@ import type { JSX } from 'preact';
 import { toText } from '../../../sharing/index.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { sharingWords } from '../../words/sharing.ts';
-import { clock } from '../../state/connection.ts';
-import { labPage } from '../../state/page.ts';
-import { lines, saveScript } from '../../state/script.ts';
-import { inWords, undoMoments } from '../../state/undo.ts';
+import { useLab } from '../lab/context.tsx';
+import { momentInWords } from '../lab/moment-words.ts';
 import { copyText } from '../clipboard.ts';
 import { transcriptText } from '../../derived/transcript-text.ts';
-import { lesson as own } from '../../state/lesson.ts';
-import { transcript } from '../../state/transcript.ts';
 import { HandIn } from '../class/HandIn.tsx';
 import { saveFile } from '../save-file.ts';
 import { EmbedCode } from './EmbedCode.tsx';
@@ -21,33 +17,46 @@ const longestLink = 8192;
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
 export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
-  const { locale, header, lesson } = labPage();
+  const page = useLab();
+  const { lab, timeline, locale } = page;
+  const { header } = lab;
+  const own = page.lesson?.lesson;
+  const lesson = own?.id;
+  const commands = page.transcript.commands.value;
   const w = sharingWords[locale];
-  const [moments] = useState(() => {
-    saveScript();
-    return undoMoments();
-  });
+  const [moments] = useState(() => timeline.moments());
+  const [isTooLarge, setTooLarge] = useState(false);
   const [upTo, setUpTo] = useState('');
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState(false);
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {
-    const all = lines.value;
+    const all = lab.lines;
     const count = upTo === '' ? all.length : moments[Number(upTo)]!.lineCount;
-    const until = upTo === '' ? (clock.value?.now ?? header.start) : (all[count]?.at ?? header.start);
+    const until = upTo === '' ? timeline.end : (all[count]?.at ?? header.start);
     setCopied(false);
     let isLatest = true;
-    void toText({ script: { header, lines: all.slice(0, count) }, until, ...(lesson ? { lesson } : {}) }).then(
-      (text) => {
-        if (isLatest) setLink(`${sharedLabPage()}#${text}`);
-      },
-    );
+    void toText({ script: { header, lines: all.slice(0, count) }, until, ...(lesson ? { lesson } : {}) })
+      .then(
+        (text) => `${sharedLabPage()}#${text}`,
+        () => '',
+      )
+      .then((made) => {
+        if (!isLatest) return;
+        setLink(made);
+        setTooLarge(made === '');
+      });
     return () => (isLatest = false);
-  }, [upTo, moments, header, lesson]);
+  }, [upTo, moments, lab, timeline, header, lesson]);
   const size = (link.length / 1024).toFixed(1);
   const isLong = link.length > longestLink;
   const save = (
-    <button type="button" class={`btn ${isLong ? 'primary' : ''}`} onClick={() => saveFile('swarmbox-lab.txt', link)}>
+    <button
+      type="button"
+      class={`btn ${isLong ? 'primary' : ''}`}
+      aria-disabled={link === ''}
+      onClick={() => link && saveFile('swarmbox-lab.txt', link)}
+    >
       {w.file}
     </button>
   );
@@ -65,7 +74,7 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
           {moments
             .map((moment, i) => (
               <option key={i} value={i}>
-                {fill(moment.kind === 'step' ? t.toStep : t.before, { what: inWords(moment, t) })}
+                {fill(moment.kind === 'step' ? t.toStep : t.before, { what: momentInWords(page, moment) })}
               </option>
             ))
             .reverse()}
@@ -75,8 +84,14 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
         <span>
           {w.link} <small class="mute num">{link && fill(w.size, { n: size })}</small>
         </span>
-        <input class="mono" readOnly value={link || w.making} onFocus={(event) => event.currentTarget.select()} />
+        <input
+          class="mono"
+          readOnly
+          value={link || (isTooLarge ? '' : w.making)}
+          onFocus={(event) => event.currentTarget.select()}
+        />
       </label>
+      {isTooLarge && <p role="alert">{w.tooLarge}</p>}
       {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
       <div class="row">
         {isLong && save}
@@ -84,16 +99,16 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
           type="button"
           class={`btn ${isLong ? '' : 'primary'}`}
           aria-disabled={link === ''}
-          onClick={() => void copyText(link).then(setCopied)}
+          onClick={() => link && void copyText(link).then(setCopied)}
         >
           {copied ? w.copied : w.copy}
         </button>
         {!isLong && save}
-        {transcript.value.length > 0 && (
+        {commands.length > 0 && (
           <button
             type="button"
             class="btn"
-            onClick={() => saveFile('swarmbox-transcript.md', transcriptText(document.title, transcript.value))}
+            onClick={() => saveFile('swarmbox-transcript.md', transcriptText(document.title, commands))}
           >
             {w.transcript}
           </button>
@@ -103,7 +118,7 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
         </span>
       </div>
       {lesson && <HandIn locale={locale} t={t} />}
-      {own.value && <EmbedCode locale={locale} lesson={own.value} t={t} />}
+      {own && <EmbedCode locale={locale} lesson={own} t={t} />}
     </dialog>
   );
 }

@@ -3,46 +3,48 @@ import { effect } from '@preact/signals';
 import { sayings } from '../../../../content/plans/say.ts';
 import { printedCommands } from '../../../lessons/printed-commands.ts';
 import { answered, lookBackAt } from '../../derived/plan-answers.ts';
-import { fontSize } from '../../state/layout.ts';
-import { lesson, nextStep, previousStep, shownStep, stepAt } from '../../state/lesson.ts';
-import { labPage } from '../../state/page.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { currentPage } from '../../state/current-page.ts';
+import { goBack, goForward } from '../../state/steps.ts';
+import type { Locale } from '../../words/index.ts';
 import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from '../../state/slides.ts';
 import { planWords } from '../../words/plans.ts';
 
 /** Shows the page's lesson as slides: one step at a time in large type, beside its lab. */
-export function startSlides(): void {
+export async function startSlides(): Promise<void> {
   document.documentElement.classList.add('slides');
-  fontSize.value = 18;
+  const { lesson: runner, layout, locale } = await currentPage();
+  if (!runner) return;
+  layout.fontSize.value = 18;
   // The next lesson and the other language are slides too.
   for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-way-on], [data-language]'))
     link.search = '?slides';
-  addWindowLink();
-  whenTurned(turn);
+  addWindowLink(locale);
+  whenTurned((way) => turn(runner, way));
   const news = newsChannel();
   const tell = (): void => {
-    const now = newsNow();
+    const now = newsNow(runner, locale);
     if (now) news.postMessage(now);
   };
   requestChannel().addEventListener('message', ({ data }: MessageEvent<SlideRequest>) =>
-    data === 'news' ? tell() : turn(data),
+    data === 'news' ? tell() : turn(runner, data),
   );
   effect(tell);
 }
 
 /** Goes to another step; after the last one, to the next lesson. */
-function turn(way: 'next' | 'back'): void {
-  if (way === 'back') return previousStep();
-  const isLast = shownStep.value === lesson.value?.steps.at(-1)?.id;
+function turn(runner: LessonRunner, way: 'next' | 'back'): void {
+  if (way === 'back') return goBack(runner);
+  const isLast = runner.shownStep === runner.lesson.steps.at(-1)?.id;
   if (isLast) document.querySelector<HTMLAnchorElement>('[data-way-on]')?.click();
-  else nextStep();
+  else goForward(runner);
 }
 
-function newsNow(): SlideNews | undefined {
-  const { locale } = labPage();
-  const own = lesson.value;
-  const at = stepAt(shownStep.value);
-  const step = own?.steps[at];
-  if (!own || !step) return undefined;
+function newsNow(runner: LessonRunner, locale: Locale): SlideNews | undefined {
+  const own = runner.lesson;
+  const at = runner.indexOf(runner.shownStep);
+  const step = own.steps[at];
+  if (!step) return undefined;
   const after = own.steps[at + 1];
   const say = at === 0 ? sayings[own.id]?.[locale] : undefined;
   const lookBack = after ? undefined : lookBackAt(own, locale);
@@ -73,8 +75,7 @@ function textOfStep(id: string): string {
 }
 
 /** Adds a link below the text that opens the teacher's window. */
-function addWindowLink(): void {
-  const { locale } = labPage();
+function addWindowLink(locale: Locale): void {
   const link = document.createElement('a');
   link.className = 'btn s quiet';
   link.href = '../teach/notes/';

@@ -1,153 +1,178 @@
 import { effect, signal } from '@preact/signals';
-import type { Action, TeacherAction, JoinAnswer, LearnerProgress } from '../../../classroom/protocol.ts';
-import { Sender } from '../../../classroom/sender.ts';
+import type { Action, JoinAnswer, LearnerProgress, SentLab, TeacherAction } from '../../../classroom/protocol.ts';
+import { Sender, type LearnerState } from '../../../classroom/sender.ts';
 import { connectToClass } from '../../../classroom/server-connection.ts';
-import { announce } from '../announce.ts';
-import { input, paused, setPaused } from '../connection.ts';
-import { isSolved, labStep, lesson, openSteps, progress, standing } from '../lesson.ts';
-import { labPage } from '../page.ts';
-import { presentScript } from '../script.ts';
-import { transcript } from '../transcript.ts';
+import type { LabPage } from '../lab-page.ts';
 import { forget, leave, remember, siteRoot, type Membership, type TeacherMessage } from './membership.ts';
 import { keepEmulator } from './offline.ts';
-
-/* The learner's side of a class: sends the learner's inputs, and carries out the teacher's actions. */
 
 /** Milliseconds between two batches, and after which the page mentions a batch that the server has not acknowledged. */
 const [sendEvery, lateAfter] = [1_000, 10_000];
 
-export const notes = signal<readonly TeacherMessage[]>([]);
-export const handRaised = signal(false);
-export const pausedByTeacher = signal(false);
-/** `agreed`: the learner lets the teacher type along. `asked`: the teacher has asked for that. */
-export const agreed = signal(false);
-export const asked = signal(false);
-/** The teacher is showing one cluster to the whole class. */
-export const looked = signal(false);
-/** The server does not have the latest inputs yet, because the connection is lost. */
-export const isLate = signal(false);
-export const ended = signal(false);
+/** The learner's side of a class: sends the learner's inputs, and carries out the teacher's actions. */
+export class Learner {
+  readonly member: Membership;
+  readonly notes;
+  readonly isHandRaised;
+  readonly isPausedByTeacher = signal(false);
+  /** The teacher has asked to type in the learner's terminal. */
+  readonly isAskedToType = signal(false);
+  readonly allowsTyping = signal(false);
+  /** The teacher is showing one cluster to the whole class. */
+  readonly isWatching = signal(false);
+  /** The server does not have the latest inputs yet, because the connection is lost. */
+  readonly isLate = signal(false);
+  readonly hasEnded = signal(false);
+  readonly #page: LabPage;
+  readonly #connection = connectToClass(siteRoot());
+  readonly #sender: Sender;
+  /** The number of the teacher's last action that has been carried out. */
+  readonly #heard;
+  #runNumber = 0;
+  #stopFollowing: (() => void) | undefined;
+  #stopSending: (() => void) | undefined;
 
-const connection = connectToClass(siteRoot());
-let sender: Sender | undefined;
-let token = '';
+  constructor(page: LabPage, member: Membership) {
+    this.#page = page;
+    this.member = member;
+    // The server sends the note about the class's lesson again.
+    this.notes = signal<readonly TeacherMessage[]>((member.notes ?? []).filter(({ type }) => type !== 'lesson'));
+    this.isHandRaised = signal(member.hand ?? false);
+    this.#heard = signal(member.heard);
+    page.lab.eachRun(() => this.#runNumber++);
+    this.#sender = new Sender({
+      token: member.token,
+      heard: member.heard,
+      post: this.#connection.post,
+      state: () => this.#state(),
+      onActions: (actions) => {
+        for (const { deed, n } of actions) this.#carryOut(deed, n);
+        this.#heard.value = actions.at(-1)!.n;
+      },
+      onEnded: () => this.#end(),
+    });
+  }
 
-const carryOut: {
-  readonly [T in TeacherAction['type']]: (deed: Extract<TeacherAction, { type: T }>, n: number) => void;
-} = {
-  open: ({ steps }) => (openSteps.value = steps ?? undefined),
-  pause: (deed) => {
-    pausedByTeacher.value = deed.paused;
-    setPaused(deed.paused);
-  },
-  lesson: ({ lesson: next }, n) => {
-    if (next.split('/').at(-1) !== labPage().lesson) addNote({ n, type: 'lesson', text: next });
-  },
-  hint: ({ text }, n) => addNote({ n, type: 'hint', text }),
-  message: ({ text }, n) => addNote({ n, type: 'message', text }),
-  fault: (deed) => input(deed.input),
-  look: ({ learner }) => (looked.value = learner !== null),
-  ask: () => (asked.value = !agreed.value),
-  input: (deed) => {
-    if (agreed.value) input(deed.input);
-  },
-};
+  /** Joins the class. The server first sends the teacher's actions that are still in effect. */
+  start(): void {
+    const { member } = this;
+    const sender = this.#sender;
+    const stopRemembering = effect(() =>
+      remember({ ...member, heard: this.#heard.value, notes: this.notes.value, hand: this.isHandRaised.value }),
+    );
+    let waitingSince: number | undefined;
+    const timer = setInterval(() => {
+      void sender.send();
+      waitingSince = sender.isUpToDate ? undefined : (waitingSince ?? performance.now());
+      this.isLate.value = waitingSince !== undefined && performance.now() - waitingSince > lateAfter;
+    }, sendEvery);
+    this.#stopSending = () => {
+      clearInterval(timer);
+      stopRemembering();
+    };
+    document.addEventListener('visibilitychange', () => this.#follow());
+    this.#follow();
+    void keepEmulator();
+    void this.#connection.post<JoinAnswer>('rejoin', { token: member.token }).then(
+      ({ actions }) => actions.forEach(({ deed, n }) => n <= sender.heard && this.#carryOut(deed, n)),
+      () => undefined,
+    );
+  }
 
-function addNote(note: TeacherMessage): void {
-  notes.value = [...notes.value.filter(({ type }) => type !== 'lesson' || note.type !== 'lesson'), note];
-  if (note.type !== 'lesson') announce(note.text);
-}
+  /** Leaves the class in this browser. The teacher keeps what was sent until the class is deleted. */
+  leave(): void {
+    leave();
+    location.reload();
+  }
 
-const run = ({ deed, n }: Action): void => (carryOut[deed.type] as (deed: TeacherAction, n: number) => void)(deed, n);
+  /** Requests the cluster that the teacher shows to the class. */
+  shownLab(from: number, lab?: number): Promise<SentLab> {
+    return this.#connection.post('shown', { token: this.member.token, from, ...(lab === undefined ? {} : { lab }) });
+  }
 
-function standingNow(): LearnerProgress | undefined {
-  const now = lesson.value;
-  const step = now?.steps.find(({ id }) => id === labStep.value);
-  if (!now || !step) return undefined;
-  const missing = standing.value?.verdicts.findIndex(({ met }) => !met) ?? -1;
-  const text = standing.value?.verdicts[missing]?.message;
-  const command = transcript.value.at(-1)?.command.slice(0, 200);
-  return {
-    lesson: now.id,
-    step: step.id,
-    solved: now.steps.map(({ id }) => id).filter(isSolved),
-    ...(text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
-    hints: Object.values(progress.value.hints).reduce((sum, count) => sum + count, 0),
-    ...(command === undefined ? {} : { command }),
-    guesses: progress.value.predictions,
-    ...(pausedByTeacher.value && !paused.value ? { runs: true } : {}),
-  };
-}
+  /** Only the visible tab has a stream, because a browser opens at most six connections to a server. */
+  #follow(): void {
+    const { token } = this.member;
+    const sender = this.#sender;
+    this.#stopFollowing?.();
+    this.#stopFollowing = undefined;
+    if (document.hidden || this.hasEnded.value) return;
+    this.#stopFollowing = this.#connection.follow<readonly Action[]>({
+      stream: 'actions',
+      query: () => ({ token, heard: String(sender.heard) }),
+      poll: () => this.#connection.post('actions', { token, heard: sender.heard }),
+      onNews: (actions) => sender.hear(actions),
+      onEnded: () => this.#end(),
+    });
+  }
 
-/** Joins the class. The server first sends the teacher's actions that are still in effect. */
-export function startClass(member: Membership): void {
-  ({ token } = member);
-  // Drop notes about the class's lesson: the server sends the present one again.
-  notes.value = (member.notes ?? []).filter(({ type }) => type !== 'lesson');
-  handRaised.value = member.hand ?? false;
-  const heard = signal(member.heard);
-  const stopRemembering = effect(() =>
-    remember({ ...member, heard: heard.value, notes: notes.value, hand: handRaised.value }),
-  );
-  let waitingSince: number | undefined;
-  const end = (): void => {
-    ended.value = true;
-    clearInterval(timer);
-    stopFollowing();
-    pausedByTeacher.value = looked.value = false;
-    openSteps.value = undefined;
-    stopRemembering();
+  #end(): void {
+    this.hasEnded.value = true;
+    this.#stopSending?.();
+    this.#stopFollowing?.();
+    this.isPausedByTeacher.value = this.isWatching.value = false;
+    if (this.#page.lesson) this.#page.lesson.openSteps.value = undefined;
     forget();
-  };
-  sender = new Sender({
-    token,
-    heard: member.heard,
-    post: connection.post,
-    state: () => {
-      const script = presentScript();
-      return script && { ...script, standing: standingNow(), hand: handRaised.value, agreed: agreed.value };
-    },
-    onActions: (actions) => {
-      actions.forEach(run);
-      heard.value = actions.at(-1)!.n;
-    },
-    onEnded: end,
-  });
-  const own = sender;
-  const timer = setInterval(() => {
-    void own.send();
-    waitingSince = own.isUpToDate ? undefined : (waitingSince ?? Date.now());
-    isLate.value = waitingSince !== undefined && Date.now() - waitingSince > lateAfter;
-  }, sendEvery);
-  let stopFollowing = (): void => undefined;
-  const follow = (): void => {
-    stopFollowing();
-    // Only the visible tab has a stream, because a browser opens at most six connections to a server.
-    stopFollowing = document.hidden
-      ? () => undefined
-      : connection.follow<readonly Action[]>({
-          stream: 'actions',
-          query: () => ({ token, heard: String(own.heard) }),
-          poll: () => connection.post('actions', { token, heard: own.heard }),
-          onNews: (actions) => own.hear(actions),
-          onEnded: end,
-        });
-  };
-  document.addEventListener('visibilitychange', () => !ended.value && follow());
-  follow();
-  void keepEmulator();
-  void connection.post<JoinAnswer>('rejoin', { token }).then(
-    ({ actions }) => actions.filter(({ n }) => n <= own.heard).forEach(run),
-    () => undefined,
-  );
-}
+  }
 
-/** Leaves the class in this browser. The teacher keeps what was sent until the class is deleted. */
-export function leaveClass(): void {
-  leave();
-  location.reload();
-}
+  #carryOut(action: TeacherAction, n: number): void {
+    const { lab, lesson: runner } = this.#page;
+    switch (action.type) {
+      case 'open':
+        if (runner) runner.openSteps.value = action.steps ?? undefined;
+        return;
+      case 'pause':
+        this.isPausedByTeacher.value = action.paused;
+        return lab.time.setPaused(action.paused);
+      case 'lesson':
+        if (action.lesson.split('/').at(-1) === runner?.lesson.id) return;
+        return this.#addNote({ n, type: 'lesson', text: action.lesson });
+      case 'hint':
+      case 'message':
+        return this.#addNote({ n, type: action.type, text: action.text });
+      case 'look':
+        this.isWatching.value = action.learner !== null;
+        return;
+      case 'ask':
+        this.isAskedToType.value = !this.allowsTyping.value;
+        return;
+      case 'fault':
+      case 'input':
+        if (action.type === 'fault' || this.allowsTyping.value) lab.send(action.input);
+    }
+  }
 
-/** Requests the cluster that the teacher shows to the class. */
-export const shownLab = (from: number, lab?: number): Promise<never> =>
-  connection.post('shown', { token, from, ...(lab === undefined ? {} : { lab }) });
+  #addNote(note: TeacherMessage): void {
+    this.notes.value = [...this.notes.value.filter(({ type }) => type !== 'lesson' || note.type !== 'lesson'), note];
+    if (note.type !== 'lesson') this.#page.announcer.say(note.text);
+  }
+
+  /** Undefined during a replay, when the run has only the beginning of the script. */
+  #state(): LearnerState | undefined {
+    const { run } = this.#page.lab;
+    if (!run || run.recording) return undefined;
+    const { header, lines, now } = run;
+    const [hand, agreed] = [this.isHandRaised.value, this.allowsTyping.value];
+    return { lab: this.#runNumber, header, lines, now, standing: this.#progress(), hand, agreed };
+  }
+
+  #progress(): LearnerProgress | undefined {
+    const { lab, lesson: runner, transcript } = this.#page;
+    const step = runner?.lesson.steps[runner.indexOf(runner.labStep)];
+    if (!runner || !step) return undefined;
+    const { lesson, progress, results } = runner;
+    const missing = results?.verdicts.findIndex(({ met }) => !met) ?? -1;
+    const text = results?.verdicts[missing]?.message;
+    const command = transcript.commands.value.at(-1)?.command.slice(0, 200);
+    return {
+      lesson: lesson.id,
+      step: step.id,
+      solved: lesson.steps.map(({ id }) => id).filter((id) => progress.isSolved(id)),
+      ...(text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
+      hints: Object.values(progress.current.hints).reduce((sum, count) => sum + count, 0),
+      ...(command === undefined ? {} : { command }),
+      guesses: progress.current.predictions,
+      ...(this.isPausedByTeacher.value && !lab.time.isPaused ? { runs: true } : {}),
+    };
+  }
+}

@@ -1,50 +1,31 @@
 import { signal } from '@preact/signals';
 import type { SentLab } from '../../../classroom/protocol.ts';
-import type { LabPort, ScriptLine, View } from '../../../lab/index.ts';
+import { hostOf, sameHeader } from '../../../client/script.ts';
+import { LabStore } from '../../../client/storage/lab-store.ts';
+import { MemoryBackend } from '../../../client/storage/memory.ts';
+import type { ScriptLine } from '../../../lab/index.ts';
 import { openLab } from '../../../lab/open.ts';
-import { apply } from '../../../lab/patch.ts';
 import { linesFromText } from '../../../sharing/index.ts';
-
-/** Characters of a terminal's output that are kept. */
-const scrollback = 200_000;
+import type { Locale } from '../../words/index.ts';
+import { LabPage } from '../lab-page.ts';
 
 /** Another person's lab, replayed here from the script that their page sends. */
 export class Mirror {
-  readonly view = signal<View | undefined>(undefined);
+  /** A read-only lab; undefined until the first answer has named its hosts. */
+  readonly page = signal<LabPage | undefined>(undefined);
   readonly lines = signal<readonly ScriptLine[]>([]);
   /** The number of script lines that are replayed; undefined: all, including new ones. */
   readonly shown = signal<number | undefined>(undefined);
-  /** The terminal that was typed on last. */
-  readonly terminal = signal('');
-  readonly outputs = new Map<string, string>();
-  /** Called with each output. */
-  onOutput: (terminal: string, data: string) => void = () => undefined;
-  /** Called when a replay begins, which repeats all outputs. */
-  onRestart: () => void = () => undefined;
+  readonly #locale: Locale;
   readonly #ask: (from: number, lab?: number) => Promise<SentLab>;
-  readonly #port: LabPort;
-  #lab: SentLab | undefined;
-  #view: View | undefined;
+  #sent: SentLab | undefined;
   #asking: Promise<void> | undefined;
+  #isClosed = false;
 
   /** @param ask requests the lab, from a line on */
-  constructor(ask: (from: number, lab?: number) => Promise<SentLab>) {
+  constructor(locale: Locale, ask: (from: number, lab?: number) => Promise<SentLab>) {
+    this.#locale = locale;
     this.#ask = ask;
-    this.#port = openLab();
-    this.#port.listen((message) => {
-      if (message.type === 'view') this.#show(message.view);
-      else if (message.type === 'patch' && this.#view) this.#show(apply(this.#view, message.patches));
-      else if (message.type === 'terminal.output') {
-        const { terminal, data } = message;
-        this.outputs.set(terminal, ((this.outputs.get(terminal) ?? '') + data).slice(-scrollback));
-        this.onOutput(terminal, data);
-      }
-    });
-  }
-
-  #show(view: View): void {
-    this.#view = view;
-    this.view.value = view;
   }
 
   /** Requests new lines. */
@@ -52,38 +33,44 @@ export class Mirror {
     return (this.#asking ??= this.#refresh().finally(() => (this.#asking = undefined)));
   }
 
-  async #refresh(): Promise<void> {
-    const before = this.#lab;
-    const known = this.lines.value;
-    const lab = await this.#ask(before ? known.length : 0, before?.lab);
-    const isSame = before?.lab === lab.lab;
-    const fresh = lab.parts.flatMap(({ lines, since, first }) => linesFromText(lines, since, first));
-    this.#lab = lab;
-    this.lines.value = isSame ? [...known, ...fresh.filter(({ seq }) => seq >= known.length)] : fresh;
-    const last = fresh.findLast(({ input }) => input.type === 'terminal.input')?.input;
-    if (last?.type === 'terminal.input') this.terminal.value = last.terminal;
-    // Until somebody types, the first terminal shows its prompt.
-    const opened = fresh.find(({ input }) => input.type === 'terminal.open')?.input;
-    if (this.terminal.value === '' && opened?.type === 'terminal.open') this.terminal.value = opened.terminal;
-    if (!isSame) this.goTo(undefined);
-    else if (this.shown.value === undefined)
-      this.#port.post({ type: 'follow', lines: this.lines.value.slice(known.length), until: lab.now });
-  }
-
   /** Shows the lab as it was before a line, or its present state. */
   goTo(lineCount: number | undefined): void {
-    const lab = this.#lab;
-    if (!lab) return;
+    if (!this.#sent) return;
+    const { header, now } = this.#sent;
+    const lines = this.lines.value;
     this.shown.value = lineCount;
-    this.outputs.clear();
-    this.onRestart();
-    const lines = this.lines.value.slice(0, lineCount);
-    const until = lineCount === undefined ? lab.now : (this.lines.value[lineCount]?.at ?? lab.now);
-    this.#port.post({ type: 'replay', script: { header: lab.header, lines }, until });
-    this.#port.post({ type: 'rate', rate: 0 });
+    const until = lineCount === undefined ? now : (lines[lineCount]?.at ?? now);
+    this.page.value?.lab.show({ header, lines: lines.slice(0, lineCount), now: until });
   }
 
   close(): void {
-    this.#port.close();
+    this.#isClosed = true;
+    this.page.value?.lab.close();
+  }
+
+  async #refresh(): Promise<void> {
+    const [before, known] = [this.#sent, this.lines.value];
+    const sent = await this.#ask(before ? known.length : 0, before?.lab);
+    if (this.#isClosed) return;
+    const isSame = before?.lab === sent.lab;
+    const fresh = sent.parts.flatMap(({ lines, since, first }) => linesFromText(lines, since, first));
+    this.#sent = sent;
+    this.lines.value = isSame ? [...known, ...fresh.filter(({ seq }) => seq >= known.length)] : fresh;
+    const { lab, terminals } = this.#pageFor(sent);
+    const typed = fresh.findLast(({ input }) => input.type === 'terminal.input')?.input;
+    if (typed?.type === 'terminal.input') terminals.show(hostOf(typed.terminal));
+    if (!isSame) this.goTo(undefined);
+    else if (this.shown.value === undefined) lab.follow(this.lines.value.slice(known.length), sent.now);
+  }
+
+  /** The learner may have moved to a lesson with other hosts. */
+  #pageFor({ header }: SentLab): LabPage {
+    const current = this.page.value;
+    if (current && sameHeader(current.lab.header, header)) return current;
+    current?.lab.close();
+    const store = new LabStore(new MemoryBackend());
+    const page = new LabPage({ locale: this.#locale, header, name: '', store, connect: openLab, isReadOnly: true });
+    page.lab.time.setPaused(true);
+    return (this.page.value = page);
   }
 }

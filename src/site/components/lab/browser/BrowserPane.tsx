@@ -5,20 +5,7 @@ import type { RequestView, View } from '../../../../lab/index.ts';
 import { Icon } from '../../icons.tsx';
 import { answeredBy, pathOf } from '../../../derived/request-path.ts';
 import { publishedPages } from '../../../derived/published-pages.ts';
-import {
-  address,
-  goBack,
-  isPreview,
-  page,
-  pending,
-  preview,
-  stopLoading,
-  visit,
-  visited,
-} from '../../../state/browser.ts';
-import { replaying } from '../../../state/connection.ts';
-import { terminalsHeld } from '../../../state/terminals.ts';
-import { pinRequest, pinnedRequest } from '../../../state/request-trace.ts';
+import { useLab } from '../context.tsx';
 import { PageFrame } from './PageFrame.tsx';
 import PathList from '../map/PathList.tsx';
 
@@ -27,13 +14,15 @@ const requestsListed = 10;
 
 /** A browser outside the cluster: address bar, page, and beside it the path of its requests and the tasks that answered. */
 export default function BrowserPane({ view, t }: { view: View; t: Messages }): JSX.Element {
+  const { lab, browser, trace } = useLab();
+  const { page, pending, isPreview } = browser;
   const own = view.requests.filter(({ from }) => from === 'browser');
-  const shown = own.find(({ id }) => id === pinnedRequest.value) ?? own.at(-1);
-  // No request while a script is replayed or a step prepared: it would become part of the lab's script.
-  const settled = !replaying.value && !terminalsHeld.value;
+  const shown = own.find(({ id }) => id === trace.pinned.value) ?? own.at(-1);
+  // A preview is an input, so in the past it would cut off the rest of the script.
+  const isLive = lab.phase.is === 'live';
   useEffect(() => {
-    if (settled) preview(publishedPages(view));
-  }, [settled, view]);
+    if (isLive) browser.preview(publishedPages(view));
+  }, [isLive, browser, view]);
   return (
     <div class="browser">
       <div class="window">
@@ -51,7 +40,7 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
           {pending.value > 0 ? (
             <>
               <span class="badge info">{t.loading}</span>{' '}
-              <button type="button" class="btn s" onClick={stopLoading}>
+              <button type="button" class="btn s" onClick={() => browser.stop()}>
                 {t.stopLoading}
               </button>
             </>
@@ -81,11 +70,13 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
 }
 
 function AddressBar({ t, first }: { t: Messages; first: string }): JSX.Element {
+  const { browser } = useLab();
+  const { address, visited } = browser;
   const [typed, setTyped] = useState<string>();
   const value = typed ?? (address.value || `http://${first}/`);
   const go = (times: number): void => {
     setTyped(undefined);
-    visit(value, { times });
+    browser.visit(value, { times });
   };
   return (
     <form
@@ -100,7 +91,7 @@ function AddressBar({ t, first }: { t: Messages; first: string }): JSX.Element {
         class="btn icon s quiet"
         aria-label={t.pageBefore}
         aria-disabled={visited.value.length < 2}
-        onClick={goBack}
+        onClick={() => browser.goBack()}
       >
         <Icon name="back" />
       </button>
@@ -148,6 +139,7 @@ function Answers(props: {
   t: Messages;
 }): JSX.Element {
   const { view, requests, shown, t } = props;
+  const { trace } = useLab();
   const rows = requests.map((request) => ({ request, by: answeredBy(view, request) }));
   const counts = new Map<string, number>();
   for (const { by } of rows) if (by) counts.set(by.name, (counts.get(by.name) ?? 0) + 1);
@@ -183,9 +175,9 @@ function Answers(props: {
                   <button
                     type="button"
                     class="btn s quiet"
-                    aria-pressed={request.id === pinnedRequest.value}
+                    aria-pressed={request.id === trace.pinned.value}
                     aria-label={fill(t.showPath, { n: request.id + 1 })}
-                    onClick={() => pinRequest(request.id === pinnedRequest.value ? undefined : request)}
+                    onClick={() => trace.pin(request.id === trace.pinned.value ? undefined : request)}
                   >
                     {request.id + 1}
                   </button>

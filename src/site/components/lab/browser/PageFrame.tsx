@@ -2,23 +2,25 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
 import { sourceOf } from '../../../derived/browser-page.ts';
-import { visit, type Page } from '../../../state/browser.ts';
+import type { BrowserPane, Page } from '../../../state/browser-pane.ts';
+import { useLab } from '../context.tsx';
 
 /* A page from inside the lab, in a frame that runs no script and loads nothing. Its links and forms go to the lab. */
 
 export function PageFrame({ page: { url, ...shown }, t }: { page: Page; t: Messages }): JSX.Element {
+  const { browser } = useLab();
   const frame = useRef<HTMLIFrameElement>(null);
   const source = sourceOf(shown);
   useEffect(() => {
     const element = frame.current;
     const listen = (): void => {
       const inside = element?.contentDocument;
-      inside?.addEventListener('click', (event) => onClick(event, url));
-      inside?.addEventListener('submit', (event) => onSubmit(event, url));
+      inside?.addEventListener('click', (event) => onClick(event, url, browser));
+      inside?.addEventListener('submit', (event) => onSubmit(event, url, browser));
     };
     element?.addEventListener('load', listen);
     return () => element?.removeEventListener('load', listen);
-  }, [source, url]);
+  }, [source, url, browser]);
   // The frame has the page's origin, so that the listeners above can be added from here.
   return <iframe ref={frame} sandbox="allow-same-origin allow-forms" srcdoc={source} title={t.pageShown} />;
 }
@@ -27,14 +29,14 @@ export function PageFrame({ page: { url, ...shown }, t }: { page: Page; t: Messa
 const resolve = (href: string, base: string): string =>
   new URL(href, base.includes('://') ? base : `http://${base}`).href;
 
-function onClick(event: Event, base: string): void {
+function onClick(event: Event, base: string, browser: BrowserPane): void {
   const link = (event.target as Element).closest('a[href],area[href]');
   if (!link) return;
   event.preventDefault();
-  visit(resolve(link.getAttribute('href') ?? '', base));
+  browser.visit(resolve(link.getAttribute('href') ?? '', base));
 }
 
-function onSubmit(event: Event, base: string): void {
+function onSubmit(event: Event, base: string, browser: BrowserPane): void {
   event.preventDefault();
   const form = event.target as HTMLFormElement;
   const fields = new URLSearchParams(
@@ -44,6 +46,6 @@ function onSubmit(event: Event, base: string): void {
   const name = submitter?.getAttribute('name');
   if (name) fields.append(name, submitter?.getAttribute('value') ?? '');
   const action = resolve(form.getAttribute('action') ?? '', base);
-  if (form.method === 'post') visit(action, { form: fields.toString() });
-  else visit(`${action.replace(/\?.*$/, '')}?${fields.toString()}`);
+  if (form.method === 'post') browser.visit(action, { form: fields.toString() });
+  else browser.visit(`${action.replace(/\?.*$/, '')}?${fields.toString()}`);
 }

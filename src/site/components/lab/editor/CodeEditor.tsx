@@ -1,14 +1,11 @@
 import Monaco from '@monaco-editor/react';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { editFile, openEdits, opened, saveFile } from '../../../state/editor.ts';
-import { labPage } from '../../../state/page.ts';
+import { useLab } from '../context.tsx';
 import { markFaults, startComposeLanguage } from './compose-language.ts';
 import { languageOf, monaco, pageTheme } from './monaco.ts';
 import { replacedBlanks } from './pasted-indent.ts';
 import type { TextEditorProps } from './text-editor.ts';
-
-startComposeLanguage(labPage().locale);
 
 const options = (label: string): monaco.editor.IStandaloneEditorConstructionOptions => ({
   ariaLabel: label,
@@ -33,14 +30,16 @@ const options = (label: string): monaco.editor.IStandaloneEditorConstructionOpti
 
 /** The editor for desktops. */
 export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps): JSX.Element {
+  const { editor: files, locale } = useLab();
+  useEffect(() => startComposeLanguage(locale), [locale]);
   const editor = useRef<monaco.editor.IStandaloneCodeEditor>();
   const stop = useRef<() => void>();
-  const hasEdits = openEdits() !== undefined;
+  const hasEdits = files.edits !== undefined;
 
   /** The text of the open file; undefined while the editor still has another one. */
   const openText = (): monaco.editor.ITextModel | undefined => {
     const model = editor.current?.getModel();
-    return model && opened.value && model.uri.toString() === uriOf(opened.value) ? model : undefined;
+    return model && files.opened.value && model.uri.toString() === uriOf(files.opened.value) ? model : undefined;
   };
   /**
    * Shows the host's version of the file, unless it has unsaved edits. Reads the present state, since a render may be
@@ -48,27 +47,27 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
    */
   const showText = (): void => {
     const model = openText();
-    const text = openEdits()?.text ?? opened.value?.content ?? '';
+    const text = files.edits?.text ?? files.opened.value?.content ?? '';
     // Monaco gives all lines the same line ending, so compare without them.
     if (model && unified(model.getValue()) !== unified(text))
       model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
   };
-  useEffect(showText, [file, hasEdits]);
+  useEffect(showText, [files, file, hasEdits]);
   useEffect(() => () => stop.current?.(), []);
 
   return (
     <Monaco
       path={uriOf(file)}
-      defaultValue={openEdits()?.text ?? file.content ?? ''}
+      defaultValue={files.edits?.text ?? file.content ?? ''}
       language={languageOf(file.path)}
       theme={pageTheme}
       options={useMemo(() => options(label), [label])}
       loading={t.loading}
       keepCurrentModel
-      onChange={(text = '') => openText() && editFile(text)}
+      onChange={(text = '') => openText() && files.edit(text)}
       onMount={(made: monaco.editor.IStandaloneCodeEditor) => {
         editor.current = made;
-        made.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, saveFile);
+        made.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => void files.save());
         letTabLeave(made);
         alignPasted(made);
         stop.current = markFaults(made, onCheck);

@@ -4,23 +4,10 @@ import { fill, type Messages } from '../../../words/index.ts';
 import type { HostSpec } from '../../../../lab/index.ts';
 import { Icon } from '../../icons.tsx';
 import { lazy } from '../../lazy.tsx';
-import {
-  discardEdits,
-  folder,
-  isOutdated,
-  keyOf,
-  openEdits,
-  openFile,
-  opened,
-  refused,
-  saveFile,
-  showFolder,
-} from '../../../state/editor.ts';
-import { notTaken, takeFiles } from '../../../state/dropped-files.ts';
-import { lesson } from '../../../state/lesson.ts';
-import { labPage } from '../../../state/page.ts';
-import { shownHost } from '../../../state/terminals.ts';
-import { transcript } from '../../../state/transcript.ts';
+import { keyOf } from '../../../state/editor.ts';
+import type { LabPage } from '../../../state/lab-page.ts';
+import { useLab } from '../context.tsx';
+import { takeFiles } from './dropped-files.ts';
 import { yamlFault } from '../../../derived/yaml-fault.ts';
 import { FileList } from './FileList.tsx';
 import { isTouchDevice, type ShownFault } from './text-editor.ts';
@@ -28,28 +15,31 @@ import { isTouchDevice, type ShownFault } from './text-editor.ts';
 const LightEditor = lazy(() => import('./LightEditor.tsx'));
 const CodeEditor = lazy(async () => {
   // Monaco reads its translated messages while it loads.
-  if (labPage().locale === 'ko') await import('monaco-editor/nls/lang/ko');
+  if (document.documentElement.lang === 'ko') await import('monaco-editor/nls/lang/ko');
   return import('./CodeEditor.tsx');
 });
 
 const home = '/root';
 
 /** Opens the lesson's own file, if there is one and the learner has not opened another. */
-function openFirst(hosts: readonly HostSpec[]): void {
-  if (opened.value || folder.value.host !== '') return;
-  const own = lesson.value?.setup?.find((action) => typeof action === 'object' && 'path' in action);
-  if (own) openFile(own.host, own.path);
-  else showFolder(shownHost(hosts), home);
+function openFirst({ editor, lesson: runner, terminals }: LabPage): void {
+  if (editor.opened.value || editor.folder.value.host !== '') return;
+  const own = runner?.lesson.setup?.find((action) => typeof action === 'object' && 'path' in action);
+  if (own) editor.open(own.host, own.path);
+  else editor.showFolder(terminals.active, home);
 }
 
 /** An editor for the hosts' files: a list to choose from, the text, and buttons to save or discard the edits. */
 export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
-  const file = opened.value;
-  const edits = openEdits();
+  const page = useLab();
+  const { editor, transcript } = page;
+  const [dropProblem, setDropProblem] = useState('');
+  const file = editor.opened.value;
+  const { edits } = editor;
   const isTouch = isTouchDevice();
   const [checked, setChecked] = useState<ShownFault>();
-  const reported = file && isTouch ? yamlFault(file, transcript.value) : undefined;
-  useEffect(() => openFirst(hosts), [hosts]);
+  const reported = file && isTouch ? yamlFault(file, transcript.commands.value) : undefined;
+  useEffect(() => openFirst(page), [page]);
   const TextEditor = isTouch ? LightEditor : CodeEditor;
   return (
     <div
@@ -63,11 +53,11 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         // Otherwise the text editor would insert the file as UTF-8, or the browser would leave the page for it.
         event.preventDefault();
         event.stopPropagation();
-        void takeFiles(files);
+        void takeFiles(page, files).then(setDropProblem);
       }}
     >
       <div class="bar">
-        <FileChoice key={file ? keyOf(file) : folder.value.host} hosts={hosts} t={t} />
+        <FileChoice key={file ? keyOf(file) : editor.folder.value.host} hosts={hosts} t={t} />
         <span class="grow" />
         <Status t={t} />
         {edits && (
@@ -75,19 +65,19 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
             type="button"
             class="btn s"
             onClick={() => {
-              if (confirm(fill(t.discardAsk, { path: edits.path }))) discardEdits();
+              if (confirm(fill(t.discardAsk, { path: edits.path }))) editor.discard();
             }}
           >
             {t.discard}
           </button>
         )}
-        <button type="button" class="btn s primary" aria-disabled={!edits} onClick={saveFile}>
+        <button type="button" class="btn s primary" aria-disabled={!edits} onClick={() => void editor.save()}>
           <Icon name="save" size={14} />
           {t.save} <kbd class="hide-s">Ctrl S</kbd>
         </button>
       </div>
       <p class="fault mono" role="status">
-        {notTaken.value || reported?.message}
+        {dropProblem || reported?.message}
       </p>
       <div class={file ? 'file-area open' : 'file-area'}>
         <FileList t={t} />
@@ -124,14 +114,15 @@ const shownFault = ({ line, message }: ShownFault): string =>
 
 /** The effect of a save, or the reason why the file cannot be saved. */
 function Status({ t }: { t: Messages }): JSX.Element {
-  const file = opened.value;
+  const { editor } = useLab();
+  const file = editor.opened.value;
   return (
     <span class="faint hide-m">
-      {refused.value ? (
+      {editor.wasRefused.value ? (
         <span class="bad">{t.savedElsewhere}</span>
-      ) : isOutdated() ? (
+      ) : editor.isOutdated ? (
         <span class="bad">{t.changedOnHost}</span>
-      ) : openEdits() ? (
+      ) : editor.edits ? (
         t.notSaved
       ) : file && file.content === undefined ? (
         t.newFile
@@ -143,14 +134,15 @@ function Status({ t }: { t: Messages }): JSX.Element {
 }
 
 function FileChoice({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
-  const [host, setHost] = useState(opened.value?.host ?? (folder.value.host || (hosts[0]?.name ?? '')));
-  const [path, setPath] = useState(opened.value?.path ?? `${home}/docker-compose.yml`);
+  const { editor } = useLab();
+  const [host, setHost] = useState(editor.opened.value?.host ?? (editor.folder.value.host || (hosts[0]?.name ?? '')));
+  const [path, setPath] = useState(editor.opened.value?.path ?? `${home}/docker-compose.yml`);
   return (
     <form
       class="row"
       onSubmit={(event) => {
         event.preventDefault();
-        openFile(host, path.trim());
+        editor.open(host, path.trim());
       }}
     >
       <select
@@ -158,7 +150,7 @@ function FileChoice({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): 
         value={host}
         onChange={(event) => {
           setHost(event.currentTarget.value);
-          showFolder(event.currentTarget.value, home);
+          editor.showFolder(event.currentTarget.value, home);
         }}
       >
         {hosts.map(({ name }) => (

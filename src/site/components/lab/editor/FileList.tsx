@@ -1,11 +1,14 @@
 import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
-import { folder, keyOf, opened, openFile, showFolder, unsaved } from '../../../state/editor.ts';
+import { keyOf } from '../../../state/editor.ts';
+import { useLab } from '../context.tsx';
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The files of a directory, as `ls` shows them, and files elsewhere that have unsaved edits. */
 export function FileList({ t }: { t: Messages }): JSX.Element {
+  const { editor } = useLab();
+  const { folder, opened, unsaved } = editor;
   const { host, path, names } = folder.value;
   const inside = (name: string): string => `${path === '/' ? '' : path}/${name}`;
   const shown = names.filter((name) => !name.startsWith('.'));
@@ -17,7 +20,7 @@ export function FileList({ t }: { t: Messages }): JSX.Element {
     const key = keyOf({ host: on, path: file });
     return (
       <li key={key}>
-        <button type="button" aria-current={key === current ? 'true' : undefined} onClick={() => openFile(on, file)}>
+        <button type="button" aria-current={key === current ? 'true' : undefined} onClick={() => editor.open(on, file)}>
           <span class="name">{label}</span>
           {unsaved.value.has(key) && <span class="dot" role="img" aria-label={t.notSaved} title={t.notSaved} />}
         </button>
@@ -32,14 +35,14 @@ export function FileList({ t }: { t: Messages }): JSX.Element {
       <ul>
         {path !== '/' && (
           <li>
-            <button type="button" aria-label={t.folderAbove} onClick={() => showFolder(host, inside('..'))}>
+            <button type="button" aria-label={t.folderAbove} onClick={() => editor.showFolder(host, inside('..'))}>
               ../
             </button>
           </li>
         )}
         {folders.map((name) => (
           <li key={name}>
-            <button type="button" onClick={() => showFolder(host, inside(name.slice(0, -1)))}>
+            <button type="button" onClick={() => editor.showFolder(host, inside(name.slice(0, -1)))}>
               {name}
             </button>
           </li>

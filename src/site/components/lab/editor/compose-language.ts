@@ -39,9 +39,9 @@ const plain = (help: string): string => help.split('\n')[0]!.replaceAll('`', '')
 /** Text that completion inserts after a key; Monaco indents new lines like the first. */
 const endings = { value: ': ', map: ':\n  ', list: ':\n  - ' } as const;
 
-/** Offers completion and help for Compose files, in the page's language. */
-export function startComposeLanguage(locale: Locale): void {
-  monaco.languages.registerCompletionItemProvider('yaml', {
+/** Offers completion and help for Compose files, in the page's language. Returns a function that stops it. */
+export function startComposeLanguage(locale: Locale): () => void {
+  const completion = monaco.languages.registerCompletionItemProvider('yaml', {
     triggerCharacters: [' '],
     provideCompletionItems: (model, position) => {
       const lines = model.getLinesContent();
@@ -66,7 +66,7 @@ export function startComposeLanguage(locale: Locale): void {
       };
     },
   });
-  monaco.languages.registerHoverProvider('yaml', {
+  const help = monaco.languages.registerHoverProvider('yaml', {
     provideHover: (model, position) => {
       const word = model.getWordAtPosition(position);
       if (!word || !isCompose(model)) return null;
@@ -76,6 +76,10 @@ export function startComposeLanguage(locale: Locale): void {
       return { contents: [{ value: `**${word.word}**` }, { value: helpFor(path, locale) }] };
     },
   });
+  return () => {
+    completion.dispose();
+    help.dispose();
+  };
 }
 
 /** Milliseconds without a key after which a text is checked. */

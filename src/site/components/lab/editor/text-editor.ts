@@ -1,4 +1,4 @@
-import type { opened } from '../../../state/editor.ts';
+import type { OpenFile } from '../../../state/editor.ts';
 import type { Messages } from '../../../words/index.ts';
 
 /** An error in the open file: its line, counted from 1, and Docker's message. */
@@ -9,7 +9,7 @@ export interface ShownFault {
 
 /** The properties of both text editors. They read and change the text through state/editor.ts. */
 export interface TextEditorProps {
-  file: NonNullable<typeof opened.value>;
+  file: OpenFile;
   /** The accessible name of the text field. */
   label: string;
   /** An error to mark, which a command has reported. */

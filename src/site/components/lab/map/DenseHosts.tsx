@@ -5,7 +5,7 @@ import { failingTasks, isTroubled } from '../../../derived/problems.ts';
 import type { PathStop } from '../../../derived/request-path.ts';
 import type { Palette } from '../../../derived/services.ts';
 import type { TaskRow } from '../../../derived/tasks.ts';
-import { labPage } from '../../../state/page.ts';
+import { useLab } from '../context.tsx';
 import { denseMapWords } from '../../../words/dense-map.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { Glyph, Hex } from '../../status.tsx';
@@ -30,7 +30,7 @@ interface Props {
  */
 export default function DenseHosts(props: Props): JSX.Element {
   const { rows, palette, targets, t, isNew, path, marks } = props;
-  const w = denseMapWords[labPage().locale];
+  const w = denseMapWords[useLab().locale];
   const tiles = useRef<HTMLDivElement>(null);
   const [detail] = useState(() => createKeyboardTargets(''));
   const [chosen, setChosen] = useState('');

@@ -5,7 +5,7 @@ import type { View } from '../../../../lab/index.ts';
 import { Icon, type IconName } from '../../icons.tsx';
 import type { HostRow } from '../../../derived/hosts.ts';
 import { isCut } from '../../../derived/faults.ts';
-import { setAvailability, setCable, setPower } from '../../../state/faults.ts';
+import { useLab } from '../context.tsx';
 import { lazy } from '../../lazy.tsx';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
@@ -18,6 +18,7 @@ interface Props {
 
 /** The buttons of a host: power, cable, availability, and a menu of tools for its parts. */
 export function HostControls({ row, view, t }: Props): JSX.Element {
+  const { faults } = useLab();
   const [open, setOpen] = useState(false);
   const menu = useId();
   const { name, node } = row;
@@ -30,20 +31,20 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
         icon="power"
         word={t.power}
         label={fill(powered ? t.powerOff : t.powerOn, { host: name })}
-        onClick={() => setPower(name, !powered)}
+        onClick={() => faults.setPower(name, !powered)}
       />
       <Control
         icon="cable"
         word={t.cable}
         label={fill(cut ? t.plugIn : t.unplug, { host: name })}
-        onClick={() => setCable(view, name, !cut)}
+        onClick={() => faults.setCable(view, name, !cut)}
       />
       {node && (
         <Control
           icon="drain"
           word={active ? 'Drain' : 'Active'}
           label={fill(active ? t.drain : t.activate, { host: name })}
-          onClick={() => setAvailability(view, name, active ? 'drain' : 'active')}
+          onClick={() => faults.setAvailability(view, name, active ? 'drain' : 'active')}
         />
       )}
       <button

@@ -9,7 +9,7 @@ import type { HostRow } from '../../../derived/hosts.ts';
 import { fold } from '../../../derived/tasks.ts';
 import type { Palette } from '../../../derived/services.ts';
 import type { PathStop } from '../../../derived/request-path.ts';
-import { terminalsHeld } from '../../../state/terminals.ts';
+import { useLab } from '../context.tsx';
 import { HostControls } from './HostControls.tsx';
 import { HostName } from './HostName.tsx';
 import { PastTasks } from './PastTasks.tsx';
@@ -33,6 +33,7 @@ interface Props {
 
 /** One host: its state and role in the swarm, its tasks with their history, and its buttons. */
 export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }: Props): JSX.Element {
+  const isPreparing = useLab().lab.phase.is === 'preparing';
   const { name, host, node, status, availability, manager, trouble, tasks } = row;
   const [unfolded, setUnfolded] = useState(false);
   const cut = isCut(view, name);
@@ -82,7 +83,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
           </ul>
         )}
         {tasks.length === 0 ? (
-          <p class="none grow">{node ? (terminalsHeld.value ? t.starting : t.noTasks) : ''}</p>
+          <p class="none grow">{node ? (isPreparing ? t.starting : t.noTasks) : ''}</p>
         ) : (
           <ul class="cells">
             {(unfolded ? tasks : rows).map((each) => (

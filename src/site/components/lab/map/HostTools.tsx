@@ -3,8 +3,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import type { View } from '../../../../lab/index.ts';
 import { linkState, linkStates, type LinkState } from '../../../derived/faults.ts';
 import type { HostRow } from '../../../derived/hosts.ts';
-import { setClock, setDisk, setEngine, setLink } from '../../../state/faults.ts';
-import { isLinkKnown } from '../../../state/known-links.ts';
+import { useLab } from '../context.tsx';
 
 interface Props {
   row: HostRow;
@@ -14,13 +13,14 @@ interface Props {
 
 /** Buttons that break and repair a host's engine, disk and clock, and its links to the other hosts. */
 export default function HostTools({ row: { name, host }, view, t }: Props): JSX.Element {
+  const { faults } = useLab();
   const running = host?.engine === 'running';
   const full = view.faults.fullDisks.includes(name);
   const wrong = view.faults.clocks[name] !== undefined;
   const switches = [
-    { label: running ? t.stopEngine : t.startEngine, set: () => setEngine(name, !running), off: !host?.powered },
-    { label: full ? t.freeDisk : t.fillDisk, set: () => setDisk(name, !full), off: false },
-    { label: wrong ? t.setClockRight : t.setClockWrong, set: () => setClock(name, !wrong), off: false },
+    { label: running ? t.stopEngine : t.startEngine, set: () => faults.setEngine(name, !running), off: !host?.powered },
+    { label: full ? t.freeDisk : t.fillDisk, set: () => faults.setDisk(name, !full), off: false },
+    { label: wrong ? t.setClockRight : t.setClockWrong, set: () => faults.setClock(name, !wrong), off: false },
   ];
   return (
     <>
@@ -40,7 +40,8 @@ export default function HostTools({ row: { name, host }, view, t }: Props): JSX.
 
 /** A list to choose a link's state from, and a button that repairs the link, unless it is known to be good. */
 function LinkTools({ name, peer, view, t }: { name: string; peer: string; view: View; t: Messages }): JSX.Element {
-  const state = isLinkKnown(name, peer) ? linkState(view, name, peer) : 'unknown';
+  const { faults, challenge } = useLab();
+  const state = challenge?.isLinkKnown(name, peer) === false ? 'unknown' : linkState(view, name, peer);
   return (
     <div class="link">
       <label>
@@ -48,7 +49,7 @@ function LinkTools({ name, peer, view, t }: { name: string; peer: string; view: 
         <select
           aria-label={fill(t.linkTo, { host: name, peer })}
           value={state}
-          onChange={({ currentTarget: chosen }) => setLink(name, peer, chosen.value as LinkState)}
+          onChange={({ currentTarget: chosen }) => faults.setLink(name, peer, chosen.value as LinkState)}
         >
           {state === 'unknown' && (
             <option value={state} disabled>
@@ -67,7 +68,7 @@ function LinkTools({ name, peer, view, t }: { name: string; peer: string; view: 
           type="button"
           class="btn s"
           aria-label={fill(t.plugAgainOf, { host: name, peer })}
-          onClick={() => setLink(name, peer, 'good')}
+          onClick={() => faults.setLink(name, peer, 'good')}
         >
           {t.plugAgain}
         </button>

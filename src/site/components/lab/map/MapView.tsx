@@ -2,8 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../../words/index.ts';
 import type { HostSpec, View } from '../../../../lab/index.ts';
-import { shownLayers } from '../../../state/map-layers.ts';
-import { tracedRequest } from '../../../state/request-trace.ts';
+import { useLab } from '../context.tsx';
 import { hostRows, viewsBySwarm, type HostRow } from '../../../derived/hosts.ts';
 import { fold, withoutNode } from '../../../derived/tasks.ts';
 import { keep } from '../../../derived/keep.ts';
@@ -12,7 +11,7 @@ import { lazy } from '../../lazy.tsx';
 import { HostName } from './HostName.tsx';
 import { HostPanel } from './HostPanel.tsx';
 import { Legend } from './Legend.tsx';
-import { LayerLists, marksOf } from './layers/load.ts';
+import { marksOf } from './layers/marks.tsx';
 import { RegistryControl } from './RegistryControl.tsx';
 import { PathWires, shownPath } from './RequestPath.tsx';
 import type { PathStop } from '../../../derived/request-path.ts';
@@ -20,6 +19,7 @@ import { createKeyboardTargets } from './keyboard.ts';
 import { LeaderlessStrip, UnassignedTasks } from './Strips.tsx';
 
 const DenseHosts = lazy(() => import('./DenseHosts.tsx'));
+const LayerLists = lazy(() => import('./layers/LayerLists.tsx'));
 const PathList = lazy(() => import('./PathList.tsx'));
 const UpdateStrips = lazy(() => import('./UpdateStrips.tsx'));
 
@@ -36,6 +36,7 @@ interface Props {
 
 /** The cluster as a map: hosts with their tasks, connected to one network. */
 export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
+  const { layers, trace } = useLab();
   const [targets] = useState(() => createKeyboardTargets(hosts[0]?.name ?? ''));
   const map = useRef<HTMLDivElement>(null);
   useEffect(() => targets.repair(map.current!), [targets, view]);
@@ -49,8 +50,8 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
     ...row,
     tasks: keep(drawn.current?.tasks[row.name], row.tasks),
   }));
-  const path = keep(drawn.current?.path, view ? shownPath(view) : []);
-  const marks = view && marksOf(view, palette, t);
+  const path = keep(drawn.current?.path, view ? shownPath(view, trace) : []);
+  const marks = view && layers.shown.value.length > 0 ? marksOf(layers, view, palette, t) : undefined;
   drawn.current = { tasks: Object.fromEntries(rows.map((row) => [row.name, row.tasks])), path };
   known.current = new Set(swarms.flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
   const isNew = (id: string): boolean => before !== undefined && !before.has(id);
@@ -84,7 +85,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
       )}
       {view && <LeaderlessStrip view={view} t={t} />}
       <UnassignedTasks rows={waiting} palette={palette} t={t} />
-      {view && shownLayers.value.length > 0 && <LayerLists {...{ view, palette, t }} />}
+      {view && layers.shown.value.length > 0 && <LayerLists {...{ view, palette, t }} />}
       {isDense && view ? (
         <DenseHosts {...{ rows, palette, targets, t, isNew, path, marks }} />
       ) : (
@@ -106,7 +107,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
         )}
         {view && <RegistryControl view={view} t={t} />}
       </div>
-      {view && tracedRequest.value && <PathList view={view} request={tracedRequest.value} path={path} t={t} />}
+      {view && trace.request.value && <PathList view={view} request={trace.request.value} path={path} t={t} />}
       {view && (
         <Legend
           view={view}

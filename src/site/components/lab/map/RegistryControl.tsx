@@ -2,15 +2,16 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
 import type { View } from '../../../../lab/index.ts';
 import { registryState, registryStates, type RegistryState } from '../../../derived/faults.ts';
-import { setRegistry } from '../../../state/faults.ts';
+import { useLab } from '../context.tsx';
 
 /** The registry that all hosts pull from, and a choice of its faults. */
 export function RegistryControl({ view, t }: { view: View; t: Messages }): JSX.Element {
+  const { faults } = useLab();
   const state = registryState(view);
   return (
     <label class={`registry ${state}`}>
       {t.registry}
-      <select value={state} onChange={(event) => setRegistry(event.currentTarget.value as RegistryState)}>
+      <select value={state} onChange={(event) => faults.setRegistry(event.currentTarget.value as RegistryState)}>
         {registryStates.map((each) => (
           <option key={each} value={each}>
             {registryWord(each, t)}

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import type { View } from '../../../../lab/index.ts';
 import { pathOf, wiresOf, type PathStop } from '../../../derived/request-path.ts';
-import { hopsShown, tracedRequest } from '../../../state/request-trace.ts';
+import type { RequestTrace } from '../../../state/request-trace.ts';
 
 /** The path of the traced request, up to the hop that the animation has reached. */
-export function shownPath(view: View): readonly PathStop[] {
-  const request = tracedRequest.value;
-  return request ? pathOf(view, request).slice(0, hopsShown.value) : [];
+export function shownPath(view: View, trace: RequestTrace): readonly PathStop[] {
+  const request = trace.request.value;
+  return request ? pathOf(view, request).slice(0, trace.hopsShown.value) : [];
 }
 
 /** The numbers of the path's stops at one host or task of the map. */

@@ -1,11 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { HostSpec } from '../../../../lab/index.ts';
 import { latinKeys } from '../../../../lessons/keyboard.ts';
 import { withPlainSigns } from '../../../derived/plain-text.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { Icon } from '../../icons.tsx';
-import { screenOf, shownHost, typeInto } from '../../../state/terminals.ts';
+import { useLab } from '../context.tsx';
 
 const keys: Readonly<Record<string, string>> = { Tab: '\t', '↑': '\x1b[A', '↓': '\x1b[B' };
 const signs = ['|', '-', '/', '~'];
@@ -17,9 +16,10 @@ const passedOn: Readonly<Record<string, string>> = { Backspace: '\x7f', ArrowUp:
  * the on-screen keyboard. `Ctrl` applies to the next letter. The field itself holds the line, so that what was typed
  * before this component was hydrated stays there.
  */
-export function PhoneInput({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
+export function PhoneInput({ t }: { t: Messages }): JSX.Element {
+  const { terminals } = useLab();
   const [control, setControl] = useState(false);
-  const host = shownHost(hosts);
+  const host = terminals.active;
   const ref = useRef<HTMLInputElement>(null);
   /** The line before the latest key. */
   const before = useRef('');
@@ -37,17 +37,17 @@ export function PhoneInput({ hosts, t }: { hosts: readonly HostSpec[]; t: Messag
     const letter = latinKeys(line().slice(before.current.length)).toLowerCase();
     if (!control || !/^[a-z]$/.test(letter)) return write(line());
     setControl(false);
-    typeInto(host, String.fromCharCode(letter.charCodeAt(0) - 96));
+    terminals.type(host, String.fromCharCode(letter.charCodeAt(0) - 96));
     write(before.current);
   };
   const press = (data: string): void => {
-    typeInto(host, line() + data);
+    terminals.type(host, line() + data);
     write('');
   };
   /** The field holds one line. Pasted text with several lines goes to the terminal, which waits for Enter. */
   const paste = (event: ClipboardEvent): void => {
     const text = event.clipboardData?.getData('text/plain').trim() ?? '';
-    const screen = screenOf(host);
+    const screen = terminals.screenOf(host);
     if (!text.includes('\n') || !screen) return;
     event.preventDefault();
     screen.paste(line() + withPlainSigns(text));
@@ -76,7 +76,7 @@ export function PhoneInput({ hosts, t }: { hosts: readonly HostSpec[]; t: Messag
           onPaste={paste}
           onKeyDown={({ key, isComposing }) => {
             const data = passedOn[key];
-            if (data !== undefined && line() === '' && !isComposing) typeInto(host, data);
+            if (data !== undefined && line() === '' && !isComposing) terminals.type(host, data);
           }}
         />
         {/*

@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
-import { phoneView } from '../../../state/layout.ts';
-import { shownStep } from '../../../state/lesson.ts';
+import { useLab } from '../context.tsx';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
  * buttons. Commands that the learner has to recall appear once they are revealed in the text.
  */
 export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
-  if (import.meta.env.SSR || shownStep.value === '' || phoneView.value === 'text') return null;
-  const shown = `#${CSS.escape(shownStep.value)} [data-run]:not(details:not([open]) *)`;
+  const { lesson, layout } = useLab();
+  if (!lesson || layout.phoneView.value === 'text') return null;
+  const shown = `#${CSS.escape(lesson.shownStep)} [data-run]:not(details:not([open]) *)`;
   return (
     <div class="suggest only-s" role="group" aria-label={t.suggestions}>
       {[...document.querySelectorAll<HTMLElement>(shown)].map((button) => {

@@ -1,36 +1,24 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
-import type { HostSpec } from '../../../../lab/index.ts';
 import { Icon } from '../../icons.tsx';
-import { fontSize, showTranscript, shortcutsShown, wrapLines } from '../../../state/layout.ts';
-import { lastPicture, replayedPercent, replaying } from '../../../state/connection.ts';
-import { openedHosts, shownHost, showTerminal, terminalsHeld } from '../../../state/terminals.ts';
-import { lazy } from '../../lazy.tsx';
+import { useLab } from '../context.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './ScreenView.tsx';
+import { SnapshotRows } from './SnapshotRows.tsx';
 import { Tabs } from '../Tabs.tsx';
 import { Transcript } from './Transcript.tsx';
 import { Troubles } from './Troubles.tsx';
+import { typedText } from './typed-text.ts';
 import { Unanswered } from './Unanswered.tsx';
-
-const LastRows = lazy(() => import('./LastRows.tsx'));
 
 const sizes = { min: 9, max: 24 };
 
 /** The terminals of the hosts, one tab each, and the transcript of their commands. */
-export function Terminals(props: {
-  hosts: readonly HostSpec[];
-  t: Messages;
-  children?: ComponentChildren;
-}): JSX.Element {
-  const { hosts, t, children } = props;
-  const first = hosts[0]?.name ?? '';
-  // Hydration reuses the page's elements without correcting them, so the first render must match the built page.
-  const [isHydrated, setHydrated] = useState(false);
-  useLayoutEffect(() => setHydrated(true), []);
-  const active = isHydrated ? shownHost(hosts) : first;
-  const opened = isHydrated && openedHosts.value.length > 0 ? openedHosts.value : [first];
+export function Terminals({ t, children }: { t: Messages; children?: ComponentChildren }): JSX.Element {
+  const { lab, hosts, terminals, layout } = useLab();
+  const { active, opened } = terminals;
+  const { fontSize, wrapLines, showTranscript } = layout;
   const resizeText = (by: number): void => {
     fontSize.value = Math.max(sizes.min, Math.min(sizes.max, fontSize.value + by));
   };
@@ -52,7 +40,7 @@ export function Terminals(props: {
           tabs={hosts.map((host) => ({ id: host.name, label: host.name, mono: true }))}
           selected={active}
           panel="screens"
-          onSelect={showTerminal}
+          onSelect={(host) => terminals.show(host)}
           onPress={(host) => {
             if (host === active) typeOn();
             else pressed.current = true;
@@ -87,16 +75,10 @@ export function Terminals(props: {
       </div>
       <div class="screens" id="screens" role="tabpanel" aria-label={active}>
         {opened.map((host) => (
-          <ScreenView key={host} host={host} hidden={host !== active} isFirst={host === first} t={t} />
+          <ScreenView key={host} host={host} hidden={host !== active} t={t} />
         ))}
-        {replaying.value || lastPicture.value ? (
-          <p class="preparing" role="status">
-            {t.replaying} <span aria-hidden="true">{replayedPercent()} %</span>
-          </p>
-        ) : (
-          terminalsHeld.value && <p class="preparing">{t.preparing}</p>
-        )}
-        {lastPicture.value && <LastRows host={active} t={t} />}
+        <Busy host={active} t={t} />
+        {lab.snapshot && <SnapshotRows host={active} t={t} />}
         <Transcript t={t} />
         <Troubles t={t} />
       </div>
@@ -106,8 +88,31 @@ export function Terminals(props: {
   );
 }
 
+/** Covers the terminal while the lab is restored or prepared, and shows the keys that wait for it. */
+function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
+  const { lab, terminals } = useLab();
+  const { phase, header } = lab;
+  const keys = !lab.snapshot && <span class="keys">{typedText(terminals.queuedKeys(host))}</span>;
+  if (phase.is === 'preparing')
+    return (
+      <p class="preparing">
+        {t.preparing}
+        {keys}
+      </p>
+    );
+  if (phase.is !== 'replaying') return null;
+  const done = ((lab.clock.value?.now ?? header.start) - header.start) / Math.max(phase.until - header.start, 1);
+  return (
+    <p class="preparing" role="status">
+      {t.replaying} <span aria-hidden="true">{Math.floor(100 * Math.min(1, done))} %</span>
+      {keys}
+    </p>
+  );
+}
+
 /** The keys that control the terminal, always visible. */
 export function TerminalFoot({ t }: { t: Messages }): JSX.Element {
+  const { layout } = useLab();
   const [esc, then, tab, leave] = t.leave;
   const [keys, meaning] = t.copies;
   return (
@@ -119,7 +124,7 @@ export function TerminalFoot({ t }: { t: Messages }): JSX.Element {
         <kbd>{keys}</kbd> {meaning}
       </span>
       <span class="grow" />
-      <button type="button" class="link" onClick={() => (shortcutsShown.value = true)}>
+      <button type="button" class="link" onClick={() => (layout.showShortcuts.value = true)}>
         <kbd>?</kbd> {t.shortcuts}
       </button>
     </div>

@@ -1,15 +1,16 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
-import { showTranscript } from '../../../state/layout.ts';
-import { transcript } from '../../../state/transcript.ts';
+import { useLab } from '../context.tsx';
 import { OutputText } from '../OutputText.tsx';
 
 /** The commands that ran in the terminals, with their output. Screen readers read out new ones, also while it is hidden. */
 export function Transcript({ t }: { t: Messages }): JSX.Element {
-  const shown = showTranscript.value;
+  const { layout, transcript } = useLab();
+  const commands = transcript.commands.value;
+  const shown = layout.showTranscript.value;
   const log = useRef<HTMLDivElement>(null);
-  const count = transcript.value.length;
+  const count = commands.length;
   useEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }), [shown, count]);
   return (
     <div
@@ -21,8 +22,8 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
       tabIndex={shown ? 0 : -1}
     >
-      {shown && transcript.value.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
-      {transcript.value.map((entry) => (
+      {shown && commands.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
+      {commands.map((entry) => (
         <article key={entry.id}>
           <h3>
             {entry.host} $ {entry.command}

@@ -1,16 +1,18 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import type { Screen } from '../../../state/screen.ts';
-import { minColumns } from '../../../state/terminals.ts';
+import { defaultTerminalSize } from '../../../../client/controller.ts';
 import { copyText } from '../../clipboard.ts';
 
 export interface ScreenEvents {
   onInput: (data: string) => void;
-  onResize: (cols: number, rows: number) => void;
+  onResize: () => void;
   /** A program in the terminal, such as `vi`, asks to edit a file of a host. */
   onEdit: (host: string, path: string) => void;
 }
 
+/** A narrower terminal scrolls. `docker service ps` with an error has 133 columns. */
+const minColumns = defaultTerminalSize.cols;
 /**
  * The columns of a terminal that scrolls sideways anyway. They are enough for any table: with a long image, `docker
  * service ps` has 156 columns.
@@ -112,7 +114,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   // that delay.
   terminal.input('');
   terminal.onData(onInput);
-  terminal.onResize(({ cols, rows }) => onResize(cols, rows));
+  terminal.onResize(onResize);
   let following = 0;
   terminal.onCursorMove(() => {
     following ||= requestAnimationFrame(() => {
@@ -130,7 +132,11 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   return {
     terminal,
     write: (data) => terminal.write(data),
-    clear: () => terminal.reset(),
+    // xterm parses output later, so the reset has to wait in line with it.
+    clear: () =>
+      terminal.write('\x1bc', () => {
+        startBefore = start = terminal.registerMarker(0);
+      }),
     focus: () => terminal.focus(),
     follow: () => terminal.scrollToBottom(),
     paste: (text) => terminal.paste(text),
@@ -157,6 +163,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
       element.scrollLeft = 0;
     },
     textSince: (done) => terminal.write('', () => done(linesBetween(terminal, start?.line ?? 0))),
+    lastRows: (count) => lastRows(terminal, count),
     dispose: () => {
       element.removeEventListener('keydown', enter);
       inner.replaceChildren();
@@ -180,6 +187,15 @@ function linesBetween(terminal: Terminal, from: number): string[] {
     lines.push(line.isWrapped ? (lines.pop() ?? '') + text : text);
   }
   return lines;
+}
+
+function lastRows(terminal: Terminal, count: number): string {
+  const buffer = terminal.buffer.active;
+  const from = Math.max(0, buffer.length - count);
+  const rows = Array.from({ length: buffer.length - from }, (_, i) =>
+    buffer.getLine(from + i)?.translateToString(true),
+  );
+  return rows.slice(0, rows.findLastIndex(Boolean) + 1).join('\n');
 }
 
 /** Scrolls a terminal that is wider than its element, so that the cursor stays visible. */

@@ -1,53 +1,41 @@
 import { effect } from '@preact/signals';
-import { fontSize, wrapLines } from '../../../state/layout.ts';
-import { openInEditor } from '../../../state/open-file.ts';
-import { attachScreen, resize, typeInto } from '../../../state/terminals.ts';
+import type { LabPage } from '../../../state/lab-page.ts';
+import type { Screen } from '../../../state/screen.ts';
 import { createScreen } from './screen.ts';
-
-/** Functions that remove the screens, by their elements. */
-const screens = new WeakMap<HTMLElement, () => void>();
+import { typedText } from './typed-text.ts';
 
 /**
- * Shows a host's terminal in its element, once: the page's first script calls this before the page's components are
- * hydrated. Returns a function that removes it.
+ * Shows a host's terminal in its element, where it stays for as long as the page does. The page's entry calls this for
+ * the first host, before the components are hydrated.
  */
-export function showScreen(element: HTMLElement): () => void {
-  const known = screens.get(element);
-  if (known) return known;
+export function showScreen({ terminals, layout, editor }: LabPage, element: HTMLElement): Screen {
   const host = element.dataset['host']!;
+  const known = terminals.screenOf(host);
+  if (known) return known;
   const screen = createScreen(element, {
-    onInput: (data) => typeInto(host, data),
-    onResize: (cols, rows) => resize(host, cols, rows),
-    onEdit: openInEditor,
+    onInput: (data) => terminals.type(host, data),
+    onResize: () => terminals.fit(host),
+    onEdit: (on, path) => editor.open(on, path),
   });
-  // Takes over the focus and the keys from the time before the terminal was ready: see EarlyKeys.astro.
-  const takeOver = (): void => {
-    const { entered, typed } = element.dataset;
-    delete element.dataset['entered'];
-    delete element.dataset['typed'];
-    if (entered !== undefined && document.activeElement === element) screen.focus();
-    if (typed !== undefined) typeInto(host, typed);
-  };
-  const ahead = element.querySelector<HTMLElement>('.at-once .ahead:not([hidden])');
-  if (ahead) {
-    // Hide the page's own prompt in the frame in which the shell's prompt is drawn.
-    const printed = screen.terminal.onWriteParsed(() => {
-      printed.dispose();
-      ahead.hidden = true;
-      takeOver();
-    });
-  }
-  const undo = [
-    effect(() => screen.setFontSize(fontSize.value)),
-    effect(() => screen.setWrap(wrapLines.value)),
-    attachScreen(host, screen),
-  ];
-  if (!ahead) takeOver();
-  const remove = (): void => {
-    screens.delete(element);
-    for (const each of undo) each();
-    screen.dispose();
-  };
-  screens.set(element, remove);
-  return remove;
+  effect(() => screen.setFontSize(layout.fontSize.value));
+  effect(() => screen.setWrap(layout.wrapLines.value));
+  terminals.attach(host, screen);
+
+  // Take over the focus and the keys from before there was a screen: see EarlyKeys.astro.
+  const { entered, typed } = element.dataset;
+  delete element.dataset['entered'];
+  delete element.dataset['typed'];
+  if (entered !== undefined && document.activeElement === element) screen.focus();
+  if (typed !== undefined) terminals.type(host, typed);
+
+  // The notice that the terminal is starting stays until there is output.
+  const notice = element.querySelector<HTMLElement>('.starting-notice')!;
+  const stop = effect(() => void (notice.lastElementChild!.textContent = typedText(terminals.queuedKeys(host))));
+  const printed = screen.terminal.onWriteParsed(() => {
+    if (screen.lastRows(screen.size().rows) === '') return;
+    printed.dispose();
+    stop();
+    notice.hidden = true;
+  });
+  return screen;
 }

@@ -1,14 +1,16 @@
 import { useEffect } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../../../words/index.ts';
-import { layerNames, readLayers, shownLayers, toggleLayer } from '../../../../state/map-layers.ts';
+import { layerNames } from '../../../../state/map-layers.ts';
+import { useLab } from '../../context.tsx';
 import { Icon } from '../../../icons.tsx';
 
 const icons = { networks: 'network', ports: 'port' } as const;
 
 /** The buttons that show and hide networks and ports on the map. */
 export function LayerButtons({ t }: { t: Messages }): JSX.Element {
-  useEffect(readLayers, []);
+  const { layers } = useLab();
+  useEffect(() => layers.restore(), [layers]);
   return (
     <span class="layers" role="group" aria-label={t.layers.group}>
       {layerNames.map((name) => (
@@ -17,8 +19,8 @@ export function LayerButtons({ t }: { t: Messages }): JSX.Element {
           key={name}
           class="btn quiet s"
           title={t.layers[name]}
-          aria-pressed={shownLayers.value.includes(name)}
-          onClick={() => toggleLayer(name)}
+          aria-pressed={layers.shown.value.includes(name)}
+          onClick={() => layers.toggle(name)}
         >
           <Icon name={icons[name]} />
           <span class="word">{t.layers[name]}</span>

@@ -3,13 +3,10 @@ import type { View } from '../../../../../lab/index.ts';
 import { networksOf, shownNetwork } from '../../../../derived/networks.ts';
 import { publishedPorts, type PublishedPort } from '../../../../derived/published-ports.ts';
 import type { Palette } from '../../../../derived/services.ts';
-import { chosenNetwork, shownLayers } from '../../../../state/map-layers.ts';
-import { labPage } from '../../../../state/page.ts';
+import { useLab } from '../../context.tsx';
 import { fill, type Messages } from '../../../../words/index.ts';
 import { mapLayerWords } from '../../../../words/map-layers.ts';
 import { Glyph, Hex } from '../../../status.tsx';
-
-export { marksOf } from './marks.tsx';
 
 interface Props {
   view: View;
@@ -19,11 +16,12 @@ interface Props {
 
 /** What the layers show on the map, in words: each network with its services, each published port with its hosts. */
 export default function LayerLists({ view, palette }: Props): JSX.Element {
-  const w = mapLayerWords[labPage().locale];
+  const { layers, locale } = useLab();
+  const w = mapLayerWords[locale];
   return (
     <div class="layer-lists">
-      {shownLayers.value.includes('networks') && <Networks {...{ view, palette, w }} />}
-      {shownLayers.value.includes('ports') && <Ports {...{ view, palette, w }} />}
+      {layers.shown.value.includes('networks') && <Networks {...{ view, palette, w }} />}
+      {layers.shown.value.includes('ports') && <Ports {...{ view, palette, w }} />}
     </div>
   );
 }
@@ -33,7 +31,8 @@ interface ListProps extends Omit<Props, 't'> {
 }
 
 function Networks({ view, palette, w }: ListProps): JSX.Element {
-  const shown = shownNetwork(view, chosenNetwork.value);
+  const { layers } = useLab();
+  const shown = shownNetwork(view, layers.network.value);
   return (
     <fieldset class="strip layer">
       <legend class="vh">{w.networks}</legend>
@@ -45,7 +44,7 @@ function Networks({ view, palette, w }: ListProps): JSX.Element {
             name="network"
             checked={id === shown}
             onChange={() => {
-              chosenNetwork.value = id;
+              layers.network.value = id;
             }}
           />
           <span class="items">

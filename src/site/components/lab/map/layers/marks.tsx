@@ -4,7 +4,7 @@ import { isOn, shownNetwork } from '../../../../derived/networks.ts';
 import { portsByHost } from '../../../../derived/published-ports.ts';
 import type { Palette } from '../../../../derived/services.ts';
 import type { TaskRow } from '../../../../derived/tasks.ts';
-import { chosenNetwork, shownLayers } from '../../../../state/map-layers.ts';
+import type { MapLayers } from '../../../../state/map-layers.ts';
 import { fill, type Messages } from '../../../../words/index.ts';
 import { Hex } from '../../../status.tsx';
 
@@ -18,9 +18,9 @@ export interface MapMarks {
   portNumbers: (host: string) => JSX.Element | undefined;
 }
 
-export function marksOf(view: View, palette: Palette, t: Messages): MapMarks {
-  const layers = shownLayers.value;
-  const network = layers.includes('networks') ? shownNetwork(view, chosenNetwork.value) : undefined;
+export function marksOf({ shown, network: chosen }: MapLayers, view: View, palette: Palette, t: Messages): MapMarks {
+  const layers = shown.value;
+  const network = layers.includes('networks') ? shownNetwork(view, chosen.value) : undefined;
   const ports = layers.includes('ports') ? portsByHost(view) : {};
   return {
     taskClass: (task) => (network === undefined ? '' : isOn(task, network) ? 'joined' : 'aside'),

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { CommandWords } from '../../../site/components/CommandWords.tsx';
-import { inlineParts, type Inline } from '../markup.ts';
+import { CommandWords } from '../../site/components/CommandWords.tsx';
+import { inlineParts, type Inline } from './markup.ts';
 
 const drawn = (parts: readonly Inline[]): ComponentChildren => parts.map((part, i) => <Part key={i} part={part} />);
 
@@ -26,5 +26,5 @@ function Part({ part }: { part: Inline }): JSX.Element {
   }
 }
 
-/** Replaces the site's function: the texts of exercises may also have links and emphasis. */
-export const richText = (text: string): ComponentChildren => drawn(inlineParts(text));
+/** Draws the text of an exercise, which may have links and emphasis besides code. */
+export const drawMarkup = (text: string): ComponentChildren => drawn(inlineParts(text));

@@ -1,18 +1,9 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { lastPicture } from '../../../state/connection.ts';
-import '../../../state/last-picture.ts';
-import { fontSize } from '../../../state/layout.ts';
-import { typedEarly } from '../../../state/terminals.ts';
+import { useLab } from '../context.tsx';
+import typedText from './typed-text.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { enterTerminal, typeOn } from './enter.ts';
-
-/** The letters of keys, without those that were deleted again, and without arrows and other control keys. */
-const lettersOf = (keys: string): string =>
-  [...keys.replaceAll(/\x1b\[[\d;]*.|[\x00-\x0c\x0e-\x1f]/g, '')].reduce(
-    (text, key) => (key === '\x7f' ? text.replace(/.$/u, '') : text + key.replace('\r', '\n')),
-    '',
-  );
 
 /** Scrolls to the last row. xterm shows whole rows from its top, so the same room stays free below them. */
 function showEnd(element: HTMLElement): void {
@@ -27,10 +18,11 @@ function showEnd(element: HTMLElement): void {
  * A host's terminal as it was left, over the one in which the lab is being replayed. Keys go to that one, which keeps
  * them for the shell; they are shown here meanwhile.
  */
-export default function LastRows({ host, t }: { host: string; t: Messages }): JSX.Element {
+export function SnapshotRows({ host, t }: { host: string; t: Messages }): JSX.Element {
+  const { lab, terminals, layout } = useLab();
   const element = useRef<HTMLDivElement>(null);
-  const parts = (lastPicture.value?.terminals.get(host) ?? '').split(/^(root@[\w.-]+)(?=:)/m);
-  const typed = lettersOf(typedEarly.value.get(host) ?? '');
+  const parts = (lab.snapshot?.terminals.get(host) ?? '').split(/^(root@[\w.-]+)(?=:)/m);
+  const typed = typedText(terminals.queuedKeys(host));
   useLayoutEffect(() => {
     const rows = element.current!;
     // The room changes while the page's other parts arrive. The observer also reports the size at first.
@@ -48,7 +40,7 @@ export default function LastRows({ host, t }: { host: string; t: Messages }): JS
       aria-label={fill(t.terminalOf, { host })}
       // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
       tabIndex={0}
-      style={{ fontSize: fontSize.value }}
+      style={{ fontSize: layout.fontSize.value }}
       onClick={() => getSelection()?.isCollapsed && typeOn()}
       onKeyDown={(event) => {
         if (event.key !== 'Enter') return;

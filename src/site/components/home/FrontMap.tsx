@@ -1,0 +1,16 @@
+import type { JSX } from 'preact';
+import type { HostSpec, View } from '../../../lab/index.ts';
+import { createPalette } from '../../derived/services.ts';
+import { messages, type Locale } from '../../words/index.ts';
+import { LabPlaceholder } from '../lab/context.tsx';
+import { MapView } from '../lab/map/MapView.tsx';
+
+/** The map of the home page's cluster as it will be after its set-up. It is drawn when the site is built. */
+export function FrontMap(props: { locale: Locale; hosts: readonly HostSpec[]; view: View }): JSX.Element {
+  const { locale, hosts, view } = props;
+  return (
+    <LabPlaceholder locale={locale} hosts={hosts}>
+      <MapView hosts={hosts} view={view} palette={createPalette()} t={messages(locale)} />
+    </LabPlaceholder>
+  );
+}

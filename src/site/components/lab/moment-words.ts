@@ -1,0 +1,19 @@
+import type { Moment } from '../../../client/moments.ts';
+import type { LabPage } from '../../state/lab-page.ts';
+import { fill } from '../../words/index.ts';
+
+/** The title of a step. */
+export const stepTitle = ({ lesson: runner, locale }: LabPage, id: string): string =>
+  runner?.lesson.steps[runner.indexOf(id)]?.title[locale].replaceAll('`', '') ?? id;
+
+/** The command, the action or the title of the step at a moment. */
+export function momentInWords(page: LabPage, { kind, text, host }: Moment): string {
+  if (kind === 'step') return stepTitle(page, text);
+  return kind === 'command' ? text : fill(page.t.actions[text] ?? text, { host });
+}
+
+/** Undoes the last command or action, and announces that. */
+export function undo(page: LabPage): void {
+  const undone = page.timeline.undo();
+  if (undone) page.announcer.say(fill(page.t.wentBack, { what: momentInWords(page, undone) }));
+}

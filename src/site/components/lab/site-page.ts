@@ -1,0 +1,56 @@
+import type { Input } from '../../../lab/index.ts';
+import { openLab } from '../../../lab/open.ts';
+import { browserStore } from '../../state/browser-store.ts';
+import { readFragment } from '../../state/class/link.ts';
+import { membership } from '../../state/class/membership.ts';
+import { publishPage } from '../../state/current-page.ts';
+import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
+import { connectPage } from './connect-page.ts';
+
+/** What a page of the site says about its lab. Storage and the emulator are the same on all of them. */
+export type SiteLab = Omit<LabPageOptions, 'connect' | 'store' | 'tabs'>;
+
+declare global {
+  /** The emulator's worker, if the page's head has already started it. */
+  var startedWorker: Worker | undefined;
+}
+
+/** Creates a lab that is saved in the browser. A class link in the address adds its files, and limits its steps. */
+export function createSitePage(options: SiteLab): LabPage {
+  const { files = [], steps } = readFragment(location.hash) ?? {};
+  const host = options.header.topology.hosts[0]!.name;
+  const page = new LabPage({
+    ...options,
+    setup: [...files.map((file): Input => ({ type: 'file.write', host, ...file })), ...(options.setup ?? [])],
+    store: browserStore(),
+    tabs: new BroadcastChannel('swarmbox:labs'),
+    connect: () => {
+      const worker = globalThis.startedWorker;
+      globalThis.startedWorker = undefined;
+      return openLab(worker);
+    },
+  });
+  if (page.lesson) page.lesson.openSteps.value = steps;
+  return page;
+}
+
+/** Opens a page's lab once its elements exist, and joins the learner's class. */
+export function startSitePage(page: LabPage): void {
+  void page.open();
+  connectPage(page);
+  publishPage(page);
+  // Other downloads, such as that for offline use, wait for this attribute.
+  const stop = page.lab.eachRun((run) =>
+    run.on('ready', () => {
+      stop();
+      requestAnimationFrame(() => setTimeout(() => document.documentElement.toggleAttribute('data-prompt', true)));
+    }),
+  );
+  const [member, hints = []] = [membership(), readFragment(location.hash)?.hints];
+  // `connectPage` reports code that cannot be fetched.
+  if (member || hints.length > 0)
+    import('../class/mount.tsx').then(
+      ({ showClassBars }) => showClassBars(page, member, hints),
+      () => undefined,
+    );
+}

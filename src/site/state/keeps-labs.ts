@@ -1,2 +1,0 @@
-/** Whether the browser keeps labs. */
-export const keepsLabs: boolean = true;

@@ -1,0 +1,17 @@
+import type { LabHeader } from '../../lab/index.ts';
+import type { Locale } from '../words/index.ts';
+
+/** A page's description of its lab: JSON in the element `lab-page`. */
+export interface PageConfig {
+  readonly locale: Locale;
+  readonly header: LabHeader;
+  /** The name of the lesson, challenge or guide; absent on the home page. */
+  readonly lesson?: string;
+  /** The command that the first host of a new lab runs before the learner can type. */
+  readonly setup?: string;
+}
+
+export const pageConfigId = 'lab-page';
+
+export const readPageConfig = (): PageConfig =>
+  JSON.parse(document.getElementById(pageConfigId)!.textContent) as PageConfig;
