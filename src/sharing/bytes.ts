@@ -51,8 +51,9 @@ export class Reader {
     this.#bytes = bytes;
   }
 
-  get atEnd(): boolean {
-    return this.#at === this.#bytes.length;
+  /** The number of bytes that have not been read yet. */
+  get remaining(): number {
+    return this.#bytes.length - this.#at;
   }
 
   byte(): number {
@@ -72,11 +73,12 @@ export class Reader {
   }
 
   text(): string {
-    return new TextDecoder().decode(this.raw(this.number()));
+    // A byte order mark at the start of a pasted text is a part of that text.
+    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(this.raw(this.number()));
   }
 
   raw(length: number): Uint8Array {
-    if (length > this.#bytes.length - this.#at) throw new DamagedError('It ends too early.');
+    if (length > this.remaining) throw new DamagedError('It ends too early.');
     return this.#bytes.subarray(this.#at, (this.#at += length));
   }
 }

@@ -1,24 +1,10 @@
 import { fromBase64, toBase64 } from './base64.ts';
+import { SharingError } from './sharing-error.ts';
 
 /*
  * Compressed bytes as text that an address can contain: zlib, then base64url. The checksum at the end of the data
  * reveals a changed character.
  */
-
-/**
- * Why a text is refused. `damaged`: a part is missing or changed; `newer`: a later release wrote it; `large`: it is far
- * larger than any lab that is saved.
- */
-export type SharingFault = 'damaged' | 'newer' | 'large';
-
-export class SharingError extends Error {
-  readonly fault: SharingFault;
-
-  constructor(fault: SharingFault, options?: ErrorOptions) {
-    super(`The shared lab cannot be read: ${fault}`, options);
-    this.fault = fault;
-  }
-}
 
 export const compressed = async (bytes: Uint8Array<ArrayBuffer>): Promise<string> =>
   toBase64(await collect(pipe(bytes, new CompressionStream('deflate')), Infinity));

@@ -1,4 +1,5 @@
 import { compressed, decompressed } from './compressed.ts';
+import { SharingError } from './sharing-error.ts';
 
 /*
  * An exercise in the fragment of an address: `#exercise=`, the number of the format, and its JSON text, compressed. A
@@ -10,13 +11,17 @@ const start = '#exercise=';
 /** The longest JSON text of an exercise, in bytes: four for each of its 256 × 1024 characters. */
 const limit = 1024 * 1024;
 
-export const exerciseFragment = async (json: string): Promise<string> =>
-  `${start}${format}${await compressed(new TextEncoder().encode(json))}`;
+/** @throws SharingError if the exercise is too large for `exerciseIn` */
+export async function exerciseFragment(json: string): Promise<string> {
+  const bytes = new TextEncoder().encode(json);
+  if (bytes.length > limit) throw new SharingError('large');
+  return `${start}${format}${await compressed(bytes)}`;
+}
 
 /**
  * The exercise in an address's fragment; undefined where it has none.
  *
- * @throws Error where it is damaged
+ * @throws SharingError if it is too large, or another error if it is damaged
  */
 export async function exerciseIn(fragment: string): Promise<string | undefined> {
   if (!fragment.startsWith(start + format)) return undefined;

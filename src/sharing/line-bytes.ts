@@ -1,6 +1,7 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
 import { isInput } from '../lab/valid.ts';
 import { DamagedError, type Reader, type Writer } from './bytes.ts';
+import { SharingError } from './sharing-error.ts';
 
 /*
  * Encodes lines of a lab's script as bytes: docs/sharing.md describes the format. All inputs come first and all times
@@ -10,7 +11,7 @@ import { DamagedError, type Reader, type Writer } from './bytes.ts';
 /** The first byte of a line. Smaller values are a character that was typed on the terminal of the line before. */
 const op = { text: 0x80, terminal: 0x81, input: 0x82, digest: 0x83 };
 
-/** The most lines that are written or read, which is also the most that a page saves: replaying more takes too long. */
+/** The most lines of a lab that is shared, handed in or shown to a class: replaying more takes too long. */
 export const maxLines = 20_000;
 
 const digestBytes = 16;
@@ -50,11 +51,13 @@ export function writeLines(out: Writer, lines: readonly ScriptLine[], since: num
 /**
  * @param since the time of the line before, or the lab's start
  * @param first the sequence number of the first line
- * @throws DamagedError
+ * @param most the most lines that the script may have
+ * @throws DamagedError, or SharingError if there are too many lines
  */
-export function readLines(from: Reader, since: number, first = 0): ScriptLine[] {
+export function readLines(from: Reader, since: number, first: number, most: number): ScriptLine[] {
   const count = from.number();
-  if (first + count > maxLines) throw new DamagedError('It has too many inputs.');
+  if (count > from.remaining) throw new DamagedError('It ends too early.');
+  if (first + count > most) throw new SharingError('large');
   const inputs = Array.from({ length: count }, inputsFrom(from));
   let at = since;
   return inputs.map(({ input, digest }, i) => {

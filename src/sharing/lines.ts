@@ -1,7 +1,7 @@
 import type { ScriptLine } from '../lab/index.ts';
 import { fromBase64, toBase64 } from './base64.ts';
 import { Reader, Writer } from './bytes.ts';
-import { readLines, writeLines } from './line-bytes.ts';
+import { maxLines, readLines, writeLines } from './line-bytes.ts';
 
 /**
  * Encodes some lines of a script as text, to send them while the lab is in use.
@@ -19,4 +19,4 @@ export function linesToText(lines: readonly ScriptLine[], since: number): string
  * @throws Error where the text contains no lines
  */
 export const linesFromText = (text: string, since: number, first: number): ScriptLine[] =>
-  readLines(new Reader(fromBase64(text)), since, first);
+  readLines(new Reader(fromBase64(text)), since, first, maxLines);

@@ -38,12 +38,12 @@ export function scriptToBytes({ script, until, lesson, exercise }: SharedLab): U
   return out.bytes;
 }
 
-/** @throws DamagedError where the bytes are no lab */
-export function scriptFromBytes(bytes: Uint8Array): SharedLab {
+/** @throws DamagedError if the bytes are not a lab, SharingError if it has more than `maxLines` inputs */
+export function scriptFromBytes(bytes: Uint8Array, maxLines: number): SharedLab {
   const from = new Reader(bytes);
   const { lab, until, ...madeIn } = headFrom(from);
-  const lines = readLines(from, lab.start);
-  if (!from.atEnd) throw new DamagedError('Something follows its end.');
+  const lines = readLines(from, lab.start, 0, maxLines);
+  if (from.remaining > 0) throw new DamagedError('Something follows its end.');
   return {
     script: { header: lab, lines },
     until: Math.max(lines.at(-1)?.at ?? 0, lab.start + until),

@@ -12,6 +12,9 @@ export const sharingWords = {
     copied: 'Copied',
     size: '{n} KB',
     tooLong: 'This link has {n} KB. Many chat and mail programs cut links that long, so share a file instead.',
+    tooLarge:
+      'This lab is too large to share: it has more than 20,000 inputs, or its files are too large. Choose an earlier moment.',
+    failed: 'This lab could not be turned into a link.',
     file: 'Save as a file',
     transcript: 'Save commands and output (Markdown)',
     making: 'Making the link',
@@ -35,7 +38,8 @@ export const sharingWords = {
       damaged: 'This shared lab cannot be read: a part of the link or file is missing or changed. Ask for it again.',
       newer:
         'This shared lab was made by a newer version of Swarmbox. Reload the page, or ask whoever runs this site to update it.',
-      large: 'This link or file is far larger than any lab, so it is not opened.',
+      large:
+        'This shared lab is too large to open: it has more than 20,000 inputs, or its files are too large. Ask for a link to an earlier moment of the lab.',
     },
     choose: 'Start a lab of your own, or open one that somebody shared.',
     starts: {
@@ -55,6 +59,9 @@ export const sharingWords = {
     copied: '복사했어요',
     size: '{n}KB',
     tooLong: '링크가 {n}KB예요. 이렇게 긴 링크는 채팅이나 메일에서 잘릴 수 있으니 파일로 공유하세요.',
+    tooLarge:
+      '실습이 너무 커서 공유할 수 없어요. 입력이 20,000개를 넘거나 실습에 든 파일이 너무 커요. 더 이른 시점을 골라 보세요.',
+    failed: '이 실습으로는 링크를 만들 수 없어요.',
     file: '파일로 저장',
     transcript: '명령과 출력 저장(Markdown)',
     making: '링크를 만들고 있어요',
@@ -77,7 +84,8 @@ export const sharingWords = {
     faults: {
       damaged: '공유받은 실습을 읽을 수 없어요. 링크나 파일의 일부가 빠졌거나 바뀌었어요. 다시 보내 달라고 하세요.',
       newer: '더 새로운 Swarmbox에서 만든 실습이에요. 페이지를 새로 고치거나, 사이트 운영자에게 업데이트를 요청하세요.',
-      large: '실습이라고 하기에는 너무 큰 링크나 파일이라서 열지 않았어요.',
+      large:
+        '공유받은 실습이 너무 커서 열 수 없어요. 입력이 20,000개를 넘거나 실습에 든 파일이 너무 커요. 더 이른 시점으로 다시 공유해 달라고 하세요.',
     },
     choose: '내 실습을 새로 시작하거나, 공유받은 실습을 여세요.',
     starts: {

@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, topologyOf, type Input, type Lab } from '../../../src/lab/index.ts';
+import { exerciseFragment, exerciseIn } from '../../../src/sharing/exercise-address.ts';
 import { fromText, SharingError, toText, type SharedLab } from '../../../src/sharing/index.ts';
 
 const header = headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'shared');
@@ -110,5 +112,59 @@ describe('a lab as text', () => {
       }),
       { seed: 1, numRuns: 200 },
     );
+  });
+});
+
+describe('the limits of a shared lab', () => {
+  const labWith = (inputs: readonly Input[], duration = inputs.length): SharedLab => ({
+    script: { header, lines: inputs.map((input, seq) => ({ at: header.start + seq, seq, input })) },
+    until: header.start + duration,
+  });
+  const keys = (length: number): Input[] =>
+    Array.from({ length }, () => ({ type: 'terminal.input', terminal: 'a', data: 'x' }));
+  const file = (content: string): Input => ({ type: 'file.write', host: 'swarm-manager', path: '/root/a', content });
+  /** Text that compresses badly, so that the lab's text is about as long. */
+  const noise = (length: number): string => createHash('shake256', { outputLength: (length * 3) / 4 }).digest('base64');
+  const large = { fault: 'large' };
+
+  test.each([
+    ['inputs', () => labWith(keys(20_001))],
+    ['characters', () => labWith([file(noise(600_000)), file(noise(1_200_000).slice(600_000))])],
+    ['unpacked bytes', () => labWith([file('a'.repeat(10_000_001))])],
+  ])('a lab with too many %s is too large to write and to read, unless the limits are lifted', async (_, make) => {
+    const lab = make();
+    await expect(toText(lab)).rejects.toMatchObject(large);
+    const text = await toText(lab, { unlimited: true });
+    await expect(fromText(text)).rejects.toMatchObject(large);
+    expect(JSON.stringify(await fromText(text, { unlimited: true })) === JSON.stringify(lab)).toBe(true);
+  });
+
+  test('a lab may have 20,000 inputs, and years on its clock', async () => {
+    const lab = labWith(keys(20_000), 10 * 365 * 24 * 3_600_000_000);
+    const { script, until } = await fromText(await toText(lab));
+    expect([script.lines.length, until]).toEqual([20_000, lab.until]);
+  });
+
+  test('the line breaks of a mail program do not count towards the length', async () => {
+    const text = await toText(labWith([file(noise(980_000))]));
+    const wrapped = text.replaceAll(/.{76}/g, '$&\r\n');
+    expect(wrapped.length).toBeGreaterThan(1_000_000);
+    expect((await fromText(wrapped)).script.lines).toHaveLength(1);
+  });
+
+  test('a lab that no reader accepts is not written', async () => {
+    const lab = labWith([{ type: 'terminal.resize', terminal: 'a', cols: 0, rows: 0 }]);
+    await expect(toText(lab)).rejects.toMatchObject({ fault: 'damaged' });
+  });
+
+  test('pasted text keeps its byte order mark', async () => {
+    const lab = labWith([{ type: 'terminal.input', terminal: 'a', data: '\ufeffls' }]);
+    expect(await fromText(await toText(lab))).toEqual(lab);
+  });
+
+  test('an exercise gets an address only if the address can be opened', async () => {
+    const longest = 'a'.repeat(1024 * 1024);
+    expect(await exerciseIn(await exerciseFragment(longest))).toHaveLength(longest.length);
+    await expect(exerciseFragment(`${longest}a`)).rejects.toMatchObject(large);
   });
 });
