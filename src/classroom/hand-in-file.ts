@@ -1,3 +1,4 @@
+import { SharingError } from '../sharing/index.ts';
 import { cleanName } from './clean-name.ts';
 
 /*
@@ -14,33 +15,50 @@ export interface HandInFile {
   readonly labs: readonly string[];
 }
 
-const title = 'Swarmbox hand-in 1';
-/** The largest file that is accepted: a day of lessons stays far below. */
+export interface ReceivedFile extends HandInFile {
+  /** Set if the file cannot be checked: a part of it is missing, or a later release wrote it. */
+  readonly fault?: 'damaged' | 'newer';
+}
+
+const format = 1;
+/** The largest file that is accepted, in bytes: a day of lessons stays far below. */
 export const maxFile = 5_000_000;
 
+/** @throws SharingError if the file would be too large for the board */
 export function writeHandIn({ name, lesson, solved, labs }: HandInFile): string {
-  const head = [title, `Name: ${cleanName(name)}`, `Lesson: ${lesson}`, `Solved: ${solved.join(' ')}`];
-  return `${[...head, '', ...labs].join('\n')}\n`;
+  const head = [
+    `Swarmbox hand-in ${format}`,
+    `Name: ${cleanName(name)}`,
+    `Lesson: ${lesson}`,
+    `Solved: ${solved.join(' ')}`,
+    // Each lab has a checksum, but only this count reveals a file that was cut between two labs.
+    `Labs: ${labs.length}`,
+  ];
+  const text = `${[...head, '', ...labs].join('\n')}\n`;
+  if (new TextEncoder().encode(text).length > maxFile) throw new SharingError('large');
+  return text;
 }
 
 /** Reads a hand-in file; undefined where it is something else. */
-export function readHandIn(text: string): HandInFile | undefined {
+export function readHandIn(text: string): ReceivedFile | undefined {
   const [head = '', ...rest] = text
     .replace(/^\ufeff/, '')
     .replaceAll(/\r\n?/g, '\n')
     .split(/\n\s*\n/);
   const field = (name: string): string => new RegExp(`^${name}: *(.*)$`, 'm').exec(head)?.[1]?.trim() ?? '';
+  const version = /^Swarmbox hand-in ([1-9]\d*)/.exec(head)?.[1];
   const lesson = field('Lesson');
-  if (!head.startsWith(title) || !/^[a-z\d-]{1,60}$/.test(lesson)) return undefined;
-  return {
-    name: cleanName(field('Name')),
-    lesson,
-    solved: field('Solved')
-      .split(/\s+/)
-      .filter((step) => /^[a-z\d-]{1,60}$/.test(step)),
-    labs: rest
-      .join('\n')
-      .split(/\s+/)
-      .filter((line) => line !== ''),
-  };
+  if (version === undefined || !/^[a-z\d-]{1,60}$/.test(lesson)) return undefined;
+  const solved = field('Solved')
+    .split(/\s+/)
+    .filter((step) => /^[a-z\d-]{1,60}$/.test(step));
+  const labs = rest
+    .join('\n')
+    .split(/\s+/)
+    .filter((line) => line !== '');
+  const file = { name: cleanName(field('Name')), lesson, solved, labs };
+  if (Number(version) > format) return { ...file, fault: 'newer' };
+  // Files of earlier releases have no count. The empty line shows that at least their head is complete.
+  const isComplete = field('Labs') === '' ? rest.length > 0 : field('Labs') === String(labs.length);
+  return isComplete && (labs.length > 0 || solved.length === 0) ? file : { ...file, fault: 'damaged' };
 }

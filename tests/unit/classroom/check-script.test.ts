@@ -2,28 +2,11 @@ import { expect, test } from 'vitest';
 import jobs from '../../../content/jobs/lab.ts';
 import modes from '../../../content/service-modes/lab.ts';
 import { checkScript } from '../../../src/classroom/check-script.ts';
-import { catalogue, hub } from '../../../src/emulator/images/index.ts';
-import { advanceTo, createLab, headerOf, type FromLab, type Lab, type LabPort } from '../../../src/lab/index.ts';
-import { LabSession } from '../../../src/lab/session.ts';
+import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
 import { asCommand } from '../../../src/lessons/actions.ts';
 import type { Lesson, Step } from '../../../src/lessons/schema.ts';
 import { startOf } from '../../../src/lessons/starts.ts';
-
-/** A port to a lab in this thread. */
-function openPort(): LabPort {
-  const listeners = new Set<(message: FromLab) => void>();
-  const session = new LabSession({ images: catalogue(), hub }, (message) => {
-    for (const listener of [...listeners]) listener(message);
-  });
-  return {
-    post: (message) => session.receive(message),
-    listen: (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    close: () => session.receive({ type: 'rate', rate: 0 }),
-  };
-}
+import { openPort } from './open-port.ts';
 
 const terminal = 'tab:swarm-manager';
 

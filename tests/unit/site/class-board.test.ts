@@ -1,6 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { LearnerRow } from '../../../src/classroom/protocol.ts';
-import { writeHandIn, readHandIn } from '../../../src/classroom/hand-in-file.ts';
 import { inBoardOrder, serverTime } from '../../../src/site/state/class/board.ts';
 import { memoryStorage } from './memory-storage.ts';
 
@@ -68,25 +67,4 @@ test('a learner who joins again in the same browser is known, also after leaving
   expect(knownIn('calm-otter-47', 'Ann')?.token).toBe('t');
   expect(knownIn('calm-otter-47', 'Ben')).toBeUndefined();
   expect(knownIn('bold-owl-11', 'Ann')).toBeUndefined();
-});
-
-test('hand-ins: one row for a file that comes twice, one for each person of a name, and a word for damage and copies', async () => {
-  vi.resetModules();
-  const { addFiles, handIns, sameWorkAs } = await import('../../../src/site/state/class/handed-in.ts');
-  const file = (name: string, ...labs: string[]) => ({
-    file: readHandIn(writeHandIn({ name, lesson: 'jobs', solved: ['run'], labs }))!,
-    name,
-  });
-  const ann = file('Ann', '1abc');
-  await addFiles([ann, ann, file('Ann', '1def'), file('Ben', '1abc'), file('Cho')], () => Promise.resolve(undefined));
-  expect(handIns.value.map(({ name, state }) => [name, state])).toEqual([
-    ['Ann', 'damaged'],
-    ['Ann', 'damaged'],
-    ['Ben', 'damaged'],
-    ['Cho', 'damaged'],
-  ]);
-  const [first, second] = handIns.value;
-  expect(sameWorkAs(first!, handIns.value)).toEqual(['Ben']);
-  expect(sameWorkAs(second!, handIns.value)).toEqual([]);
-  vi.resetModules();
 });

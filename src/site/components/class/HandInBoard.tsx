@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { mistypedIn } from '../../../classroom/chat-log.ts';
-import { toCsv } from '../../../classroom/csv.ts';
-import { maxFile, readHandIn, type HandInFile } from '../../../classroom/hand-in-file.ts';
+import { maxFile, readHandIn, type ReceivedFile } from '../../../classroom/hand-in-file.ts';
+import { openLab } from '../../../lab/open.ts';
 import { EncodingError } from '../../../lab/text-file.ts';
-import { addCodes, addFiles, clearHandIns, handIns, sameWorkAs, type HandIn } from '../../state/class/handed-in.ts';
+import { csvOf, HandIns, resultOf, stepStatesOf } from '../../state/class/handed-in.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/class.ts';
@@ -14,26 +14,22 @@ import { loadLesson } from './load-lesson.ts';
 import { StepCells } from './StepCells.tsx';
 import type { LessonChoice } from './Teach.tsx';
 
-const solvedOf = ({ checked, claimed }: HandIn): readonly string[] => checked ?? claimed;
-
-/** What the board found out about a hand-in, in words. */
-function resultOf(row: HandIn, all: readonly HandIn[], w: ClassWords): string {
-  const same = sameWorkAs(row, all);
-  return same.length > 0 ? fill(w.sameWork, { names: same.join(', ') }) : w[row.state];
-}
-
 /** Reads dropped files. Those that are no hand-in get a message each. */
 async function readFiles(files: Iterable<File>, lessons: readonly LessonChoice[], w: ClassWords) {
-  const found: { file: HandInFile; name: string }[] = [];
+  const found: { file: ReceivedFile; name: string }[] = [];
   const problems: string[] = [];
   for (const file of files) {
-    const text = file.size <= maxFile ? await textIn(file).catch((error: unknown) => error) : '';
+    if (file.size > maxFile) {
+      problems.push(fill(w.fileTooLarge, { name: file.name }));
+      continue;
+    }
+    const text = await textIn(file).catch((error: unknown) => error);
     const read = typeof text === 'string' ? readHandIn(text) : undefined;
     if (text instanceof EncodingError && text.encoding !== undefined)
       problems.push(fill(w.otherEncoding, { name: file.name, encoding: text.encoding }));
     else if (read && lessons.some(({ id }) => id === read.lesson))
       found.push({ file: read, name: read.name || file.name });
-    else problems.push(fill(w.unreadable, { name: file.name }));
+    else problems.push(read?.fault ? `${file.name}: ${w[read.fault]}` : fill(w.unreadable, { name: file.name }));
   }
   return { found, problems };
 }
@@ -43,27 +39,19 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const w = classWords[locale];
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [chat, setChat] = useState('');
-  const rows = handIns.value;
+  const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
+  const rows = handIns.rows.value;
 
   const take = async (files: Iterable<File>): Promise<void> => {
     const read = await readFiles(files, lessons, w);
     setProblems(read.problems);
-    await addFiles(read.found, loadLesson);
+    await handIns.addFiles(read.found);
   };
   const takeChat = (): void => {
-    addCodes(chat, (number) => lessons.find((lesson) => lesson.number === number));
+    handIns.addCodes(chat, (number) => lessons.find((lesson) => lesson.number === number));
     setProblems(mistypedIn(chat).map((code) => fill(w.mistyped, { code })));
   };
   const taught = lessons.filter(({ id }) => rows.some(({ lesson }) => lesson === id));
-  const csv = (): string =>
-    toCsv([
-      [w.learner, w.lesson, w.solvedCount, w.stepCount, w.result],
-      ...taught.flatMap(({ id, title, steps }) =>
-        rows
-          .filter(({ lesson }) => lesson === id)
-          .map((row) => [row.name, title, solvedOf(row).length, steps.length, resultOf(row, rows, w)]),
-      ),
-    ]);
   return (
     <div
       class="fields wide"
@@ -92,10 +80,14 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         </button>
         {rows.length > 0 && (
           <>
-            <button type="button" class="btn" onClick={() => saveFile('swarmbox-class.csv', csv(), 'text/csv')}>
+            <button
+              type="button"
+              class="btn"
+              onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, taught, w), 'text/csv')}
+            >
               {w.csv}
             </button>
-            <button type="button" class="btn quiet" onClick={clearHandIns}>
+            <button type="button" class="btn quiet" onClick={() => handIns.clear()}>
               {w.clear}
             </button>
           </>
@@ -113,13 +105,10 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
             .map((row) => (
               <tr key={row.key}>
                 <th scope="row">{row.name}</th>
-                <StepCells
-                  w={w}
-                  states={lesson.steps.map(({ id }) => (solvedOf(row).includes(id) ? 'solved' : 'open'))}
-                />
+                <StepCells w={w} states={stepStatesOf(row, lesson)} />
                 <td>
                   {resultOf(row, rows, w)}
-                  {/^(notChecked|checking|codeOnly)$/.test(row.state) && <small class="mute"> · {w.claims}</small>}
+                  {row.state === 'codeOnly' && <small class="mute"> · {w.claims}</small>}
                 </td>
               </tr>
             ))}

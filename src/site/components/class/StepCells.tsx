@@ -2,14 +2,17 @@ import type { JSX } from 'preact';
 import { Icon, type IconName } from '../icons.tsx';
 import type { ClassWords } from '../../words/class.ts';
 
-export type StepState = 'solved' | 'stuck' | 'doing' | 'open';
+/** `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
+export type StepState = 'solved' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';
 
-const icons: Readonly<Record<StepState, IconName | undefined>> = {
+const icons: Readonly<Partial<Record<StepState, IconName>>> = {
   solved: 'check',
   stuck: 'faults',
   doing: 'play',
-  open: undefined,
 };
+
+/** Unchecked steps get plain characters, which nobody mistakes for a tick. */
+const signs: Readonly<Partial<Record<StepState, string>>> = { reported: '○', unknown: '?' };
 
 /** A learner's steps as cells of a table row: each has a sign and a word, so that colour is not needed. */
 export function StepCells({ states, w }: { states: readonly StepState[]; w: ClassWords }): JSX.Element {
@@ -18,6 +21,7 @@ export function StepCells({ states, w }: { states: readonly StepState[]; w: Clas
       {states.map((state, i) => (
         <td key={i} class={`mark ${state}`}>
           {icons[state] && <Icon name={icons[state]} size={14} />}
+          {signs[state] && <span aria-hidden="true">{signs[state]}</span>}
           <span class="vh">{w[state]}</span>
         </td>
       ))}

@@ -1,14 +1,31 @@
 import { signal } from '@preact/signals';
 import { codesIn } from '../../../classroom/chat-log.ts';
-import { checkScript } from '../../../classroom/check-script.ts';
-import type { HandInFile } from '../../../classroom/hand-in-file.ts';
-import { openLab } from '../../../lab/open.ts';
+import { checkScript, type CheckedScript } from '../../../classroom/check-script.ts';
+import { toCsv } from '../../../classroom/csv.ts';
+import type { ReceivedFile } from '../../../classroom/hand-in-file.ts';
+import type { LabPort } from '../../../lab/index.ts';
 import type { Lesson } from '../../../lessons/schema.ts';
-import { fromText } from '../../../sharing/index.ts';
+import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../sharing/index.ts';
+import type { ClassWords } from '../../words/class.ts';
+import { fill } from '../../words/index.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */
 
-export type HandInState = 'codeOnly' | 'notChecked' | 'checking' | 'checked' | 'differs' | 'damaged';
+/** Only `checked` and `differs` earn marks. Each state is also the key of its message in `classWords`. */
+export type HandInState =
+  | 'checked'
+  /** Checked, but the replay did not solve every step that the file claims. */
+  | 'differs'
+  | 'codeOnly'
+  | 'notChecked'
+  | 'checking'
+  | 'damaged'
+  | 'tooLarge'
+  | 'newer'
+  /** The lesson could not be loaded, or the emulator failed. */
+  | 'failed'
+  /** Claimed steps are missing, but the replay did not match the recording, so the learner may have solved them. */
+  | 'diverged';
 
 export interface HandIn {
   /** The same for a file or code that comes twice. */
@@ -38,25 +55,116 @@ function stored(): readonly HandIn[] {
   }
 }
 
-export const handIns = signal<readonly HandIn[]>(import.meta.env.SSR ? [] : stored());
-
-function set(all: readonly HandIn[]): void {
-  handIns.value = all;
-  try {
-    localStorage.setItem(place, JSON.stringify(all));
-  } catch {
-    // Without storage, the board lasts as long as the page.
-  }
+/** What the board needs to know about a lesson to show its rows. */
+interface LessonOutline {
+  readonly id: string;
+  readonly steps: readonly { readonly id: string }[];
 }
 
-export const clearHandIns = (): void => set([]);
+interface Options {
+  readonly openLab: () => LabPort;
+  /** Resolves to undefined if there is no such lesson. */
+  readonly loadLesson: (id: string) => Promise<Lesson | undefined>;
+}
 
-/** Adds rows; a row whose key is there already takes the place of the other. */
-function add(fresh: readonly HandIn[]): void {
-  const kept = new Map(handIns.value.map((row) => [row.key, row]));
-  for (const row of fresh) kept.delete(row.key);
-  for (const row of fresh) kept.set(row.key, row);
-  set([...kept.values()]);
+/** Milliseconds that the replay of one lab may take. Without a limit, one file could hold up all others for ever. */
+const replayLimit = 300_000;
+
+const stateOfFault: Readonly<Record<SharingFault, HandInState>> = {
+  damaged: 'damaged',
+  newer: 'newer',
+  large: 'tooLarge',
+};
+
+/** The rows of the board, starting with those that this browser has stored. */
+export class HandIns {
+  readonly rows = signal<readonly HandIn[]>(stored());
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  clear(): void {
+    this.#set([]);
+  }
+
+  /** Adds files to the board, and checks one after another. */
+  async addFiles(files: readonly { readonly file: ReceivedFile; readonly name: string }[]): Promise<void> {
+    const found = files.map(({ file, name }) => {
+      const labs = file.labs.map(digest);
+      const { lesson, solved } = file;
+      const key = [lesson, name, ...labs].join(' ');
+      const row: HandIn = { key, name, lesson, claimed: solved, state: 'checking', labs };
+      return { row, file };
+    });
+    this.#add(found.map(({ row }) => row));
+    for (const { row, file } of found) {
+      const result = await this.#check(file).catch((error: unknown) => ({
+        state: error instanceof SharingError ? stateOfFault[error.fault] : ('failed' as const),
+      }));
+      this.#set(this.rows.value.map((each) => (each.key === row.key ? { ...row, ...result } : each)));
+    }
+  }
+
+  /** Adds the codes in a chat. `lessonOf` finds a lesson by its number in codes. */
+  addCodes(chat: string, lessonOf: (number: number) => LessonOutline | undefined): void {
+    this.#add(
+      codesIn(chat).flatMap(({ name, code, handedIn }): HandIn[] => {
+        const lesson = lessonOf(handedIn.lesson);
+        if (!lesson) return [];
+        const claimed = lesson.steps.flatMap(({ id }, i) => ((handedIn.steps[i] ?? 'open') === 'open' ? [] : [id]));
+        const writer = name || code;
+        return [
+          { key: `${lesson.id} ${writer}`, name: writer, lesson: lesson.id, claimed, state: 'codeOnly', labs: [] },
+        ];
+      }),
+    );
+  }
+
+  /** Replays all labs of a file. Rejects if any of them cannot be read or replayed. */
+  async #check(file: ReceivedFile): Promise<Pick<HandIn, 'state' | 'checked'>> {
+    if (file.fault) return { state: file.fault };
+    const labs = await Promise.all(file.labs.map((text) => fromText(text)));
+    const lesson = await this.#options.loadLesson(file.lesson);
+    if (!lesson) return { state: 'damaged' };
+    const replays: CheckedScript[] = [];
+    for (const lab of labs) replays.push(await this.#replay(lesson, lab));
+    const checked = [...new Set(replays.flatMap(({ solved }) => solved))];
+    if (file.solved.every((step) => checked.includes(step))) return { state: 'checked', checked };
+    return replays.some(({ diverged }) => diverged) ? { state: 'diverged' } : { state: 'differs', checked };
+  }
+
+  async #replay(lesson: Lesson, lab: SharedLab): Promise<CheckedScript> {
+    const port = this.#options.openLab();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const tooLong = new Promise<never>((_, failed) => {
+      timer = setTimeout(() => failed(new SharingError('large')), replayLimit);
+    });
+    try {
+      return await Promise.race([checkScript(lesson, lab, port), tooLong]);
+    } finally {
+      clearTimeout(timer);
+      port.close();
+    }
+  }
+
+  /** Adds rows; a row whose key is there already takes the place of the other. */
+  #add(fresh: readonly HandIn[]): void {
+    const kept = new Map(this.rows.value.map((row) => [row.key, row]));
+    for (const row of fresh) kept.delete(row.key);
+    for (const row of fresh) kept.set(row.key, row);
+    this.#set([...kept.values()]);
+  }
+
+  #set(all: readonly HandIn[]): void {
+    this.rows.value = all;
+    try {
+      localStorage.setItem(place, JSON.stringify(all));
+    } catch {
+      // Without storage, the board lasts as long as the page.
+    }
+  }
 }
 
 /** A short digest of a text (FNV-1a, 32 bits twice). It tells labs apart; nobody gains from forging it. */
@@ -69,70 +177,6 @@ function digest(text: string): string {
   return [a, b].map((half) => (half >>> 0).toString(36)).join('.');
 }
 
-/** Replays the labs of a file. Returns the steps that were solved in them; undefined where a lab cannot be read. */
-async function check({ labs }: HandInFile, lesson: Lesson): Promise<readonly string[] | undefined> {
-  const solved = new Set<string>();
-  for (const text of labs) {
-    const lab = await fromText(text).catch(() => undefined);
-    if (!lab) return undefined;
-    const port = openLab();
-    try {
-      for (const step of (await checkScript(lesson, lab, port)).solved) solved.add(step);
-    } catch {
-      // A lab that cannot be replayed shows no step as solved.
-    } finally {
-      port.close();
-    }
-  }
-  return [...solved];
-}
-
-/** Adds files to the board, and checks one after another. */
-export async function addFiles(
-  files: readonly { readonly file: HandInFile; readonly name: string }[],
-  load: (lesson: string) => Promise<Lesson | undefined>,
-): Promise<void> {
-  const found = files.map(({ file, name }) => {
-    const labs = file.labs.map(digest);
-    const { lesson, solved } = file;
-    const row: HandIn = {
-      key: [lesson, name, ...labs].join(' '),
-      name,
-      lesson,
-      claimed: solved,
-      state: 'checking',
-      labs,
-    };
-    return { row, file };
-  });
-  add(found.map(({ row }) => row));
-  for (const { row, file } of found) {
-    const lesson = await load(file.lesson);
-    const isWhole = file.labs.length > 0 || file.solved.length === 0;
-    const checked = lesson && isWhole ? await check(file, lesson) : undefined;
-    const state = !checked ? 'damaged' : row.claimed.every((step) => checked.includes(step)) ? 'checked' : 'differs';
-    set(
-      handIns.value.map((each) => (each.key === row.key ? { ...row, ...(checked ? { checked } : {}), state } : each)),
-    );
-  }
-}
-
-/** Adds the codes in a chat. `lessonOf` finds a lesson by its number in codes. */
-export function addCodes(
-  chat: string,
-  lessonOf: (number: number) => { readonly id: string; readonly steps: readonly { readonly id: string }[] } | undefined,
-): void {
-  add(
-    codesIn(chat).flatMap(({ name, code, handedIn }): HandIn[] => {
-      const lesson = lessonOf(handedIn.lesson);
-      if (!lesson) return [];
-      const claimed = lesson.steps.flatMap(({ id }, i) => ((handedIn.steps[i] ?? 'open') === 'open' ? [] : [id]));
-      const writer = name || code;
-      return [{ key: `${lesson.id} ${writer}`, name: writer, lesson: lesson.id, claimed, state: 'codeOnly', labs: [] }];
-    }),
-  );
-}
-
 /** The names on other files with a lab that is also in this one. */
 export const sameWorkAs = (own: HandIn, all: readonly HandIn[]): string[] => [
   ...new Set(
@@ -141,3 +185,42 @@ export const sameWorkAs = (own: HandIn, all: readonly HandIn[]): string[] => [
       .map(({ name }) => name),
   ),
 ];
+
+/** How each step of the lesson appears in a row. Only a replay can show a step as `solved`. */
+export const stepStatesOf = (
+  { state, checked, claimed }: HandIn,
+  { steps }: LessonOutline,
+): ('solved' | 'open' | 'reported' | 'unknown')[] =>
+  steps.map(({ id }) => {
+    if (checked) return checked.includes(id) ? 'solved' : 'open';
+    if (state === 'codeOnly') return claimed.includes(id) ? 'reported' : 'open';
+    return 'unknown';
+  });
+
+/** What the board found out about a hand-in, in words. */
+export function resultOf(row: HandIn, all: readonly HandIn[], w: ClassWords): string {
+  const same = sameWorkAs(row, all);
+  return same.length > 0 ? `${w[row.state]} · ${fill(w.sameWork, { names: same.join(', ') })}` : w[row.state];
+}
+
+/** The board as CSV. What could not be checked has an empty cell, since a spreadsheet would take a zero for a grade. */
+export const csvOf = (
+  rows: readonly HandIn[],
+  lessons: readonly (LessonOutline & { readonly title: string })[],
+  w: ClassWords,
+): string =>
+  toCsv([
+    [w.learner, w.lesson, w.solvedCount, w.stepCount, w.result, w.reportedCount],
+    ...lessons.flatMap(({ id, title, steps }) =>
+      rows
+        .filter(({ lesson }) => lesson === id)
+        .map((row) => [
+          row.name,
+          title,
+          row.checked?.length ?? '',
+          steps.length,
+          resultOf(row, rows, w),
+          row.state === 'codeOnly' ? row.claimed.length : '',
+        ]),
+    ),
+  ]);
