@@ -143,7 +143,10 @@ export interface JoinAnswer {
 
 /** The answer to a batch. `resend`: lines before this batch are missing, from this number on. */
 export interface BatchAnswer {
+  /** The highest number of a batch that the server has stored for this learner. */
   readonly batch: number;
+  /** The batch was not stored because its number was too low. Earlier releases leave this out. */
+  readonly ignored?: boolean;
   readonly resend?: number;
   readonly actions: readonly Action[];
 }

@@ -13,7 +13,7 @@ import type {
   LearnerProgress,
   LessonRecord,
 } from '../protocol.ts';
-import { statement, type Change, type Database, type Statement } from './database.ts';
+import { condition, statement, type Change, type Database, type Statement } from './database.ts';
 import { codeFrom } from '../class-code.ts';
 import { cleanName } from '../clean-name.ts';
 import { animalFor, freeName, newCode } from './names.ts';
@@ -117,46 +117,43 @@ export class Classes {
     options: { name: string; language: Language; key?: string | undefined },
   ): Promise<JoinAnswer> {
     const code = codeFrom(typed);
-    const found = await this.#class(code);
-    const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
-    if (!found.door_open && !teacher) throw new Refused('door closed');
     const [id, token] = [newSecret().slice(0, 10), newSecret()];
     const wanted = cleanName(options.name);
+    // Start again if, since the checks, the name was taken or the class was locked, filled or ended.
     for (;;) {
+      const found = await this.#class(code);
+      const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
+      if (!found.door_open && !teacher) throw new Refused('door closed');
       const others = await this.#database.read<{ name: string }>('SELECT name FROM learners WHERE class = $1', code);
       if (others.length >= maxLearners) throw new Refused('class full');
       const taken = new Set(others.map(({ name }) => name));
       const name = wanted === '' ? animalFor(options.language, taken) : freeName(wanted, taken);
       const now = this.#now();
-      await this.#database.write(
-        [
-          statement(
-            `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
-            VALUES ($1, $2, $3, $4, $5, $6, $6, 0, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING`,
-            id,
-            code,
-            hash(token),
-            name,
-            teacher ? 1 : 0,
-            now,
-          ),
-        ],
-        [rowsOf(code)],
+      const insert = condition(
+        `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
+        SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($6 AS BIGINT), 0, 0, 0, 0, 0, 0
+        FROM classes WHERE code = $2 AND (door_open = 1 OR CAST($5 AS INTEGER) = 1)
+          AND (SELECT count(*) FROM learners WHERE class = $2) < $7
+        ON CONFLICT DO NOTHING`,
+        id,
+        code,
+        hash(token),
+        name,
+        teacher ? 1 : 0,
+        now,
+        maxLearners,
       );
-      // Another learner may have taken the name at the same moment.
-      const [caller] = await this.#callers(token);
-      if (caller) return { id, token, name, ...(await this.#start(caller)) };
+      if (await this.#database.write([insert], [rowsOf(code)])) return this.rejoin(token);
     }
   }
 
   /** What a reloaded page needs to go on as the same learner. */
   async rejoin(token: string): Promise<JoinAnswer> {
     const caller = await this.#caller(token);
-    return { id: caller.id, token, name: caller.name, ...(await this.#start(caller)) };
-  }
-
-  async #start(caller: Caller): Promise<Pick<JoinAnswer, 'code' | 'settings' | 'actions' | 'last'>> {
     return {
+      id: caller.id,
+      token,
+      name: caller.name,
       code: caller.class,
       settings: JSON.parse(caller.settings) as ClassSettings,
       actions: await this.#lasting(caller.class),
@@ -169,15 +166,17 @@ export class Classes {
    * @param heard the number of the last action that the learner's page knows
    */
   async save(token: string, batch: Batch, heard: number): Promise<BatchAnswer> {
-    const caller = await this.#caller(token, batch.standing?.lesson);
-    const actions = (caller.last_action ?? 0) > heard ? await this.actionsFor(caller, heard) : [];
-    // Ignore duplicate and late batches.
-    if (batch.batch <= caller.batch) return { batch: caller.batch, actions };
-    const have = batch.lab === caller.lab ? caller.inputs : 0;
-    if (batch.first > have || (batch.first === 0 && !batch.header))
-      return { batch: caller.batch, resend: have, actions };
-    await this.#database.write(this.#statementsFor(caller, batch), [rowsOf(caller.class)]);
-    return { batch: batch.batch, actions };
+    // Start again if another batch of this learner was stored after the lookup.
+    for (;;) {
+      const caller = await this.#caller(token, batch.standing?.lesson);
+      const actions = (caller.last_action ?? 0) > heard ? await this.actionsFor(caller, heard) : [];
+      if (batch.batch <= caller.batch) return { batch: caller.batch, ignored: true, actions };
+      const have = batch.lab === caller.lab ? caller.inputs : 0;
+      if (batch.first > have || (batch.first === 0 && !batch.header))
+        return { batch: caller.batch, resend: have, actions };
+      if (await this.#database.write(this.#statementsFor(caller, batch), [rowsOf(caller.class)]))
+        return { batch: batch.batch, actions };
+    }
   }
 
   #statementsFor(caller: Caller, batch: Batch): Statement[] {
@@ -187,60 +186,12 @@ export class Classes {
     const lesson = standing?.lesson ?? null;
     const held = standing?.unmet ? `${standing.step} ${standing.unmet.name}` : null;
     const heldSince = held === null ? null : held === caller.held ? caller.held_since : now;
-    const statements: Statement[] = [];
-    if (first === 0)
-      statements.push(
-        // Only the latest lab of each lesson is kept.
-        statement(
-          `DELETE FROM lines WHERE learner = $1 AND lab IN (
-            SELECT lab FROM labs WHERE learner = $1 AND lab < $2 AND coalesce(lesson, '') = coalesce($3, ''))`,
-          id,
-          lab,
-          lesson,
-        ),
-        statement(
-          `DELETE FROM labs WHERE learner = $1 AND lab < $2 AND coalesce(lesson, '') = coalesce($3, '')`,
-          id,
-          lab,
-          lesson,
-        ),
-        statement(
-          `INSERT INTO labs (learner, lab, lesson, header) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`,
-          id,
-          lab,
-          lesson,
-          JSON.stringify(batch.header),
-        ),
-      );
-    // The condition on `batch` skips lines that a later batch has overtaken since the learner was looked up.
-    if (count > 0)
-      statements.push(
-        // If an answer was lost, the page sends the same lines again, with newer ones after them.
-        statement(
-          `DELETE FROM lines WHERE learner = $1 AND lab = $2 AND first >= $3
-            AND EXISTS (SELECT 1 FROM learners WHERE id = $1 AND batch < $4)`,
-          id,
-          lab,
-          first,
-          batch.batch,
-        ),
-        statement(
-          `INSERT INTO lines (learner, lab, first, since, lines)
-          SELECT id, CAST($2 AS BIGINT), CAST($3 AS INTEGER), CAST($4 AS BIGINT), CAST($5 AS TEXT)
-          FROM learners WHERE id = $1 AND batch < $6`,
-          id,
-          lab,
-          first,
-          batch.since,
-          batch.lines,
-          batch.batch,
-        ),
-      );
-    statements.push(
-      statement(
-        `UPDATE learners SET batch = $2, lab = $3, inputs = $4, now = $5, seen = $6, hand = $7, agreed = $8, standing = $9,
-        held = $10, held_since = $11, hand_since = $12 WHERE id = $1 AND batch < $2`,
+    const statements = [
+      condition(
+        `UPDATE learners SET batch = $3, lab = $4, inputs = $5, now = $6, seen = $7, hand = $8, agreed = $9, standing = $10,
+        held = $11, held_since = $12, hand_since = $13 WHERE id = $1 AND batch = $2`,
         id,
+        caller.batch,
         batch.batch,
         lab,
         first + count,
@@ -253,12 +204,52 @@ export class Classes {
         heldSince,
         batch.hand ? (caller.hand_since ?? now) : null,
       ),
-    );
+    ];
+    if (first === 0) {
+      // Only the latest lab of each lesson is kept.
+      const replaced = `learner = $1 AND (lab = $2 OR coalesce(lesson, '') = coalesce($3, ''))`;
+      statements.push(
+        statement(
+          `DELETE FROM lines WHERE learner = $1 AND lab IN (SELECT lab FROM labs WHERE ${replaced})`,
+          id,
+          lab,
+          lesson,
+        ),
+        statement(`DELETE FROM labs WHERE ${replaced}`, id, lab, lesson),
+        statement(
+          'INSERT INTO labs (learner, lab, lesson, header) VALUES ($1, $2, $3, $4)',
+          id,
+          lab,
+          lesson,
+          JSON.stringify(batch.header),
+        ),
+      );
+    }
+    // If an answer was lost, the page sends the same lines again, with newer ones after them.
+    if (first > 0 && first < caller.inputs)
+      statements.push(statement('DELETE FROM lines WHERE learner = $1 AND lab = $2 AND first >= $3', id, lab, first));
+    if (count > 0)
+      statements.push(
+        statement(
+          `INSERT INTO lines (learner, lab, first, since, lines) VALUES ($1, $2, $3, $4, $5)
+          ON CONFLICT (learner, lab, first) DO UPDATE SET since = excluded.since, lines = excluded.lines`,
+          id,
+          lab,
+          first,
+          batch.since,
+          batch.lines,
+        ),
+      );
     if (standing) statements.push(...recordStatements(id, caller.record, standing, now));
     if (now - caller.used > usedEvery) {
       const { keepDays } = JSON.parse(caller.settings) as ClassSettings;
       statements.push(
-        statement('UPDATE classes SET used = $2, delete_at = $3 WHERE code = $1', code, now, now + keepDays * day),
+        statement(
+          'UPDATE classes SET used = $2, delete_at = $3 WHERE code = $1 AND used < $2',
+          code,
+          now,
+          now + keepDays * day,
+        ),
       );
     }
     return statements;
@@ -293,17 +284,13 @@ export class Classes {
   async act(code: string, key: string, deed: TeacherAction, to?: readonly string[]): Promise<void> {
     await this.checkTeacher(code, key);
     const body = JSON.stringify({ ...(to ? { to } : {}), deed });
-    await this.#database.write(
-      [
-        statement(
-          `INSERT INTO actions (class, n, body)
-          SELECT $1, coalesce(max(n), 0) + 1, $2 FROM actions WHERE class = $1`,
-          code,
-          body,
-        ),
-      ],
-      [actionsOf(code)],
+    const insert = condition(
+      `INSERT INTO actions (class, n, body)
+      SELECT code, (SELECT coalesce(max(n), 0) + 1 FROM actions WHERE class = $1), $2 FROM classes WHERE code = $1`,
+      code,
+      body,
     );
+    if (!(await this.#database.write([insert], [actionsOf(code)]))) throw new Refused('no such class');
   }
 
   async setDoor(code: string, key: string, open: boolean): Promise<void> {
@@ -338,23 +325,25 @@ export class Classes {
 
   /** Deletes the classes that have been unused for as many days as their teachers chose. */
   async sweep(): Promise<void> {
-    const old = await this.#database.read<{ code: string }>(
-      'SELECT code FROM classes WHERE delete_at <= $1',
-      this.#now(),
+    const now = this.#now();
+    const old = await this.#database.read<{ code: string }>('SELECT code FROM classes WHERE delete_at <= $1', now);
+    await this.#delete(
+      old.map(({ code }) => code),
+      now,
     );
-    await this.#delete(old.map(({ code }) => code));
   }
 
-  async #delete(codes: readonly string[]): Promise<void> {
+  /** @param expiredBy spares a class that expires later than this, because it has just been used again */
+  async #delete(codes: readonly string[], expiredBy = Number.MAX_SAFE_INTEGER): Promise<void> {
     for (const code of codes)
       await this.#database.write(
         [
+          condition('DELETE FROM classes WHERE code = $1 AND delete_at <= $2', code, expiredBy),
           statement('DELETE FROM lines WHERE learner IN (SELECT id FROM learners WHERE class = $1)', code),
           statement('DELETE FROM labs WHERE learner IN (SELECT id FROM learners WHERE class = $1)', code),
           statement('DELETE FROM records WHERE learner IN (SELECT id FROM learners WHERE class = $1)', code),
           statement('DELETE FROM learners WHERE class = $1', code),
           statement('DELETE FROM actions WHERE class = $1', code),
-          statement('DELETE FROM classes WHERE code = $1', code),
         ],
         [rowsOf(code), actionsOf(code)],
       );
@@ -406,12 +395,19 @@ export class Classes {
         )
       : [];
     if (!of || !lab) throw new Refused('no such learner');
-    const parts = await this.#database.read<SentLab['parts'][number]>(
-      'SELECT first, since, lines FROM lines WHERE learner = $1 AND lab = $2 AND first >= $3 ORDER BY first',
-      learner,
-      of.lab,
-      known === undefined || known === of.lab ? from : 0,
-    );
+    const start = known === undefined || known === of.lab ? from : 0;
+    // Lines that were sent again are stored together with newer ones, so the wanted line may be inside a part.
+    const parts =
+      start >= of.inputs
+        ? []
+        : await this.#database.read<SentLab['parts'][number]>(
+            `SELECT first, since, lines FROM lines WHERE learner = $1 AND lab = $2
+              AND first >= (SELECT max(first) FROM lines WHERE learner = $1 AND lab = $2 AND first <= $3)
+            ORDER BY first`,
+            learner,
+            of.lab,
+            start,
+          );
     return {
       lab: of.lab,
       header: JSON.parse(lab.header) as SentLab['header'],
@@ -441,13 +437,7 @@ export class Classes {
   }
 
   async #caller(token: string, lesson = ''): Promise<Caller> {
-    const [caller] = await this.#callers(token, lesson);
-    if (!caller) throw new Refused('no such learner');
-    return caller;
-  }
-
-  #callers(token: string, lesson = ''): Promise<Caller[]> {
-    return this.#database.read<Caller>(
+    const [caller] = await this.#database.read<Caller>(
       `SELECT learners.*, classes.settings, classes.used,
         (SELECT max(n) FROM actions WHERE class = learners.class) AS last_action,
         (SELECT body FROM records WHERE learner = learners.id AND lesson = $2) AS record
@@ -455,6 +445,8 @@ export class Classes {
       hash(token),
       lesson,
     );
+    if (!caller) throw new Refused('no such learner');
+    return caller;
   }
 }
 

@@ -6,6 +6,8 @@ export type Value = string | number | null;
 export interface Statement {
   readonly sql: string;
   readonly values: readonly Value[];
+  /** See `condition`. */
+  readonly isCondition?: boolean;
 }
 
 /** What changed in a class: its learners' rows, or the teacher's actions. */
@@ -18,9 +20,10 @@ export interface Database {
   readonly read: <Row>(sql: string, ...values: readonly Value[]) => Promise<Row[]>;
   /**
    * Writes all statements or none. Once they are on the disk, the promise resolves and all servers of the database are
-   * notified.
+   * notified. Writes that name the same class in `changes` run one after another, even on different servers.
+   * @returns false if nothing was written because the first statement is a `condition` that changed no row
    */
-  readonly write: (statements: readonly Statement[], changes?: readonly Change[]) => Promise<void>;
+  readonly write: (statements: readonly Statement[], changes?: readonly Change[]) => Promise<boolean>;
   /** Overwrites what was deleted, as far as the database can: it may still stand in its files. */
   readonly purge: () => Promise<void>;
   /** Calls the listener for changes by any server of the database; with undefined when some may have been missed. */
@@ -29,3 +32,9 @@ export interface Database {
 }
 
 export const statement = (sql: string, ...values: readonly Value[]): Statement => ({ sql, values });
+
+/**
+ * The first statement of a write that depends on an earlier read. Its `WHERE` checks that what was read still holds,
+ * since another request or server may have changed it. If it changes no row, the rest of the write is skipped.
+ */
+export const condition = (sql: string, ...values: readonly Value[]): Statement => ({ sql, values, isCondition: true });

@@ -3,11 +3,12 @@ import type { Change, Statement } from './database.ts';
 interface Write {
   readonly statements: readonly Statement[];
   readonly changes: readonly Change[];
-  readonly done: () => void;
+  readonly done: (isWritten: boolean) => void;
   readonly failed: (error: unknown) => void;
 }
 
-type Commit = (statements: readonly Statement[], changes: readonly Change[]) => Promise<void>;
+/** Runs several writes in one transaction. Resolves to whether the condition of each one held. */
+type Commit = (writes: readonly (readonly Statement[])[], changes: readonly Change[]) => Promise<readonly boolean[]>;
 
 /** The most writes that share a transaction, so that none waits long for the others. */
 const groupSize = 200;
@@ -28,7 +29,7 @@ export class GroupCommit {
     this.#isOwnFault = isOwnFault;
   }
 
-  write(statements: readonly Statement[], changes: readonly Change[] = []): Promise<void> {
+  write(statements: readonly Statement[], changes: readonly Change[] = []): Promise<boolean> {
     return new Promise((done, failed) => {
       this.#waiting.push({ statements, changes, done, failed });
       if (!this.#running) void this.#run();
@@ -45,11 +46,11 @@ export class GroupCommit {
 
   async #commitGroup(group: readonly Write[]): Promise<void> {
     try {
-      await this.#commit(
-        group.flatMap(({ statements }) => statements),
+      const written = await this.#commit(
+        group.map(({ statements }) => statements),
         distinct(group.flatMap(({ changes }) => changes)),
       );
-      for (const { done } of group) done();
+      for (const [i, { done }] of group.entries()) done(written[i]!);
     } catch (error) {
       if (group.length > 1 && this.#isOwnFault(error)) for (const write of group) await this.#commitGroup([write]);
       else for (const { failed } of group) failed(error);

@@ -1,5 +1,5 @@
 import pg from 'pg';
-import type { Change, Database, Statement } from './database.ts';
+import { statement, type Change, type Database, type Statement } from './database.ts';
 import { GroupCommit } from './group-commit.ts';
 import { upToDate, versionTable } from './schema.ts';
 
@@ -54,18 +54,24 @@ export async function openPostgres(url: string, answerWithin = 5_000): Promise<D
     setUp.release(true);
   }
 
-  const commit = async (statements: readonly Statement[], changes: readonly Change[]): Promise<void> => {
+  const commit = async (writes: readonly (readonly Statement[])[], changes: readonly Change[]): Promise<boolean[]> => {
     const connection = await pool.connect();
     let broken = false;
     try {
-      await connection.query('BEGIN');
-      for (const { sql, values } of statements)
-        await connection.query({ name: nameOf(sql), text: sql, values: [...values] });
+      // With READ COMMITTED, statements see what the lock's previous holder wrote. The timeout frees the locks of a
+      // server that has lost its network, which would otherwise block its classes on all other servers.
+      await connection.query(
+        `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ${Math.ceil(answerWithin / 2)}`,
+      );
+      if (changes.length > 0) await run(connection, [lockClasses(changes)]);
+      const written: boolean[] = [];
+      for (const statements of writes) written.push(await run(connection, statements));
       if (changes.length > 0) {
         const payload = JSON.stringify(changes);
         await connection.query('SELECT pg_notify($1, $2)', [channel, payload.length > payloadLimit ? '' : payload]);
       }
       await connection.query('COMMIT');
+      return written;
     } catch (error) {
       // Errors of the server have a code. After any other, the connection may still owe an answer.
       broken = !(error instanceof pg.DatabaseError);
@@ -92,6 +98,23 @@ export async function openPostgres(url: string, answerWithin = 5_000): Promise<D
       await pool.end();
     },
   };
+}
+
+/** Locks classes until the transaction ends. All servers take the locks in the same order, so they cannot deadlock. */
+const lockClasses = (changes: readonly Change[]): Statement =>
+  statement(
+    `SELECT pg_advisory_xact_lock(7492, key)
+    FROM (SELECT DISTINCT hashtext(code) AS key FROM json_array_elements_text($1) AS code ORDER BY key) AS keys`,
+    JSON.stringify(changes.map(({ code }) => code)),
+  );
+
+/** Runs the statements of one write. Resolves to false if its condition does not hold. */
+async function run(connection: pg.PoolClient, statements: readonly Statement[]): Promise<boolean> {
+  for (const { sql, values, isCondition } of statements) {
+    const { rowCount } = await connection.query({ name: nameOf(sql), text: sql, values: [...values] });
+    if (isCondition && rowCount === 0) return false;
+  }
+  return true;
 }
 
 const names = new Map<string, string>();

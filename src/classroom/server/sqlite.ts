@@ -42,17 +42,25 @@ export async function openSqlite(file: string): Promise<Database> {
   }
 
   const listeners: ((changes: readonly Change[] | undefined) => void)[] = [];
-  const commit = (statements: readonly Statement[], changes: readonly Change[]): Promise<void> => {
+  const run = (statements: readonly Statement[]): boolean => {
+    for (const { sql, values, isCondition } of statements) {
+      const { changes } = prepare(sql).run(named(values));
+      if (isCondition && changes === 0) return false;
+    }
+    return true;
+  };
+  const commit = (writes: readonly (readonly Statement[])[], changes: readonly Change[]): Promise<boolean[]> => {
+    let written: boolean[];
     database.exec('BEGIN IMMEDIATE');
     try {
-      for (const { sql, values } of statements) prepare(sql).run(named(values));
+      written = writes.map(run);
       database.exec('COMMIT');
     } catch (error) {
       database.exec('ROLLBACK');
       throw error;
     }
     if (changes.length > 0) for (const listener of listeners) listener(changes);
-    return Promise.resolve();
+    return Promise.resolve(written);
   };
   const commits = new GroupCommit(commit, isConstraint);
   return {

@@ -29,6 +29,8 @@ export class Watchers {
   readonly #boards = new Map<string, Map<Watcher<BoardNews>, SentRows>>();
   readonly #learners = new Map<string, Set<LearnerWatcher>>();
   readonly #due = new Map<string, ReturnType<typeof setTimeout>>();
+  /** The classes that are being read for their boards. */
+  readonly #reading = new Set<string>();
 
   constructor(classes: Classes, database: Database) {
     this.#classes = classes;
@@ -87,6 +89,9 @@ export class Watchers {
   async #look(code: string): Promise<void> {
     const boards = this.#boards.get(code);
     if (!boards) return;
+    // Two reads at once could finish in the wrong order, and leave the older rows on the board.
+    if (this.#reading.has(code)) return this.#lookSoon(code, boardInterval);
+    this.#reading.add(code);
     try {
       const found = await this.#classes.rows(code);
       if (!found) {
@@ -98,6 +103,8 @@ export class Watchers {
     } catch {
       // The database is unavailable for a moment: try again. The board shows how old its rows are.
       this.#lookSoon(code, 4 * boardInterval);
+    } finally {
+      this.#reading.delete(code);
     }
   }
 

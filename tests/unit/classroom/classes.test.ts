@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Batch, LearnerProgress } from '../../../src/classroom/protocol.ts';
 import { Classes } from '../../../src/classroom/server/classes.ts';
-import type { Database } from '../../../src/classroom/server/database.ts';
+import { statement, type Database } from '../../../src/classroom/server/database.ts';
 import { headerOf, topologyOf, type ScriptLine } from '../../../src/lab/index.ts';
 import { linesFromText, linesToText } from '../../../src/sharing/index.ts';
 import { kinds } from './databases.ts';
@@ -62,6 +62,18 @@ async function linesOf(code: string, key: string, learner: string): Promise<Scri
   return parts.flatMap(({ lines, since, first }) => linesFromText(lines, since, first));
 }
 
+/** A server that does something else after it has read what it needs, just before its first write. */
+function interruptedBy(interruption: () => Promise<unknown>): Classes {
+  let pending: typeof interruption | undefined = interruption;
+  const write: Database['write'] = async (...all) => {
+    const run = pending;
+    pending = undefined;
+    await run?.();
+    return database.write(...all);
+  };
+  return new Classes({ ...database, write }, () => now);
+}
+
 describe.each(all)('on $name', ({ open, empty }) => {
   beforeEach(async () => {
     await empty();
@@ -114,6 +126,15 @@ describe.each(all)('on $name', ({ open, empty }) => {
       await classes.save(token, batchOf(1, typed('doc')), 0);
       await classes.save(token, batchOf(2, typed('docker')), 0);
       expect(await linesOf(code, key, id)).toEqual(typed('docker'));
+    });
+
+    test('reaches a board that has only the beginning of lines that were sent again', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      await classes.save(token, batchOf(1, typed('doc')), 0);
+      await classes.save(token, batchOf(2, typed('docker')), 0);
+      expect((await classes.labFor(code, key, id, 3, 1)).parts).toMatchObject([{ first: 0 }]);
+      expect((await classes.labFor(code, key, id, 6, 1)).parts).toEqual([]);
     });
 
     test('is requested again if lines are missing', async () => {
@@ -238,6 +259,95 @@ describe.each(all)('on $name', ({ open, empty }) => {
       expect((await classes.labShown(b!.token, 0)).parts).toHaveLength(1);
       await classes.act(code, key, { type: 'look', learner: null });
       await expect(classes.labShown(b!.token, 0)).rejects.toThrow('not allowed');
+    });
+  });
+
+  describe('two servers', () => {
+    const rowsIn = async (...tables: string[]): Promise<unknown[]> =>
+      (await Promise.all(tables.map((table) => database.read(`SELECT 1 FROM ${table}`)))).flat();
+
+    test('number simultaneous actions without gaps, also in several classes at once', async () => {
+      const second = await open();
+      const servers = [classes, new Classes(second)];
+      const rooms = [await classWith('A'), await classWith('A')];
+      const results = await Promise.allSettled(
+        servers.flatMap((server, i) =>
+          // The servers take the classes in opposite orders, which must not lead to a deadlock.
+          (i === 0 ? rooms : rooms.toReversed()).map(async ({ code, key }) => {
+            for (let n = 0; n < 10; n++) await server.act(code, key, { type: 'message', text: `${i} ${n}` });
+          }),
+        ),
+      );
+      await second.close();
+      expect(results.filter(({ status }) => status === 'rejected')).toEqual([]);
+      for (const { code, learners } of rooms) {
+        const actions = await classes.actionsFor({ id: learners[0]!.id, class: code }, 0);
+        expect(actions.map(({ n }) => n)).toEqual(Array.from({ length: 20 }, (_, i) => i + 1));
+      }
+    });
+
+    test('keep the steps that each of them was told about', async () => {
+      const { code, learners } = await classWith('A');
+      const solving = (n: number, step: string): Batch =>
+        batchOf(n, typed('x'), { lab: n, standing: { ...standing, solved: [step] } });
+      const { token } = learners[0]!;
+      await interruptedBy(() => classes.save(token, solving(1, 'replicated'), 0)).save(token, solving(2, 'global'), 0);
+      expect((await classes.rows(code))?.rows[0]?.records).toMatchObject([{ solved: ['replicated', 'global'] }]);
+    });
+
+    test('do not acknowledge a batch that another has overtaken', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      const server = interruptedBy(() => classes.save(token, batchOf(2, typed('new'), { lab: 2 }), 0));
+      expect(await server.save(token, batchOf(1, typed('old')), 0)).toMatchObject({ batch: 2, ignored: true });
+      expect(await linesOf(code, key, id)).toEqual(typed('new'));
+      expect(await rowsIn('labs')).toHaveLength(1);
+    });
+
+    test('do not add lines to a lab that has just been replaced', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      await classes.save(token, batchOf(1, typed('old')), 0);
+      const server = interruptedBy(() => classes.save(token, batchOf(2, typed('new'), { lab: 2 }), 0));
+      expect(await server.save(token, batchOf(3, typed('er', 3)), 0)).toMatchObject({ resend: 0 });
+      expect(await linesOf(code, key, id)).toEqual(typed('new'));
+    });
+
+    test('store nothing of a learner who has just been removed', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      const server = interruptedBy(() => classes.remove(code, key, id));
+      await expect(server.save(token, batchOf(1, typed('a'), { standing }), 0)).rejects.toThrow('no such learner');
+      expect(await rowsIn('labs', 'lines', 'records')).toEqual([]);
+    });
+
+    test('store no action for a class that has just ended', async () => {
+      const { code, key } = await classWith();
+      const server = interruptedBy(() => classes.end(code, key));
+      await expect(server.act(code, key, { type: 'ask' })).rejects.toThrow('no such class');
+      expect(await rowsIn('actions')).toEqual([]);
+    });
+
+    test('let nobody join a class that has just been locked, filled or ended', async () => {
+      const { code, key } = await classWith();
+      const joinAfter = (interruption: () => Promise<unknown>): Promise<unknown> =>
+        interruptedBy(interruption).join(code, { name: 'Late', language: 'en' });
+      await expect(joinAfter(() => classes.setDoor(code, key, false))).rejects.toThrow('door closed');
+      await classes.setDoor(code, key, true);
+      const fill = `WITH RECURSIVE seats (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM seats WHERE n < 500)
+        INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
+        SELECT 'i' || n, $1, 't' || n, 'n' || n, 0, 0, 0, 0, 0, 0, 0, 0, 0 FROM seats`;
+      await expect(joinAfter(() => database.write([statement(fill, code)]))).rejects.toThrow('class full');
+      await classes.remove(code, key, 'i1');
+      await expect(joinAfter(() => classes.end(code, key))).rejects.toThrow('no such class');
+      expect(await rowsIn('learners')).toEqual([]);
+    });
+
+    test('do not delete an expired class that has just been used again', async () => {
+      const { code, learners } = await classWith('A');
+      now += 8 * day;
+      await interruptedBy(() => classes.save(learners[0]!.token, batchOf(1, typed('a')), 0)).sweep();
+      expect((await classes.rows(code))?.rows).toMatchObject([{ inputs: 1 }]);
     });
   });
 
