@@ -7,6 +7,11 @@ import type { Text } from '../lessons/text.ts';
 export const classPath = 'class/';
 /** Raise this when a page of an older release could misread an answer. */
 export const protocolVersion = 1;
+/**
+ * The most bytes of a lab that a page sends to the board. A file of 1 MB always fits, even if JSON escapes each of its
+ * characters as six.
+ */
+export const maxLabBytes = 8_000_000;
 
 /** Settings that a teacher chooses for a class. */
 export interface ClassSettings {
@@ -32,6 +37,9 @@ export interface LearnerProgress {
   /** The teacher has paused the class, but this lab's time runs. */
   readonly runs?: boolean;
 }
+
+/** The most characters of a condition's name and of other texts in `LearnerProgress`, and the most hints. */
+export const progressLimits = { name: 500, text: 1000, hints: 1000 } as const;
 
 /** How far a learner came in a lesson or challenge, in all of their labs and browsers together. */
 export interface LessonRecord {
@@ -59,6 +67,8 @@ export interface Batch {
   readonly now: number;
   /** The lines, written by `linesToText`. */
   readonly lines: string;
+  /** The lab is too large for the board, so the page sends an empty one in its place. */
+  readonly tooLarge?: boolean;
   readonly standing?: LearnerProgress;
   readonly hand: boolean;
   /** The learner lets the teacher type in their terminals. */
@@ -107,6 +117,8 @@ export interface LearnerRow {
   readonly heldSince?: number;
   readonly lab: number;
   readonly inputs: number;
+  /** The learner's lab is too large to show. All other fields are up to date. */
+  readonly tooLarge?: boolean;
 }
 
 /** What the server sends to a board: first all learners, then those who have changed or left. */

@@ -1,17 +1,17 @@
 import type { LabHeader, ScriptLine } from '../lab/index.ts';
-import { linesToText } from '../sharing/index.ts';
-import type { Action, Batch, BatchAnswer, LearnerProgress } from './protocol.ts';
+import { progressLimits, type Action, type Batch, type BatchAnswer, type LearnerProgress } from './protocol.ts';
 import { RefusedByServer } from './server-connection.ts';
+import { Upload } from './upload.ts';
 
-/** Lines in one batch at most: about 50 KB. */
-const batchSize = 5_000;
+/** The most batches that one call sends while the server's answers ask for another at once. */
+const maxTries = 3;
 /** Milliseconds without news after which a batch is sent anyway, to show that the page is still open. */
 const signOfLife = 20_000;
 
 /** The present state of a learner's page. */
 export interface LearnerState {
-  /** Grows with each lab. */
-  readonly lab: number;
+  /** Any value that changes (by `===`) whenever the lab is a new one or was rewound. It never leaves the page. */
+  readonly lab: unknown;
   readonly header: LabHeader;
   readonly lines: readonly ScriptLine[];
   /** The lab's time. */
@@ -31,7 +31,7 @@ interface Options {
   readonly onActions: (actions: readonly Action[]) => void;
   /** The class has ended, or the learner was removed. */
   readonly onEnded: () => void;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since 1970. It may jump in either direction. */
   readonly clock?: () => number;
 }
 
@@ -43,12 +43,11 @@ export class Sender {
   readonly #options: Options;
   readonly #clock: () => number;
   #batch = 0;
-  /** What the server has acknowledged. */
-  #sent = { lab: 0, lines: 0, words: '', at: 0 };
+  #current: { readonly lab: unknown; readonly upload: Upload } | undefined;
+  /** The progress, hand and consent that the server last acknowledged, as JSON, and when. */
+  #sent = { status: '', at: 0 };
   #heard: number;
   #sending: Promise<boolean> | undefined;
-  /** When the server last acknowledged something. */
-  savedAt = 0;
 
   constructor(options: Options) {
     this.#options = options;
@@ -68,10 +67,10 @@ export class Sender {
     return this.#heard;
   }
 
-  /** Whether everything that the learner did has been acknowledged. */
+  /** Whether the server has acknowledged everything that the learner did, or knows that the lab is too large. */
   get isUpToDate(): boolean {
     const state = this.#options.state();
-    return !state || (state.lab === this.#sent.lab && state.lines.length === this.#sent.lines);
+    return !state || this.#uploadOf(state).isComplete(state.lines);
   }
 
   /** Sends the next batch, unless one is on its way. Resolves to false where the server could not be reached. */
@@ -79,42 +78,76 @@ export class Sender {
     return (this.#sending ??= this.#sendNext().finally(() => (this.#sending = undefined)));
   }
 
+  #uploadOf({ lab, header }: LearnerState): Upload {
+    if (!this.#current || this.#current.lab !== lab) this.#current = { lab, upload: new Upload(header) };
+    return this.#current.upload;
+  }
+
   async #sendNext(): Promise<boolean> {
+    for (let tries = 0; tries < maxTries; tries++) {
+      const outcome = await this.#sendOnce();
+      if (outcome !== 'again') return outcome === 'done';
+    }
+    return true;
+  }
+
+  async #sendOnce(): Promise<'done' | 'failed' | 'again'> {
     const state = this.#options.state();
-    if (!state) return true;
-    const { standing, hand, agreed, lab, header, lines, now } = state;
-    const first = lab === this.#sent.lab ? this.#sent.lines : 0;
-    const next = lines.slice(first, first + batchSize);
-    const words = JSON.stringify({ standing, hand, agreed });
-    const isNew = lab !== this.#sent.lab || next.length > 0 || words !== this.#sent.words;
-    if (!isNew && this.#clock() - this.#sent.at < signOfLife) return true;
-    const since = lines[first - 1]?.at ?? header.start;
-    // The clock keeps the numbers growing after a reload, when the page no longer knows the last one.
-    this.#batch = Math.max(this.#batch + 1, this.#clock());
+    if (!state) return 'done';
+    const { standing, hand, agreed, lines, now } = state;
+    const upload = this.#uploadOf(state);
+    const status = JSON.stringify({ standing, hand, agreed });
+    const isNew = !upload.isComplete(lines) || status !== this.#sent.status;
+    if (!isNew && Math.abs(this.#clock() - this.#sent.at) < signOfLife) return 'done';
+    // After a reload, the clock is only a first guess at a number above all earlier ones. The server corrects it.
+    this.#batch = Math.max(this.#batch + 1, Math.floor(this.#clock()));
+    const slice = upload.next(lines, this.#batch);
     const batch: Batch = {
       batch: this.#batch,
-      lab,
-      ...(first === 0 ? { header } : {}),
-      first,
-      count: next.length,
-      since,
+      ...slice.fields,
       now,
-      lines: linesToText(next, since),
-      ...(standing ? { standing } : {}),
+      ...(standing ? { standing: shortened(standing) } : {}),
       hand,
       agreed,
     };
+    const { token, post, onEnded } = this.#options;
+    let answer: BatchAnswer;
     try {
-      const { token, post } = this.#options;
-      const saved = await post<BatchAnswer>('save', { token, heard: this.#heard, ...batch });
-      const kept = saved.resend ?? first + next.length;
-      this.#sent = { lab, lines: kept, words: saved.resend === undefined ? words : '', at: this.#clock() };
-      this.savedAt = this.#clock();
-      this.hear(saved.actions);
-      return true;
+      answer = await post<BatchAnswer>('save', { token, heard: this.#heard, ...batch });
     } catch (error) {
-      if (error instanceof RefusedByServer && error.reason === 'no such learner') this.#options.onEnded();
-      return false;
+      const reason = error instanceof RefusedByServer ? error.reason : undefined;
+      if (reason === 'too large' && !batch.tooLarge) {
+        upload.giveUp();
+        return 'again';
+      }
+      if (reason === 'no such learner') onEnded();
+      upload.failed(slice);
+      return 'failed';
     }
+    // Servers of earlier releases show only by the higher number that they have ignored a batch.
+    const isIgnored = answer.ignored === true || answer.batch > batch.batch;
+    if (isIgnored) this.#batch = answer.batch;
+    else {
+      upload.answered(slice, answer.resend);
+      this.#sent = { status: answer.resend === undefined ? status : '', at: this.#clock() };
+    }
+    this.hear(answer.actions);
+    return isIgnored ? 'again' : 'done';
   }
+}
+
+/** Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made. */
+function shortened({ unmet, command, hints, ...rest }: LearnerProgress): LearnerProgress {
+  const cut = (text: string): string => text.slice(0, progressLimits.text);
+  return {
+    ...rest,
+    hints: Math.min(hints, progressLimits.hints),
+    ...(command === undefined ? {} : { command: cut(command) }),
+    ...(unmet && {
+      unmet: {
+        name: unmet.name.slice(0, progressLimits.name),
+        text: { ko: cut(unmet.text.ko), en: cut(unmet.text.en) },
+      },
+    }),
+  };
 }

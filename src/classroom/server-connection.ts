@@ -2,8 +2,10 @@ import { classPath, type Refusal } from './protocol.ts';
 
 /* The connection of a page to the class server: POST requests, and event streams where no proxy blocks them. */
 
-/** Milliseconds after which a request fails. */
+/** Milliseconds without any part of the answer after which a request fails. */
 const timeout = 10_000;
+/** Bytes per millisecond that even a slow connection uploads. A large request gets that much longer. */
+const slowUpload = 25;
 /** Milliseconds without an event after which a stream counts as blocked. The server gives one every five seconds. */
 const silence = 12_000;
 /** Milliseconds between two requests for news where streams are blocked. */
@@ -38,18 +40,37 @@ export interface ClassConnection {
 const isFinal = (error: unknown): boolean =>
   error instanceof RefusedByServer && /^(no such|not allowed)/.test(error.reason);
 
+/** Posts JSON and reads the answer. A large lab may take as long as it needs, provided that it keeps arriving. */
+async function exchange(address: URL, body: string): Promise<{ response: Response; text: string }> {
+  const aborter = new AbortController();
+  const abortAfter = (time: number): ReturnType<typeof setTimeout> => setTimeout(() => aborter.abort(), time);
+  let timer = abortAfter(timeout + body.length / slowUpload);
+  try {
+    const headers = { 'content-type': 'application/json' };
+    const response = await fetch(address, { method: 'POST', headers, body, signal: aborter.signal });
+    const reader = response.body?.getReader();
+    const decoder = new TextDecoder();
+    let text = '';
+    for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) {
+      text += decoder.decode(part.value, { stream: true });
+      clearTimeout(timer);
+      timer = abortAfter(timeout);
+    }
+    return { response, text };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 /** @param root the address of the site's first folder */
 export function connectToClass(root: string | URL): ClassConnection {
   const addressOf = (name: string): URL => new URL(classPath + name, root);
 
   const post = async <T>(name: string, body: object): Promise<T> => {
-    const response = await fetch(addressOf(name), {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(body),
-      signal: AbortSignal.timeout(timeout),
-    });
-    const answer = (await response.json()) as T & { error?: Refusal };
+    const { response, text } = await exchange(addressOf(name), JSON.stringify(body));
+    // A proxy that refuses a large body answers with a page of its own instead of JSON.
+    if (response.status === 413) throw new RefusedByServer('too large');
+    const answer = JSON.parse(text) as T & { error?: Refusal };
     if (answer.error && answer.error !== 'busy') throw new RefusedByServer(answer.error);
     if (!response.ok) throw new Error(`${response.status}`);
     return answer;

@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { Language } from '../../lessons/text.ts';
+import { maxLines } from '../../sharing/index.ts';
 import type {
   Action,
   Batch,
@@ -56,6 +57,7 @@ interface StoredLearner {
   held: string | null;
   held_since: number | null;
   hand_since: number | null;
+  too_large: number;
 }
 
 interface StoredAction {
@@ -124,22 +126,28 @@ export class Classes {
       const found = await this.#class(code);
       const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
       if (!found.door_open && !teacher) throw new Refused('door closed');
-      const others = await this.#database.read<{ name: string }>('SELECT name FROM learners WHERE class = $1', code);
+      const others = await this.#database.read<{ name: string; joined: number }>(
+        'SELECT name, joined FROM learners WHERE class = $1',
+        code,
+      );
       if (others.length >= maxLearners) throw new Refused('class full');
       const taken = new Set(others.map(({ name }) => name));
       const name = wanted === '' ? animalFor(options.language, taken) : freeName(wanted, taken);
       const now = this.#now();
+      // The board lists learners by this time, so it grows even if the clock is set back.
+      const joined = Math.max(now, ...others.map((other) => other.joined + 1));
       const insert = condition(
         `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
-        SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($6 AS BIGINT), 0, 0, 0, 0, 0, 0
+        SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($7 AS BIGINT), 0, 0, 0, 0, 0, 0
         FROM classes WHERE code = $2 AND (door_open = 1 OR CAST($5 AS INTEGER) = 1)
-          AND (SELECT count(*) FROM learners WHERE class = $2) < $7
+          AND (SELECT count(*) FROM learners WHERE class = $2) < $8
         ON CONFLICT DO NOTHING`,
         id,
         code,
         hash(token),
         name,
         teacher ? 1 : 0,
+        joined,
         now,
         maxLearners,
       );
@@ -185,11 +193,14 @@ export class Classes {
     const now = this.#now();
     const lesson = standing?.lesson ?? null;
     const held = standing?.unmet ? `${standing.step} ${standing.unmet.name}` : null;
-    const heldSince = held === null ? null : held === caller.held ? caller.held_since : now;
+    // A stored time lies in the future if the server's clock was set back.
+    const since = (stored: number | null): number => Math.min(stored ?? now, now);
+    const heldSince = held === null ? null : held === caller.held ? since(caller.held_since) : now;
+    const isTooLarge = batch.tooLarge === true || first + count > maxLines;
     const statements = [
       condition(
         `UPDATE learners SET batch = $3, lab = $4, inputs = $5, now = $6, seen = $7, hand = $8, agreed = $9, standing = $10,
-        held = $11, held_since = $12, hand_since = $13 WHERE id = $1 AND batch = $2`,
+        held = $11, held_since = $12, hand_since = $13, too_large = $14 WHERE id = $1 AND batch = $2`,
         id,
         caller.batch,
         batch.batch,
@@ -202,7 +213,8 @@ export class Classes {
         standing ? JSON.stringify(standing) : null,
         held,
         heldSince,
-        batch.hand ? (caller.hand_since ?? now) : null,
+        batch.hand ? since(caller.hand_since) : null,
+        isTooLarge ? 1 : 0,
       ),
     ];
     if (first === 0) {
@@ -228,7 +240,7 @@ export class Classes {
     // If an answer was lost, the page sends the same lines again, with newer ones after them.
     if (first > 0 && first < caller.inputs)
       statements.push(statement('DELETE FROM lines WHERE learner = $1 AND lab = $2 AND first >= $3', id, lab, first));
-    if (count > 0)
+    if (count > 0 && !isTooLarge)
       statements.push(
         statement(
           `INSERT INTO lines (learner, lab, first, since, lines) VALUES ($1, $2, $3, $4, $5)
@@ -395,6 +407,7 @@ export class Classes {
         )
       : [];
     if (!of || !lab) throw new Refused('no such learner');
+    if (of.too_large === 1) throw new Refused('too large');
     const start = known === undefined || known === of.lab ? from : 0;
     // Lines that were sent again are stored together with newer ones, so the wanted line may be inside a part.
     const parts =
@@ -467,5 +480,6 @@ function rowFrom(stored: StoredLearner, records: readonly LessonRecord[]): Learn
     ...(stored.held_since === null ? {} : { heldSince: stored.held_since }),
     lab: stored.lab,
     inputs: stored.inputs,
+    ...(stored.too_large === 1 ? { tooLarge: true } : {}),
   };
 }

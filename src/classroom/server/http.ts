@@ -5,7 +5,18 @@ import { count, text, truth, type Fields, type ReadFields } from '../../lab/sche
 import { classPath, protocolVersion, type ServerInfo } from '../protocol.ts';
 import type { Classes } from './classes.ts';
 import { Refused } from './refused.ts';
-import { action, batch, fieldsOf, joining, learner, part, readBody, settings, teacher } from './requests.ts';
+import {
+  action,
+  batch,
+  fieldsOf,
+  joining,
+  learner,
+  maxBatchBody,
+  part,
+  readBody,
+  settings,
+  teacher,
+} from './requests.ts';
 import { AttemptLimiter } from './slow-down.ts';
 import type { Watcher, Watchers } from './watchers.ts';
 
@@ -26,6 +37,8 @@ interface Options {
   readonly address: () => string | undefined;
   /** Whether a proxy in front passes on the callers' addresses. */
   readonly behindProxy: boolean;
+  /** Called with each error that makes the server answer `busy`. */
+  readonly onError?: (error: unknown) => void;
 }
 
 /** An answer to a body with these fields. */
@@ -34,7 +47,7 @@ const reading =
   (body: Plain, request: IncomingMessage): Promise<unknown> =>
     answer(fieldsOf(fields, body), request);
 
-export function createClassServer({ classes, watchers, address, behindProxy }: Options): ClassServer {
+export function createClassServer({ classes, watchers, address, behindProxy, onError }: Options): ClassServer {
   const guesses = new AttemptLimiter();
   const addressOf = ({ headers, socket }: IncomingMessage): string => {
     const told = behindProxy
@@ -115,7 +128,8 @@ export function createClassServer({ classes, watchers, address, behindProxy }: O
     if (request.method !== 'POST' || !action || !Object.hasOwn(post, name))
       return send(response, 404, { error: 'not understood' });
     checkOrigin(request);
-    send(response, 200, (await action(await readBody(request), request)) ?? {});
+    const body = await readBody(request, name === 'save' ? maxBatchBody : undefined);
+    send(response, 200, (await action(body, request)) ?? {});
   };
 
   return {
@@ -134,6 +148,8 @@ export function createClassServer({ classes, watchers, address, behindProxy }: O
       answer(path.slice(classPath.length + 1), query, request, response).catch((error: unknown) => {
         // Any other error comes from the database, which may be back in a moment: pages try again after `busy`.
         const refused = error instanceof Refused ? error : new Refused('busy');
+        // A page that is closed in the middle of its request is no fault of the server.
+        if (refused !== error && error !== request.errored) onError?.(error);
         // The rest of a too large body is not read, so the connection cannot be used again.
         if (!request.complete) response.setHeader('connection', 'close');
         if (response.headersSent) response.destroy();

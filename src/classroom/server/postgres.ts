@@ -6,6 +6,8 @@ import { upToDate, versionTable } from './schema.ts';
 const channel = 'swarmbox_class';
 /** Milliseconds before connecting again, and between two checks that the connection for notifications still answers. */
 const [reconnectAfter, checkEvery] = [500, 30_000];
+/** Milliseconds after which PostgreSQL ends a transaction that has gone quiet: less than others wait for its locks. */
+const abandonedAfter = 3_000;
 /**
  * PostgreSQL allows 8,000 bytes for a notification. A longer list of changes is sent as an empty one: any class may
  * have changed.
@@ -61,7 +63,7 @@ export async function openPostgres(url: string, answerWithin = 5_000): Promise<D
       // With READ COMMITTED, statements see what the lock's previous holder wrote. The timeout frees the locks of a
       // server that has lost its network, which would otherwise block its classes on all other servers.
       await connection.query(
-        `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ${Math.ceil(answerWithin / 2)}`,
+        `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ${abandonedAfter}`,
       );
       if (changes.length > 0) await run(connection, [lockClasses(changes)]);
       const written: boolean[] = [];

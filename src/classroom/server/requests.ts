@@ -21,23 +21,25 @@ import {
 } from '../../lab/schema.ts';
 import { isHeader } from '../../lab/valid-header.ts';
 import { isInput } from '../../lab/valid.ts';
-import type { Batch, TeacherAction } from '../protocol.ts';
+import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../protocol.ts';
 import { Refused } from './refused.ts';
 
 /* Reads every field of a request's body by a schema, since any program can send requests. */
 
-/** The most bytes of a body: several times a whole lab of 20,000 inputs. */
+/** The most bytes of a body. */
 const maxBody = 1_000_000;
+/** The most bytes of a batch. One input can be as large as a whole lab, and base64 adds a third. */
+export const maxBatchBody = 1.5 * maxLabBytes;
 
 /** @throws Refused */
-export async function readBody(request: IncomingMessage): Promise<Plain> {
+export async function readBody(request: IncomingMessage, limit = maxBody): Promise<Plain> {
   // Browsers let other sites' pages post forms, but JSON only after a preflight request, which this server refuses.
   if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) throw new Refused('not understood');
   const parts: Buffer[] = [];
   let size = 0;
   for await (const part of request as AsyncIterable<Buffer>) {
     size += part.length;
-    if (size > maxBody) throw new Refused('too large');
+    if (size > limit) throw new Refused('too large');
     parts.push(part);
   }
   try {
@@ -85,18 +87,20 @@ export const joining = {
 /** From which line on a lab is wanted, and which lab is known. */
 export const part = { from: count, lab: optional(count) };
 
+const sentence = text(progressLimits.text);
 const standing = record({
   lesson: name,
   step: name,
   solved: list(name, 50),
-  unmet: optional(record({ name: text(500), text: record({ ko: text(1000), en: text(1000) }) })),
-  hints: whole(0, 1000),
-  command: optional(text(1000)),
+  unmet: optional(record({ name: text(progressLimits.name), text: record({ ko: sentence, en: sentence }) })),
+  hints: whole(0, progressLimits.hints),
+  command: optional(sentence),
   guesses: optional(entries(text(60))),
   runs: optional(truth),
 });
 
-const lines = whole(0, 20_000);
+/** Pages of earlier releases go on sending past the most lines that a board shows, and must not be refused for it. */
+const lines = whole(0, 1_000_000_000);
 
 export const batch = {
   batch: count,
@@ -107,6 +111,7 @@ export const batch = {
   since: count,
   now: count,
   lines: matching(/^[\w-]*$/, 'lines as text'),
+  tooLarge: optional(truth),
   standing: optional(standing),
   hand: truth,
   agreed: truth,

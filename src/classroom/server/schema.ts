@@ -38,6 +38,7 @@ const changes: readonly (readonly string[])[] = [
       WHERE labs.lesson IS NOT NULL AND learners.standing IS NOT NULL`,
     'ALTER TABLE learners ADD COLUMN hand_since BIGINT',
   ],
+  ['ALTER TABLE learners ADD COLUMN too_large INTEGER NOT NULL DEFAULT 0'],
 ];
 
 /** How to find out the version of a database. */

@@ -205,6 +205,19 @@ describe.each(all)('on $name', ({ open, empty }) => {
       expect((await classes.rows(code))?.rows[0]).not.toHaveProperty('handSince');
     });
 
+    test('keeps its order when the server’s clock is set back', async () => {
+      const { code, learners } = await classWith('A');
+      const { token } = learners[0]!;
+      await classes.save(token, batchOf(1, typed('a'), { hand: true, standing }), 0);
+      now -= day;
+      await classes.join(code, { name: 'B', language: 'en' });
+      await classes.save(token, batchOf(2, typed('b', 1), { hand: true, standing }), 0);
+      expect((await classes.rows(code))?.rows).toMatchObject([
+        { name: 'A', handSince: now, heldSince: now },
+        { name: 'B', seen: now },
+      ]);
+    });
+
     test('includes since when the same condition has not been met', async () => {
       const { code, learners } = await classWith('A');
       const { token } = learners[0]!;

@@ -88,10 +88,12 @@ test('starts from the first line of another lab, or from the line that the serve
   await sender.send();
   server.answer = () => ({});
   await sender.send();
-  expect(server.got.slice(1).map(({ lab, first, count }) => [lab, first, count])).toEqual([
-    [8, 0, 2],
-    [8, 0, 2],
+  expect(server.got.slice(1).map(({ first, count }) => [first, count])).toEqual([
+    [0, 2],
+    [0, 2],
   ]);
+  // The server tells labs apart by their numbers, and earlier releases keep the highest.
+  expect(server.got.map(({ lab }) => lab)).toEqual([1_000_000, 1_000_001, 1_000_002]);
 });
 
 test('reports each action of the teacher once, and the end of the class', async () => {

@@ -38,11 +38,22 @@ CREATE TABLE actions (class TEXT NOT NULL, n INTEGER NOT NULL, body TEXT NOT NUL
 INSERT INTO actions VALUES ('calm-otter-47', 1, '{"deed":{"type":"pause","paused":true}}');
 CREATE INDEX classes_delete_at ON classes (delete_at);`;
 
-test('a class that the first release stored is complete', async () => {
+/** The same class in format 2. Never change this text either. */
+const secondFormat = `${firstFormat}
+CREATE TABLE records (learner TEXT NOT NULL, lesson TEXT NOT NULL, began BIGINT NOT NULL, body TEXT NOT NULL,
+  PRIMARY KEY (learner, lesson));
+INSERT INTO records VALUES ('ada', 'jobs', 1500, '{"solved":[],"hints":1}');
+ALTER TABLE learners ADD COLUMN hand_since BIGINT;
+UPDATE schema_version SET version = 2;`;
+
+test.each([
+  [1, firstFormat],
+  [2, secondFormat],
+])('a class that was stored in format %d is complete', async (_, stored) => {
   const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
   const file = join(folder, 'class.db');
   const first = new DatabaseSync(file);
-  first.exec(firstFormat);
+  first.exec(stored);
   first.close();
   const database = await openSqlite(file);
   const classes = new Classes(database);

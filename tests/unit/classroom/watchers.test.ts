@@ -11,8 +11,8 @@ test('a slow read of a class does not replace newer rows on the board', async ()
   const classes = new Classes(database);
   const { code, key } = await classes.create({ keepDays: 1 });
   const before = await classes.rows(code);
-  const slow = Promise.withResolvers<typeof before>();
-  vi.spyOn(classes, 'rows').mockReturnValueOnce(slow.promise);
+  const slow = new Promise<typeof before>((done) => setTimeout(() => done(before), 1_000));
+  vi.spyOn(classes, 'rows').mockReturnValueOnce(slow);
   const shown: boolean[] = [];
   new Watchers(classes, database).watchBoard(code, {
     send: ({ doorOpen }) => shown.push(doorOpen),
@@ -20,9 +20,7 @@ test('a slow read of a class does not replace newer rows on the board', async ()
   });
   await vi.advanceTimersByTimeAsync(0);
   await classes.setDoor(code, key, false);
-  await vi.advanceTimersByTimeAsync(1_000);
-  slow.resolve(before);
-  await vi.advanceTimersByTimeAsync(1_000);
+  await vi.advanceTimersByTimeAsync(2_000);
   expect(shown).toEqual([true, false]);
   await database.close();
 });

@@ -131,15 +131,10 @@ test.each([
 
 test('a replay that does not end counts as too large, and the next file is checked', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const started = Promise.withResolvers<void>();
-  const board = newBoard({
-    openLab: () => {
-      started.resolve();
-      return portSaying();
-    },
-  });
+  const openLab = vi.fn(() => portSaying());
+  const board = newBoard({ openLab });
   const checking = drop(board, fileWith(intact), writeHandIn({ name: 'Ben', lesson: jobs.id, solved: [], labs: [] }));
-  await started.promise;
+  await expect.poll(() => openLab).toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(300_000);
   await checking;
   expect(marksOn(board)).toEqual([
