@@ -4,6 +4,7 @@ import { renderUnicodeCompact } from 'uqr';
 import { createClassServer } from '../classroom/server/http.ts';
 import { Classes } from '../classroom/server/classes.ts';
 import type { Database } from '../classroom/server/database.ts';
+import { ErrorLog } from '../classroom/server/error-log.ts';
 import { openPostgres } from '../classroom/server/postgres.ts';
 import { openSqlite } from '../classroom/server/sqlite.ts';
 import { Watchers } from '../classroom/server/watchers.ts';
@@ -57,7 +58,8 @@ const port = wholeOf('port', values.port, 0, 65_535);
 const simulated = wholeOf('rehearse', values.rehearse, 0, 40);
 const rehearsed =
   lessons[values.lesson] ?? fail(`There is no lesson ${values.lesson}: ${Object.keys(lessons).join(', ')}`);
-const database = await openDatabase();
+const log = new ErrorLog((line) => process.stderr.write(`${new Date().toISOString()} ${line}\n`));
+const database = log.watch(await openDatabase());
 const classes = new Classes(database);
 /** Its address is known once the server listens. */
 const site: { address?: string } = {};
@@ -66,6 +68,7 @@ const server = createClassServer({
   watchers: new Watchers(classes, database),
   address: () => site.address,
   behindProxy: values.proxy,
+  onError: (error) => log.requestFailed(error),
 });
 const listening = await serveSite({ port, host: values.host }, server.handle);
 const host = values.host === '0.0.0.0' || values.host === '::' ? addressInRoom() : values.host;
@@ -84,6 +87,7 @@ if (simulated > 0) {
   process.stdout.write(`Rehearsal  ${address}/en/board/#${code}.${key}\n`);
 } else if (values.open) openBrowser(`${address}/en/teach/`);
 
+// The log already has the database's errors, and the next sweep tries again.
 const sweep = (): void => void classes.sweep().catch(() => undefined);
 sweep();
 setInterval(sweep, sweepEvery);
