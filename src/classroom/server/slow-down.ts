@@ -19,7 +19,8 @@ export class AttemptLimiter {
   readonly #guessers = new Map<string, Attempts>();
   readonly #now: () => number;
 
-  constructor(now: () => number = Date.now) {
+  /** @param now milliseconds on a clock that never goes back */
+  constructor(now: () => number = () => performance.now()) {
     this.#now = now;
   }
 

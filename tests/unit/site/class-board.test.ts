@@ -1,6 +1,12 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { LearnerRow } from '../../../src/classroom/protocol.ts';
-import { inBoardOrder, serverTime } from '../../../src/site/state/class/board.ts';
+import {
+  followBoard,
+  inBoardOrder,
+  isAway,
+  secondsWithoutNews,
+  serverTime,
+} from '../../../src/site/state/class/board.ts';
 import { memoryStorage } from './memory-storage.ts';
 
 const minute = 60_000;
@@ -8,7 +14,10 @@ const now = 100 * minute;
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
-  return () => vi.unstubAllGlobals();
+  return () => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  };
 });
 
 const held = (since: number): Partial<LearnerRow> => ({
@@ -57,6 +66,36 @@ test('who needs help is on top: hands by the time they were raised, then who has
     'works too',
     'closed',
   ]);
+});
+
+test('a page that was closed before the server’s clock was set back counts as closed', () => {
+  serverTime.value = now - 60 * minute;
+  expect(isAway(row('closed'))).toBe(true);
+  expect(isAway(row('open', { seen: serverTime.value + 500 }))).toBe(false);
+});
+
+test('the board’s times do not jump when the teacher’s clock is set back', () => {
+  vi.useFakeTimers();
+  const sources: { onmessage?: (event: { data: string }) => void }[] = [];
+  class Source extends EventTarget {
+    constructor() {
+      super();
+      sources.push(this as object);
+    }
+    close(): void {
+      sources.length = 0;
+    }
+  }
+  vi.stubGlobal('EventSource', Source);
+  vi.stubGlobal('document', { querySelector: () => ({ href: 'http://127.0.0.1/en/' }) });
+  const stop = followBoard({ code: 'calm-otter-47', key: 'k' });
+  sources[0]!.onmessage!({
+    data: JSON.stringify({ now, whole: true, rows: [], gone: [], doorOpen: true, lasting: [] }),
+  });
+  vi.setSystemTime(Date.now() - 60 * minute);
+  vi.advanceTimersByTime(5_000);
+  stop();
+  expect([serverTime.value, secondsWithoutNews.value]).toEqual([now + 5_000, 5]);
 });
 
 test('a learner who joins again in the same browser is known, also after leaving', async () => {

@@ -6,12 +6,12 @@ import {
   classEnded,
   endClass,
   followBoard,
-  heardAt,
   inBoardOrder,
   isAway,
   isStuck,
   isUnsent,
   rows,
+  secondsWithoutNews,
   serverTime,
 } from '../../state/class/board.ts';
 import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
@@ -52,7 +52,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
   const learners = big ? rows.value.filter((row) => !row.teacher) : ordered;
   const stuck = ordered.filter(isStuck);
   const hands = ordered.filter(({ hand }) => hand);
-  const age = Math.round((Date.now() - heardAt.value) / 1000);
+  const age = secondsWithoutNews.value;
   const taught = [...new Set(learners.map(({ standing }) => standing?.lesson))];
   const panel = learners.find(({ id }) => id === chosen);
   const lessonOf = (lesson: string | undefined): LessonChoice | undefined => lessons.find(({ id }) => id === lesson);
@@ -161,6 +161,7 @@ function LearnerLine(props: {
       <StepCells w={w} states={lesson?.steps.map(({ id }) => stateOf(row, id, stuck)) ?? []} />
       <td class="held">
         {row.standing?.runs && <span class="badge warn">{w.runs}</span>}{' '}
+        {row.tooLarge && <span class="badge warn">{w.labTooLarge}</span>}{' '}
         {stuck
           ? richText(row.standing!.unmet!.text[locale])
           : row.standing?.command && <code title={row.standing.command}>{row.standing.command}</code>}{' '}

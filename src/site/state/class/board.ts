@@ -13,28 +13,33 @@ const [stuckAfter, awayAfter] = [300_000, 90_000];
 export const rows = signal<readonly LearnerRow[]>([]);
 export const doorOpen = signal(true);
 const lasting = signal<readonly TeacherAction[]>([]);
-/** The server's time, estimated from its last message, and the time of that message. */
+/** The server's time, estimated from its last message, and the age of that message. */
 export const serverTime = signal(Date.now());
-export const heardAt = signal(Date.now());
+export const secondsWithoutNews = signal(0);
 export const classEnded = signal(false);
 /** The teacher's last action has not reached the server. */
 export const isUnsent = signal(false);
 
 let made: ClassConnection | undefined;
 const connection = (): ClassConnection => (made ??= connectToClass(siteRoot()));
-let ahead = 0;
 
 /** Follows a class. Returns a function that stops it. */
 export function followBoard(teacher: Teacher): () => void {
-  const clock = setInterval(() => (serverTime.value = Date.now() + ahead), 1_000);
+  // Unlike the date, `performance.now()` does not jump when somebody sets the clock.
+  let last = { at: performance.now(), serverTime: serverTime.peek() };
+  const tick = (): void => {
+    const elapsed = performance.now() - last.at;
+    serverTime.value = last.serverTime + elapsed;
+    secondsWithoutNews.value = Math.round(elapsed / 1000);
+  };
+  const clock = setInterval(tick, 1_000);
   const stop = connection().follow<BoardNews>({
     stream: 'board',
     query: () => ({ ...teacher }),
     poll: () => connection().post('board', teacher),
     onNews: (news) => {
-      ahead = news.now - Date.now();
-      heardAt.value = Date.now();
-      serverTime.value = news.now;
+      last = { at: performance.now(), serverTime: news.now };
+      tick();
       doorOpen.value = news.doorOpen;
       lasting.value = news.lasting;
       const known = news.whole ? [] : rows.value;
@@ -55,8 +60,11 @@ export function followBoard(teacher: Teacher): () => void {
   };
 }
 
-/** Whether the learner's page is closed, or has no connection: open pages send something every 20 seconds. */
-export const isAway = ({ seen }: LearnerRow): boolean => serverTime.value - seen >= awayAfter;
+/**
+ * Whether the learner's page is closed, or has no connection: open pages send something every 20 seconds. So a time far
+ * in the future, from before the server's clock was set back, is as stale as one in the past.
+ */
+export const isAway = ({ seen }: LearnerRow): boolean => Math.abs(serverTime.value - seen) >= awayAfter;
 
 export const isStuck = (row: LearnerRow): boolean =>
   !isAway(row) && row.heldSince !== undefined && serverTime.value - row.heldSince >= stuckAfter;
