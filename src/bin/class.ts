@@ -81,9 +81,9 @@ Teachers   ${address}/en/teach/   ${address}/ko/teach/
 (Ctrl-C ends it; what learners did is kept in the database)
 `);
 if (simulated > 0) {
-  const { rehearse } = await import('../classroom/rehearsal.ts');
+  const { simulateClass } = await import('../classroom/simulated-learners.ts');
   const { default: lesson } = await rehearsed();
-  const { code, key } = await rehearse(lesson, simulated, `http://localhost:${listening}/`);
+  const { code, key } = await simulateClass(lesson, simulated, `http://localhost:${listening}/`);
   process.stdout.write(`Rehearsal  ${address}/en/board/#${code}.${key}\n`);
 } else if (values.open) openBrowser(`${address}/en/teach/`);
 

@@ -95,6 +95,7 @@ export interface Action {
   readonly n: number;
   /** The learners that it is for; absent: the whole class. */
   readonly to?: readonly string[];
+  /** What the teacher did. Released pages and stored actions use this name for the field. */
   readonly deed: TeacherAction;
 }
 

@@ -293,9 +293,9 @@ export class Classes {
   }
 
   /** Stores an action of the teacher, for some learners or for the whole class. */
-  async act(code: string, key: string, deed: TeacherAction, to?: readonly string[]): Promise<void> {
+  async act(code: string, key: string, action: TeacherAction, to?: readonly string[]): Promise<void> {
     await this.checkTeacher(code, key);
-    const body = JSON.stringify({ ...(to ? { to } : {}), deed });
+    const body = JSON.stringify({ ...(to ? { to } : {}), deed: action });
     const insert = condition(
       `INSERT INTO actions (class, n, body)
       SELECT code, (SELECT coalesce(max(n), 0) + 1 FROM actions WHERE class = $1), $2 FROM classes WHERE code = $1`,

@@ -121,7 +121,7 @@ const faults = ['power', 'engine', 'link', 'link.quality', 'disk', 'clock', 'reg
 const input = like<Input>(isInput, 'an input');
 const fault = like<Input>((value) => isInput(value) && faults.includes(value.type), 'a fault');
 
-const deed = variants({
+const teacherAction = variants({
   open: { steps: orNull(whole(0, 50)) },
   pause: { paused: truth },
   lesson: { lesson: folder },
@@ -134,4 +134,4 @@ const deed = variants({
 } satisfies { readonly [K in TeacherAction['type']]: Fields });
 
 /** What a teacher does, and the learners that it is for; undefined: the whole class. */
-export const action = { deed, to: optional(list(text(20), 500)) };
+export const action = { deed: teacherAction, to: optional(list(text(20), 500)) };

@@ -28,11 +28,11 @@ export const classWords = {
     code: 'Class code',
     codeHelp: 'Two words and two digits, such as calm-otter-47',
     name: 'Your name, if you like',
-    nameHelp: 'Without a name you become an animal. Others in the class see it.',
+    nameHelp: 'Leave it empty to get a random animal name. Others in the class see your name.',
     join: 'Join',
     refused: {
       'no such class': 'There is no class with this code. Check it with your teacher.',
-      'door closed': 'Your teacher has closed the door of this class.',
+      'door closed': 'Your teacher has locked this class, so nobody else can join.',
       'class full': 'This class is full.',
       'other host':
         'The class server sits behind a proxy that hides the address of this page. Its section in docs/classroom.md has the lines that are missing.',
@@ -83,7 +83,7 @@ export const classWords = {
     minutesAgo: '{n} min ago',
     minutes: '{n} min',
     nobody: 'Nobody is here yet. Learners join at',
-    door: 'Door open',
+    door: 'Open for joining',
     pace: 'Steps open to all',
     goOnWith: 'Go on with',
     pauseAll: 'Pause everybody',

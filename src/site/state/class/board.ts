@@ -95,7 +95,7 @@ export function inBoardOrder(all: readonly LearnerRow[]): LearnerRow[] {
 export const lastingAction = <T extends TeacherAction['type']>(
   type: T,
 ): Extract<TeacherAction, { type: T }> | undefined =>
-  lasting.value.find((deed): deed is Extract<TeacherAction, { type: T }> => deed.type === type);
+  lasting.value.find((action): action is Extract<TeacherAction, { type: T }> => action.type === type);
 
 /** Posts a request to the server. Resolves to whether it succeeded. */
 async function tell(name: string, body: object): Promise<boolean> {
@@ -108,8 +108,8 @@ async function tell(name: string, body: object): Promise<boolean> {
   return !isUnsent.value;
 }
 
-export const act = (teacher: Teacher, deed: TeacherAction, to?: readonly string[]): Promise<boolean> =>
-  tell('act', { ...teacher, deed, ...(to ? { to } : {}) });
+export const act = (teacher: Teacher, action: TeacherAction, to?: readonly string[]): Promise<boolean> =>
+  tell('act', { ...teacher, deed: action, ...(to ? { to } : {}) });
 
 /** Keys to send after the present request: separate requests could arrive in another order. */
 let waiting = '';

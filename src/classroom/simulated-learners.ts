@@ -69,10 +69,10 @@ class SimulatedLearner {
     });
   }
 
-  #hear(deed: TeacherAction): void {
-    if (deed.type === 'pause') this.#paused = deed.paused;
-    if (deed.type === 'hint') this.#hinted = true;
-    if (deed.type === 'fault') this.#lab.input(deed.input);
+  #hear(action: TeacherAction): void {
+    if (action.type === 'pause') this.#paused = action.paused;
+    if (action.type === 'hint') this.#hinted = true;
+    if (action.type === 'fault') this.#lab.input(action.input);
   }
 
   #standing(): LearnerProgress | undefined {
@@ -164,7 +164,11 @@ class SimulatedLearner {
 }
 
 /** Opens a class on a server and fills it with simulated learners, who join one after another. */
-export async function rehearse(lesson: Lesson, learners: number, root: string): Promise<{ code: string; key: string }> {
+export async function simulateClass(
+  lesson: Lesson,
+  learners: number,
+  root: string,
+): Promise<{ code: string; key: string }> {
   const { post } = connectToClass(root);
   const opened = await post<{ code: string; key: string }>('create', { lesson: lesson.id });
   const enter = async (): Promise<void> => {
