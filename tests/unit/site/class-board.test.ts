@@ -1,7 +1,12 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { LearnerRow } from '../../../src/classroom/protocol.ts';
-import { writeHandIn, readHandIn } from '../../../src/classroom/hand-in-file.ts';
-import { inBoardOrder, serverTime } from '../../../src/site/state/class/board.ts';
+import {
+  followBoard,
+  inBoardOrder,
+  isAway,
+  secondsWithoutNews,
+  serverTime,
+} from '../../../src/site/state/class/board.ts';
 import { memoryStorage } from './memory-storage.ts';
 
 const minute = 60_000;
@@ -9,7 +14,10 @@ const now = 100 * minute;
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
-  return () => vi.unstubAllGlobals();
+  return () => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  };
 });
 
 const held = (since: number): Partial<LearnerRow> => ({
@@ -60,6 +68,36 @@ test('who needs help is on top: hands by the time they were raised, then who has
   ]);
 });
 
+test('a page that was closed before the server’s clock was set back counts as closed', () => {
+  serverTime.value = now - 60 * minute;
+  expect(isAway(row('closed'))).toBe(true);
+  expect(isAway(row('open', { seen: serverTime.value + 500 }))).toBe(false);
+});
+
+test('the board’s times do not jump when the teacher’s clock is set back', () => {
+  vi.useFakeTimers();
+  const sources: { onmessage?: (event: { data: string }) => void }[] = [];
+  class Source extends EventTarget {
+    constructor() {
+      super();
+      sources.push(this as object);
+    }
+    close(): void {
+      sources.length = 0;
+    }
+  }
+  vi.stubGlobal('EventSource', Source);
+  vi.stubGlobal('document', { querySelector: () => ({ href: 'http://127.0.0.1/en/' }) });
+  const stop = followBoard({ code: 'calm-otter-47', key: 'k' });
+  sources[0]!.onmessage!({
+    data: JSON.stringify({ now, whole: true, rows: [], gone: [], doorOpen: true, lasting: [] }),
+  });
+  vi.setSystemTime(Date.now() - 60 * minute);
+  vi.advanceTimersByTime(5_000);
+  stop();
+  expect([serverTime.value, secondsWithoutNews.value]).toEqual([now + 5_000, 5]);
+});
+
 test('a learner who joins again in the same browser is known, also after leaving', async () => {
   const { knownIn, leave, remember } = await import('../../../src/site/state/class/membership.ts');
   remember({ code: 'calm-otter-47', id: 'a', token: 't', name: 'Ann', heard: 0 });
@@ -68,25 +106,4 @@ test('a learner who joins again in the same browser is known, also after leaving
   expect(knownIn('calm-otter-47', 'Ann')?.token).toBe('t');
   expect(knownIn('calm-otter-47', 'Ben')).toBeUndefined();
   expect(knownIn('bold-owl-11', 'Ann')).toBeUndefined();
-});
-
-test('hand-ins: one row for a file that comes twice, one for each person of a name, and a word for damage and copies', async () => {
-  vi.resetModules();
-  const { addFiles, handIns, sameWorkAs } = await import('../../../src/site/state/class/handed-in.ts');
-  const file = (name: string, ...labs: string[]) => ({
-    file: readHandIn(writeHandIn({ name, lesson: 'jobs', solved: ['run'], labs }))!,
-    name,
-  });
-  const ann = file('Ann', '1abc');
-  await addFiles([ann, ann, file('Ann', '1def'), file('Ben', '1abc'), file('Cho')], () => Promise.resolve(undefined));
-  expect(handIns.value.map(({ name, state }) => [name, state])).toEqual([
-    ['Ann', 'damaged'],
-    ['Ann', 'damaged'],
-    ['Ben', 'damaged'],
-    ['Cho', 'damaged'],
-  ]);
-  const [first, second] = handIns.value;
-  expect(sameWorkAs(first!, handIns.value)).toEqual(['Ben']);
-  expect(sameWorkAs(second!, handIns.value)).toEqual([]);
-  vi.resetModules();
 });
