@@ -1,24 +1,37 @@
 import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';
 import { twinOf } from '../twin/index.ts';
-import { only, whole } from './checks.ts';
+import { whole } from './checks.ts';
 import { internalsOf, open } from './lab.ts';
-import type { Lab, LabOptions, Script, Served, ServeOptions, SwarmLabView } from './types.ts';
+import type { Lab, LabOptions, Lenient, Script, Served, ServeOptions, SwarmLabView } from './types.ts';
+import { Warnings } from './warnings.ts';
 
 /* The exports of `import … from 'swarmbox'`. docs/library.md describes them for users. */
 
 export type * from './types.ts';
 
 /** Creates a lab in this process. Several labs are independent of each other. */
-export function createLab(options?: LabOptions & { swarm?: true }): Lab<SwarmLabView>;
-export function createLab(options: LabOptions): Lab;
+export function createLab(options?: Lenient<LabOptions & { swarm?: true }>): Lab<SwarmLabView>;
+export function createLab(options: Lenient<LabOptions>): Lab;
 export function createLab(options: LabOptions = {}): Lab {
-  only('createLab', options, ['nodes', 'managers', 'swarm', 'seed', 'start', 'images', 'logins', 'twin']);
-  const { nodes = 3, managers = 1, swarm = true, twin, seed = 'lab', start, images, logins } = options;
+  const warnings = new Warnings();
+  warnings.unknownOptions('createLab', options, [
+    'nodes',
+    'managers',
+    'swarm',
+    'seed',
+    'start',
+    'images',
+    'logins',
+    'twin',
+  ]);
+  const { nodes = 3, managers = 1, swarm = true, twin, seed: givenSeed = 'lab', start, images, logins } = options;
   whole('nodes', nodes, 1, 100);
   whole('managers', managers, 1, Math.min(7, nodes));
-  if (typeof swarm !== 'boolean') throw new TypeError(`swarm must be true or false, not ${JSON.stringify(swarm)}.`);
-  if (typeof seed !== 'string') throw new TypeError(`seed must be a text, not ${JSON.stringify(seed)}.`);
+  if (typeof swarm !== 'boolean') warnings.warn(`swarm should be true or false. Using ${Boolean(swarm)}.`);
+  const seed = String(givenSeed);
+  if (!['string', 'number'].includes(typeof givenSeed))
+    warnings.warn(`seed should be a string or a number. Using ${JSON.stringify(seed)}.`);
   const own = { ...(images ? { images } : {}), ...(logins ? { logins } : {}) };
   const problem = ownProblem(own);
   if (problem !== undefined) throw new TypeError(problem);

@@ -1,7 +1,8 @@
-import { advanceTo, inputProblem, runCommand } from '../lab/index.ts';
+import { advanceTo, inputProblem, isInput, runCommand } from '../lab/index.ts';
 import type { Input, Lab as Emulated } from '../lab/index.ts';
-import { absolute, only, span } from './checks.ts';
-import type { Lab } from './types.ts';
+import { absolute, span } from './checks.ts';
+import type { Fault, Lab } from './types.ts';
+import { Warnings } from './warnings.ts';
 
 /** The internals of a library lab. */
 export interface LabInternals {
@@ -27,6 +28,7 @@ export function internalsOf(lab: Lab): LabInternals {
 export function open(first: Emulated, make: () => Emulated | Promise<Emulated>): Lab {
   let lab = first;
   const listeners = new Set<() => void>();
+  const warnings = new Warnings();
   const hosts = [...lab.cluster.machines.keys()];
   const [manager = ''] = hosts;
   let last: Promise<unknown> = Promise.resolve();
@@ -42,8 +44,12 @@ export function open(first: Emulated, make: () => Emulated | Promise<Emulated>):
   };
   const input = async (value: Input): Promise<void> => {
     const problem = inputProblem({ ...value });
-    if (problem !== undefined)
-      throw new TypeError(`The lab does not understand ${JSON.stringify(value)}: ${problem}. See its type.`);
+    if (problem !== undefined) {
+      if (!isInput(value))
+        throw new TypeError(`The lab does not understand ${JSON.stringify(value)}: ${problem}. See its type.`);
+      // The input is valid, so the problem is an unknown field.
+      warnings.warn(`inject ignores part of a "${value.type}" fault: ${problem}.`);
+    }
     lab.input(value);
     await advanceTo(lab, lab.now); // awaits code that the input needs
   };
@@ -55,7 +61,7 @@ export function open(first: Emulated, make: () => Emulated | Promise<Emulated>):
     },
     run: (command, options = {}) =>
       inTurn(async () => {
-        only('run', options, ['host', 'timeout', 'terminal']);
+        warnings.unknownOptions('run', options, ['host', 'timeout', 'terminal']);
         const { host = manager, timeout = 600, terminal } = options;
         const limit = span('timeout', timeout);
         const { exit, ...printed } = await runCommand(lab, known(host), command, { limit, terminal });
@@ -75,17 +81,17 @@ export function open(first: Emulated, make: () => Emulated | Promise<Emulated>):
     view: () => lab.view(),
     writeFile: (path, content, options = {}) =>
       inTurn(async () => {
-        only('writeFile', options, ['host']);
+        warnings.unknownOptions('writeFile', options, ['host']);
         const { host = manager } = options;
         await input({ type: 'file.write', host: known(host), path: absolute(path), content });
         if (lab.file(host, path) !== content)
           throw new Error(`${path} cannot be written on ${host}: is its disk full, or a folder of that name there?`);
       }),
     readFile: (path, options = {}) => {
-      only('readFile', options, ['host']);
+      warnings.unknownOptions('readFile', options, ['host']);
       return lab.file(known(options.host ?? manager), absolute(path));
     },
-    inject: (fault) =>
+    inject: (fault: Fault) =>
       inTurn(() => {
         if ('host' in fault) known(fault.host);
         if ('between' in fault) fault.between.forEach(known);

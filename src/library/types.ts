@@ -7,6 +7,9 @@ export type { OwnImage, Script, View };
 /** The view of a lab whose hosts form a swarm. */
 export type SwarmLabView = View & { readonly swarm: NonNullable<View['swarm']> };
 
+/** Options that may include unknown ones, which are ignored with a warning. */
+export type Lenient<Options> = Options | (Options & Readonly<Record<string, unknown>>);
+
 /** The options of a new lab. */
 export interface LabOptions {
   /**
@@ -23,8 +26,8 @@ export interface LabOptions {
    * ignored.
    */
   twin?: string;
-  /** Determines all random values, such as IDs: labs with the same seed are the same. */
-  seed?: string;
+  /** Determines all random values, such as IDs: labs with the same seed are the same. `42` is the same as `'42'`. */
+  seed?: string | number;
   /**
    * The lab's date at its start (2 November 2026); `now`: this machine's date, which real clients compute ages from.
    */
@@ -79,7 +82,7 @@ export interface Lab<Seen extends View = View> {
    * Runs a line of bash as root and waits until it ends. A command that fails has another `exitCode`, but throws no
    * error.
    */
-  run: (command: string, options?: RunOptions) => Promise<RunResult>;
+  run: (command: string, options?: Lenient<RunOptions>) => Promise<RunResult>;
   /** Lets this many seconds pass. */
   advance: (seconds: number) => Promise<void>;
   /**
@@ -91,11 +94,11 @@ export interface Lab<Seen extends View = View> {
   /** The state of the cluster: hosts, nodes, services, tasks, containers, networks. */
   view: () => Seen;
   /** Writes a text file, and creates missing folders of its path. */
-  writeFile: (path: string, content: string, options?: Pick<RunOptions, 'host'>) => Promise<void>;
+  writeFile: (path: string, content: string, options?: Lenient<Pick<RunOptions, 'host'>>) => Promise<void>;
   /** The text of a file; undefined where there is none. */
-  readFile: (path: string, options?: Pick<RunOptions, 'host'>) => string | undefined;
+  readFile: (path: string, options?: Lenient<Pick<RunOptions, 'host'>>) => string | undefined;
   /** Breaks or repairs something. */
-  inject: (fault: Fault) => Promise<void>;
+  inject: (fault: Lenient<Fault>) => Promise<void>;
   /** All inputs to the lab so far, as plain data for `replayLab`. */
   script: () => Script;
   /** A hash of the view, 32 hexadecimal digits: two labs in the same state have the same. */

@@ -1,9 +1,17 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLab, replayLab, type Fault, type Lab } from '../../../src/library/index.ts';
 
 /** The number of tasks that a lab's swarm should run. */
 const wanted = (lab: Lab): number =>
   Object.values(lab.view().swarm?.tasks ?? {}).filter(({ desiredState }) => desiredState === 'running').length;
+
+/** Collects console warnings until the test ends. */
+function captureWarnings(): string[] {
+  const warnings: string[] = [];
+  const spy = vi.spyOn(console, 'warn').mockImplementation((text: string) => void warnings.push(text));
+  onTestFinished(() => spy.mockRestore());
+  return warnings;
+}
 
 describe('a lab of a program', () => {
   it('runs commands, lets time pass and shows its state', async () => {
@@ -78,20 +86,49 @@ describe('a lab of a program', () => {
     expect(createLab({ nodes: 1, swarm: false }).view().swarm).toBeUndefined();
   });
 
-  it('names an option that does not exist, of every call', async () => {
-    const mistyped = { node: 5 } as object;
-    expect(() => createLab(mistyped)).toThrow(
-      'createLab has no option "node": it has nodes, managers, swarm, seed, start, images, logins, twin.',
-    );
+  it('warns about an unknown option once, and otherwise ignores it', async () => {
+    const warnings = captureWarnings();
+    const lab = createLab({ nodes: 1, node: 5 });
+    expect(lab.hosts).toEqual(['swarm-manager']);
+    for (let i = 0; i < 2; i++) expect((await lab.run('echo hi', { cwd: '/' })).stdout).toBe('hi\n');
+    await lab.writeFile('/a', 'text', { mode: 0o600 });
+    expect(lab.readFile('/a', { encoding: 'utf8' })).toBe('text');
+    await lab.inject({ type: 'power', host: 'swarm-manager', on: false, reason: 'test' });
+    expect(Object.values(lab.view().hosts)).toMatchObject([{ powered: false }]);
+    expect(warnings).toEqual([
+      'swarmbox: createLab ignores the unknown option "node". Its options are nodes, managers, swarm, seed, start, images, logins, twin.',
+      'swarmbox: run ignores the unknown option "cwd". Its options are host, timeout, terminal.',
+      'swarmbox: writeFile ignores the unknown option "mode". Its options are host.',
+      'swarmbox: readFile ignores the unknown option "encoding". Its options are host.',
+      'swarmbox: inject ignores part of a "power" fault: it has no field "reason".',
+    ]);
+  });
+
+  it('treats a numeric seed like the same digits as a string', async () => {
+    const warnings = captureWarnings();
+    const lab = createLab({ nodes: 1, seed: 42 });
+    expect(lab.digest()).toBe(createLab({ nodes: 1, seed: '42' }).digest());
+    expect(lab.digest()).not.toBe(createLab({ nodes: 1, seed: 43 }).digest());
+    // Users' snapshots contain such IDs, so they must stay the same from release to release.
+    expect(Object.keys(lab.view().swarm.nodes)).toEqual(['37apfhv6lam5pwmjxdpqcp41a']);
+    expect(lab.script().header.seed).toBe('42');
+    expect(warnings).toEqual([]);
+  });
+
+  it('converts a seed or a swarm option of another type, with a warning', () => {
+    const warnings = captureWarnings();
+    const lab = createLab({ nodes: 1, seed: 7n, swarm: 0 } as object);
+    expect(lab.digest()).toBe(createLab({ nodes: 1, seed: '7', swarm: false }).digest());
+    expect(warnings).toEqual([
+      'swarmbox: swarm should be true or false. Using false.',
+      'swarmbox: seed should be a string or a number. Using "7".',
+    ]);
+  });
+
+  it('rejects an unknown field in the description of an image', () => {
     expect(() => createLab({ images: { app: { prot: 1 } as object } })).toThrow(
       'images["app"] has no field "prot": there are port, answers, log, startsIn, exit, tags.',
     );
-    const lab = createLab({ nodes: 1 });
-    await expect(lab.run('ls', mistyped)).rejects.toThrow('run has no option "node"');
-    await expect(lab.writeFile('/a', '', mistyped)).rejects.toThrow('writeFile has no option "node"');
-    expect(() => lab.readFile('/a', mistyped)).toThrow('readFile has no option "node"');
-    const fault = { type: 'power', host: 'swarm-manager', on: false, off: true } as Fault;
-    await expect(lab.inject(fault)).rejects.toThrow('it has no field "off"');
   });
 
   it('has its own images and the requested date, also after a reset', async () => {
