@@ -34,6 +34,7 @@ export interface ServiceContent {
       readonly failure_action?: string;
       readonly parallelism?: number;
     };
+    readonly rollback_config?: { readonly order?: string };
     readonly restart_policy?: { readonly condition?: string };
     readonly placement?: { readonly constraints?: readonly string[]; readonly max_replicas_per_node?: number };
   };

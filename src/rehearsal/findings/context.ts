@@ -75,20 +75,21 @@ export function hasUnknownFiles(context: Context, service: string): boolean {
 }
 
 /** Seconds without a ready task, or in which visitors got no answer. */
-export const awayIn = ({ without, ports }: Course): number => Math.max(without, ...ports.map(({ silent }) => silent));
+export const downtimeSeconds = ({ without, ports }: Course): number =>
+  Math.max(without, ...ports.map(({ silent }) => silent));
 
 /** Whether a service has one task by its file. */
 export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
   mode === 'replicated' && replicas === 1;
 
-const chores = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
+const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
 
 /** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
 export function runsOnce(context: Context, service: string): boolean {
   const { deploy, ports = [] } = contentFor(context, service);
   const condition = deploy?.restart_policy?.condition;
   // Many servers are restarted on failure too, so there only the name tells.
-  return ports.length === 0 && (condition === 'none' || (condition === 'on-failure' && chores.test(service)));
+  return ports.length === 0 && (condition === 'none' || (condition === 'on-failure' && oneOffJobNames.test(service)));
 }
 
 /** Published ports that speak TCP. */
@@ -99,11 +100,28 @@ export const hasData = (context: Context, service: string): boolean =>
   localVolumes(context.content, contentFor(context, service)).length > 0 ||
   context.facts.unnamedVolumes.some((each) => each.service === service);
 
-/** Whether a service may keep data in a folder of its node, or in a volume on another server. */
+/** Whether a service has a writable bind mount or volume, with any driver. Sockets and pipes hold no data. */
 export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
   volumes.some(
-    ({ type, source = '', read_only: isFixed }) => type !== 'tmpfs' && !isFixed && !source.endsWith('.sock'),
+    ({ type, source = '', read_only: isFixed }) =>
+      type !== 'tmpfs' && type !== 'npipe' && !isFixed && !source.endsWith('.sock'),
   );
+
+/** Whether a service can write to a mount from the stack file, or to a volume that its image declares. */
+export const writesData = (context: Context, service: string): boolean =>
+  writesToFolder(contentFor(context, service)) || context.facts.unnamedVolumes.some((each) => each.service === service);
+
+/**
+ * The `deploy` settings that a fix must add so that at most one task of a service runs on a node at any time, because tasks
+ * on the same node share its volumes. Undefined if the service's replicas may share a node anyway.
+ */
+export function oneTaskPerNode({ deploy = {} }: ServiceContent): object | undefined {
+  if ((deploy.replicas ?? 1) > 1 && deploy.placement?.max_replicas_per_node !== 1) return undefined;
+  const overlapping = (['update_config', 'rollback_config'] as const).filter(
+    (key) => deploy[key]?.order === 'start-first',
+  );
+  return Object.fromEntries(overlapping.map((key) => [key, { order: 'stop-first' }]));
+}
 
 const databases =
   /(^|[-_./])(db|database|postgres(ql)?|mysql|mariadb|galera|mongo(db)?|redis|elasticsearch|rabbitmq|kafka|etcd|influxdb|cassandra)([-_:.\d]|$)/i;
@@ -119,7 +137,7 @@ export const seemsDatabase = (context: Context, service: string): boolean =>
 export function canOverlap(context: Context, service: string): boolean {
   const content = contentFor(context, service);
   return (
-    !hasData(context, service) &&
+    !writesData(context, service) &&
     !seemsDatabase(context, service) &&
     !(content.ports ?? []).some(({ mode }) => mode === 'host') &&
     content.deploy?.mode !== 'global' &&

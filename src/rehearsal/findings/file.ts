@@ -9,6 +9,7 @@ import {
   hasData,
   imageFor,
   linesFor,
+  oneTaskPerNode,
   runsOnce,
   seemsDatabase,
   writesToFolder,
@@ -229,12 +230,24 @@ const caches = /redis|valkey|memcached/;
 /** Only config servers of sharded clusters write here. Every MongoDB image has a volume for it. */
 const ofConfigServers = '/data/configdb';
 
+/** A name for a service's new volume that the stack file doesn't use yet. */
+function freeVolumeName({ content: { volumes = {} } }: Context, service: string): string {
+  let name = `${service}-data`;
+  for (let n = 2; Object.hasOwn(volumes, name); n++) name = `${service}-data${n}`;
+  return name;
+}
+
 /** Data in volumes that are new with every container, because the file names none. */
 export const unnamedData: Rule = (context) => {
   const isWritten = ({ service, path }: { service: string; path: string }): boolean =>
     path !== ofConfigServers || JSON.stringify(contentFor(context, service).command ?? '').includes('--configsvr');
   return context.facts.unnamedVolumes.filter(isWritten).map(({ service, path }): Finding => {
-    const volume = `${service}-data`;
+    const volume = freeVolumeName(context, service);
+    const deploy = oneTaskPerNode(contentFor(context, service));
+    const settings = deploy && {
+      volumes: [`${volume}:${path}`],
+      ...(Object.keys(deploy).length > 0 ? { deploy } : {}),
+    };
     return {
       kind: 'unnamed-volume',
       weight: caches.test(contentFor(context, service).image ?? '') ? 'note' : 'serious',
@@ -246,9 +259,9 @@ export const unnamedData: Rule = (context) => {
         },
         { S: service, path },
       ),
-      cure: {
-        lines: written({ services: { [service]: { volumes: [`${volume}:${path}`] } }, volumes: { [volume]: {} } }),
-      },
+      ...(settings
+        ? { cure: { lines: written({ services: { [service]: settings }, volumes: { [volume]: {} } }) } }
+        : {}),
       lesson: 'volumes#mount',
       moment: { trial: 'release', at: context.facts.deployedAt },
     };

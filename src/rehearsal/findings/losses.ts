@@ -3,14 +3,16 @@ import { localVolumes } from '../stack-content.ts';
 import type { Course, Cure, Finding, Loss } from '../types.ts';
 import {
   at,
-  awayIn,
+  downtimeSeconds,
   contentFor,
   hasData,
   isSingle,
   linesFor,
+  oneTaskPerNode,
   runsOnce,
   seemsDatabase,
   tcpPorts,
+  writesToFolder,
   type Context,
   type Rule,
 } from './context.ts';
@@ -30,6 +32,11 @@ function leftData(context: Context, service: string): Finding[] {
   for (const loss of nodeLosses(context)) {
     const left = loss.leftData.find((each) => each.service === service);
     if (!left || localVolumes(context.content, contentFor(context, service)).length === 0) continue;
+    const order = oneTaskPerNode(contentFor(context, service));
+    const cure = order && {
+      ...linesFor(service, { deploy: { ...order, placement: { constraints: [`node.labels.${service} == true`] } } }),
+      commands: [`docker node update --label-add ${service}=true ${loss.node}`],
+    };
     return [
       {
         kind: 'left-data',
@@ -42,10 +49,7 @@ function leftData(context: Context, service: string): Finding[] {
           },
           { S: service, node: loss.node, volume: left.volume },
         ),
-        cure: {
-          ...linesFor(service, { deploy: { placement: { constraints: [`node.labels.${service} == true`] } } }),
-          commands: [`docker node update --label-add ${service}=true ${loss.node}`],
-        },
+        ...(cure ? { cure } : {}),
         lesson: 'volumes#pin',
         moment: momentOf(loss),
       },
@@ -58,7 +62,10 @@ function leftData(context: Context, service: string): Finding[] {
  * A second node for a service that only one may run. Another constraint would not help: those of several files all apply.
  */
 function spareNode(context: Context, service: string): Cure | undefined {
-  const { constraints = [] } = contentFor(context, service).deploy?.placement ?? {};
+  const content = contentFor(context, service);
+  // The folder may be on shared storage, where a task on a second node would be a second writer.
+  if (writesToFolder(content)) return undefined;
+  const { constraints = [] } = content.deploy?.placement ?? {};
   const labels = constraints.flatMap((constraint) => {
     const [, key, value = ''] = /^\s*node\.labels\.(\S+?)\s*==\s*(\S+)\s*$/i.exec(constraint) ?? [];
     return key === undefined ? [] : [`--label-add ${key}=${value}`];
@@ -152,7 +159,7 @@ function outage(context: Context, service: string): Finding[] {
   const down = nodeLosses(context).flatMap((loss) =>
     loss.services.flatMap((course) =>
       course.service === service && course.before > 0 && course.without > 0
-        ? [{ loss, course, seconds: awayIn(course) }]
+        ? [{ loss, course, seconds: downtimeSeconds(course) }]
         : [],
     ),
   );
@@ -177,6 +184,7 @@ function outage(context: Context, service: string): Finding[] {
       ...(isSingle(content) &&
       !runsOnce(context, service) &&
       !hasData(context, service) &&
+      !writesToFolder(content) &&
       !seemsDatabase(context, service)
         ? { cure: linesFor(service, { deploy: { replicas: 2 } }) }
         : {}),

@@ -2,16 +2,15 @@ import { say } from '../../lessons/text.ts';
 import type { BrokenRelease, Course, Finding } from '../types.ts';
 import {
   at,
-  awayIn,
+  downtimeSeconds,
   canOverlap,
   contentFor,
-  hasData,
   seemsDatabase,
   isSingle,
   linesFor,
   runsOnce,
   tcpPorts,
-  writesToFolder,
+  writesData,
   type Context,
   type Rule,
 } from './context.ts';
@@ -57,11 +56,11 @@ const askedIn = ({ ports }: Course): number => ports.reduce((sum, { asked }) => 
 const pauses = {
   'pause-for-data': {
     ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 같은 데이터를 태스크 두 개가 함께 쓰면 안 되므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
-    en: '{S} is away for about {seconds} s during an update. That is right, because two tasks must not share its data. Check that its clients reconnect.',
+    en: '{S} is down for about {seconds} s during an update. That is right, because two tasks must not share its data. Check that its clients reconnect.',
   },
   'pause-for-database': {
     ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 데이터베이스라면 태스크 두 개의 데이터가 서로 달라지므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
-    en: '{S} is away for about {seconds} s during an update. For a database that is right, because a second task would have other data. Check that its clients reconnect.',
+    en: '{S} is down for about {seconds} s during an update. For a database that is right, because a second task would have other data. Check that its clients reconnect.',
   },
 } as const;
 
@@ -77,7 +76,7 @@ export const gaps: Rule = (context) =>
       asked === 0
         ? ''
         : say({ ko: '(요청 {asked}개 중 {lost}개 실패)', en: ': {lost} of {asked} requests fail' }, { lost, asked });
-    const values = { S: service, lost, asked, seconds: Math.ceil(awayIn(course)), requests };
+    const values = { S: service, lost, asked, seconds: Math.ceil(downtimeSeconds(course)), requests };
     const check = isChecked(context, service) ? {} : { healthcheck: checkFor(context, service) };
     const { parallelism = 1 } = content.deploy?.update_config ?? {};
     if (fewest === 0 && parallelism > 0 && parallelism < before)
@@ -97,8 +96,8 @@ export const gaps: Rule = (context) =>
           moment,
         },
       ];
-    if (fewest === 0 && (hasData(context, service) || seemsDatabase(context, service))) {
-      const kind = hasData(context, service) || writesToFolder(content) ? 'pause-for-data' : 'pause-for-database';
+    if (fewest === 0 && (writesData(context, service) || seemsDatabase(context, service))) {
+      const kind = writesData(context, service) ? 'pause-for-data' : 'pause-for-database';
       return [
         {
           kind,
