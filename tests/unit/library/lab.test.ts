@@ -104,7 +104,7 @@ describe('a lab of a program', () => {
     ]);
   });
 
-  it('treats a numeric seed like the same digits as a string', async () => {
+  it('treats a numeric seed like the same digits as a string', () => {
     const warnings = captureWarnings();
     const lab = createLab({ nodes: 1, seed: 42 });
     expect(lab.digest()).toBe(createLab({ nodes: 1, seed: '42' }).digest());
