@@ -36,9 +36,14 @@ const changes: Readonly<Record<ServiceChange['change'], string>> = {
   left: 'runs on, although the file does not have it (--prune would remove it)',
 };
 
-function fieldLine({ field, from, to, restarts, place }: FieldChange): string[] {
-  const change = from === undefined ? `${to ?? ''} added` : to === undefined ? `${from} removed` : `${from} → ${to}`;
-  return [`    ${field}`, change, restarts ? 'restarts tasks' : '', shown(place)];
+function differenceCell({ from, to, hidden }: FieldChange): string {
+  if (hidden) return hidden.map(({ key, change }) => (key === undefined ? change : `${key} ${change}`)).join(', ');
+  return from === undefined ? `${to ?? ''} added` : to === undefined ? `${from} removed` : `${from} → ${to}`;
+}
+
+function fieldLine(change: FieldChange): string[] {
+  const { field, restarts, place } = change;
+  return [`    ${field}`, differenceCell(change), restarts ? 'restarts tasks' : '', shown(place)];
 }
 
 function changeLines(all: readonly ServiceChange[]): string[] {
@@ -161,6 +166,9 @@ export function reportOf(rehearsal: Rehearsal): string {
     ...cureLines(notes, 'What helps against these'),
     ...list('Taken for granted', assumptions),
     ...list('Not tried', untried),
+    ...(rehearsal.valuesHidden
+      ? ['', 'Values that may contain passwords are hidden. Use --show-values to see them.']
+      : []),
     '',
   ].join('\n');
 }

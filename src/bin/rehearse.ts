@@ -16,6 +16,7 @@ const usage = `usage: rehearse [OPTIONS] STACK.yml …
   --env-file FILE    values of variables, besides those of this shell
   --changes          only what changes, without trying broken images and losses
   --json             the whole report, with the labs' scripts (docs/rehearsal.md)
+  --show-values      shows environment values, commands, labels and file contents, which may contain passwords
   --hosts N          hosts of the swarm (3)
   --managers N       how many of them are managers (3)
   --cpus N           processors of each host (8)
@@ -33,6 +34,7 @@ const { values, positionals } = readOptions(usage, {
     'env-file': { type: 'string', multiple: true, default: [] },
     changes: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
+    'show-values': { type: 'boolean', default: false },
     hosts: { type: 'string', default: '3' },
     managers: { type: 'string' },
     cpus: { type: 'string', default: '8' },
@@ -77,6 +79,7 @@ const rehearsal = await rehearse({
     ...Object.fromEntries(values['env-file'].flatMap((file) => pairsIn(readText(file)))),
   },
   onlyChanges: values.changes,
+  showValues: values['show-values'],
   assumptions: {
     hosts,
     managers: wholeOf('managers', values.managers ?? String(Math.min(3, hosts)), 1, Math.min(7, hosts)),

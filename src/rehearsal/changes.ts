@@ -1,7 +1,7 @@
 import type { ServiceSpec } from '../emulator/api/index.ts';
 import type { ServiceView, View } from '../lab/index.ts';
 import { compareSpecs } from './fields.ts';
-import type { ReadFiles } from './lines.ts';
+import type { Scene } from './scene.ts';
 import { servicesOf, type Output } from './stage.ts';
 import type { FieldChange, ServiceChange } from './types.ts';
 
@@ -39,7 +39,7 @@ export function changesOf(
   names: readonly string[],
   { before, after, settled }: Views,
   output: Output,
-  lines: ReadFiles,
+  { lines, showValues }: Pick<Scene, 'lines' | 'showValues'>,
 ): ServiceChange[] {
   const [old, current] = [servicesOf(before, stack), servicesOf(after, stack)];
   const refused = output.exit === 0 ? undefined : refusedIn(output.stderr, stack);
@@ -63,7 +63,7 @@ export function changesOf(
     if (!names.includes(service)) return { ...unchanged, change: 'left' };
     if (!to || !sent.includes(service)) return { ...unchanged, change: 'unreached' };
     if (!from) return { ...unchanged, change: 'made' };
-    const fields = compareSpecs(named(from.spec), named(to.spec)).map((difference): FieldChange => {
+    const fields = compareSpecs(named(from.spec), named(to.spec), showValues).map((difference): FieldChange => {
       const place = lines.lineOf(['services', service, ...difference.field.split('.')]);
       return { ...difference, ...(place ? { place } : {}) };
     });

@@ -1,4 +1,7 @@
 import type { ServiceSpec } from '../emulator/api/index.ts';
+import { isVariableName } from './hiding/allow-list.ts';
+import { ellipsis } from './hiding/messages.ts';
+import type { HiddenChange } from './types.ts';
 
 /* Compares two specs of a service, and names the differences as stack files do. */
 
@@ -7,6 +10,7 @@ export interface FieldDifference {
   readonly field: string;
   readonly from?: string;
   readonly to?: string;
+  readonly hidden?: readonly HiddenChange[];
   /** Whether SwarmKit replaces tasks for it: it is part of the task template or of the endpoint. */
   readonly restarts: boolean;
 }
@@ -57,7 +61,6 @@ function keyOf(path: string): string {
 }
 
 const durations = /(Delay|Monitor|Interval|Timeout|StartPeriod|StartInterval|Window|StopGracePeriod)$/;
-const secret = /pass|secret|token|key|credential/i;
 
 /** A value as a stack file has it, in one line. */
 function shown(value: unknown, path: string): string {
@@ -71,9 +74,6 @@ function shown(value: unknown, path: string): string {
   const name = part['SecretName'] ?? part['ConfigName'] ?? part['Target'];
   return typeof name === 'string' ? name : JSON.stringify(value);
 }
-
-/** A variable of a container; the value of one that sounds secret is hidden. */
-const variable = (text: string): string => (secret.test(text.split('=')[0] ?? '') ? text.replace(/=.*/s, '=…') : text);
 
 const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -122,7 +122,7 @@ function only(list: unknown, other: unknown, path: string): string | undefined {
   if (!Array.isArray(list)) return isEmpty(list) ? undefined : shown(list, path);
   const others = (Array.isArray(other) ? other : []).map((each) => JSON.stringify(each));
   const own = list.filter((each) => !others.includes(JSON.stringify(each)));
-  const words = own.map((each) => (/\.(Env|Options)$/.test(path) ? variable(String(each)) : shown(each, path)));
+  const words = own.map((each) => shown(each, path));
   return words.length === 0 ? undefined : words.join(', ');
 }
 
@@ -132,18 +132,66 @@ const images = (from: string, to: string): readonly [string, string] => {
   return a === b ? [from.replace(/(@sha256:.{12}).*/, '$1'), to.replace(/(@sha256:.{12}).*/, '$1')] : [a, b];
 };
 
-/** The differences between the spec of a running service and the next one. */
-export function compareSpecs(from: ServiceSpec, to: ServiceSpec): FieldDifference[] {
-  const found: FieldDifference[] = [];
-  for (const [path, a, b] of differences(from, to, '')) {
-    const isImage = path === 'TaskTemplate.ContainerSpec.Image';
-    const [before, after] = isImage ? images(String(a), String(b)) : [only(a, b, path), only(b, a, path)];
-    found.push({
-      field: keyOf(path),
-      ...(before === undefined ? {} : { from: before }),
-      ...(after === undefined ? {} : { to: after }),
-      restarts: /^(TaskTemplate|EndpointSpec)\b/.test(path),
+/** The parts of a spec whose values a report may show. All others are free-form, and may contain passwords. */
+const harmless = [
+  ...['Mode', 'UpdateConfig', 'RollbackConfig', 'EndpointSpec'],
+  ...['Resources', 'RestartPolicy', 'Placement', 'Networks', 'ForceUpdate', 'LogDriver.Name'].map(
+    (field) => `TaskTemplate.${field}`,
+  ),
+  ...`Image Mounts Secrets Configs Init ReadOnly TTY OpenStdin StopSignal StopGracePeriod CapabilityAdd CapabilityDrop
+    Isolation Ulimits Healthcheck.Interval Healthcheck.Timeout Healthcheck.Retries Healthcheck.StartPeriod Healthcheck.StartInterval`
+    .split(/\s+/)
+    .map((field) => `TaskTemplate.ContainerSpec.${field}`),
+];
+
+const isHarmless = (path: string): boolean => harmless.some((each) => path === each || path.startsWith(`${each}.`));
+
+/** The keys of the `key=value` entries that only the first list has. */
+function keysOnlyIn(list: unknown, other: unknown, path: string): string[] {
+  const [own = [], others = []] = [list, other].map((each) => (Array.isArray(each) ? each.map(String) : []));
+  return own
+    .filter((entry) => !others.includes(entry))
+    .map((entry) => {
+      const key = entry.replace(/=.*/s, '');
+      return free.test(path) || (isVariableName(key) && entry.includes('=')) ? key : ellipsis;
     });
-  }
-  return found;
+}
+
+/** The difference in a free-form field, without its values. */
+function hiddenDifference(a: unknown, b: unknown, path: string): Pick<FieldDifference, 'from' | 'to' | 'hidden'> {
+  const changeOf = (was: boolean, is: boolean): HiddenChange['change'] => (!was ? 'added' : is ? 'changed' : 'removed');
+  const isKeyed = free.test(path) || path.endsWith('.Env');
+  const [old, next] = isKeyed ? [keysOnlyIn(a, b, path), keysOnlyIn(b, a, path)] : [[], []];
+  const changed = [...new Set([...old, ...next])];
+  if (changed.length === 0)
+    return {
+      ...(isEmpty(a) ? {} : { from: ellipsis }),
+      ...(isEmpty(b) ? {} : { to: ellipsis }),
+      hidden: [{ change: changeOf(!isEmpty(a), !isEmpty(b)) }],
+    };
+  const listed = (names: readonly string[]): string => names.map((key) => `${key}=${ellipsis}`).join(', ');
+  return {
+    ...(old.length === 0 ? {} : { from: listed(old) }),
+    ...(next.length === 0 ? {} : { to: listed(next) }),
+    hidden: changed.map((key) => ({ key, change: changeOf(old.includes(key), next.includes(key)) })),
+  };
+}
+
+function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldDifference, 'from' | 'to'> {
+  const isImage = path === 'TaskTemplate.ContainerSpec.Image';
+  const [from, to] = isImage ? images(String(a), String(b)) : [only(a, b, path), only(b, a, path)];
+  return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
+}
+
+/**
+ * The differences between the spec of a running service and the next one.
+ *
+ * @param showValues whether to include the values of free-form fields
+ */
+export function compareSpecs(from: ServiceSpec, to: ServiceSpec, showValues = false): FieldDifference[] {
+  return [...differences(from, to, '')].map(([path, a, b]) => ({
+    field: keyOf(path),
+    ...(showValues || isHarmless(path) ? shownDifference(a, b, path) : hiddenDifference(a, b, path)),
+    restarts: /^(TaskTemplate|EndpointSpec)\b/.test(path),
+  }));
 }

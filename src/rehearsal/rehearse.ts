@@ -3,6 +3,7 @@ import type { View } from '../lab/index.ts';
 import { releaseBroken } from './broken.ts';
 import { changesOf } from './changes.ts';
 import { findingsOf } from './findings/index.ts';
+import { excerptOf } from './hiding/stack-file.ts';
 import { lose, nodesOf, type StackNode } from './losses.ts';
 import { answeringPorts, follow } from './release.ts';
 import { limit, Scene, type Deployed } from './scene.ts';
@@ -10,7 +11,7 @@ import { contentOf } from './stack-content.ts';
 import { isUnnamed, mountsOf, servicesOf, type Stage } from './stage.ts';
 import { folder } from './supply/index.ts';
 import { lastWord, notUp } from './standing.ts';
-import type { Facts, Loss, NotUp, Rehearsal, RehearsalInput, Release } from './types.ts';
+import type { Facts, Finding, Loss, NotUp, Rehearsal, RehearsalInput, Release } from './types.ts';
 import { visitEvery } from './visitors.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
 
@@ -77,7 +78,7 @@ async function deployOnce(scene: Scene): Promise<{
   const { deployed, after, took } = result;
   const settled = lab.view();
   const names = Object.keys(contentOf(deployed.printed, scene.lines).services ?? {});
-  const changes = changesOf(name, names, { before, after, settled }, deployed.output, scene.lines);
+  const changes = changesOf(name, names, { before, after, settled }, deployed.output, scene);
   const error = deployed.refusal ?? (deployed.output.exit === 0 ? undefined : deployed.output.stderr.trim());
   const refusal = error?.replaceAll(`${folder}/`, './');
   const facts = { name, ...(refusal === undefined ? {} : { refusal }), changes, deployedAt: settled.clock.now };
@@ -110,6 +111,15 @@ async function deployOnce(scene: Scene): Promise<{
   };
 }
 
+/** A finding with the text of its line. */
+function withExcerpt({ input, showValues }: Scene, finding: Finding): Finding {
+  const { place } = finding;
+  const text = input.stack.files.find(({ name }) => name === place?.file)?.text;
+  if (!place || text === undefined) return finding;
+  const excerpt = showValues ? text.split('\n')[place.line - 1]?.trim() : excerptOf(text, place.line);
+  return excerpt === undefined ? finding : { ...finding, excerpt };
+}
+
 /**
  * Deploys a stack in a lab, and tells what changes, how the release goes, and what it costs to lose a node or the
  * registry.
@@ -127,11 +137,16 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
   };
   const content = contentOf(deployed.printed, scene.lines);
   const supplied = [...scene.suppliedBefore, ...deployed.supplied];
+  const { lines, showValues } = scene;
+  const findings = findingsOf({ facts, content, lines, files: input.stack.files, supplied, showValues });
   return {
     ...facts,
-    findings: findingsOf({ facts, content, lines: scene.lines, files: input.stack.files, supplied }),
+    ...(facts.refusal === undefined ? {} : { refusal: scene.quote(facts.refusal) }),
+    notUp: facts.notUp.map(({ service, why }) => ({ service, why: scene.quote(why) })),
+    valuesHidden: !showValues,
+    findings: findings.map((finding) => withExcerpt(scene, finding)),
     assumptions: assumptionsOf(scene, facts, supplied),
     untried: untriedOf(scene, facts, content, nodes, mostLosses),
-    scripts: scene.scripts(),
+    scripts: scene.scripts(facts.changes),
   };
 }

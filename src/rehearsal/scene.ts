@@ -10,12 +10,14 @@ import {
   type Script,
 } from '../lab/index.ts';
 import { isStandIn } from '../lab/image-names.ts';
+import { hideValuesIn } from './hiding/messages.ts';
+import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
 import { servicesOf, Stage, type Output } from './stage.ts';
 import { besideOf, documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab, type TwinOptions } from '../twin/index.ts';
-import type { Assumptions, RehearsalInput, TrialName } from './types.ts';
+import type { Assumptions, RehearsalInput, ServiceChange, TrialName } from './types.ts';
 import { fillVariables, type AssumedVariable } from './variables.ts';
 
 export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
@@ -42,6 +44,7 @@ export class Scene {
   readonly input: RehearsalInput;
   readonly assumptions: Assumptions;
   readonly lines: ReadFiles;
+  readonly showValues: boolean;
   /** Images whose programs the lab does not know. */
   readonly ownImages: readonly string[];
   readonly assumedVariables: readonly AssumedVariable[];
@@ -54,10 +57,11 @@ export class Scene {
   beforeRefusal: string | undefined;
   /** What was supplied for that stack, and so is there already for the next one. */
   suppliedBefore: readonly Supplied[] = [];
-  readonly #labs = new Map<TrialName, Lab>();
+  readonly #stages = new Map<TrialName, Stage>();
 
   constructor(input: RehearsalInput) {
     this.input = input;
+    this.showValues = input.showValues ?? false;
     this.lines = readFiles(input.stack.files);
     this.assumptions = { ...usual, ...input.assumptions };
     const stacks = [input.stack, ...(input.before ? [input.before] : [])];
@@ -100,13 +104,13 @@ export class Scene {
     const { name, before } = this.input;
     this.input.onTrial?.(trial);
     const lab = this.twin ? await this.#copy() : await this.#invent();
-    this.#labs.set(trial, lab);
     const stage = new Stage(lab, name, this.#variables, this.twin && leftOut);
+    this.#stages.set(trial, stage);
     if (before) {
       const { refusal, supplied } = await stage.bring(before);
       this.suppliedBefore = supplied;
       const { stderr, exit } = refusal === undefined ? await stage.deploy(before) : { stderr: refusal, exit: 1 };
-      if (exit !== 0) this.beforeRefusal = stderr.trim().split('\n').at(-1) ?? '';
+      if (exit !== 0) this.beforeRefusal = this.quote(stderr.trim()).split('\n').at(-1) ?? '';
       await stage.settle(limit);
     }
     return stage;
@@ -124,7 +128,7 @@ export class Scene {
     const services = [...servicesOf(stage.lab.view(), name).values()];
     const next = Object.fromEntries(services.map(({ spec }) => [spec.Name, spec]));
     this.#header = { ...twinOf(swarm, { ...this.#kept, next }).header, own: this.#own };
-    this.#labs.delete('align');
+    this.#stages.delete('align');
   }
 
   /** A new lab in which the stack is deployed and has had time to come up. */
@@ -142,9 +146,16 @@ export class Scene {
     return { ...brought, output };
   }
 
-  /** The scripts of all trials. */
-  scripts(): Record<TrialName, Script> {
-    return Object.fromEntries([...this.#labs].map(([trial, lab]) => [trial, lab.script()]));
+  /** A message from Docker or from a task, as the report may show it. */
+  quote(message: string): string {
+    return this.showValues ? message : hideValuesIn(message);
+  }
+
+  /** The scripts of all trials, as the report may contain them. */
+  scripts(changes: readonly ServiceChange[]): Record<TrialName, Script> {
+    const scriptOf = (stage: Stage): Script =>
+      this.showValues ? stage.lab.script() : publicScript(stage, this.input.stack, changes);
+    return Object.fromEntries([...this.#stages].map(([trial, stage]) => [trial, scriptOf(stage)]));
   }
 
   /** The tasks of a copied swarm start with the lab, and need their images first. */

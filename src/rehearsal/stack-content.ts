@@ -3,6 +3,7 @@ import type { ReadFiles } from './lines.ts';
 
 /** The parts of a stack file that findings depend on, as `docker stack config` prints them. */
 export interface StackContent {
+  readonly version?: string;
   readonly services?: Readonly<Record<string, ServiceContent>>;
   readonly volumes?: Readonly<Record<string, VolumeContent | null>>;
   readonly configs?: Readonly<Record<string, { readonly external?: boolean; readonly file?: string } | null>>;
@@ -11,6 +12,7 @@ export interface StackContent {
 export interface ServiceContent {
   readonly image?: string;
   readonly command?: string | readonly string[];
+  readonly entrypoint?: string | readonly string[];
   readonly environment?: Readonly<Record<string, string | null>>;
   readonly healthcheck?: { readonly disable?: boolean };
   readonly ports?: readonly {
@@ -25,7 +27,8 @@ export interface ServiceContent {
     readonly target: string;
     readonly read_only?: boolean;
   }[];
-  readonly configs?: readonly { readonly source: string }[];
+  readonly configs?: readonly { readonly source: string; readonly target?: string }[];
+  readonly secrets?: readonly { readonly source: string; readonly target?: string }[];
   readonly deploy?: {
     readonly mode?: string;
     readonly replicas?: number;

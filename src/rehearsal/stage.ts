@@ -30,6 +30,22 @@ export interface Output {
   readonly exit: number;
 }
 
+/** A stack whose files were written to a lab. */
+export interface Upload {
+  readonly stack: Stack;
+  /** The index of its first line in the lab's script. */
+  readonly firstLine: number;
+  /** What `docker stack config` prints for the files that are deployed; empty if Docker refuses them. */
+  readonly printed: string;
+  readonly supplied: readonly Supplied[];
+}
+
+interface Brought {
+  readonly refusal?: string;
+  readonly printed: string;
+  readonly supplied: readonly Supplied[];
+}
+
 /** Services of a stack in the view, by their names in the stack file. */
 export function servicesOf({ swarm }: View, stack: string) {
   return new Map(
@@ -75,7 +91,9 @@ const isUp = (view: View, stack: string): boolean =>
 export class Stage {
   readonly lab: Lab;
   readonly name: string;
-  readonly #variables: Readonly<Record<string, string>>;
+  /** The shell commands that export the user's variables. */
+  readonly #exports: string;
+  readonly #uploads: Upload[] = [];
   readonly #secret: string | undefined;
 
   /**
@@ -86,7 +104,9 @@ export class Stage {
   constructor(lab: Lab, name: string, variables: Readonly<Record<string, string>>, secret: string | undefined) {
     this.lab = lab;
     this.name = name;
-    this.#variables = variables;
+    this.#exports = Object.entries(variables)
+      .map(([key, value]) => `export ${key}=${quoted(value)}; `)
+      .join('');
     this.#secret = secret;
   }
 
@@ -97,16 +117,23 @@ export class Stage {
   }
 
   async run(line: string): Promise<Output> {
-    const exports = Object.entries({ HOSTNAME: this.manager, ...this.#variables })
-      .map(([name, value]) => `export ${name}=${quoted(value)}; `)
-      .join('');
+    const exports = `export HOSTNAME=${quoted(this.manager)}; ${this.#exports}`;
     return await runCommand(this.lab, this.manager, `cd ${folder}; ${exports}${line}`);
   }
 
+  /** A command from the lab's script, without the user's variables that `run` added to it. */
+  withoutVariables(command: string): string {
+    return command.replace(`; ${this.#exports}`, '; ');
+  }
+
+  /** The stacks that `bring` has written, in order. */
+  get uploads(): readonly Upload[] {
+    return this.#uploads;
+  }
+
   /** Writes the files of a stack, and supplies what it expects. Returns the client's error if it refuses the files. */
-  async bring(
-    stack: Stack,
-  ): Promise<{ readonly refusal?: string; readonly printed: string; supplied: readonly Supplied[] }> {
+  async bring(stack: Stack): Promise<Brought> {
+    const firstLine = this.lab.script().lines.length;
     const beside: Beside = stack.beside ?? besideOf({});
     const print = async (texts: readonly string[]): Promise<Output> => {
       for (const [i, content] of texts.entries())
@@ -130,7 +157,10 @@ export class Stage {
       ({ stdout, stderr, exit } = await print(texts));
     }
     // `docker stack deploy` explains more of what it refuses, before it sends anything.
-    if (exit !== 0) return { refusal: (await this.deploy(stack)).stderr.trim(), printed: '', supplied: [] };
+    if (exit !== 0) {
+      this.#uploads.push({ stack, firstLine, printed: '', supplied: [] });
+      return { refusal: (await this.deploy(stack)).stderr.trim(), printed: '', supplied: [] };
+    }
     const plain = texts.map(withoutPlugins);
     const plugins = plain.flatMap((each) => each.plugins);
     const { stdout: printed } = plugins.length > 0 ? await print(plain.map(({ text }) => text)) : { stdout };
@@ -142,6 +172,7 @@ export class Stage {
       isInvented ? ({ kind: 'file', name } as const) : [],
     );
     const stood = plugins.map((name) => ({ kind: 'plugin', name }) as const);
+    this.#uploads.push({ stack, firstLine, printed, supplied });
     return { printed: stdout, supplied: [...supplied, ...invented, ...stood] };
   }
 

@@ -49,15 +49,24 @@ export interface RehearsalInput {
   /** What `twinLine` of `src/twin` prints on the real swarm; without it, the swarm is empty. */
   readonly swarm?: string;
   /**
-   * Replaces the swarm's values of variables and whatever looks like a password, for a report whose labs may be shared. Where the
-   * stack file sets them, they are taken as unchanged.
+   * Replaces the swarm's variables and whatever looks like a password before the rehearsal begins, so where the stack file sets
+   * them, they count as unchanged. The report hides free-form values with or without this option.
    */
   readonly hideValues?: boolean;
+  /** Keeps free-form values, and so passwords, in the report and its scripts. */
+  readonly showValues?: boolean;
   readonly assumptions?: Partial<Assumptions>;
   /** Leaves out broken releases and losses, which take most of the time. */
   readonly onlyChanges?: boolean;
   /** Called before each trial, with what it tries. */
   readonly onTrial?: (trial: TrialName) => void;
+}
+
+/** What happened to a value that the report hides. */
+export interface HiddenChange {
+  /** The name of the variable, label or option; absent if the field is a single value, such as a command. */
+  readonly key?: string;
+  readonly change: 'added' | 'changed' | 'removed';
 }
 
 /** A changed field of a service. */
@@ -68,6 +77,8 @@ export interface FieldChange {
   readonly from?: string;
   /** Absent: it is no longer set. */
   readonly to?: string;
+  /** Present if the field is free-form. Then `from` and `to` have `…` in place of its values. */
+  readonly hidden?: readonly HiddenChange[];
   /** Whether a change of this field replaces tasks. */
   readonly restarts: boolean;
   readonly place?: Place;
@@ -179,6 +190,8 @@ export interface Finding {
   readonly weight: 'serious' | 'note';
   readonly service?: string;
   readonly place?: Place;
+  /** The line at `place`, as far as the report may show it. */
+  readonly excerpt?: string;
   readonly what: Text;
   readonly cure?: Cure;
   /** The lesson that treats it: a key of `content/lessons.ts`. */
@@ -211,6 +224,8 @@ export interface Facts {
 
 /** The result of a rehearsal. */
 export interface Rehearsal extends Facts {
+  /** Whether free-form values are hidden, in the scripts too. */
+  readonly valuesHidden?: boolean;
   readonly findings: readonly Finding[];
   readonly assumptions: readonly Text[];
   /** What was not tried, and why. */

@@ -4,6 +4,8 @@ import { givenBy, variablesOf, type Beside } from './supply/index.ts';
 export interface AssumedVariable {
   readonly name: string;
   readonly value: string;
+  /** Whether the rehearsal made the value up. Otherwise it comes from the user's files, such as `.env`. */
+  readonly isGuessed: boolean;
 }
 
 export interface FilledVariables {
@@ -24,7 +26,11 @@ export function fillVariables(
   const text = texts.join('\n');
   const used = variablesOf(text, {});
   const own = Object.fromEntries(Object.entries(given).filter(([name]) => Object.hasOwn(used, name)));
-  const values = { ...variablesOf(text, givenBy(text, beside)), ...own };
+  const fromFiles = givenBy(text, beside);
+  const values = { ...variablesOf(text, fromFiles), ...own };
   const assumed = Object.entries(values).filter(([name]) => !Object.hasOwn(own, name) && Object.hasOwn(used, name));
-  return { values, assumed: assumed.map(([name, value]) => ({ name, value })) };
+  return {
+    values,
+    assumed: assumed.map(([name, value]) => ({ name, value, isGuessed: !Object.hasOwn(fromFiles, name) })),
+  };
 }

@@ -91,13 +91,18 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
     );
   for (const { kind, name, node = '' } of supplied)
     if (kind !== 'image') found.push(say(things[kind], { name: name.replace(/^\/root\/stack\//, './'), node }));
-  for (const { name, value } of scene.assumedVariables)
+  for (const { name, value, isGuessed } of scene.assumedVariables)
     found.push(
       say(
-        {
-          ko: '변수 {name}의 값이 없어서 {value|으로/로} 가정했어요. docker stack deploy는 .env 파일을 읽지 않아요.',
-          en: 'The variable {name} has no value here and is taken as {value}. docker stack deploy does not read .env.',
-        },
+        isGuessed || scene.showValues
+          ? {
+              ko: '변수 {name}의 값이 없어서 {value|으로/로} 가정했어요. docker stack deploy는 .env 파일을 읽지 않아요.',
+              en: 'The variable {name} has no value here and is taken as {value}. docker stack deploy does not read .env.',
+            }
+          : {
+              ko: '변수 {name|이/가} 설정돼 있지 않아서 .env 파일이나 예시에 적힌 값을 썼어요. docker stack deploy는 .env 파일을 읽지 않아요.',
+              en: 'The variable {name} is not set, so its value was taken from .env or an example. docker stack deploy does not read .env.',
+            },
         { name, value: JSON.stringify(value) },
       ),
     );

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { hideValuesIn } from '../hiding/messages.ts';
 import type { ReadFiles } from '../lines.ts';
 import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
@@ -12,7 +13,13 @@ export interface Context {
   readonly files: readonly StackFile[];
   /** What the files expect, and had to be made up. */
   readonly supplied: readonly Supplied[];
+  /** Whether findings may contain free-form values. `facts`, `content` and `files` always have them. */
+  readonly showValues?: boolean;
 }
+
+/** A message from Docker or from a task, as a finding may show it. */
+export const quote = ({ showValues }: Context, message: string): string =>
+  showValues ? message : hideValuesIn(message);
 
 /** Derives findings of one kind. */
 export type Rule = (context: Context) => readonly Finding[];
@@ -47,7 +54,9 @@ export const typed = (path: string): string => (/^[\w./~${}:-]+$/.test(path) ? p
 /** How to build a service's image for a swarm, and the image's line in the stack file where that has none. */
 export function buildFor(context: Context, service: string): Cure {
   const textOf = (...keys: readonly string[]) => context.lines.textOf(['services', service, ...keys]);
-  const folder = textOf('build', 'context') ?? textOf('build') ?? '.';
+  const source = textOf('build', 'context') ?? textOf('build') ?? '.';
+  // Anything but a plain path may hold credentials, as the URL of a Git repository does.
+  const folder = context.showValues || /^[\p{L}\w ./~${}'-]+$/u.test(source) ? source : 'CONTEXT';
   const file = textOf('build', 'dockerfile');
   const image = imageFor(context, service);
   const from = file === undefined ? '' : `-f ${typed(folder.replace(/\/?$/, '/') + file)} `;

@@ -7,7 +7,8 @@ import type { Beside } from './beside.ts';
 
 /** A file's YAML; undefined if it has errors, which the client reports. */
 export function documentOf(text: string): Document | undefined {
-  const document = parseDocument(text, { uniqueKeys: false, merge: true });
+  // The parser's warnings quote the file's values.
+  const document = parseDocument(text, { uniqueKeys: false, merge: true, logLevel: 'error' });
   // Docker reads the first document of a file with several.
   if (document.errors.some(({ code }) => code !== 'MULTIPLE_DOCS')) return undefined;
   try {

@@ -1,4 +1,4 @@
-import type { Loss, Rehearsal, ServiceChange } from '../../rehearsal/index.ts';
+import type { FieldChange, Loss, Rehearsal, ServiceChange } from '../../rehearsal/index.ts';
 import { fill } from '../words/index.ts';
 import type { RehearsalWords } from '../words/rehearsal.ts';
 
@@ -35,18 +35,20 @@ export function outlineOf(rehearsal: Rehearsal, w: RehearsalWords): Section[] {
   ];
 }
 
+function differenceText({ from, to, hidden }: FieldChange, w: RehearsalWords): string {
+  if (hidden) return hidden.map(({ key = '', change }) => fill(w.hidden[change], { key }).trim()).join(', ');
+  if (from === undefined) return fill(w.set, { to: to ?? '' });
+  return to === undefined ? fill(w.removed, { from }) : `${from} → ${to}`;
+}
+
 function changeEntry({ service, change, fields, replaced, ran }: ServiceChange, w: RehearsalWords): Entry {
   const restarts = change !== 'updated' ? '' : `: ${replaced > 0 ? fill(w.restarts, { replaced, ran }) : w.noRestart}`;
   return {
     name: service,
     text: `${w.change[change]}${restarts}`,
-    entries: fields.map(({ field, from, to, place }) => {
-      const how =
-        from === undefined
-          ? fill(w.set, { to: to ?? '' })
-          : to === undefined
-            ? fill(w.removed, { from })
-            : `${from} → ${to}`;
+    entries: fields.map((difference) => {
+      const { field, place } = difference;
+      const how = differenceText(difference, w);
       return { name: field, text: place ? `${how} (${fill(w.line, { n: place.line })})` : how };
     }),
   };

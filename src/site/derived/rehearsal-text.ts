@@ -27,9 +27,8 @@ export function rehearsalText({ task, result }: { task: Task; result: Result }, 
   const w = rehearsalWords[locale];
   const { rehearsal, cure } = result;
   const { refusal, findings, assumptions, untried } = rehearsal;
-  const file = task.files[0]?.text.split('\n') ?? [];
-  const findingText = ({ place, what, cure: help }: Finding): string => {
-    const line = place && `${fill(w.line, { n: place.line })}: \`${file[place.line - 1]?.trim() ?? ''}\``;
+  const findingText = ({ place, excerpt, what, cure: help }: Finding): string => {
+    const line = place && fill(w.line, { n: place.line }) + (excerpt === undefined ? '' : `: \`${excerpt}\``);
     const parts = [line, what[locale], ...(help ? helpText(help, w) : [])].filter((part) => part !== undefined);
     return `1. ${indented(parts.join('\n\n')).trimStart()}`;
   };
@@ -52,5 +51,6 @@ export function rehearsalText({ task, result }: { task: Task; result: Result }, 
       ...(entries.length > 0 ? [list(entries)] : []),
     ]),
     ...(granted.length > 0 ? [`## ${w.granted}`, list(granted)] : []),
+    ...(rehearsal.valuesHidden ? [w.valuesHidden] : []),
   ].join('\n\n')}\n`;
 }

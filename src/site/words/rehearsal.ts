@@ -17,7 +17,7 @@ export const rehearsalWords = {
     swarmOutput: 'Output of the line',
     openSwarm: 'Open a file with the output',
     swarmStays:
-      'Nothing leaves this browser. Values of variables are replaced; where the stack file sets them, they are taken as unchanged. Contents of configs are kept.',
+      'Nothing leaves this browser. Values of variables are replaced; where the stack file sets them, they are taken as unchanged.',
     encoding: 'The file is no text in UTF-8 or UTF-16. Save it again, and open that file.',
     start: 'Rehearse',
     stop: 'Stop',
@@ -61,6 +61,9 @@ export const rehearsalWords = {
     noRestart: 'no task restarts',
     set: '{to} added',
     removed: '{from} removed',
+    hidden: { added: '{key} added', changed: '{key} changed', removed: '{key} removed' },
+    valuesHidden:
+      'Environment values, commands, labels and file contents may contain passwords, so this report hides them. The labs you open from here use placeholders instead, so they may behave differently.',
     upAfter: 'All services are up after {n} s.',
     notUp: '{service} does not come up: {why}',
     release: 'This release',
@@ -105,7 +108,7 @@ export const rehearsalWords = {
     swarmOutput: '명령의 출력',
     openSwarm: '출력을 저장한 파일 열기',
     swarmStays:
-      '아무것도 이 브라우저 밖으로 나가지 않아요. 환경 변수의 값은 다른 값으로 바뀌고, 스택 파일에 있는 변수는 값이 그대로라고 봐요. 컨피그의 내용은 그대로 남아요.',
+      '아무것도 이 브라우저 밖으로 나가지 않아요. 환경 변수의 값은 다른 값으로 바뀌고, 스택 파일에 있는 변수는 값이 그대로라고 봐요.',
     encoding: 'UTF-8이나 UTF-16 텍스트 파일이 아니에요. 다시 저장해서 여세요.',
     start: '미리 배포해 보기',
     stop: '멈추기',
@@ -148,6 +151,9 @@ export const rehearsalWords = {
     noRestart: '다시 시작되는 태스크는 없어요',
     set: '{to} 추가',
     removed: '{from} 삭제',
+    hidden: { added: '{key} 추가', changed: '{key} 변경', removed: '{key} 삭제' },
+    valuesHidden:
+      '환경 변수의 값, 명령, 라벨, 파일 내용에는 비밀번호가 들어 있을 수 있어서 결과에 표시하지 않아요. 여기서 여는 실습도 임시 값을 쓰기 때문에 다르게 동작할 수 있어요.',
     upAfter: '{n}초 뒤에 모든 서비스가 실행돼요.',
     notUp: '{service} 서비스가 실행되지 않아요: {why}',
     release: '이번 배포',

@@ -33,7 +33,14 @@ describe('what a deployment changes', () => {
         service: 'web',
         change: 'updated',
         fields: [
-          { field: 'deploy.labels', from: 'team=a', to: 'team=b', restarts: false, ...at(7) },
+          {
+            field: 'deploy.labels',
+            from: 'team=…',
+            to: 'team=…',
+            hidden: [{ key: 'team', change: 'changed' }],
+            restarts: false,
+            ...at(7),
+          },
           { field: 'deploy.replicas', from: '2', to: '3', restarts: false, ...at(6) },
         ],
         replaced: 0,
@@ -45,8 +52,12 @@ describe('what a deployment changes', () => {
         fields: [
           {
             field: 'environment',
-            from: 'DB_PASSWORD=…, LEVEL=info',
-            to: 'DB_PASSWORD=…, LEVEL=debug',
+            from: 'DB_PASSWORD=…, LEVEL=…',
+            to: 'DB_PASSWORD=…, LEVEL=…',
+            hidden: [
+              { key: 'DB_PASSWORD', change: 'changed' },
+              { key: 'LEVEL', change: 'changed' },
+            ],
             restarts: true,
             ...at(10),
           },

@@ -4,12 +4,13 @@ import { deployed, findingIn, stackOf } from './stacks.ts';
 
 describe('the first deployment', () => {
   it('notices a global service whose tasks all fail, which `docker service ls` shows as 0/0', async () => {
-    const { notUp } = await deployed(`services:
+    const stack = stackOf(`services:
   agent:
     image: alpine:3.19
     command: /no/such/program
     deploy: { mode: global }
 `);
+    const { notUp } = await rehearse({ name: 'shop', stack, onlyChanges: true, showValues: true });
     expect(notUp).toMatchObject([{ service: 'agent', why: expect.stringContaining('/no/such/program') }]);
   });
 

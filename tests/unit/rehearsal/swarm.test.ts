@@ -48,7 +48,11 @@ describe('on a copy of a swarm', () => {
   it('only what differs from the running services changes', async () => {
     const { changes } = await rehearsed(text.replace('LEVEL: info', 'LEVEL: debug'));
     expect(changes).toMatchObject([
-      { service: 'web', fields: [{ field: 'environment', from: 'LEVEL=info', to: 'LEVEL=debug' }], replaced: 1 },
+      {
+        service: 'web',
+        fields: [{ field: 'environment', hidden: [{ key: 'LEVEL', change: 'changed' }] }],
+        replaced: 1,
+      },
       { service: 'db', change: 'same', replaced: 0 },
     ]);
   });

@@ -68,7 +68,7 @@ test('the file with all cures comes with the commands that it needs', () => {
 test('a report is saved as Markdown, in the language of the page', () => {
   const english = rehearsalText(done, 'en');
   expect(english).toMatch(/^# Rehearsal of shop\n\n/);
-  expect(english).toContain('1. Line 4: `container_name: a`\n\n   ');
+  expect(english).toContain('1. Line 4: `container_name: …`\n\n   ');
   expect(english).toContain('## What changes\n');
   expect(english).toContain('- **web** is made');
   expect(rehearsalText(done, 'ko')).toContain('- **web** 새로 만들어져요');

@@ -75,6 +75,7 @@ export function RehearsalReport(props: Props): JSX.Element {
           </ul>
         </details>
       )}
+      {rehearsal.valuesHidden && <p>{w.valuesHidden}</p>}
       <p class="row">
         <button
           type="button"
@@ -90,11 +91,10 @@ export function RehearsalReport(props: Props): JSX.Element {
 
 function Findings({ findings, task, result, locale, titles, onStart }: Props & { findings: Finding[] }): JSX.Element {
   const w = rehearsalWords[locale];
-  const lines = task.files[0]?.text.split('\n') ?? [];
   return (
     <ol class="findings">
       {findings.map((finding) => {
-        const { place, what, cure, lesson, moment } = finding;
+        const { place, excerpt, what, cure, lesson, moment } = finding;
         const script = scriptOf(result.rehearsal, finding);
         const [id = '', step] = lesson?.split('#') ?? [];
         const href = new URL(`${locale}/${id}/${step === undefined ? '' : `#${step}`}`, siteRoot()).href;
@@ -102,7 +102,7 @@ function Findings({ findings, task, result, locale, titles, onStart }: Props & {
           <li key={what.en}>
             {place && (
               <p class="at">
-                {fill(w.line, { n: place.line })} <code>{lines[place.line - 1]?.trim()}</code>
+                {fill(w.line, { n: place.line })} {excerpt !== undefined && <code>{excerpt}</code>}
               </p>
             )}
             <p>{what[locale]}</p>

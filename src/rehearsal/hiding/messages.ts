@@ -1,0 +1,131 @@
+/*
+ * Docker's errors and the output of programs may quote any value. So a report shows a message only as far as it consists of
+ * known phrases, which contain nothing but names, paths and numbers. A message that is missing here is hidden, never leaked.
+ */
+
+/** What a report shows in place of a hidden value. */
+export const ellipsis = '…';
+
+const name = String.raw`[\w.-]+`;
+const path = String.raw`[\w./~@+-]+`;
+const image = String.raw`[\w./:@-]+`;
+/** A key in a stack file with its parents: `services.web.ports.0`. */
+const key = String.raw`(?:\(root\)|(?:services|networks|volumes|secrets|configs|version)[\w./[\]-]*)`;
+const type = '(?:string|number|integer|boolean|mapping|list|null)';
+
+const patterns = (lines: string): RegExp[] =>
+  lines
+    .trim()
+    .split('\n')
+    .map((line) => new RegExp(`^[\\s"():;,.]*(?:${line.trim()})`));
+
+/** Phrases that may be followed by another phrase. One regular expression per line; the first match is used. */
+const phrases = [
+  // The YAML parser.
+  ...patterns(String.raw`
+    yaml(?=:)|line \d+|unmarshal errors|top-level object must be a mapping
+    mapping key "${name}" already defined at line \d+
+    (?:did|could) not find expected (?:key|node content|'.'(?: indicator)?|<document start>|comment or line break)
+    did not find expected (?:alphabetic or numeric character|whitespace(?: or line break)?|hexdecimal number|tag URI)
+    (?:mapping (?:values|keys)|block sequence entries) are not allowed in this context|control characters are not allowed
+    found a tab character (?:that violates indentation|where an indentation space is expected)
+    found (?:character that cannot start any token|unknown escape character|unexpected (?:end of stream|document indicator))
+    map merge requires map or sequence of maps as the value
+  `),
+  // The client, while it reads a stack file.
+  ...patterns(String.raw`
+    Additional property ${name} is not allowed|(?:type|soft|hard|version) is required
+    must be a ${type}(?:(?:,| or) ${type})*|must be one of the following: "start-first", "stop-first"
+    Does not match format '\w+'|Must be greater than or equal to \d+|array items\[\d+,\d+\] must be unique
+    Must validate one and only one schema \(oneOf\)
+    unsupported Compose file version: [\d.]+|version mismatched between two composefiles : [\d.]+ and [\d.]+
+    Compose file contains unsupported options|Configuration contains forbidden properties
+    extends: Support for .extends. is not implemented yet
+    (?:cpu_quota|cpu_shares|cpuset|mem_limit|memswap_limit): Set resource limits using deploy\.resources
+    volume_driver: Instead of setting the volume driver .*|volumes_from: To share a volume between services.*
+    Ignoring unsupported options: [a-z_, ]+|Ignoring deprecated options
+    container_name: Setting the container name is not supported|expose: Exposing ports is unnecessary .*
+    time="[\dTZ:-]+" level=warning msg="(?:ignoring IP-address |\w+ ${name}: \w+\.external\.name is deprecated ).*
+    decoding failed due to the following error\(s\)|error while interpolating ${key}
+    invalid image reference for service ${name}|no image specified|invalid reference format
+    repository name \(${path}\) must be lowercase
+    undefined (?:network|volume|secret|config) "${name}"|open ${path}: no such file or directory
+    replicas can only be used with replicated or replicated-job mode|test and disable can't be set at the same time
+    volume type must be volume, bind, tmpfs, npipe, or cluster|\w+ options are incompatible with type \w+
+    invalid \w+ source, source (?:cannot|must) be empty|field Source must not be empty
+    conflicting parameters "external" and "\w+" specified for volume "${name}"
+    \w+\.(?:external\.name|driver) and \w+\.(?:name|file) conflict; only use \w+\.\w+
+    network "${name}" is declared as external, but
+    could not be found\. You need to create a swarm-scoped network before the stack is deployed
+    it is not in the right scope: "\w+" instead of "swarm"
+    (?:secret|config|network)s? not found: ${name}(?:, ${name})*|(?:service|network|volume|secret|config) ${name}(?=:)
+    ${key}(?= (?:must|Must|Additional|Does not|array|\w+ is required|services\.))
+  `),
+  // The daemon, when it gets the stack.
+  ...patterns(String.raw`
+    failed to (?:create|update) (?:service|network|secret|config) ${name}|Error response from daemon|rpc error: code = \w+ desc =
+    image ${image} could not be accessed on a registry to record\s+its digest\.[^]*?versions of the image
+    constraint expected one operator from ==, !=|invalid (?:RestartCondition|resolution mode): "${name}"
+    unrecognized update (?:failure action|order) ${name}
+    only updates to Labels are allowed|network with name ${name} already exists
+    port '\d+' is already in use by service '${name}' \(\w+\) as (?:a host-published|an ingress) port
+    name must be (?:valid as a DNS name component|63 characters or fewer)|Jobs may not have an update config
+    more than \d+ tasks of a service are not emulated by Swarmbox
+    invalid (?:cpu|memory) value [\d.e-]+: Must be at least [\w.]+|TaskSpec: [a-z-]+ cannot be negative
+    ContainerSpec: (?:duplicate mount point: ${path}|\w+ in HealthConfig cannot be (?:negative|less than 1ms))
+    EndpointSpec: (?:duplicate published ports provided|port published with ingress mode can't be used with dnsrr mode)
+    \w+ references '${name}' and '${name}' have a conflicting target: '${path}'
+  `),
+  // Tasks that don't run.
+  ...patterns(String.raw`
+    no task|(?:New|Pending|Assigned|Accepted|Preparing|Ready|Starting|Running|Complete|Failed|Shutdown|Rejected) [\w ]+ ago$
+    no suitable node|max replicas per node limit exceed|\d+ nodes? not available for new tasks
+    (?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform) on \d+ nodes?
+    host-mode port already in use on \d+ nodes?|No such image: ${image}
+    invalid mount config for type "\w+"|bind source path does not exist: ${path}
+    invalid mount (?:target|source), must be an absolute path: (?:\w:)?${path}
+    starting container failed|failed to create task for container|failed to create shim task|OCI runtime create failed
+    runc create failed|unable to start container process|error during container init
+    dockerexec: unhealthy container
+  `),
+];
+
+/** Phrases that introduce a value or a program's output. Whatever follows them is hidden. */
+const openings = patterns(String.raw`
+  unknown anchor |cannot decode |invalid map key: |invalid interpolation format for ${key}: |failed to cast to expected type:\s
+  invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid (?:spec|size): )?|invalid spec: |Unknown mode:\s
+  unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
+  task: non-zero exit \(-?\d+\)(?:: dockerexec: unhealthy container)?"?(?: \()?|unhealthy container \(
+`);
+
+/** Fixed explanations, which are still shown when they occur in the hidden part. */
+const explanations = [
+  '; you may need to escape any $ with another $',
+  ' contains whitespaces',
+  ': too many colons',
+  ': empty section between colons',
+  ': executable file not found in $PATH',
+  ': no such file or directory',
+  ': permission denied',
+  ': no matching entries in passwd file',
+  ' Database is uninitialized and superuser password is not specified',
+  ' Database is uninitialized and password option is not specified',
+  ' is missing a value',
+];
+
+const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>
+  candidates.map((pattern) => pattern.exec(text)?.[0]).find((match) => match !== undefined);
+
+/** A message from Docker or from a task, without anything that could be a free-form value. */
+export function hideValuesIn(message: string): string {
+  let known = 0;
+  for (let phrase = matchOf(phrases, message); phrase; phrase = matchOf(phrases, message.slice(known)))
+    known += phrase.length;
+  const unknown = message.slice(known);
+  known += (matchOf(openings, unknown) ?? /^[\s"():;,.]*$|^[:\s]*/.exec(unknown)?.[0] ?? '').length;
+  const [shown, hidden] = [message.slice(0, known), message.slice(known)];
+  if (hidden === '') return shown;
+  const explanation = explanations.find((each) => hidden.includes(each)) ?? '';
+  const isInQuotes = shown.lastIndexOf('"') === 0;
+  return `${shown}${ellipsis}${explanation}${shown.endsWith('(') ? ')' : isInQuotes ? '"' : ''}`;
+}

@@ -1,0 +1,106 @@
+import { isMap, isNode, isScalar, isSeq, LineCounter, parse, parseDocument, stringify } from 'yaml';
+import { isPlain, type Plain } from '../../lab/checks.ts';
+import { leftOut } from '../../twin/index.ts';
+import type { ServiceContent, StackContent } from '../stack-content.ts';
+import type { Upload } from '../stage.ts';
+import { documentOf } from '../supply/index.ts';
+import { allowed, environmentOf, fieldOf, healthTest, keep, labels, type AllowList } from './allow-list.ts';
+import { ellipsis } from './messages.ts';
+
+/* The parts of a stack file that a report may contain. `imported-swarm.ts` must keep the same parts of a service's spec. */
+
+const service: AllowList = {
+  ...keep(`image ports volumes configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
+    cap_add cap_drop ulimits isolation`),
+  deploy: {
+    ...keep('mode replicas endpoint_mode update_config rollback_config restart_policy resources placement'),
+    labels,
+  },
+  healthcheck: { ...keep('disable interval timeout retries start_period start_interval'), test: healthTest },
+  logging: keep('driver'),
+  networks: { '*': keep('aliases') },
+  labels,
+};
+
+const stackFile: AllowList = {
+  version: true,
+  services: { '*': service },
+  networks: { '*': { ...keep('name external driver internal attachable ipam'), labels } },
+  volumes: { '*': { ...keep('name external driver'), labels } },
+  configs: { '*': { ...keep('name external file'), labels } },
+  secrets: { '*': { ...keep('name external file driver'), labels } },
+};
+
+/** What replaces a service's environment and command. */
+function replacements({ environment = {}, secrets = [], command, entrypoint, deploy }: ServiceContent): Plain {
+  const variables = Object.entries(environment).map(([name, value]) => [name, value ?? ''] as const);
+  const files = secrets.map(({ source, target = source }) => target);
+  const hasCommand = (command?.length ?? 0) + (entrypoint?.length ?? 0) > 0;
+  return {
+    environment: Object.fromEntries(environmentOf(variables, files)),
+    // The image's default command runs instead. If that is a shell, a terminal keeps it from exiting.
+    ...(hasCommand && !deploy?.mode?.endsWith('job') ? { tty: true, stdin_open: true } : {}),
+  };
+}
+
+/**
+ * Undoes the sorting of `docker stack config`. The lab creates services in the order of their files, and that order decides
+ * which nodes they get.
+ */
+function inOriginalOrder(file: Plain, { files }: Upload['stack']): Plain {
+  const originals = files.map(({ text }): unknown => documentOf(text)?.toJS()).filter(isPlain);
+  const sections = Object.entries(file).map(([key, section]): [string, unknown] => {
+    if (!isPlain(section)) return [key, section];
+    const order = originals.flatMap(({ [key]: original }) => (isPlain(original) ? Object.keys(original) : []));
+    return [key, Object.fromEntries(Object.entries(section).sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)))];
+  });
+  return Object.fromEntries(sections);
+}
+
+/**
+ * A stack file that deploys the same services without their free-form values.
+ *
+ * @param changed services that must restart because a hidden value has changed. They get an extra label.
+ */
+export function publicStackFile({ printed, stack }: Upload, changed: readonly string[]): string {
+  if (printed === '') return '# Docker refused this file. It is left out because it may contain passwords.\n';
+  const content = parse(printed) as StackContent;
+  const file = allowed(stackFile, content) as { readonly services?: Readonly<Record<string, { labels?: Plain }>> };
+  const services = Object.entries(content.services ?? {}).map(([name, original]): [string, Plain] => {
+    const kept = file.services?.[name];
+    const marker = changed.includes(name) ? { labels: { ...kept?.labels, [leftOut]: 'changed' } } : {};
+    return [name, { ...kept, ...replacements(original), ...marker }];
+  });
+  const ordered = inOriginalOrder({ ...file, services: Object.fromEntries(services) }, stack);
+  const text = stringify(ordered, { version: '1.1', lineWidth: 0 });
+  return `# Free-form values are left out.\n${text.replaceAll('$', () => '$$')}`;
+}
+
+/**
+ * The first key or list item on a line of a stack file, with its value if that is allowed and never with a comment.
+ * Undefined if there is nothing to show, or if syntax errors make it impossible to tell keys from values.
+ */
+export function excerptOf(text: string, line: number): string | undefined {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
+  if (document.errors.length > 0) return undefined;
+  const isOnLine = (node: unknown): boolean => isNode(node) && lineCounter.linePos(node.range?.[0] ?? 0).line === line;
+  const shown = (node: unknown, list: AllowList | undefined): string =>
+    list === true && isScalar(node) ? text.slice(node.range?.[0], node.range?.[1]) : ellipsis;
+  function* excerpts(node: unknown, list: AllowList | undefined): Generator<string> {
+    if (isSeq(node) && list === true)
+      for (const item of node.items) {
+        if (isScalar(item) && isOnLine(item)) yield `- ${shown(item, list)}`;
+        yield* excerpts(item, list);
+      }
+    if (isMap(node) && list !== undefined)
+      for (const { key, value } of node.items) {
+        if (!isScalar(key)) continue;
+        const inner = fieldOf(list, String(key.value));
+        if (isOnLine(key)) yield `${String(key.value)}:${isOnLine(value) ? ` ${shown(value, inner)}` : ''}`;
+        yield* excerpts(value, inner);
+      }
+  }
+  const [first] = excerpts(document.contents, stackFile);
+  return first;
+}
