@@ -1,4 +1,13 @@
-import { ask, changed, defineLesson, ready, role, type Question, type Text } from '../../src/lessons/index.ts';
+import {
+  ask,
+  changed,
+  confirmed,
+  defineLesson,
+  ready,
+  role,
+  type Question,
+  type Text,
+} from '../../src/lessons/index.ts';
 
 const join = 'docker swarm join --token {worker-token} 192.168.99.101:2377';
 const joinAsManager = 'docker swarm join --token {manager-token} 192.168.99.101:2377';
@@ -316,7 +325,7 @@ export default defineLesson({
         ko: '노드 3대는 그대로 두고 워커 참가 토큰만 교체해요.',
         en: 'Replace the worker join token without losing a node.',
       },
-      checks: [changed('workerToken'), ready(3)],
+      checks: [changed('workerToken'), confirmed(ready(3))],
       hint: {
         ko: '`docker swarm join-token --help`에서 토큰을 교체하는 옵션을 찾아보세요.',
         en: 'Which option in `docker swarm join-token --help` replaces a token?',

@@ -1,4 +1,16 @@
-import { both, conv, defineLesson, evicted, on, only, pending, running, seen, spec } from '../../src/lessons/index.ts';
+import {
+  both,
+  conv,
+  defineLesson,
+  evicted,
+  moved,
+  on,
+  only,
+  pending,
+  running,
+  seen,
+  spec,
+} from '../../src/lessons/index.ts';
 import { predictions } from './predictions.ts';
 
 /** A tool that manages the swarm through the API of the engine on its node. */
@@ -187,7 +199,7 @@ export default defineLesson({
         ko: '`disk=ssd` 라벨을 다른 노드로 옮겨 `cache`도 옮겨지게 해요.',
         en: 'Move the label `disk=ssd` to another node, so that `cache` moves too.',
       },
-      checks: [conv('cache', 1), evicted('cache')],
+      checks: [conv('cache', 1), evicted('cache'), moved('cache')],
       hint: {
         ko: '`docker node update`의 `--label-rm`으로 라벨을 지울 수 있어요.',
         en: '`docker node update --label-rm` removes a label.',

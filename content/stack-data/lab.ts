@@ -251,8 +251,9 @@ export default defineLesson({
         { actions: ['docker service rm shop_web'], unmet: noSvc('shop_redis').name },
         {
           actions: [
-            'docker stack rm --detach=false shop',
+            'docker service rm shop_redis',
             'sleep 15; for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h docker volume rm -f shop_data; done',
+            'docker stack rm shop',
           ],
           unmet: volumes('shop_data', '>=', 1).name,
         },

@@ -1,4 +1,5 @@
 import {
+  confirmed,
   conv,
   defineLesson,
   each,
@@ -123,7 +124,7 @@ export default defineLesson({
         ko: '매니저 한 대의 상태를 `swarm-worker1`의 `/backup/swarm.tgz`에 저장해요.',
         en: 'Save the state of a manager as `/backup/swarm.tgz` on `swarm-worker1`.',
       },
-      checks: [saved, managers(3), noGap],
+      checks: [saved, confirmed(managers(3)), noGap],
       hint: {
         ko: '엔진을 멈추고 `/var/lib/docker/swarm`을 묶은 다음, 엔진을 다시 시작하고 파일을 옮겨요.',
         en: 'Stop the engine, pack `/var/lib/docker/swarm`, start the engine again, and copy the archive.',

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { begin, perform } from '../../src/lessons/index.ts';
 import { outputsOf } from '../../src/lessons/outputs.ts';
+import { attempt } from './attempt.ts';
 import { lessons } from './lessons.ts';
 import { allHold, labAt, rulesFor, runWork, second, solveStep, checkResults } from './lesson-lab.ts';
 
-/* Checks that alternatives solve a step, near misses do not, and claims about outputs are true. */
+/* Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. */
 
 describe.each(lessons)('$lesson.id', ({ lesson }) => {
   describe.each(lesson.steps)('$id', (step) => {
@@ -27,8 +28,8 @@ describe.each(lessons)('$lesson.id', ({ lesson }) => {
       'is not solved by the near miss $actions',
       async ({ actions, unmet, message, diagnosis }) => {
         const lab = await labAt(lesson, step);
-        const results = await runWork(lab.run(perform(lesson, actions, 'miss', lab.view)));
-        await runWork(lab.advance(20 * second));
+        const { results, solved } = await attempt(lab, lesson, actions, 20);
+        expect(solved, 'solved at some moment').toBe(false);
         const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
         expect(verdict?.met).toBe(false);
         if (message) expect(verdict?.message).toEqual(message);

@@ -9,6 +9,7 @@ import {
   type Step,
 } from '../../src/lessons/index.ts';
 import type { LocalLab } from '../../src/lessons/local-lab.ts';
+import { attempt } from './attempt.ts';
 import { challenges } from './challenges.ts';
 import { allHold, checkResults, labAt, rulesFor, runWork, second, solveStep } from './lesson-lab.ts';
 import { sentences, withoutCode } from './lesson-text.ts';
@@ -82,10 +83,8 @@ describe.each(challenges)('$id', (challenge) => {
     'is not solved by the near miss $actions',
     async ({ actions, unmet, message, diagnosis }) => {
       const lab = await labAt(lesson, step);
-      const results = await runWork(lab.run(perform(lesson, actions, 'miss', lab.view)));
-      let solved = false;
-      await runWork(lab.advance(60 * second, () => (solved ||= lab.tracker.standing.met)));
-      expect(solved).toBe(false);
+      const { results, solved } = await attempt(lab, lesson, actions, 60);
+      expect(solved, 'solved at some moment').toBe(false);
       const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
       expect(verdict?.met).toBe(false);
       if (message) expect(verdict?.message).toEqual(message);

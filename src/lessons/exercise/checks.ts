@@ -98,6 +98,7 @@ export const checks: Readonly<Record<string, readonly [make: MakeCheck, values: 
   off: [predicates.off, 'host'],
   halted: [predicates.halted, 'host'],
   managers: [predicates.managers, 'n op?'],
+  confirmed: [predicates.confirmed, 'check'],
   leader: [fixed(predicates.leader), ''],
   noLeader: [fixed(predicates.noLeader), ''],
   otherLeader: [predicates.otherLeader, 'host'],

@@ -15,6 +15,10 @@ export const messages = {
     '{what} of {H} is {have}; it should be {want}.',
   ),
   ready: text('Ready 노드가 {have}대예요. {n}대가 필요해요.', 'Ready nodes: {have} of {n}.'),
+  unnoticed: text(
+    '{H|이/가} 아직 목록에는 정상으로 나오지만, 엔진이 멈췄거나 스웜을 떠났어요.',
+    '{H} still looks fine in the list, but its engine has stopped or it has left the swarm.',
+  ),
   missing: text('서비스 {S|이/가} 없어요.', 'Service {S} does not exist.'),
   present: text('서비스 {S|이/가} 아직 있어요.', 'Service {S} still exists.'),
   mode: text('{S}의 모드가 {have|이에요/예요}.', 'The mode of {S} is {have}.'),

@@ -66,6 +66,28 @@ export function managers(n: number, operator: Comparison = '='): Predicate {
   });
 }
 
+/**
+ * The predicate holds, and not only because the managers have yet to notice that a node has stopped or left. It keeps its name
+ * and words.
+ */
+export function confirmed(predicate: Predicate): Predicate {
+  return {
+    ...predicate,
+    begin: (start) => {
+      const judge = predicate.begin(start);
+      return (moment) => {
+        const verdict = judge(moment);
+        const gone = nodesOf(moment.now).find(({ id, hostname, state, reachability }) => {
+          const host = moment.now.hosts[hostname];
+          const isThere = host?.powered && host.engine === 'running' && host.swarm.nodeId === id;
+          return !isThere && (state === 'ready' || reachability === 'reachable');
+        });
+        return verdict.met && gone ? unmet(messages.unnoticed, { H: gone.hostname }) : verdict;
+      };
+    },
+  };
+}
+
 /** The swarm has a leader. */
 export const leader: Predicate = stateless('leader', (now) => (now.swarm?.leader ? met : unmet(messages.noLeader)));
 
