@@ -2,12 +2,15 @@ import {
   behind,
   conv,
   defineLesson,
-  lost,
+  img,
   mounted,
   only,
   redirects,
+  released,
   stable,
   tellsCaller,
+  underLoad,
+  viaVip,
   type Action,
   type Command,
 } from '../../src/lessons/index.ts';
@@ -46,6 +49,8 @@ const addLabels = (port: boolean): string =>
 
 const proxy = 'front_proxy';
 const viaDoor = behind(proxy, 'site_shop').name;
+/** The proxy may use the addresses of stopped tasks until it reads them again. */
+const noneLost = released('site_shop', 15, proxy);
 
 export default defineLesson({
   id: 'front-door',
@@ -252,18 +257,20 @@ export default defineLesson({
       id: 'release',
       title: { ko: '요청을 놓치지 않고 배포해요', en: 'Release without losing a request' },
       goal: {
-        ko: '요청이 오는 동안 `shop`을 1.1로 바꾸고, 하나도 놓치지 않아요.',
-        en: 'Update `shop` to 1.1 under load, without a failed request.',
+        ko: '요청을 VIP로 보내면서 `shop`을 1.1로 바꾸고, 하나도 놓치지 않아요.',
+        en: 'Update `shop` to 1.1 under load, via its VIP, losing no request.',
       },
       checks: [
         conv('site_shop', 2),
-        behind(proxy, 'site_shop', 443, 'web 1.0'),
-        behind(proxy, 'site_shop', 443, 'web 1.1'),
-        lost(proxy),
+        img('site_shop', 'demo/web:1.1'),
+        // Without the label, a few requests can get through by luck.
+        viaVip(proxy, 'site_shop'),
+        underLoad('site_shop', proxy),
+        noneLost,
       ],
       hint: {
-        ko: '라벨을 배포하고 15초가 지난 뒤에 업데이트하세요. 놓친 요청이 있으면 단계를 처음부터 다시 해요.',
-        en: 'Deploy the label, and wait 15 seconds before the update. If a request got lost, start the step again.',
+        ko: '라벨을 배포하고 15초가 지난 뒤에 업데이트하세요. 이미 1.1이라면 요청을 보내면서 `--force`로 다시 업데이트하세요.',
+        en: 'Deploy the label, and wait 15 seconds before the update. If `shop` is already on 1.1, send requests again and repeat the update with `--force`.',
       },
       solution: [
         write('site.yml', site({ shop: 'service', blogPort: true, balanced: true })),
@@ -283,8 +290,8 @@ export default defineLesson({
         ],
       ],
       nearMisses: [
-        { actions: [guest(requests), release, 'sleep 10'], unmet: `lost(${proxy})=0` },
-        { actions: [release], unmet: behind(proxy, 'site_shop', 443, 'web 1.0').name },
+        { actions: [guest(requests), release, 'sleep 10'], unmet: noneLost.name },
+        { actions: [release], unmet: underLoad('site_shop', proxy).name },
       ],
       outputs: { label: { run: 'grep lbswarm site.yml' } },
       predictions: { 'old-addresses': predictions.oldAddresses },

@@ -5,8 +5,8 @@ import {
   defineLesson,
   has,
   img,
-  lost,
   never,
+  released,
   running,
   spec,
   upd,
@@ -345,7 +345,7 @@ export default defineLesson({
         img('solo', 'demo/web:1.1'),
         spec('solo', 'update.order', '=', 'start-first'),
         by('solo', 2),
-        lost('solo'),
+        released('solo'),
       ],
       hint: {
         ko: '`--update-order`로 새 태스크를 먼저 띄우게 할 수 있어요.',
@@ -373,7 +373,7 @@ export default defineLesson({
             { host: 'swarm-worker1', line: requestsInBackground },
             'docker service update --image demo/web:1.1 solo',
           ],
-          unmet: 'lost(solo)=0',
+          unmet: released('solo').name,
         },
         {
           actions: [

@@ -8,7 +8,6 @@ import {
   defineLesson,
   http,
   img,
-  lost,
   mounted,
   node,
   noPasswordInEnv,
@@ -18,6 +17,7 @@ import {
   pinned,
   probes,
   ready,
+  released,
   spec,
   together,
   unaltered,
@@ -347,7 +347,7 @@ export default defineLesson({
         spec('app_vote', 'update.failureAction', '=', 'rollback'),
         conv('app_vote'),
         by('app_vote', 2),
-        lost('app_vote'),
+        released('app_vote'),
       ],
       hint: {
         ko: '`vote`에 헬스 체크를 추가하고, `start-first`로 새 태스크를 먼저 시작하세요.',
@@ -363,7 +363,7 @@ export default defineLesson({
       nearMisses: [
         {
           actions: [requestsInBackground, writeFile(afterFile), deploy],
-          unmet: 'lost(app_vote)=0',
+          unmet: released('app_vote').name,
         },
         {
           actions: [writeFile(releaseFile.replace('wget -qO- http://127.0.0.1/', 'exit 0')), deploy],

@@ -13,6 +13,7 @@ export * from './pending.ts';
 export * from './pinned.ts';
 export * from './placement.ts';
 export * from './proxies.ts';
+export * from './releases.ts';
 export { by, differ, http, lost, turnedAway } from './requests.ts';
 export * from './services.ts';
 export * from './slots.ts';

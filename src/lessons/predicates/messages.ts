@@ -110,6 +110,27 @@ export const messages = {
   notAsked: text('{S}에서 {name|으로/로} 보낸 요청이 아직 없어요.', 'No request from {S} to {name} yet.'),
   answeredBy: text('지금까지 응답한 {S}의 태스크가 {d}개예요.', 'Tasks of {S} that have answered so far: {d}.'),
   lost: text('{S}에 보낸 요청 {have}개가 실패했어요.', 'Failed requests to {S}: {have}.'),
+  lostInRelease: text(
+    '{S|을/를} 업데이트하면서 요청 {have}개가 실패했어요. 원인을 고치고 다시 업데이트하면 실패 횟수가 초기화돼요.',
+    'Failed requests in the last update of {S}: {have}. Fix the cause and update again to start a new count.',
+  ),
+  releasing: text('{S}의 업데이트가 아직 끝나지 않았어요.', "The update of {S} hasn't finished yet."),
+  watching: text(
+    '업데이트가 끝났어요. 뒤늦게 실패하는 요청이 없는지 {n}초 더 지켜볼게요.',
+    'The update is over. Watching for late failures for another {n} s.',
+  ),
+  untried: text(
+    '{S}의 업데이트를 시작한 뒤로 응답을 받은 요청이 없어요.',
+    'No request has been answered since the update of {S} began.',
+  ),
+  noLoad: text(
+    '{S|을/를} 업데이트하는 동안 응답을 받은 요청이 없어요. 요청을 보내면서 업데이트하세요.',
+    'No request was answered during the update of {S}. Keep requests coming while you update.',
+  ),
+  notViaVip: text(
+    '{P|이/가} 아직 {S}의 VIP로 요청을 보내지 않아요.',
+    "{P} isn't sending requests to the virtual IP of {S} yet.",
+  ),
   samePage: text(
     '{S}의 태스크들이 모두 같은 페이지로 응답했어요.',
     'All tasks of {S} have answered with the same page.',

@@ -1,4 +1,5 @@
 import type { RequestView, View } from '../../lab/index.ts';
+import { serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 import { watchRequests } from './requests.ts';
@@ -53,6 +54,23 @@ export const tellsCaller = (P: string, S: string): Predicate =>
       ? met
       : unmet(messages.callerUnknown, { S }),
   );
+
+/** The latest request that the proxy passed to `S` went to its virtual IP, not to the address of a task. */
+export const viaVip = (P: string, S: string): Predicate => ({
+  name: `viaVip(${P},${S})`,
+  begin: (start) => {
+    let last = start.requests.at(-1)?.id ?? -1;
+    let holds = false;
+    return ({ now }) => {
+      const addresses = Object.values(serviceNamed(now, S)?.virtualIps ?? {}).map((each) => each.split('/')[0]);
+      for (const { id, from, to, taskId } of now.requests)
+        if (id > last && serviceOf(now, now.containers[from]?.taskId) === P && serviceOf(now, taskId) === S)
+          holds = addresses.includes(to);
+      last = now.requests.at(-1)?.id ?? last;
+      return holds ? met : unmet(messages.notViaVip, { P, S });
+    };
+  },
+});
 
 /** A request to port 80 of the proxy was answered with a redirect. */
 export const redirects = (P: string): Predicate =>

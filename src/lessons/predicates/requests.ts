@@ -49,13 +49,22 @@ export function by(S: string, d: number): Predicate {
   });
 }
 
-/** No request to a published port of the service has failed, or was answered with an error of the server. */
+/** Whether a request got no answer, or an error of the server. */
+export const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outcome !== 'answered' || status >= 500;
+
+/** The requests that went to a published port of the service. */
+export function toPublishedPorts(requests: readonly RequestView[], now: View, S: string): RequestView[] {
+  const ports = (serviceNamed(now, S)?.ports ?? []).map((each) => each.PublishedPort);
+  return requests.filter(({ port }) => ports.includes(port));
+}
+
+/**
+ * No request to a published port of the service has failed, or was answered with an error of the server. For updates, use
+ * `released`: this holds until the first failure, and never again after it.
+ */
 export function lost(S: string): Predicate {
   return watchRequests(`lost(${S})=0`, (since, now) => {
-    const ports = (serviceNamed(now, S)?.ports ?? []).map((each) => each.PublishedPort);
-    const have = since.filter(
-      ({ outcome, status = 0, port }) => (outcome !== 'answered' || status >= 500) && ports.includes(port),
-    ).length;
+    const have = toPublishedPorts(since, now, S).filter(hasFailed).length;
     return have === 0 ? met : unmet(messages.lost, { S, have });
   });
 }

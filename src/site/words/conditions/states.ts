@@ -12,6 +12,27 @@ export const stateRows: readonly ConditionRow[] = [
     }),
   ],
   [
+    /^released\(([^,]+),.+\)$/,
+    (s) => ({
+      ko: `${code(s)}의 업데이트가 실패한 요청 없이 끝남`,
+      en: `The update of ${code(s)} has ended without a failed request`,
+    }),
+  ],
+  [
+    /^underLoad\(([^,]+),.+\)$/,
+    (s) => ({
+      ko: `${withParticle(s, object)} 업데이트하는 동안 요청이 들어옴`,
+      en: `Requests came in during the update of ${code(s)}`,
+    }),
+  ],
+  [
+    /^viaVip\(([^,]+),(.+)\)$/,
+    (proxy, s) => ({
+      ko: `${withParticle(proxy, subject)} ${code(s)}의 VIP로 요청을 전달`,
+      en: `${code(proxy)} sends requests to the virtual IP of ${code(s)}`,
+    }),
+  ],
+  [
     /^healthy\((.+)\)>=(\d+)$/,
     (s, n) => ({
       ko: `헬스 체크를 통과한 ${code(s)}의 태스크 ${n}개 이상`,

@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { site } from '../../content/front-door/files.ts';
+import { asCommand, type Action, type Lesson, type Step } from '../../src/lessons/index.ts';
+import { attempt } from './attempt.ts';
+import { labAt } from './lesson-lab.ts';
+import { lessons } from './lessons.ts';
+
+/* Checks that steps about releases without downtime pass no wrong release at any moment, and allow another try. */
+
+function stepOf(lessonId: string, stepId: string): { lesson: Lesson; step: Step; requests: Action } {
+  const { lesson } = lessons.find((each) => each.lesson.id === lessonId)!;
+  const step = lesson.steps.find(({ id }) => id === stepId)!;
+  return { lesson, step, requests: step.solution.find((action) => asCommand(lesson, action)?.line.endsWith('&'))! };
+}
+
+/** The messages of the checks that do not hold. */
+const missing = ({ tracker }: Awaited<ReturnType<typeof labAt>>): string =>
+  tracker.standing.verdicts.flatMap(({ message }) => message?.en ?? []).join('\n');
+
+describe('front-door', () => {
+  const { lesson, step, requests } = stepOf('front-door', 'release');
+  const release = 'docker service update --image demo/web:1.1 site_shop';
+  const label = 'docker service update -q --label-add traefik.swarm.lbswarm=true site_shop';
+  const ask = 'curl --cacert site.crt https://shop.lab.test';
+
+  // The proxy reads the addresses every 15 seconds, so the outcome depends on when the update begins.
+  it.each([3, 8, 13])('fails a release without the label after %i s, then passes the solution', async (wait) => {
+    const lab = await labAt(lesson, step, `seed ${wait}`);
+    expect((await attempt(lab, lesson, [`sleep ${wait}`, requests, 'sleep 1', release], 40)).solved).toBe(false);
+    expect(missing(lab)).toMatch(/Failed requests/);
+    expect((await attempt(lab, lesson, step.solution, 20)).solved).toBe(true);
+  });
+
+  it('passes a failed release only once it is repeated under load', async () => {
+    const lab = await labAt(lesson, step);
+    const again = 'docker service update --force site_shop';
+    expect((await attempt(lab, lesson, [requests, release, label, 'sleep 30', ask], 20)).solved).toBe(false);
+    expect((await attempt(lab, lesson, [again, ask], 20)).solved).toBe(false);
+    expect((await attempt(lab, lesson, [requests, again], 20)).solved).toBe(true);
+  });
+
+  it('does not take the way back to 1.0 for the release', async () => {
+    const lab = await labAt(lesson, step);
+    const content = site({ shop: 'service', blogPort: true, balanced: true });
+    const write: Action = { type: 'file.write', host: 'swarm-manager', path: '/root/site.yml', content };
+    const back = [write, requests, 'docker stack deploy -c site.yml site'];
+    expect((await attempt(lab, lesson, [requests, release, label, 'sleep 30', ...back], 40)).solved).toBe(false);
+  });
+
+  it('fails a release without the label whose requests miss the gap', async () => {
+    const lab = await labAt(lesson, step);
+    expect((await attempt(lab, lesson, [`${release} -d; ${ask}`, 'sleep 30', ask], 20)).solved).toBe(false);
+  });
+});
+
+describe.each([
+  {
+    name: 'rolling-updates',
+    id: 'no-gap',
+    wrong: ['docker service update --image demo/web:1.1 solo'],
+    right: ['docker service update --update-order start-first --force solo'],
+  },
+  {
+    name: 'health-checks',
+    id: 'safe-release',
+    wrong: [
+      'docker service update --update-parallelism 2 --update-failure-action rollback --image demo/web:2.0-sick web',
+    ],
+    right: [
+      'docker service update --update-order start-first --update-failure-action rollback --image demo/web:2.0-sick web',
+    ],
+  },
+  {
+    name: 'voting-app',
+    id: 'release',
+    wrong: ['docker service update --image dockersamples/examplevotingapp_vote:after app_vote'],
+    right: stepOf('voting-app', 'release').step.solution.slice(1),
+  },
+])('$name', ({ name, id, wrong, right }) => {
+  const { lesson, step, requests } = stepOf(name, id);
+
+  it('fails a release with a gap, then passes one without', async () => {
+    const lab = await labAt(lesson, step);
+    expect((await attempt(lab, lesson, [requests, ...wrong], 30)).solved).toBe(false);
+    expect(missing(lab)).toMatch(/Failed requests/);
+    expect((await attempt(lab, lesson, [requests, ...right], 30)).solved).toBe(true);
+  });
+});
+
+it('health-checks: does not take another update for the release that failed', async () => {
+  const { lesson, step, requests } = stepOf('health-checks', 'safe-release');
+  const lab = await labAt(lesson, step);
+  const sick = 'docker service update --update-parallelism 2 --image demo/web:2.0-sick web';
+  const byHand = [requests, sick, 'docker service rollback web', 'sleep 30'];
+  const other = [requests, 'docker service update --update-order start-first --force web'];
+  expect((await attempt(lab, lesson, [...byHand, ...other], 20)).solved).toBe(false);
+});
