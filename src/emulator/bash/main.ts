@@ -1,5 +1,5 @@
 import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
-import { load, type Co, type Part } from '../sim/index.ts';
+import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
 import { takeOptions } from './builtins/options.ts';
 import { Editor, type Outcome } from './editor/editor.ts';
 import { oneLine, remember } from './editor/history.ts';
@@ -136,8 +136,13 @@ class Prompt {
   }
 
   *#complete(text: string, cursor: number): ReturnType<typeof Language.complete> {
-    const { complete } = yield* this.#load();
-    return yield* complete(this.#sh, text, cursor);
+    try {
+      const { complete } = yield* this.#load();
+      return yield* complete(this.#sh, text, cursor);
+    } catch (error) {
+      if (!(error instanceof NotLoaded)) throw error;
+      return { start: cursor, candidates: [] };
+    }
   }
 
   /** Runs commands until `exit` or the end of input; returns the shell's status. */
@@ -160,9 +165,11 @@ class Prompt {
       try {
         text = yield* this.#readCommand();
       } catch (error) {
-        if (!(error instanceof Interrupted)) throw error;
-        yield* write(this.#io, 2, '\n');
-        sh.status = 130;
+        if (error instanceof NotLoaded) yield* this.#notLoaded(error);
+        else if (error instanceof Interrupted) {
+          yield* write(this.#io, 2, '\n');
+          sh.status = 130;
+        } else throw error;
         continue;
       }
       if (text === undefined) {
@@ -177,8 +184,18 @@ class Prompt {
   }
 
   *#runText(text: string, label: string): Co<void> {
+    yield* this.#guard(() => this.#interpret(text, label));
+  }
+
+  *#interpret(text: string, label: string): Co<number> {
     const { runText } = yield* this.#load();
-    yield* this.#guard(() => runText(this.#sh, text, this.#io, label));
+    return yield* runText(this.#sh, text, this.#io, label);
+  }
+
+  /** Reports missing code as any other program would, but keeps the shell running. */
+  *#notLoaded(error: NotLoaded): Co<void> {
+    yield* complain(this.#sh, this.#io, error.message);
+    this.#sh.status = 70;
   }
 
   *#runCommand(text: string): Co<void> {
@@ -268,7 +285,8 @@ class Prompt {
       } else if (error instanceof Interrupted && error.signal === 'SIGINT') {
         yield* write(io, 2, '\n');
         sh.status = 130;
-      } else if (!(error instanceof Leave || error instanceof Return)) throw error;
+      } else if (error instanceof NotLoaded) yield* this.#notLoaded(error);
+      else if (!(error instanceof Leave || error instanceof Return)) throw error;
     }
     [sh.loops, sh.tested] = [0, 0];
     sh.deferred = [];

@@ -10,6 +10,7 @@ import {
   ChannelBroken,
   Endless,
   LongText,
+  NotLoaded,
   run,
   sleep,
   wait,
@@ -381,7 +382,12 @@ export class LinuxProcess implements Process, Owner {
           ? [`write error: ${error.message}`, 1]
           : error instanceof PortTaken
             ? [`listen tcp :${error.port}: bind: ${error.message}`, 1]
-            : [error instanceof Endless ? error.message : `internal error: ${String(error)}`, 70];
+            : [
+                error instanceof Endless || error instanceof NotLoaded
+                  ? error.message
+                  : `internal error: ${String(error)}`,
+                70,
+              ];
       yield* this.printError(`${this.argv[0] ?? ''}: ${what}\n`);
       return status;
     }

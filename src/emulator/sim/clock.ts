@@ -235,6 +235,14 @@ export class WaitQueue {
 /** A part of the emulator that is loaded when it is first used: `() => import('./part.ts')`. */
 export type Part<Module> = () => PromiseLike<Module>;
 
+/** Thrown when the code of a part could not be fetched. The message is for the learner. */
+export class NotLoaded extends Error {
+  constructor(cause: unknown) {
+    // Some browsers never repeat a failed import, so that only a reload helps.
+    super("Swarmbox couldn't load this command. Check your connection and try again, or reload the page.", { cause });
+  }
+}
+
 /** Loaded modules, by their part. */
 const fetched = new WeakMap<Part<unknown>, { readonly module: unknown }>();
 
@@ -244,20 +252,20 @@ export function provide<Module>(part: Part<Module>, module: Module): void {
 }
 
 /**
- * Loads a part. Virtual time stops until the driver has awaited the real import. If that fails, this throws its error,
+ * Loads a part. Virtual time stops until the driver has awaited the real import. If that fails, this throws `NotLoaded`,
  * and the next caller tries again. Whether the part was already loaded has no effect on the time and order of later
  * events, so a script gives the same results in every process.
  */
 export function* load<Module>(part: Part<Module>): Co<Module> {
   return yield* wait<Module>((resume, clock) => {
-    let error: { readonly thrown: unknown } | undefined;
+    let error: NotLoaded | undefined;
     if (!fetched.has(part))
       clock.hold({
         start: part,
         resolve: (module) => fetched.set(part, { module }),
-        reject: (thrown) => (error = { thrown }),
+        reject: (thrown) => (error = new NotLoaded(thrown)),
       });
-    clock.soon(() => (error ? resume.error(error.thrown) : resume.value(fetched.get(part)?.module as Module)));
+    clock.soon(() => (error ? resume.error(error) : resume.value(fetched.get(part)?.module as Module)));
     return undefined;
   });
 }

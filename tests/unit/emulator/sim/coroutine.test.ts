@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   Clock,
   load,
+  NotLoaded,
   run,
   sleep,
   wait,
@@ -295,6 +296,6 @@ describe('load', () => {
     for (const hold of opened(clock)) hold.reject(error);
     clock.release();
     clock.advance(5);
-    expect(ends).toEqual([{ ok: false, error }]);
+    expect(ends).toEqual([{ ok: false, error: new NotLoaded(error) }]);
   });
 });
