@@ -28,6 +28,7 @@ export function boot(): void {
   new MutationObserver((_, observer) => {
     if (!frame.querySelector('.xterm-rows')?.textContent.trim()) return;
     observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => (document.documentElement.dataset['prompt'] = '')));
     // The prompt is in the document, but not yet painted: loading the rest now would delay that.
     requestAnimationFrame(() => setTimeout(endStart));
   }).observe(frame, { childList: true, characterData: true, subtree: true });
