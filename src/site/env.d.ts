@@ -8,6 +8,12 @@ declare module '*.astro' {
 /** The list of completions; Monaco's package has no types for it. */
 declare module 'monaco-editor/editor/contrib/suggest/browser/suggestController';
 
+/** Monaco's grammars, which have no types either. */
+declare module 'monaco-editor/languages/definitions/*' {
+  import type { languages } from 'monaco-editor/editor';
+  export const language: languages.IMonarchLanguage;
+}
+
 /** The commands and flags of the emulated `docker`: see scripts/emulated.ts. */
 declare module 'virtual:emulated' {
   export interface CommandRow {

@@ -107,7 +107,7 @@ export const en = {
     'No page open yet. This browser is outside the cluster and connects to its hosts. The page of a published port opens by itself.',
   pageShown: 'The page',
   loading: 'Loading',
-  failed: 'This part could not be loaded.',
+  failed: "This part couldn't be loaded. Check your connection, or reload the page.",
   stopLoading: 'Stop',
   tookMs: '{n} ms · sent from outside the cluster',
   openedByItself: 'Opened because its port is published · not counted as your request',

@@ -24,11 +24,19 @@ import 'monaco-editor/languages/definitions/dockerfile/register';
 import 'monaco-editor/languages/definitions/ini/register';
 import 'monaco-editor/languages/definitions/shell/register';
 import 'monaco-editor/languages/definitions/yaml/register';
+import * as dockerfile from 'monaco-editor/languages/definitions/dockerfile/dockerfile';
+import * as ini from 'monaco-editor/languages/definitions/ini/ini';
+import * as shell from 'monaco-editor/languages/definitions/shell/shell';
+import * as yaml from 'monaco-editor/languages/definitions/yaml/yaml';
 import { loader } from '@monaco-editor/react';
 import * as monaco from 'monaco-editor/editor';
 
 // By default, the package would load the editor from a CDN.
 loader.config({ monaco });
+
+// Monaco would fetch each grammar later, with an uncaught error and no second attempt if the network is down.
+for (const [id, { language }] of Object.entries({ dockerfile, ini, shell, yaml }))
+  monaco.languages.setMonarchTokensProvider(id, language);
 
 /** The language of a file, by its name. */
 export function languageOf(path: string): string {
