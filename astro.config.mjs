@@ -12,7 +12,9 @@ import { finishPages } from './src/site/build/finish-pages.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { lessonComponents } from './src/site/build/lesson-components.ts';
 import { narrowScripts } from './src/site/build/narrow-scripts.ts';
+import { offline } from './src/site/build/offline.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
+import { retryImports } from './src/site/build/retry-imports.ts';
 import { searchIndex } from './src/site/build/search-index.ts';
 import { siteMap } from './src/site/build/sitemap.ts';
 
@@ -33,13 +35,22 @@ export default defineConfig({
     embeddedLabs(),
     finishPages(),
     searchIndex(),
+    offline(),
     ...(site ? [siteMap()] : []),
   ],
   vite: {
-    plugins: [lessonComponents(), keepLazyCss(), onlyWhatIsUsed(), inlineRuntime(), narrowScripts(), await emulated()],
+    plugins: [
+      lessonComponents(),
+      keepLazyCss(),
+      onlyWhatIsUsed(),
+      inlineRuntime(),
+      narrowScripts(),
+      retryImports(),
+      await emulated(),
+    ],
     worker: {
       format: 'es',
-      plugins: () => [inlineRuntime(), narrowScripts()],
+      plugins: () => [inlineRuntime(), narrowScripts(), retryImports()],
       rolldownOptions: { output: { codeSplitting: workerChunks() } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },

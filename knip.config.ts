@@ -15,9 +15,10 @@ export default {
         'src/rehearsal/worker.ts',
         'src/embed/{element/index.ts,frame/{exercise,frame,missing}.ts,lab/index.ts,lab/instead/*,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/frame/Frame.astro',
+        'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,stacks,way}.ts',
-        'bench/{index,page,map,class,emulator}.ts',
+        'bench/{index,page,map,class,emulator,offline}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
         'tests/every-page/playwright.config.ts',

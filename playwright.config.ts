@@ -5,6 +5,8 @@ import { findBrowser, findShell, type Browser } from './scripts/browser.ts';
 const walks = /\/(challenges|class|course|embed|folder|scorm|sharing|solutions|truth)[\w-]*\.test\.ts$/;
 /** Takes minutes: one of the longer proofs. */
 const halfDay = /\/half-day\.test\.ts$/;
+/** Rare cases of offline use, each with a download of its own: another of the longer proofs. */
+const offline = /\/offline-troubles\.test\.ts$/;
 const launch = ({ executablePath, args }: Browser) => ({ launchOptions: { executablePath, args: [...args] } });
 const port = 4420;
 
@@ -16,15 +18,18 @@ export default defineConfig({
   retries: 0,
   workers: 3,
   projects: [
-    { name: 'pages', testIgnore: [walks, halfDay], use: launch(await findShell()) },
+    { name: 'pages', testIgnore: [walks, halfDay, offline], use: launch(await findShell()) },
     { name: 'walks', testMatch: walks, workers: 2, use: launch(await findBrowser()) },
     { name: 'half-day', testMatch: halfDay, use: launch(await findBrowser()) },
+    { name: 'offline', testMatch: offline, workers: 1, use: launch(await findBrowser()) },
   ],
   fullyParallel: true,
   forbidOnly: true,
   reporter: [['list', { printSteps: false }]],
   use: {
     baseURL: `http://127.0.0.1:${port}`,
+    // Otherwise every test would download the whole course. Those of offline use allow service workers again.
+    serviceWorkers: 'block',
     // Tracing doubles the time of every test; look into a failure with `npm run test:e2e -- --trace on -g NAME`.
     trace: 'off',
   },

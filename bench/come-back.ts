@@ -17,7 +17,7 @@ declare global {
 
 /** Works in the fourth step of a lesson, then reloads its page again and again. */
 export async function comeBack(browser: Browser, server: DistServer, runs: number): Promise<Return[]> {
-  const context = await browser.newContext();
+  const context = await browser.newContext({ serviceWorkers: 'block' });
   const page = await context.newPage();
   await page.goto(`${server.origin}/en/self-healing/#crash-loop`);
   const manager = new HostTerminal(page, 'swarm-manager');

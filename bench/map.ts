@@ -47,7 +47,7 @@ const { executablePath, args } = await findBrowser();
 const server = await serveDist();
 const browser = await chromium.launch({ executablePath, args: [...args] });
 try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   await page.route('**/en/', async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, body: withHosts(await response.text()) });

@@ -120,12 +120,12 @@ function editorScripts(): Set<string> {
  * requests.
  */
 export async function loadedScripts(browser: Browser, server: DistServer): Promise<Chunk[]> {
-  const whole = await browser.newPage();
+  const whole = await browser.newPage({ serviceWorkers: 'block' });
   // Milliseconds without a prompt after which the page gets the next script: longer than the whole page takes on this
   // machine.
   const patience = 500 + 1.5 * (await timeToPrompt(whole, server.origin + lessonPath)).shell;
   await whole.close();
-  const page = await browser.newPage();
+  const page = await browser.newPage({ serviceWorkers: 'block' });
   const given = new Set<string>();
   const allowed = new Set<string>(
     ownScripts(`${lessonPath}index.html`).flatMap((path) => [...closure(path, 'static')]),

@@ -20,7 +20,7 @@ const logo = readFileSync('public/favicon.svg', 'utf8');
 const tokens = readFileSync('src/site/styles/tokens.css', 'utf8');
 
 /** The light theme's value, which is the first in the style sheet. */
-const colour = (name: string): string => new RegExp(`--${name}: (#\\w+)`).exec(tokens)![1]!;
+export const colour = (name: string): string => new RegExp(`--${name}: (#\\w+)`).exec(tokens)![1]!;
 
 function host(tasks: (typeof hosts)[number], index: number): string {
   const hexagons = tasks.map(

@@ -1,3 +1,4 @@
+import { whenSet } from '../../offline/attribute.ts';
 import { siteRoot } from './membership.ts';
 
 /** The file that lists the parts of the emulator: see `src/site/build/finish-pages.ts`. */
@@ -27,9 +28,10 @@ async function fetchFile(file: string): Promise<string | undefined> {
 
 /**
  * Fetches all parts of the emulator into the browser's cache, one after another, so that a learner in a class can go on with any
- * command while the connection is lost.
+ * command while the connection is lost. This is for pages without a service worker: classes often run on plain http.
  */
 export async function keepEmulator(): Promise<void> {
+  if ((await whenSet('data-offline')) !== 'unavailable') return;
   const files = JSON.parse((await fetchFile(list)) ?? '[]') as string[];
   for (const file of files) {
     await fetchFile(file);

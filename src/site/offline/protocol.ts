@@ -1,0 +1,51 @@
+/* What the build, the service worker and the pages share. See "Offline use" in docs/hosting.md. */
+
+/** The service worker's script. It is in the site's first folder, which makes that folder its scope. */
+export const workerFile = 'service-worker.js';
+
+/** The name of the `<meta>` tag in which the build tells each page its release. */
+export const releaseTag = 'swarmbox-release';
+
+/** One build of the site. */
+export interface Release {
+  /** A hash of all its files. */
+  readonly id: string;
+  /** The bytes that its files take in the browser's storage. */
+  readonly bytes: number;
+  /**
+   * The SHA-256 of each file in Base64, by its path in the site (`en/nodes/`, `search/en.json`), in the order of the
+   * download.
+   */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** A page's message to the service worker, which answers with a `Status`. */
+export interface Question {
+  /** The page's release. From now on, the page gets files of this release only. */
+  readonly release: string;
+  /**
+   * Whether to download what is missing: `no` only asks for the status, and `again` also tries after storage was found
+   * to be full.
+   */
+  readonly download: 'no' | 'yes' | 'again';
+}
+
+/** How far the service worker is with storing its own release. */
+export interface Status {
+  readonly release: string;
+  readonly state: 'incomplete' | 'downloading' | 'interrupted' | 'full' | 'complete';
+  /** The share of the files that are stored, from 0 to 1. */
+  readonly progress: number;
+}
+
+/** The names of the caches of the site in a folder. All copies of the site on one origin share the cache storage. */
+export const cacheNamesOf = (root: URL): { files: string; notes: string } => ({
+  files: `swarmbox-files:${root.pathname}`,
+  notes: `swarmbox-notes:${root.pathname}`,
+});
+
+/** Whether a path of the site is that of a page. */
+export const isPage = (path: string): boolean => /(?:^|\/|\.html)$/.test(path);
+
+/** Whether a file's name changes with its content, so that it cannot be mistaken for a file of another release. */
+export const isHashed = (path: string): boolean => path.startsWith('_astro/');

@@ -1,0 +1,35 @@
+import { clientsClaim } from 'workbox-core';
+import { registerRoute, setCatchHandler } from 'workbox-routing';
+import type { Question, Release } from '../protocol.ts';
+import { Answers } from './answers.ts';
+import { Download } from './download.ts';
+import type { FetchEvent, WorkerScope } from './events.ts';
+import { Store } from './store.ts';
+
+/** Starts the service worker. The build bundles this file and adds the call, with the release that it has made. */
+export function start(scope: WorkerScope<Question>, release: Release): void {
+  const store = new Store(new URL(scope.registration.scope), release);
+  const answers = new Answers(store);
+  const isOpen = async (client: string): Promise<boolean> => (await scope.clients.get(client)) !== undefined;
+  const download = new Download(store, isOpen);
+
+  // A new service worker can take over at once, because it gives every open page the files of that page's release.
+  scope.addEventListener('install', () => void scope.skipWaiting());
+  clientsClaim();
+
+  registerRoute(
+    ({ url }) => answers.pathOf(url) !== undefined,
+    ({ url, request, event }) => answers.answer(request, answers.pathOf(url)!, event as FetchEvent),
+  );
+  setCatchHandler(() => Promise.resolve(Response.error()));
+
+  scope.addEventListener('message', (event) => {
+    const reply = async (): Promise<void> => {
+      await store.pin(event.source.id, event.data.release);
+      const status = await download.status(event.data.download).catch(() => undefined);
+      event.ports[0]?.postMessage(status);
+      if (status?.state === 'complete') await store.prune(isOpen, 'keep');
+    };
+    event.waitUntil(reply());
+  });
+}
