@@ -24,7 +24,7 @@ export const stages = {
     'playwright test --project=walks',
     'whole lessons, classes, embeds, packages and shared labs in the whole Chromium',
   ],
-  browsers: ['node tests/browsers/run.ts', 'a short walk in Firefox and in WebKit, the engine of Safari'],
+  browsers: ['node tests/browsers/run.ts', 'a short walk in Firefox and in WebKit, the engine of Safari, also offline'],
   package: ['vitest run --project package', 'the package as its users install it, with the oldest Nodes'],
   class: ['vitest run --project class', 'class servers and databases that are killed while learners type'],
 
@@ -42,6 +42,7 @@ export const stages = {
   faults: ['node tests/conformance/faults.ts', 'each broken rule of the emulator lowers the score'],
   'every-page': ['playwright test --config tests/every-page', 'axe on every page of the built site, at all widths'],
   'half-day': ['playwright test --project=half-day', 'half a day of a class, and its record'],
+  offline: ['playwright test --project=offline', 'offline downloads that go wrong, and what lives beside the site'],
   generators: ['npm run -s test:generators', 'labs in pages made by React, Vue and five generators of documentation'],
   fuzz: ['node tests/fuzz/run.ts --minutes 10', 'random scenarios that were never tried'],
 };

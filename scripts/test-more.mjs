@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { lacking } from './lacking.ts';
 import { close, run } from './run-stages.mjs';
 
-const names = 'coverage coming-back git client seeds faults class half-day every-page generators fuzz';
+const names = 'coverage coming-back git client seeds faults class half-day offline every-page generators fuzz';
 process.env.KILLS = '50';
 process.env.WAYS = 'all';
 process.env.MOMENTS = '1000';

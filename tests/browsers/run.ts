@@ -2,13 +2,15 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { serveDist } from '../../scripts/dist-server.ts';
 import { walkEmbeds } from './embeds.ts';
 import { openFirefox } from './firefox.ts';
+import { walkOffline } from './offline.ts';
 import type { Tab } from './tab.ts';
 import { walk } from './walk.ts';
 import { openWebKit } from './webkit.ts';
 
 /*
  * `npm test -- --only browsers`: a short walk through a lesson of the built site in the browsers that Playwright does not drive here,
- * in both languages, and embedded labs. `node tests/browsers/run.ts firefox` takes one. Pictures of failures go to test-results/.
+ * in English with embedded labs, and in Korean without a network.
+ * `node tests/browsers/run.ts firefox` takes one. Pictures of failures go to test-results/.
  */
 
 const browsers: Readonly<Record<string, () => Promise<Tab>>> = { firefox: openFirefox, webkit: openWebKit };
@@ -25,8 +27,11 @@ for (const [name, open] of Object.entries(browsers).filter(([name]) => chosen.le
     let tab: Tab | undefined;
     try {
       tab = await open();
-      await walk(tab, `${server.origin}/${language}/service-modes/`, (what) => done.push(what));
-      if (language === 'en') await walkEmbeds(tab, server.origin, (what) => done.push(what));
+      const told = (what: string): void => void done.push(what);
+      if (language === 'en') {
+        await walk(tab, `${server.origin}/en/service-modes/`, told);
+        await walkEmbeds(tab, server.origin, told);
+      } else await walkOffline(tab, language, told);
       console.log(`${tab.browser}, ${language}: ${done.join(', ')}`);
       passed++;
     } catch (error) {

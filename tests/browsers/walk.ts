@@ -1,9 +1,9 @@
 import { until, type Tab } from './tab.ts';
 
 /** The rows of the terminal that is shown, without empty ones. */
-const rows = `[...document.querySelectorAll('.xterm-rows')].filter((each) => each.offsetParent)
+export const rows = `[...document.querySelectorAll('.xterm-rows')].filter((each) => each.offsetParent)
   .flatMap((each) => [...each.children].map((row) => row.textContent.replaceAll('\\u00a0', ' ').trimEnd())).filter(Boolean)`;
-const terminal = '.screen:not([hidden])';
+export const terminal = '.screen:not([hidden])';
 /** Whether the terminal can be clicked: while a saved lab is being replayed, a notice covers it. */
 const open = `(() => {
   const { left, top, width, height } = document.querySelector('${terminal}').getBoundingClientRect();
