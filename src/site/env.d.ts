@@ -11,6 +11,7 @@ declare module 'monaco-editor/editor/contrib/suggest/browser/suggestController';
 /** Monaco's grammars, which have no types either. */
 declare module 'monaco-editor/languages/definitions/*' {
   import type { languages } from 'monaco-editor/editor';
+  export const conf: languages.LanguageConfiguration;
   export const language: languages.IMonarchLanguage;
 }
 

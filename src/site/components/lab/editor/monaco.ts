@@ -20,10 +20,6 @@ import 'monaco-editor/features/multicursor/register';
 import 'monaco-editor/features/quickCommand/register';
 import 'monaco-editor/features/toggleTabFocusMode/register';
 import 'monaco-editor/features/wordOperations/register';
-import 'monaco-editor/languages/definitions/dockerfile/register';
-import 'monaco-editor/languages/definitions/ini/register';
-import 'monaco-editor/languages/definitions/shell/register';
-import 'monaco-editor/languages/definitions/yaml/register';
 import * as dockerfile from 'monaco-editor/languages/definitions/dockerfile/dockerfile';
 import * as ini from 'monaco-editor/languages/definitions/ini/ini';
 import * as shell from 'monaco-editor/languages/definitions/shell/shell';
@@ -34,9 +30,12 @@ import * as monaco from 'monaco-editor/editor';
 // By default, the package would load the editor from a CDN.
 loader.config({ monaco });
 
-// Monaco would fetch each grammar later, with an uncaught error and no second attempt if the network is down.
-for (const [id, { language }] of Object.entries({ dockerfile, ini, shell, yaml }))
+// Monaco's own `register` modules would fetch each grammar later, and never try again if the network is down then.
+for (const [id, { conf, language }] of Object.entries({ dockerfile, ini, shell, yaml })) {
+  monaco.languages.register({ id });
+  monaco.languages.setLanguageConfiguration(id, conf);
   monaco.languages.setMonarchTokensProvider(id, language);
+}
 
 /** The language of a file, by its name. */
 export function languageOf(path: string): string {
