@@ -168,7 +168,7 @@ export class Autosave {
   #merge(): void {
     const merged: LabWrite[] = [];
     for (const write of this.#outbox) {
-      const at = merged.findIndex((other) => replaces(write, other) && ![write, other].includes(this.#writing!));
+      const at = merged.findIndex((other) => covers(write, other) && ![write, other].includes(this.#writing!));
       const [obsolete] = at < 0 ? [] : merged.splice(at, 1);
       merged.push(obsolete ? { ...write, replaces: obsolete.replaces } : write);
     }
@@ -180,8 +180,9 @@ export class Autosave {
   }
 
   async #writeAll(): Promise<void> {
-    const failures = new Map<SavedLab, StorageProblem>();
-    const next = (): LabWrite | undefined => this.#outbox.find(({ lab }) => !failures.has(lab));
+    // A write that fails holds up the later ones of its name: they may remove the work that it was meant to keep.
+    const failures = new Map<string, StorageProblem>();
+    const next = (): LabWrite | undefined => this.#outbox.find(({ name }) => !failures.has(name));
     for (let write = next(); write; write = next()) {
       this.#writing = write;
       try {
@@ -191,13 +192,13 @@ export class Autosave {
         if (write.name === this.#name) this.#stored = write.lab;
         if (hasEarlierChanged) await this.#listEarlier();
       } catch (error) {
-        failures.set(write.lab, problemOf(error));
+        failures.set(write.name, problemOf(error));
       }
       this.#writing = undefined;
       this.#merge();
     }
     this.#flushing = undefined;
-    this.problem.value = this.#outbox.map(({ lab }) => failures.get(lab)).at(-1);
+    this.problem.value = this.#outbox.map(({ name }) => failures.get(name)).at(-1);
   }
 
   async #listEarlier(): Promise<void> {
@@ -208,6 +209,12 @@ export class Autosave {
     const own = [this.#latest?.version, ...this.#outbox.map((write) => write.replaces)];
     this.earlier.value = all.filter(({ key }) => !own.some((version) => version?.key === key));
   }
+}
+
+/** Whether a write can take the place of another. One that moves a different lab out of its way must still do so. */
+function covers(write: LabWrite, other: LabWrite): boolean {
+  const movesAnother = other.as === 'current' && other.replaces?.key !== other.name;
+  return replaces(write, other) && (write.as === 'current' || !movesAnother);
 }
 
 /** Whether a write makes the version that another one stores obsolete. */

@@ -24,6 +24,8 @@ type Entry = LabWrite & { readonly omitted?: number };
  */
 export class Journal {
   readonly #values: KeyValueStore;
+  /** The keys of the writes that this page has added. */
+  readonly #ownKeys = new WeakMap<SavedLab, string>();
 
   constructor(values: KeyValueStore) {
     this.#values = values;
@@ -32,7 +34,9 @@ export class Journal {
   /** @param base the stored lab that the write replaces, if it is known */
   addWrite(write: LabWrite, base: SavedLab | undefined): void {
     const lab = { ...write.lab, picture: undefined };
-    const store = (entry: Entry): boolean => this.#set(keyOf(write), entry);
+    const ownKey = this.#ownKeys.get(write.lab) ?? this.#freeKey(write);
+    this.#ownKeys.set(write.lab, ownKey);
+    const store = (entry: Entry): boolean => this.#set(ownKey, entry);
     const older = this.#keys(prefixes.write).filter((key) => key.replace(/^\D*\d+ /, '') === write.name);
     for (const key of older.slice(0, 1 - maxWrites)) this.remove(key);
     if (store({ ...write, lab }) || !base || !startsWith(lab, base)) return;
@@ -41,7 +45,9 @@ export class Journal {
   }
 
   removeWrite(write: LabWrite): void {
-    this.remove(keyOf(write));
+    const key = this.#ownKeys.get(write.lab);
+    this.#ownKeys.delete(write.lab);
+    if (key !== undefined) this.remove(key);
   }
 
   /** The keys of all writes, oldest first. */
@@ -79,6 +85,14 @@ export class Journal {
     attempt(() => this.#values.delete(key));
   }
 
+  /** The tabs of a window that is closed may all save in the same millisecond. */
+  #freeKey({ name, lab }: LabWrite): string {
+    for (let time = lab.saved; ; time++) {
+      const key = `${prefixes.write}${String(time).padStart(15, '0')} ${name}`;
+      if (this.#get(key) === undefined) return key;
+    }
+  }
+
   #keys(prefix: string): string[] {
     return (attempt(() => this.#values.keys()) ?? []).filter((key) => key.startsWith(prefix)).sort();
   }
@@ -96,8 +110,6 @@ export class Journal {
     );
   }
 }
-
-const keyOf = ({ name, lab }: LabWrite): string => `${prefixes.write}${String(lab.saved).padStart(15, '0')} ${name}`;
 
 /** The journal is a last resort. When it fails, the page is closing, and nobody is left to tell. */
 function attempt<T>(work: () => T): T | undefined {
