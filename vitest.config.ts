@@ -15,6 +15,7 @@ export default defineConfig({
       { extends: true, test: { name: 'unit', include: ['tests/unit/**/*.test.ts'] } },
       { extends: true, test: { name: 'fuzz', testTimeout: 300_000, include: ['tests/fuzz/**/*.test.ts'] } },
       { extends: true, test: { name: 'lessons', include: ['tests/lessons/**/*.test.ts'] } },
+      { extends: true, test: { name: 'simulation', include: ['tests/simulation/*.test.ts'] } },
       {
         extends: true,
         test: {

@@ -15,8 +15,8 @@ export const stages = {
   unused: ['knip --no-progress', 'no unused files, exports and packages'],
   size: ['node scripts/size.ts', 'size budgets'],
   units: [
-    'vitest run --project unit --project lessons --project fuzz',
-    'unit and property tests, lessons solved by their solutions',
+    'vitest run --project unit --project lessons --project fuzz --project simulation',
+    'unit and property tests, lessons solved by their solutions, a lab in random orders of events',
   ],
   pages: ['playwright test --project=pages', 'the built site in a Chromium without windows'],
 
@@ -36,6 +36,7 @@ export const stages = {
     'vitest run --project lessons coming-back',
     'whoever comes back to a lesson finds the lab as it was left, after everything at every place',
   ],
+  simulation: ['vitest run --project simulation', 'a lab loses no work in many more random orders of events'],
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],
   seeds: ['node tests/conformance/seeds.ts', 'recordings of a real swarm, on other seeds'],

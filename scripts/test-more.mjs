@@ -4,10 +4,12 @@ import { spawnSync } from 'node:child_process';
 import { lacking } from './lacking.ts';
 import { close, run } from './run-stages.mjs';
 
-const names = 'coverage coming-back git client seeds faults class half-day offline every-page generators fuzz';
+const names =
+  'coverage coming-back simulation git client seeds faults class half-day offline every-page generators fuzz';
 process.env.KILLS = '50';
 process.env.WAYS = 'all';
 process.env.MOMENTS = '1000';
+process.env.ORDERS = '1800';
 if (spawnSync('docker', ['--version']).status !== 0)
   lacking('a docker client: ours was held against what the real one answered when it was last asked');
 for (const name of names.split(' ')) await run(name);

@@ -1,0 +1,181 @@
+import { vi } from 'vitest';
+import { terminalOf } from '../../src/client/script.ts';
+import type { FromLab, Input } from '../../src/lab/index.ts';
+import { Browser, type StorageState } from './browser.ts';
+import { hostOfStep, hosts, lesson } from './lesson.ts';
+import { Random } from './random.ts';
+import { Tab, type Handover } from './tab.ts';
+
+/** Something that the learner or the browser does. It returns details for the event list. */
+type Action = (tab: Tab) => unknown;
+
+const eventsPerOrder = 30;
+/** Milliseconds within which every page must come to rest. */
+const patience = 60_000;
+/** After these events, a moment that was requested earlier must still be reached. */
+const keepsMoment = /^(drag|rest|save|query|storage|take over|second tab|close)$/;
+
+const isFile = (message: FromLab): message is Extract<FromLab, { type: 'file' }> => message.type === 'file';
+
+/** One random order of events in one browser. It needs fake timers. */
+export class Simulation {
+  readonly events: string[] = [];
+  readonly #random: Random;
+  readonly #browser: Browser;
+  readonly #handover: Handover = { unsent: [], left: undefined };
+  readonly #began = Date.now();
+  #tabs: Tab[] = [];
+  /** The number of the last numbered input. */
+  #inputs = 0;
+
+  constructor(seed: number) {
+    this.#random = new Random(seed);
+    this.#browser = new Browser(this.#random);
+  }
+
+  /** Resolves to the invariants that were broken first. */
+  async run(): Promise<readonly string[]> {
+    const [random, { violations, delays }] = [this.#random, this.#browser];
+    // Each order leaves out some kinds of events, so that the others meet more often.
+    const actions = this.#actions().flatMap(([name, weight, action]) =>
+      name === 'keys' || random.percent(70) ? Array.from({ length: weight }, () => ({ name, action })) : [],
+    );
+    this.#log(`delays ${JSON.stringify(delays)}`);
+    this.#open();
+    for (let i = 0; i < eventsPerOrder && violations.length === 0; i++) {
+      const [{ name, action }, tab] = [random.pick(actions), random.pick(this.#tabs)];
+      const line = this.#log(`tab ${this.#tabs.indexOf(tab)} (${tab.lab.phase.is}): ${name}`);
+      if (!keepsMoment.test(name)) tab.wanted = undefined;
+      const details: unknown = await action(tab);
+      if (details !== undefined) this.events[line] += ` ${JSON.stringify(details)}`;
+      for (const each of this.#tabs) each.checkSteps();
+      if (random.percent(75)) await vi.advanceTimersByTimeAsync(random.below(random.pick([10, 200, 1200])));
+    }
+    if (violations.length === 0) await this.#finish();
+    return violations;
+  }
+
+  #actions(): [name: string, weight: number, action: Action][] {
+    const random = this.#random;
+    const click = (tab: Tab, input: Input): Input => {
+      tab.input(input, () => tab.lab.send(input));
+      return input;
+    };
+    const navigate = (tab: Tab, go: () => void): string => {
+      tab.mayCatchUp = true;
+      go();
+      return tab.runner.shownStep;
+    };
+    const states: StorageState[] = ['working', 'flaky', 'flaky', 'full', 'blocked'];
+    return [
+      ['keys', 10, (tab) => this.#type(tab, random.pick(hosts), '', random.pick(['\r', '\r', ' ']))],
+      ['solve', 4, (tab) => this.#solve(tab)],
+      ['fault', 2, (tab) => click(tab, { type: 'clock', host: random.pick(hosts), skew: ++this.#inputs })],
+      ['power', 1, (tab) => click(tab, { type: 'power', host: 'right', on: random.percent(50) })],
+      ['pause', 1, ({ lab }) => lab.time.setPaused(!lab.time.isPaused)],
+      ['speed', 2, ({ lab }) => lab.time.setSpeed(random.pick([1, 10]))],
+      ['save', 1, (tab) => tab.track('save', tab.lab.save())],
+      ['query', 1, (tab) => tab.track('ask', tab.lab.ask({ type: 'file.get', host: 'left', path: '/a' }, isFile))],
+      ['undo', 2, (tab) => tab.undo()],
+      ['reset', 1, (tab) => navigate(tab, () => tab.reset())],
+      ['drag', 4, (tab) => this.#drag(tab)],
+      ['next', 3, (tab) => navigate(tab, () => tab.runner.next())],
+      ['previous', 1, (tab) => navigate(tab, () => tab.runner.previous())],
+      ['jump', 1, (tab) => navigate(tab, () => tab.runner.goTo(random.pick(lesson.steps).id))],
+      ['earlier lab', 2, (tab) => this.#openEarlier(tab)],
+      ['storage', 3, () => (this.#browser.storage = random.pick(states))],
+      ['reload', 3, (tab) => this.#reload(tab)],
+      ['leave and return', 1, (tab) => tab.leaveAndReturn()],
+      ['second tab', 1, () => void (this.#tabs.length < 2 && this.#open())],
+      ['take over', 1, ({ lab }) => void (lab.autosave.isOpenElsewhere.value && lab.autosave.takeOver())],
+      ['close', 1, (tab) => void (this.#tabs.length > 1 && this.#close(tab))],
+      ['rest', 4, () => this.#rest()],
+    ];
+  }
+
+  #type(tab: Tab, host: string, command: string, end: string): string {
+    const data = `${command}#${++this.#inputs}${end}`;
+    tab.input({ type: 'terminal.input', terminal: terminalOf(host), data }, () => tab.terminals.type(host, data));
+    return `${host}: ${data}`;
+  }
+
+  /** Types the solution of the step that is shown, or sometimes that of another step. Ctrl-U clears the line first. */
+  #solve(tab: Tab): string {
+    const step = this.#random.percent(85) ? tab.runner.shownStep : this.#random.pick(lesson.steps).id;
+    return this.#type(tab, hostOfStep(step), `\x15docker volume create ${step} `, '\r');
+  }
+
+  async #drag(tab: Tab): Promise<string> {
+    const random = this.#random;
+    const moments: number[] = [];
+    for (let left = 1 + random.below(3); left > 0; left--) {
+      const from = tab.lab.lines.find(({ input }) => input.type === 'terminal.open')?.at ?? Infinity;
+      const { end } = tab.timeline;
+      if (from >= end) break;
+      const moment = random.percent(20) ? Infinity : from + random.below(end - from);
+      // An earlier input or step change may cut off the part of the script that contains the moment.
+      tab.wanted = { moment, mayBeGone: tab.hasPendingInput || tab.mayCatchUp };
+      tab.timeline.goTo(moment);
+      moments.push(moment - tab.lab.header.start);
+      await vi.advanceTimersByTimeAsync(random.below(50));
+    }
+    if (random.percent(30)) await this.#rest();
+    return moments.join();
+  }
+
+  #openEarlier(tab: Tab): string | undefined {
+    const { earlierLabs } = tab.timeline;
+    if (earlierLabs.length === 0 || !tab.lab.run) return undefined;
+    const earlier = this.#random.pick(earlierLabs);
+    tab.switchTo(earlier);
+    return earlier.key;
+  }
+
+  #open(): void {
+    this.#tabs.push(new Tab(this.#browser, this.#handover));
+    if (this.#tabs.length > 1) for (const tab of this.#tabs) tab.isAlone = false;
+  }
+
+  #close(tab: Tab): void {
+    tab.close();
+    this.#tabs = this.#tabs.filter((other) => other !== tab);
+  }
+
+  #reload(tab: Tab): void {
+    this.#close(tab);
+    this.#open();
+  }
+
+  /** Waits until every page has finished what it was asked to do, and checks the result. */
+  async #rest(): Promise<void> {
+    const unfinished = (): string[] => this.#tabs.flatMap((tab) => tab.unfinished);
+    for (const until = Date.now() + patience; unfinished().length > 0 && Date.now() < until;)
+      await vi.advanceTimersByTimeAsync(100);
+    const left = unfinished();
+    this.#browser.check(left.length === 0, `a page never finishes: ${left.join(', ')}`);
+    if (left.length === 0) for (const tab of this.#tabs) tab.checkAtRest();
+  }
+
+  /** Once storage works again, it must end up with every input that was not given up on purpose. */
+  async #finish(): Promise<void> {
+    const browser = this.#browser;
+    this.#log('rest, close all tabs, repair storage, open a tab, save');
+    await this.#rest();
+    for (const tab of this.#tabs) this.#close(tab);
+    browser.storage = 'working';
+    this.#open();
+    await this.#rest();
+    const tab = this.#tabs[0]!;
+    tab.track('save', tab.lab.save());
+    await this.#rest();
+    const numbers = Array.from({ length: this.#inputs }, (_, i) => i + 1);
+    const lost = numbers.filter((n) => !browser.stored.has(n) && !browser.expendable.has(n));
+    browser.check(lost.length === 0, `accepted inputs are in no stored lab: ${lost.join()}`);
+    browser.check(tab.lab.autosave.problem.value === undefined, 'a problem is reported although storage works');
+  }
+
+  /** Adds a line to the event list, and returns its index. */
+  #log(text: string): number {
+    return this.events.push(`${String(Date.now() - this.#began).padStart(6)} ms  ${text}`) - 1;
+  }
+}
