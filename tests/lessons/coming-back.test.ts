@@ -1,8 +1,7 @@
-import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import type { View } from '../../src/lab/index.ts';
+import { afterAll, expect, it } from 'vitest';
 import { asLesson } from '../../src/lessons/challenge.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
-import { endPages, forgetStored, openPage, type OpenPage } from '../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { challenges } from './challenges.ts';
 import { lessons } from './lessons.ts';
 
@@ -13,56 +12,55 @@ const all = [...lessons.map(({ lesson }) => lesson), ...challenges.map(asLesson)
 const placesIn = ({ steps }: Lesson): string[] =>
   [...new Set([0, Math.floor(steps.length / 2), steps.length - 1])].map((i) => steps[i]!.id);
 
-beforeEach(forgetStored);
-afterAll(endPages);
+afterAll(stopEmulator);
 
 /** The visible state of a lab, without its time. */
-const seen = ({ connection, terminals, state, host, printed }: OpenPage): unknown => {
-  const { clock: _, ...view } = connection.latestView() as View;
-  const { answers, labStep, shownStep, standing } = state;
+function seen(page: Page): unknown {
+  const { clock: _, ...view } = page.view;
+  const { progress, labStep, shownStep, results } = page.runner;
   return {
     view,
-    printed: printed(),
-    terminal: [terminals.activeHost.value, host],
-    steps: [labStep.value, shownStep.value],
-    met: standing.value?.verdicts.map(({ met }) => met),
-    answers: [...answers.value.values()],
+    printed: page.terminals.opened.map((host) => [host, page.printed(host)]),
+    terminal: page.terminals.active,
+    steps: [labStep, shownStep],
+    met: results?.verdicts.map(({ met }) => met),
+    answers: progress.questions().map(({ question }) => progress.answerTo(question)),
   };
-};
+}
 
 /** Reloads the page and expects the same state. */
-async function comesBack(lesson: Lesson, page: OpenPage): Promise<OpenPage> {
-  page.connection.setPaused(true);
+async function comesBack(page: Page): Promise<Page> {
+  page.lab.time.setPaused(true);
   // The emulator reports that its clock has stopped after all earlier events.
-  await vi.waitFor(() => expect(page.connection.clock.value?.rate).toBe(0), { timeout: 30_000, interval: 5 });
+  await eventually(() => expect(page.lab.clock.value?.rate).toBe(0));
   const before = seen(page);
-  const step = page.state.labStep.value;
-  const again = await openPage(lesson, await page.leave());
-  again.connection.setPaused(true);
+  const step = page.runner.labStep!;
+  const again = await page.reload();
+  again.lab.time.setPaused(true);
   await again.reaches(step);
   expect(seen(again)).toEqual(before);
-  again.connection.setPaused(false);
+  again.lab.time.setPaused(false);
   return again;
 }
 
 /** Actions before the page is left, each with a command whose effect must be restored. */
 const ways = {
-  'a command and an answer': async (page: OpenPage, lesson: Lesson, step: string, host: string) => {
+  'a command and an answer': async (page: Page, lesson: Lesson, step: string, host: string) => {
     const question = lesson.steps.find(({ id }) => id === step)?.checks.find((check) => check.question)?.question;
-    if (question) page.state.answerQuestion(question, Object.keys(question.options)[0]!);
+    if (question) page.runner.answer(question, Object.keys(question.options)[0]!);
     await page.types('echo one$((1+1))', 'one2', host);
   },
-  'an undo': async (page: OpenPage, _: Lesson, step: string, host: string) => {
+  'an undo': async (page: Page, _: Lesson, step: string, host: string) => {
     await page.types('echo one$((1+1))', 'one2', host);
     await page.types('echo three$((1+1))', 'three2', host);
-    page.undo.undo();
+    page.timeline.undo();
     await page.reaches(step);
     expect(page.printed(host)).toContain('one2');
     expect(page.printed(host)).not.toContain('three');
   },
-  'a skipped step': async (page: OpenPage, _: Lesson, __: string, host: string) => {
-    page.state.nextStep();
-    await page.reaches(page.state.shownStep.value);
+  'a skipped step': async (page: Page, _: Lesson, __: string, host: string) => {
+    page.runner.next();
+    await page.reaches(page.runner.shownStep);
     await page.types('echo one$((1+1))', 'one2', host);
   },
 };
@@ -80,12 +78,11 @@ const cases = all.flatMap((lesson, i) =>
 );
 
 it.each(cases)('$id/$step after $way', async ({ lesson, step, way }) => {
-  const page = await openPage(lesson, { hash: `#${step}` });
+  const page = new Page(lesson, step);
   await page.reaches(step);
   // A host may be switched off at the beginning of a step.
-  const host = Object.values(page.connection.latestView()!.hosts).find(({ powered }) => powered)!.name;
+  const host = Object.values(page.view.hosts).find(({ powered }) => powered)!.name;
   await ways[way](page, lesson, step, host);
-  const again = await comesBack(lesson, page);
+  const again = await comesBack(page);
   await again.types('echo four$((1+1))', 'four2', host);
-  await again.leave();
 });

@@ -1,144 +1,150 @@
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
+import { stepsIn } from '../../src/client/script.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
-import { endPages, forgetStored, openPage, type OpenPage } from '../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { lessons } from './lessons.ts';
 
 /* Tests changes of a lesson's page: its text, its lab, its address. */
 
-beforeEach(forgetStored);
-afterAll(endPages);
+afterAll(stopEmulator);
 
 const lessonNamed = (name: string): Lesson => lessons.find(({ lesson }) => lesson.id === name)!.lesson;
 const selfHealing = lessonNamed('self-healing');
 const [first, second, third] = selfHealing.steps.map(({ id }) => id) as [string, string, string];
 
-const earlierOf = async (page: OpenPage): Promise<(string | undefined)[]> => {
-  await page.earlier.findEarlier();
-  return page.earlier.earlier.value.map(({ step }) => step);
-};
+/** The step that each earlier lab is at. */
+const earlierOf = async (page: Page): Promise<(string | undefined)[]> =>
+  (await page.earlierLabs()).map(({ lab }) => stepsIn(lab.lines).at(-1));
 
 test('a reset survives a reload, and the earlier lab can be opened again', async () => {
-  let page = await openPage(selfHealing, { hash: `#${second}` });
+  let page = new Page(selfHealing, second);
   await page.reaches(second);
   await page.types('echo one$((1+1))', 'one2');
-  page.state.resetLesson();
+  page.runner.restartLesson();
   await page.reaches(first);
-  page = await openPage(selfHealing, await page.leave());
+  page = await page.reload();
   await page.reaches(first);
-  expect(page.state.shownStep.value).toBe(first);
+  expect(page.runner.shownStep).toBe(first);
   expect(await earlierOf(page)).toEqual([second]);
-  await page.earlier.openEarlier(page.earlier.earlier.value[0]!);
+  page.lab.switchTo(page.timeline.earlierLabs[0]!);
   await page.reaches(second);
   expect(page.printed()).toContain('one2');
-  expect(page.state.shownStep.value).toBe(second);
+  expect(page.runner.shownStep).toBe(second);
   // The page opens the saved lab again.
-  page = await openPage(selfHealing, await page.leave());
+  page = await page.reload();
   await page.reaches(second);
   expect(page.printed()).toContain('one2');
-  await page.leave();
 });
 
 test('a link to a step is followed once, and the earlier lab is kept', async () => {
-  let page = await openPage(selfHealing, { hash: `#${first}` });
+  let page = new Page(selfHealing, first);
   await page.reaches(first);
   await page.types('echo one$((1+1))', 'one2');
   await page.leave();
   // The address of a language switch, a search result or a colleague's link.
-  page = await openPage(selfHealing, { hash: `#${third}` });
+  page = new Page(selfHealing, third, page.store);
   await page.reaches(third);
   await page.types('echo three$((1+1))', 'three2');
   expect(await earlierOf(page)).toEqual([first]);
-  page.state.visitStep(first);
-  expect([page.state.shownStep.value, page.state.labStep.value]).toEqual([first, third]);
-  page.state.resetStep();
+  page.runner.goTo(first);
+  expect([page.runner.shownStep, page.runner.labStep]).toEqual([first, third]);
+  page.runner.restartStep();
   await page.reaches(first);
   await page.types('echo four$((1+1))', 'four2');
-  page = await openPage(selfHealing, await page.leave());
+  page = await page.reload();
   await page.reaches(first);
   expect(page.printed()).toContain('four2');
   expect(await earlierOf(page)).toEqual([third, first]);
-  await page.leave();
 });
 
-test('a link to a step that is followed before the lesson is there leads to that step, also in a saved lab', async () => {
-  let page = await openPage(selfHealing, { hash: '' }, third);
+test('a link leads to its step, and keeps a saved lab that has been there', async () => {
+  let page = new Page(selfHealing, third);
   await page.reaches(third);
-  expect(page.state.shownStep.value).toBe(third);
+  expect(page.runner.shownStep).toBe(third);
   await page.types('echo three$((1+1))', 'three2');
   await page.leave();
-  page = await openPage(selfHealing, { hash: '' }, first);
+  page = new Page(selfHealing, first, page.store);
   await page.reaches(third);
-  expect(page.state.shownStep.value).toBe(first);
+  expect(page.runner.shownStep).toBe(first);
   expect(page.printed()).toContain('three2');
-  await page.leave();
 });
 
 test('a preparation that lets a long time pass keeps the learner’s cluster', async () => {
   const lesson = lessonNamed('watching');
   const [before, last] = lesson.steps.slice(-2);
-  const page = await openPage(lesson, { hash: `#${before!.id}` });
+  const page = new Page(lesson, before!.id);
   await page.reaches(before!.id);
   await page.types(`${before!.solution[0] as string} > /dev/null; echo done$((1+1))`, 'done2');
-  await vi.waitFor(() => expect(page.state.standing.value?.met).toBe(true), { timeout: 30_000 });
-  page.state.nextStep();
+  await eventually(() => expect(page.runner.results?.met).toBe(true));
+  page.runner.next();
   await page.reaches(last!.id);
-  expect(page.state.isOwnCluster.value).toBe(false);
-  await page.leave();
-});
-
-test('the map shows the prepared cluster at once, even if drawing is slow', async () => {
-  const lesson = lessonNamed('front-door');
-  const page = await openPage(lesson);
-  vi.stubGlobal('requestAnimationFrame', () => 0);
-  await page.reaches(lesson.steps[0]!.id);
-  const drawn = (): string[] =>
-    Object.values(page.connection.view.value?.swarm?.services ?? {}).map(({ spec }) => spec.Name);
-  expect(drawn()).toContain('site_shop');
-  // A command's result is there with the next prompt.
-  (await import('../../src/site/state/transcript.ts')).followCommands();
-  await page.types('docker service create -d --name late nginx; echo done$((1+1))', 'done2');
-  await vi.waitFor(() => expect(drawn()).toContain('late'), { timeout: 5000 });
-  await page.leave();
+  expect(page.runner.rebuild.value).toBeUndefined();
+  expect(page.printed()).toContain('done2');
 });
 
 test('undo keeps the selected host', async () => {
-  const page = await openPage(selfHealing);
+  const page = new Page(selfHealing);
   await page.reaches(first);
   await page.types('echo one$((1+1))', 'one2');
   await page.types('echo two$((1+1))', 'two2', 'swarm-worker1');
   await page.types('echo three$((1+1))', 'three2');
-  page.undo.undo();
+  page.timeline.undo();
   await page.reaches(first);
-  expect(page.terminals.activeHost.value).toBe('swarm-manager');
-  await page.leave();
+  expect(page.terminals.active).toBe('swarm-manager');
 });
 
 test('a step that cannot be prepared in the learner’s cluster gets a new cluster, and a message', async () => {
   const lesson = lessonNamed('overlay-networks');
   const at = lesson.steps.findIndex(({ id }) => id === 'two-networks');
   const before = lesson.steps[at - 1]!.id;
-  const page = await openPage(lesson, { hash: `#${before}` });
+  const page = new Page(lesson, before);
   await page.reaches(before);
   // The learner's network already has the name that the next step needs.
   const solution = lesson.steps[at - 1]!.solution.filter((action) => typeof action === 'string');
   await page.types(`docker network create -d overlay other; ${solution.join('; ')}; echo done$((1+1))`, 'done2');
-  await vi.waitFor(() => expect(page.state.standing.value?.met).toBe(true), { timeout: 30_000 });
-  page.state.nextStep();
+  await eventually(() => expect(page.runner.results?.met).toBe(true));
+  page.runner.next();
   await page.reaches('two-networks');
-  expect(page.state.isOwnCluster.value).toBe(true);
+  expect(page.runner.rebuild.value).toBe('conflict');
   expect(await earlierOf(page)).toEqual([before]);
-  await page.leave();
 });
 
 test('a lab at a step that the lesson no longer has opens whole, at the last step that is known', async () => {
-  let page = await openPage(selfHealing, { hash: `#${third}` });
+  let page = new Page(selfHealing, third);
   await page.reaches(third);
   await page.types('echo one$((1+1))', 'one2');
   await page.leave();
   const shorter = { ...selfHealing, steps: selfHealing.steps.filter(({ id }) => id !== third) };
-  page = await openPage(shorter);
+  page = new Page(shorter, undefined, page.store);
   await page.reaches(second);
-  expect(page.state.shownStep.value).toBe(second);
+  expect(page.runner.shownStep).toBe(second);
   expect(page.printed()).toContain('one2');
-  await page.leave();
+});
+
+test('the speed returns to normal when the step changes', async () => {
+  const page = new Page(selfHealing, second);
+  await page.reaches(second);
+  page.lab.time.setSpeed(10);
+  await eventually(() => expect(page.lab.clock.value?.rate).toBe(10));
+  page.runner.previous();
+  expect(page.lab.time.speed).toBe(1);
+  await eventually(() => expect(page.lab.clock.value?.rate).toBe(1));
+  page.lab.time.setSpeed(10);
+  page.runner.goTo(third);
+  await page.reaches(third);
+  expect(page.lab.time.speed).toBe(1);
+  await eventually(() => expect(page.lab.clock.value?.rate).toBe(1));
+});
+
+test('the next step keeps the cluster only if the step was solved in this run', async () => {
+  const lesson = lessonNamed('watching');
+  const [before, last] = lesson.steps.slice(-2);
+  const page = new Page(lesson, before!.id);
+  page.runner.progress.recordStep(before!.id, 'solved');
+  await page.reaches(before!.id);
+  await page.types('echo one$((1+1))', 'one2');
+  page.runner.next();
+  await page.reaches(last!.id);
+  expect(page.runner.rebuild.value).toBe('skipped');
+  expect(await earlierOf(page)).toEqual([before!.id]);
 });

@@ -57,6 +57,23 @@ it('pauses after an hour without input at high speed, and continues at that spee
   expect(lab.now - lab.header.start).toBeGreaterThan(65 * minute);
 });
 
+it.each([
+  { rate: 10, minutes: 60, rateAfter: 0 },
+  { rate: 1, minutes: 70, rateAfter: 1 },
+])('runs $minutes of 70 idle minutes on a page at speed $rate', async ({ rate, minutes, rateAfter }) => {
+  const lab = createLab(headerOf({ hosts: [{ name: 'alone', address: '192.168.99.101' }] }, 'pace'));
+  const pace = new Pace(
+    lab,
+    () => undefined,
+    (error) => expect(error).toBeUndefined(),
+  );
+  pace.setRate(rate);
+  await vi.advanceTimersByTimeAsync((70 * 60_000) / rate);
+  pace.dispose();
+  expect((lab.now - lab.header.start) / minute).toBeCloseTo(minutes, 1);
+  expect(pace.rate).toBe(rateAfter);
+});
+
 it('continues at high speed after a run of more than an hour, as when a saved lab is restored', async () => {
   const lab = createLab(headerOf({ hosts: [{ name: 'alone', address: '192.168.99.101' }] }, 'pace'));
   const pace = new Pace(

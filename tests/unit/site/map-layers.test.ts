@@ -1,10 +1,10 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createLab, headerOf, runCommand, advanceTo, topologyOf, type View } from '../../../src/lab/index.ts';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { networksOf, isOn, shownNetwork } from '../../../src/site/derived/networks.ts';
 import { publishedPorts } from '../../../src/site/derived/published-ports.ts';
 import { taskRows } from '../../../src/site/derived/tasks.ts';
-import { readLayers, shownLayers, toggleLayer } from '../../../src/site/state/map-layers.ts';
+import { MapLayers } from '../../../src/site/state/map-layers.ts';
 import { memoryStorage } from './memory-storage.ts';
 
 /* What the map's layers show of a real swarm: where published ports answer, and which tasks share a network. */
@@ -72,14 +72,11 @@ test('a network has the services that use it, with or without a virtual IP and t
 
 test('the layers are hidden at first, and the choice is kept', () => {
   vi.stubGlobal('localStorage', memoryStorage());
-  readLayers();
-  expect(shownLayers.value).toEqual([]);
-  toggleLayer('ports');
-  toggleLayer('networks');
-  toggleLayer('ports');
-  shownLayers.value = [];
-  readLayers();
-  expect(shownLayers.value).toEqual(['networks']);
-  toggleLayer('networks');
-  vi.unstubAllGlobals();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const [layers, nextTime] = [new MapLayers(), new MapLayers()];
+  layers.restore();
+  expect(layers.shown.value).toEqual([]);
+  for (const name of ['ports', 'networks', 'ports'] as const) layers.toggle(name);
+  nextTime.restore();
+  expect(nextTime.shown.value).toEqual(['networks']);
 });

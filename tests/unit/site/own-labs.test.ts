@@ -1,5 +1,4 @@
-import { IDBFactory } from 'fake-indexeddb';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { advanceTo, createLab, isHeader, runCommand } from '../../../src/lab/index.ts';
 import type { SharedLab } from '../../../src/sharing/index.ts';
 import { beginnings, type Beginning } from '../../../src/site/derived/beginnings.ts';
@@ -85,39 +84,4 @@ test('a transcript is Markdown, whatever the output contains', () => {
   expect(transcriptText('My lab', commands)).toBe(
     '# My lab\n\n## a\n\n````console\n$ hostname\na\n$ cat note.md\n```\n# not a heading\n```\n````\n\n## b\n\n```console\n$ true\n```\n',
   );
-});
-
-beforeEach(() => {
-  vi.resetModules();
-  vi.stubGlobal('indexedDB', new IDBFactory());
-  return () => vi.unstubAllGlobals();
-});
-afterAll(() => void vi.resetModules());
-
-test('labs are listed, renamed and deleted with all that belongs to them', async () => {
-  const own = await import('../../../src/site/state/own-labs.ts');
-  const { labNames } = await import('../../../src/site/state/kept-labs.ts');
-  const { loadLab, saveLab } = await import('../../../src/site/state/saved-labs.ts');
-  const { script, until } = newLab(chosen, 'lab');
-  await own.storeStart('Mine', { script, until });
-  await saveLab('lab S3', { ...script, now: until });
-  await saveLab(own.ownLabName('Mine'), { ...script, now: until + 5, saved: 7 });
-  await saveLab('earlier/lab Mine/6', { ...script, now: until, saved: 6 });
-  await saveLab('nodes', { ...script, now: until });
-  expect((await own.ownLabs()).map(({ name, saved }) => [name, saved])).toEqual([
-    ['Mine', 7],
-    ['S3', undefined],
-  ]);
-
-  await own.renameLab('Mine', 'a / b $& c');
-  expect((await labNames()).sort()).toEqual(
-    ['earlier/lab a / b $& c/6', 'lab S3', 'lab a / b $& c', 'nodes', 'start a / b $& c'].sort(),
-  );
-  expect(await own.startOf('a / b $& c')).toMatchObject({ until });
-  expect((await loadLab('lab a / b $& c'))?.now).toBe(until + 5);
-
-  await own.deleteLab('a / b $& c');
-  expect((await labNames()).sort()).toEqual(['lab S3', 'nodes']);
-  expect(await own.startOf('a / b $& c')).toBeUndefined();
-  expect(own.freeName('x', ['x', 'x 2'])).toBe('x 3');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
-import { createWatch, marksIn, scaleOf } from '../../../src/site/derived/timeline.ts';
-import { node, service, task, viewOf } from './view.ts';
+import { createWatch, marksIn, scaleOf } from '../../../src/client/timeline-marks.ts';
+import { node, service, task, viewOf } from '../site/view.ts';
 
 const second = 1_000_000;
 const line = (at: number, input: Input): ScriptLine => ({ at, seq: at, input });
@@ -15,7 +15,7 @@ test('commands, actions, steps and goals have marks, in order', () => {
     line(8, { type: 'mark', name: 'goal one' }),
     line(12, { type: 'power', host: 'w', on: false }),
   ];
-  expect(marksIn(lines, () => 'm')).toEqual([
+  expect(marksIn(lines)).toEqual([
     { at: 1, kind: 'step', text: 'one', host: '' },
     { at: 4, kind: 'command', text: 'ls', host: 'm' },
     { at: 8, kind: 'goal', text: 'one', host: '' },

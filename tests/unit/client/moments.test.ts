@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { lastMoment, moments } from '../../../src/site/derived/moments.ts';
+import { lastMoment, moments } from '../../../src/client/moments.ts';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
 
 const script = (...inputs: Input[]): ScriptLine[] => inputs.map((input, seq) => ({ at: seq * 10, seq, input }));
 const keys = (data: string, terminal = 'tab:m'): Input => ({ type: 'terminal.input', terminal, data });
 const momentsOf = (...inputs: Input[]): string[] =>
-  moments(script(...inputs), (terminal) => terminal.slice(4)).map(
-    ({ lineCount, kind, text, host }) => `${lineCount} ${kind} ${host} ${text}`,
-  );
+  moments(script(...inputs)).map(({ lineCount, kind, text, host }) => `${lineCount} ${kind} ${host} ${text}`);
 
 test('a command begins with its first key', () => {
   expect(momentsOf(keys('l'), keys('x'), keys('\x7f'), keys('s'), keys('\r'), keys('pwd\r'), keys('half'))).toEqual([
@@ -58,7 +56,7 @@ test('pressing a button twice is two actions, and a page that opened by itself i
 });
 
 test('an undo never goes back beyond the beginning of the step', () => {
-  const all = moments(script(keys('a\r'), { type: 'mark', name: 'step two' }), String);
+  const all = moments(script(keys('a\r'), { type: 'mark', name: 'step two' }));
   expect(lastMoment(all)).toBeUndefined();
   expect(lastMoment(all.slice(0, 1))?.text).toBe('a');
 });

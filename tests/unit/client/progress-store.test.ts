@@ -1,0 +1,41 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { localValues } from '../../../src/client/storage/browser.ts';
+import { progressKey, ProgressStore } from '../../../src/client/storage/progress-store.ts';
+import { newProgress, withStep, type Progress } from '../../../src/lessons/progress.ts';
+import { memoryStorage } from '../site/memory-storage.ts';
+
+let store: ProgressStore;
+
+beforeEach(() => {
+  vi.stubGlobal('localStorage', memoryStorage());
+  store = new ProgressStore(localValues);
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const storedSteps = (): Progress['steps'] =>
+  (JSON.parse(localStorage.getItem(progressKey('nodes'))!) as Progress).steps;
+
+test('steps that only another version of the lesson has stay in the progress', () => {
+  store.write(withStep(newProgress('nodes'), 'elsewhere', 'solved'), true);
+  store.write(withStep(newProgress('nodes'), 'here', 'begun'), true);
+  expect(storedSteps()).toEqual({ elsewhere: 'solved', here: 'begun' });
+});
+
+test.each(['begun', 'skipped'] as const)('a solved step stays solved when a second tab has it as %s', (state) => {
+  store.write(withStep(newProgress('nodes'), 'one', 'solved'), true);
+  new ProgressStore(localValues).write(withStep(newProgress('nodes'), 'one', state), true);
+  expect(storedSteps()).toEqual({ one: 'solved' });
+});
+
+test.each(['{', 'null', '"text"'])('progress that cannot be read is replaced: %s', (text) => {
+  localStorage.setItem(progressKey('nodes'), text);
+  store.write(withStep(newProgress('nodes'), 'here', 'begun'), true);
+  expect(storedSteps()).toEqual({ here: 'begun' });
+  expect(store.problem.value).toBeUndefined();
+});
+
+test('blocked storage is reported', () => {
+  vi.stubGlobal('localStorage', undefined);
+  store.write(newProgress('nodes'), true);
+  expect(store.problem.value).toBe('blocked');
+});
