@@ -98,7 +98,11 @@ export class Page {
 
   /** Waits until the lab is at a step, and takes input. */
   reaches(step: string): Promise<void> {
-    return eventually(() => expect([this.runner.labStep, this.lab.phase]).toEqual([step, { is: 'live' }]));
+    return eventually(() => {
+      // A preparation can take seconds, and a failing `expect` is too costly to repeat for so long.
+      const [at, phase] = [this.runner.labStep, this.lab.phase];
+      if (at !== step || phase.is !== 'live') throw new Error(`${JSON.stringify(phase)} at ${at}, not live at ${step}`);
+    });
   }
 
   /** Types a command and waits for its output. */
