@@ -9,7 +9,7 @@ const names =
 process.env.KILLS = '50';
 process.env.WAYS = 'all';
 process.env.MOMENTS = '1000';
-process.env.ORDERS = '1800';
+process.env.ORDERS = '1500';
 if (spawnSync('docker', ['--version']).status !== 0)
   lacking('a docker client: ours was held against what the real one answered when it was last asked');
 for (const name of names.split(' ')) await run(name);

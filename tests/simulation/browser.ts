@@ -1,8 +1,14 @@
 import type { TabChannel } from '../../src/client/storage/autosave.ts';
-import { StorageError, type LabTransaction, type StorageBackend } from '../../src/client/storage/backend.ts';
+import {
+  StorageError,
+  type LabReader,
+  type LabTransaction,
+  type StorageBackend,
+} from '../../src/client/storage/backend.ts';
+import { Journal } from '../../src/client/storage/journal.ts';
+import type { LabWrite } from '../../src/client/storage/lab-write.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from '../../src/client/storage/saved-lab.ts';
-import { catalogue } from '../../src/emulator/images/index.ts';
 import type { FromLab, LabPort, ToLab } from '../../src/lab/index.ts';
 import { LabSession } from '../../src/lab/session.ts';
 import { numbersIn } from './lesson.ts';
@@ -11,9 +17,8 @@ import type { Random } from './random.ts';
 /** `flaky`: half of all transactions fail; `full`: nothing can be put, but deleting works; `blocked`: nothing works. */
 export type StorageState = 'working' | 'flaky' | 'full' | 'blocked';
 
-/** The number of earlier labs that the store promises to keep. */
-const earlierLabsKept = 5;
-const images = catalogue();
+/** How many earlier labs the store promises to keep, and how many writes the journal does. */
+const [earlierLabsKept, journalWritesKept] = [5, 8];
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -23,15 +28,18 @@ export class Browser {
   /** The longest delays of a message and of a transaction, in milliseconds. */
   readonly delays: { readonly message: number; readonly storage: number };
   storage: StorageState = 'working';
+  /** Whether a page has told the learner that storage fails. */
+  wasFailureReported = false;
+  /** Whether a page is handing its writes to the journal right now. */
+  isSuspending = false;
   /** The numbers of the inputs in the stored labs. */
   stored: ReadonlySet<number> = new Set();
-  /** Inputs that storage may forget: they were undone, or were in the oldest of too many earlier labs. */
+  /** Inputs that storage may forget: they were undone, or exceeded one of the two limits above. */
   readonly expendable = new Set<number>();
   /** The invariants that were broken. Throwing would not do, because the code under test catches errors. */
   readonly violations: string[] = [];
   readonly #memory = new MemoryBackend();
   readonly #listeners = new Map<TabChannel, (event: { data: unknown }) => void>();
-  #labs = new Map<string, SavedLab>();
   #lastTransaction: Promise<void> = Promise.resolve();
 
   constructor(random: Random) {
@@ -52,10 +60,7 @@ export class Browser {
           await sleep(this.random.below(this.delays.storage));
           if (!isAlive()) return;
           const result = this.#commit(work);
-          await result.then(
-            () => this.#checkNothingLost(),
-            () => undefined,
-          );
+          await result.catch(() => undefined);
           setTimeout(() => isAlive() && resolve(result), this.random.below(this.delays.storage / 2));
         });
       });
@@ -65,7 +70,7 @@ export class Browser {
       values: {
         ...values,
         set: (key, value) => void (isAlive() && values.set(key, value)),
-        delete: (key) => void (isAlive() && values.delete(key)),
+        delete: (key) => void (isAlive() && this.#deleteValue(key)),
       },
     };
   }
@@ -82,21 +87,19 @@ export class Browser {
   }
 
   /** Starts a worker, which may load late. Messages are delayed in both directions, but keep their order. */
-  worker(spy: { readonly onPost: (message: ToLab) => void; readonly afterReceive: () => void }): LabPort {
+  worker(onPost: (message: ToLab) => void): LabPort {
     let listener: ((message: FromLab) => void) | undefined;
     let isClosed = false;
     const toPage = this.#pipe<FromLab>(0, (message) => {
-      if (isClosed) return;
-      listener?.(message);
-      spy.afterReceive();
+      if (!isClosed) listener?.(message);
     });
-    const session = new LabSession({ images }, toPage);
+    const session = new LabSession({ images: [] }, toPage);
     const toWorker = this.#pipe<ToLab>(this.random.pick([0, 0, 300, 2000]), (message) => {
       if (!isClosed) session.receive(message);
     });
     return {
       post: (message) => {
-        spy.onPost(message);
+        onPost(message);
         toWorker(structuredClone(message));
       },
       listen: (added) => {
@@ -120,28 +123,46 @@ export class Browser {
     };
   }
 
-  #commit<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {
+  async #commit<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {
     const isFailing = this.storage === 'flaky' && this.random.percent(50);
-    if (this.storage === 'blocked' || (isFailing && this.random.percent(30)))
-      return Promise.reject(new StorageError('blocked'));
+    if (this.storage === 'blocked' || (isFailing && this.random.percent(30))) throw new StorageError('blocked');
     const isFull = this.storage === 'full' || isFailing;
-    return this.#memory.write((labs) =>
-      work({ ...labs, put: (key, lab) => (isFull ? Promise.reject(new StorageError('full')) : labs.put(key, lab)) }),
-    );
+    return this.#memory.write(async (labs) => {
+      const surplus: SavedLab[] = [];
+      const result = await work({
+        ...labs,
+        put: (key, lab) => (isFull ? Promise.reject(new StorageError('full')) : labs.put(key, lab)),
+        delete: async (key) => {
+          const earlier = (await labs.keys()).filter((other) => parseEarlierKey(other));
+          if (earlier.length > earlierLabsKept && earlier.includes(key)) surplus.push((await labs.get(key))!);
+          return labs.delete(key);
+        },
+      });
+      for (const lab of surplus) this.#giveUp(lab);
+      await this.#checkNothingLost(labs);
+      return result;
+    });
   }
 
-  async #checkNothingLost(): Promise<void> {
-    const labs = new Map<string, SavedLab>();
-    await this.#memory.read(async (all) => {
-      for (const key of await all.keys()) if (!isSolutionKey(key)) labs.set(key, (await all.get(key))!);
-    });
-    const stored = new Set([...labs.values()].flatMap(({ lines }) => numbersIn(lines)));
-    const isCrowded = [...labs.keys()].filter((key) => parseEarlierKey(key)).length >= earlierLabsKept;
-    for (const [key, { lines }] of this.#labs)
-      if (isCrowded && parseEarlierKey(key) && !labs.has(key)) for (const n of numbersIn(lines)) this.expendable.add(n);
+  async #checkNothingLost(labs: LabReader): Promise<void> {
+    const stored = new Set<number>();
+    for (const key of await labs.keys())
+      if (!isSolutionKey(key)) for (const n of numbersIn((await labs.get(key))!.lines)) stored.add(n);
     const lost = [...this.stored].filter((n) => !stored.has(n) && !this.expendable.has(n));
     this.check(lost.length === 0, `stored inputs have disappeared: ${lost.join()}`);
-    this.#labs = labs;
     this.stored = stored;
+  }
+
+  /** A full journal drops its oldest write. That is acceptable only after the learner was told that storage fails. */
+  #deleteValue(key: string): void {
+    const { values } = this.#memory;
+    const writes = new Journal(values).writeKeys();
+    if (this.isSuspending && this.wasFailureReported && writes.length >= journalWritesKept && writes[0] === key)
+      this.#giveUp((JSON.parse(values.get(key)!) as LabWrite).lab);
+    values.delete(key);
+  }
+
+  #giveUp({ lines }: SavedLab): void {
+    for (const n of numbersIn(lines)) this.expendable.add(n);
   }
 }

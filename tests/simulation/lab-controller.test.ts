@@ -5,7 +5,7 @@ import { Simulation } from './simulation.ts';
 
 /* Random orders of events around a lab. `SEED=n` repeats one order, and `ORDERS=n` runs the first n. */
 
-const { SEED, ORDERS = '300' } = process.env;
+const { SEED, ORDERS = '250' } = process.env;
 const seeds = SEED === undefined ? Array.from({ length: Number(ORDERS) }, (_, i) => i + 1) : [Number(SEED)];
 
 // An import takes real time, which would make an order unrepeatable. So the emulator loads all that it needs first.

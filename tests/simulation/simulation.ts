@@ -47,8 +47,7 @@ export class Simulation {
       const line = this.#log(`tab ${this.#tabs.indexOf(tab)} (${tab.lab.phase.is}): ${name}`);
       if (!keepsMoment.test(name)) tab.wanted = undefined;
       const details: unknown = await action(tab);
-      if (details !== undefined) this.events[line] += ` ${JSON.stringify(details)}`;
-      for (const each of this.#tabs) each.checkSteps();
+      if (details !== undefined) this.events[line] = `${this.events[line]!} ${JSON.stringify(details)}`;
       if (random.percent(75)) await vi.advanceTimersByTimeAsync(random.below(random.pick([10, 200, 1200])));
     }
     if (violations.length === 0) await this.#finish();
@@ -62,7 +61,6 @@ export class Simulation {
       return input;
     };
     const navigate = (tab: Tab, go: () => void): string => {
-      tab.mayCatchUp = true;
       go();
       return tab.runner.shownStep;
     };
@@ -113,8 +111,7 @@ export class Simulation {
       const { end } = tab.timeline;
       if (from >= end) break;
       const moment = random.percent(20) ? Infinity : from + random.below(end - from);
-      // An earlier input or step change may cut off the part of the script that contains the moment.
-      tab.wanted = { moment, mayBeGone: tab.hasPendingInput || tab.mayCatchUp };
+      tab.wanted = { moment, mayBeGone: tab.mayChangeScript };
       tab.timeline.goTo(moment);
       moments.push(moment - tab.lab.header.start);
       await vi.advanceTimersByTimeAsync(random.below(50));

@@ -1,3 +1,4 @@
+import { effect } from '@preact/signals-core';
 import { LabController } from '../../src/client/controller.ts';
 import { LessonRunner } from '../../src/client/lesson-runner.ts';
 import type { Micros } from '../../src/client/phase.ts';
@@ -8,7 +9,7 @@ import { ProgressStore } from '../../src/client/storage/progress-store.ts';
 import type { EarlierLab } from '../../src/client/storage/saved-lab.ts';
 import { Terminals } from '../../src/client/terminals.ts';
 import { Timeline } from '../../src/client/timeline.ts';
-import type { Input, ToLab } from '../../src/lab/index.ts';
+import type { Input, LabPort, ToLab } from '../../src/lab/index.ts';
 import type { Browser } from './browser.ts';
 import { header, hosts, isGoalMet, lesson, numberOf, numbersIn } from './lesson.ts';
 
@@ -39,8 +40,6 @@ export class Tab {
   isAlone = true;
   /** The last moment that was asked for, until the learner does something else. Infinity is the present. */
   wanted: { readonly moment: Micros; readonly mayBeGone: boolean } | undefined;
-  /** Whether the lab may still have to catch up with the text, which takes priority over a requested moment. */
-  mayCatchUp = true;
   readonly #browser: Browser;
   readonly #handover: Handover;
   /** Accepted inputs that have yet to be sent to the worker. */
@@ -60,7 +59,7 @@ export class Tab {
     this.#handover = handover;
     this.#pending = handover.unsent.splice(0);
     const store = new LabStore(browser.backend(() => this.#isAlive));
-    const connect = () => browser.worker({ onPost: (m) => this.#checkPost(m), afterReceive: () => this.checkSteps() });
+    const connect = (): LabPort => browser.worker((message) => this.#checkPost(message));
     const lab = (this.lab = new LabController({ header, name: lesson.id, store, tabs: browser.channel(), connect }));
     lab.eachRun((run) => this.#checkRun(run));
     this.terminals = new Terminals(lab);
@@ -71,12 +70,18 @@ export class Tab {
       at === undefined ? ({ id: 'one', from: 'default' } as const) : ({ id: at, from: 'progress' } as const);
     const runner = (this.runner = new LessonRunner(lab, lesson, progress, first));
     this.#solved = new Set(lesson.steps.map(({ id }) => id).filter((id) => runner.progress.isSolved(id)));
+    effect(() => this.#checkSteps());
+    effect(() => void (lab.autosave.problem.value && (browser.wasFailureReported = true)));
     this.track('open', lab.open({ accepts: (saved) => runner.accepts(saved), setUp: (view) => runner.setUp(view) }));
     for (const host of hosts) setTimeout(() => this.#attach(host), browser.random.pick([0, 0, 400, 3000]));
   }
 
-  get hasPendingInput(): boolean {
-    return this.#pending.length > 0;
+  /** Whether an input or a step change is still waiting, which may cut off the end of the script or replace the lab. */
+  get mayChangeScript(): boolean {
+    const { lab, runner } = this;
+    const { phase, lines } = lab;
+    const reached = stepsIn(lines.filter(({ at }) => phase.is !== 'replaying' || at <= phase.until)).at(-1);
+    return this.#pending.length > 0 || runner.indexOf(runner.shownStep) > runner.indexOf(reached);
   }
 
   /** What the page is still busy with; empty if it has come to rest. */
@@ -134,14 +139,14 @@ export class Tab {
 
   /** The browser puts the page into its back/forward cache, and brings it back. */
   leaveAndReturn(): void {
-    this.lab.suspend();
+    this.#suspend();
     this.#pending.unshift(...this.#handover.unsent.splice(0));
     this.lab.resume();
   }
 
   close(): void {
     const { run, phase } = this.lab;
-    this.lab.suspend();
+    this.#suspend();
     this.#isAlive = false;
     this.#handover.unsent.push(...this.#pending);
     const hasWork = this.#expected.numbers.length > 0;
@@ -150,18 +155,6 @@ export class Tab {
     else if (run) this.#handover.left = { ...this.#expected, now: hasWork && phase.is === 'live' ? run.now : 0 };
     // This only stops the page's timers: storage no longer hears from it.
     this.lab.close();
-  }
-
-  /** A step counts as solved only if its own goal is met. */
-  checkSteps(): void {
-    const { results, progress } = this.runner;
-    if (results?.met) this.#checkGoal(results.step, 'shown as met');
-    for (const { id } of lesson.steps)
-      if (progress.isSolved(id) && !this.#solved.has(id)) {
-        this.#solved.add(id);
-        this.#checkGoal(id, 'recorded as solved');
-      }
-    if (this.lab.isReady) this.mayCatchUp = false;
   }
 
   /** The invariants of a page that has come to rest. */
@@ -182,6 +175,12 @@ export class Tab {
       browser.check(runner.progress.isSolved(labStep), `the goal of ${labStep} is met, but the step is not solved`);
     for (const [host, { text }] of this.#screens)
       browser.check(text === run.outputOf(`tab:${host}`), `the screen of ${host} differs from its terminal`);
+  }
+
+  #suspend(): void {
+    this.#browser.isSuspending = true;
+    this.lab.suspend();
+    this.#browser.isSuspending = false;
   }
 
   #attach(host: string): void {
@@ -246,6 +245,17 @@ export class Tab {
     const found = actual.filter((n) => !optional.has(n)).join();
     const isRight = found === numbers.filter((n) => !optional.has(n)).join() && new Set(actual).size === actual.length;
     this.#browser.check(isRight, `${what} has the inputs [${actual.join()}] instead of [${numbers.join()}]`);
+  }
+
+  /** A step counts as solved only if its own goal is met. */
+  #checkSteps(): void {
+    const { results, progress } = this.runner;
+    if (results?.met) this.#checkGoal(results.step, 'shown as met');
+    for (const { id } of lesson.steps)
+      if (progress.isSolved(id) && !this.#solved.has(id)) {
+        this.#solved.add(id);
+        this.#checkGoal(id, 'recorded as solved');
+      }
   }
 
   #checkGoal(step: string, claim: string): void {
