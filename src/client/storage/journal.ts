@@ -3,7 +3,7 @@ import { isInput } from '../../lab/valid.ts';
 import { startsWith } from '../script.ts';
 import type { KeyValueStore, LabReader } from './backend.ts';
 import type { LabWrite } from './lab-write.ts';
-import { earlierKey, type SavedLab } from './saved-lab.ts';
+import { earlierKey, type SavedLab, type Snapshot } from './saved-lab.ts';
 
 const prefixes = {
   write: 'swarmbox unsaved ',
@@ -15,8 +15,12 @@ const prefixes = {
 /** The most writes that are kept for one name, so that a database which never works cannot fill up the journal. */
 const maxWrites = 8;
 
-/** A write whose first `omitted` lines are left out, because the version that it replaces has them. */
-type Entry = LabWrite & { readonly omitted?: number };
+/** A write as JSON. */
+interface Entry extends LabWrite {
+  /** The number of lines that are left out at the beginning, because the version that it replaces has them. */
+  readonly omitted?: number;
+  readonly snapshot?: Omit<Snapshot, 'terminals'> & { readonly terminals: readonly [host: string, rows: string][] };
+}
 
 /**
  * What a closing page could not finish. A browser may end a page before its database has stored anything, but a small
@@ -39,6 +43,8 @@ export class Journal {
     const store = (entry: Entry): boolean => this.#set(ownKey, entry);
     const older = this.#keys(prefixes.write).filter((key) => key.replace(/^\D*\d+ /, '') === write.name);
     for (const key of older.slice(0, 1 - maxWrites)) this.remove(key);
+    const { picture } = write.lab;
+    if (picture && store({ ...write, lab, snapshot: { ...picture, terminals: [...picture.terminals] } })) return;
     if (store({ ...write, lab }) || !base || !startsWith(lab, base)) return;
     // There is room for a few megabytes, and a lab with files may be larger.
     store({ ...write, lab: { ...lab, lines: lab.lines.slice(base.lines.length) }, omitted: base.lines.length });
@@ -61,7 +67,9 @@ export class Journal {
     const name = key.slice(prefixes.lab.length);
     const entry = (key.startsWith(prefixes.lab) ? { name, as: 'current', lab: value } : value) as Entry | undefined;
     if (!Array.isArray(entry?.lab?.lines)) return undefined;
-    const { omitted, ...write } = entry;
+    const { omitted, snapshot, ...write } = entry;
+    if (snapshot)
+      return { ...write, lab: { ...write.lab, picture: { ...snapshot, terminals: new Map(snapshot.terminals) } } };
     const { replaces } = write;
     if (!omitted || !replaces) return write;
     // Another tab may have turned that version into an earlier lab.
