@@ -1,20 +1,19 @@
 import { rmSync } from 'node:fs';
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { OfflineState } from '../../src/site/offline/offline-copy.ts';
+import { test as base } from './fixtures.ts';
 import { OfflineServer, smallRelease } from './offline-server.ts';
 
 export const folder = '/docs/swarm/';
 
-/** Tests with service workers and a server of their own, which fail if any of their pages has an uncaught error. */
+/** Tests with service workers and a server of their own. */
 export const test = base.extend<{ server: OfflineServer }, { releases: { first: string; second: string } }>({
   serviceWorkers: 'allow',
-  server: async ({ context }, use) => {
-    const errors: string[] = [];
-    context.on('weberror', (error) => errors.push(error.error().message));
+  // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+  server: async ({}, use) => {
     const server = await OfflineServer.start({ [folder]: 'dist' });
     await use(server);
     server.close();
-    expect(errors).toEqual([]);
   },
   releases: [
     // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.

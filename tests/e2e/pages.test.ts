@@ -221,7 +221,12 @@ const importsOf = (name: string, found = new Set<string>()): Set<string> => {
   return found;
 };
 
-test('pages without a lab do not run its scripts, which would fail there', () => {
+test('pages without a lab do not load its scripts', () => {
+  // Only the lab's code has the name of the channel between tabs.
+  const labCode = globSync('*.js', { cwd: 'dist/_astro' }).filter((name) =>
+    readFileSync(`dist/_astro/${name}`, 'utf8').includes('swarmbox:labs'),
+  );
+  expect(labCode).toHaveLength(1);
   const wrong = globSync('dist/**/*.html').flatMap((file) => {
     const page = parse(readFileSync(file, 'utf8'));
     if (page.querySelector('#lab-page')) return [];
@@ -229,13 +234,13 @@ test('pages without a lab do not run its scripts, which would fail there', () =>
       .querySelectorAll('script[type="module"][src]')
       .map((each) => basename(each.getAttribute('src')!));
     return scripts
-      .filter((name) => [...importsOf(name)].some((other) => other.startsWith('first.')))
+      .filter((name) => [...importsOf(name)].some((other) => labCode.includes(other)))
       .map((name) => [file, name]);
   });
   expect(wrong).toEqual([]);
 });
 
-test('a page with a lab preloads exactly the scripts that its first one imports', () => {
+test('a page with a lab preloads exactly the scripts that its first one imports, and its lesson', () => {
   const known = new Map<string, string[]>();
   let labs = 0;
   for (const file of globSync('dist/**/*.html')) {
@@ -252,7 +257,11 @@ test('a page with a lab preloads exactly the scripts that its first one imports'
     expect(scripts, file).toHaveLength(1);
     const first = basename(scripts[0]!);
     if (!known.has(first)) known.set(first, [...importsOf(first)].sort());
-    expect(preloaded.map((path) => basename(path)).sort(), file).toEqual(known.get(first));
+    const names = preloaded.map((path) => basename(path));
+    const [lesson] = names.filter((name) => !known.get(first)!.includes(name));
+    expect(lesson !== undefined, file).toBe(page.querySelector('html.lesson') !== null);
+    const needed = new Set([...known.get(first)!, ...(lesson === undefined ? [] : [lesson, ...importsOf(lesson)])]);
+    expect(names.sort(), file).toEqual([...needed].sort());
   }
   expect(labs).toBeGreaterThan(0);
 });

@@ -184,13 +184,9 @@ test('an answer that is picked before its script has loaded counts afterwards', 
 
 test('an answer that is picked before the lesson has loaded stays', async ({ page }) => {
   const release = await hold(page, lessons);
-  const asked = page.waitForRequest(lessons);
-  await page.goto('/en/service-modes/#scale-up');
+  await page.goto('/en/service-modes/#scale-up', { waitUntil: 'commit' });
   const step = page.locator('[data-step="scale-up"]');
-  await expect(step.locator('astro-island:not([ssr]) .quiz')).toBeVisible();
-  await asked;
   await step.locator('.quiz label').first().click();
-  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
   await release();
   // The page prepares the step after the lesson has loaded.
   await expect(page.locator('.xterm-rows').first()).toContainText('root@swarm-manager:~#');
@@ -212,4 +208,21 @@ test('the sizes of the panes are the same after a reload', async ({ page }) => {
   await expect(splitter).toHaveAttribute('aria-valuenow', '408');
   await page.reload();
   await expect(splitter).toHaveAttribute('aria-valuenow', '408');
+});
+
+test('the timeline stays where its knob is let go, however fast it was dragged', async ({ page }) => {
+  await page.goto('/en/service-modes/');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  for (const word of ['one', 'two', 'three', 'four', 'five']) await manager.run(`echo ${word}`);
+  await expect(page.locator('.scrub .mk')).toHaveCount(5);
+  const { x, y, width, height } = (await page.locator('.scrub .rail').boundingBox())!;
+  const third = (await page.locator('.scrub .mk').nth(2).boundingBox())!;
+  await page.mouse.move(x + width - 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(third.x + third.width / 2 - 3, y + height / 2, { steps: 30 });
+  await page.mouse.up();
+  await expect(page.locator('.preparing')).toHaveCount(0);
+  await expect.poll(() => manager.text()).toMatch(/^one$(?![^]*three)/m);
+  await expect(page.locator('.scrub .tip')).toContainText('echo two');
 });

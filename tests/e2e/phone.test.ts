@@ -193,13 +193,13 @@ for (const language of languages)
     await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
   });
 
-test('a command that is sent before the emulator is there stands behind the prompt, and runs', async ({ page }) => {
+test('a command that is sent before the emulator is there is shown, and runs', async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   const manager = await openLesson(page);
   await tab(page, 'terminal').tap();
   await page.locator('.phone-input input').fill('hostname');
   await page.getByRole('button', { name: en.send, exact: true }).tap();
-  await expect(manager.screen.locator('.ahead')).toContainText(`${manager.prompt} hostname`);
+  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
   await release();
   const lines = [`${manager.prompt} hostname`, 'swarm-manager', manager.prompt];
   await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);

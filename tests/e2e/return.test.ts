@@ -3,7 +3,7 @@ import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { savedWorkWords } from '../../src/site/words/saved-work.ts';
 import { testOnDisk as test } from './fixtures.ts';
-import { hold, lessons } from './hold.ts';
+import { hold } from './hold.ts';
 import { HostTerminal } from './host-terminal.ts';
 
 /*
@@ -69,8 +69,8 @@ test('the lab is seen as it was left before it is replayed, and what one does th
   await manager.run('docker service create -d --name left-here nginx; seq 101 160');
   await expect(page.locator('.map')).toContainText('left-here');
 
-  // The replay waits for the lesson's code.
-  const release = await hold(page, lessons);
+  // The replay waits for the emulator's code.
+  const release = await hold(page, /\/emulator-[^/]*\.js$/);
   await page.reload();
   const rows = page.locator('.last-rows');
   await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);

@@ -4,7 +4,7 @@ import { en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
-import { hold, lessons } from './hold.ts';
+import { hold } from './hold.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';
 
 const words = { ko, en };
@@ -30,7 +30,7 @@ async function press(button: Locator): Promise<void> {
 }
 
 test('a host that is switched off while the first step is prepared goes off when that has begun', async ({ page }) => {
-  const release = await hold(page, lessons);
+  const release = await hold(page, /\/emulator-[^/]*\.js$/);
   await page.goto('/en/node-failure/');
   await expect(page.getByText(en.preparing)).toBeVisible();
   await expect(page.locator('.step[data-now] .steps i.now')).toHaveCount(1);

@@ -1,8 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { searchWords } from '../../src/site/words/search.ts';
+import { timelineWords } from '../../src/site/words/timeline.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { test } from './fixtures.ts';
+import { test, testOnDisk } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';
@@ -35,28 +36,28 @@ const openDatabasesSlowly = (page: Page, delay: number): Promise<unknown> =>
     const { open } = IDBFactory.prototype;
     IDBFactory.prototype.open = function (...given) {
       const request = open.apply(this, given);
-      Object.defineProperty(request, 'onsuccess', {
-        set: (then: () => void) => request.addEventListener('success', () => setTimeout(then, milliseconds)),
-      });
+      const delay = (event: Event): void => {
+        event.stopImmediatePropagation();
+        setTimeout(() => request.dispatchEvent(new Event('success')), milliseconds);
+      };
+      request.addEventListener('success', delay, { once: true });
       return request;
     };
   }, delay);
 
-test('a lab that has just been used is found again, also where the lesson or the database has not opened yet', async ({
-  page,
-}) => {
+testOnDisk('a command that is typed before the database has opened survives a reload', async ({ page }) => {
   await openDatabasesSlowly(page, 2000);
-  const release = await hold(page, lessons);
   const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo kept > note');
+  await manager.screen.locator('.xterm').waitFor();
+  await manager.screen.click();
+  await manager.type('echo kept > note\n');
   await page.reload();
-  await release();
+  await expect.poll(() => manager.text()).toContain('echo kept > note');
   await manager.enter();
   expect(await manager.output('cat note')).toBe('kept');
 });
 
-test('a missing part of the page can be fetched again, and the lab is kept', async ({ page }) => {
+testOnDisk('a missing part of the page can be fetched again, and the lab is kept', async ({ page }) => {
   await openDatabasesSlowly(page, 1500);
   const manager = await openLesson(page);
   await manager.enter();
@@ -190,7 +191,7 @@ test('an emulator that does not answer can be waited for, or the lab goes back t
   expect(await manager.output('cat note')).toBe('kept');
 });
 
-test('a page that was loaded again because the emulator did not answer can still go back', async ({ page }) => {
+testOnDisk('a page that was loaded again because the emulator did not answer can still go back', async ({ page }) => {
   await openWithSilence(page);
   const manager = await openLesson(page);
   await manager.enter();
@@ -206,7 +207,7 @@ test('a page that was loaded again because the emulator did not answer can still
   expect(await manager.output('cat note')).toBe('kept');
 });
 
-test('a lab is saved after the browser has closed its database, and asks to be kept', async ({ page }) => {
+testOnDisk('a lab is saved after the browser has closed its database, and asks to be kept', async ({ page }) => {
   await page.addInitScript(() => {
     const { open } = IDBFactory.prototype;
     IDBFactory.prototype.open = function (...given) {
@@ -235,7 +236,7 @@ test('a lab is saved after the browser has closed its database, and asks to be k
   expect(await manager.output('cat note')).toBe('kept');
 });
 
-test('full storage is told', async ({ page }) => {
+testOnDisk('full storage is told', async ({ page }) => {
   await page.addInitScript(() => {
     IDBObjectStore.prototype.put = () => {
       throw new DOMException('no room', 'QuotaExceededError');
@@ -247,35 +248,38 @@ test('full storage is told', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText(en.storageFull);
 });
 
-test('of two tabs with one lesson, the one that was taken last saves it', async ({ page, context }) => {
-  const first = await openLesson(page);
-  await first.enter();
-  await first.run('echo first > note');
-  await expectStored(page, 'echo first > note');
-  const other = await context.newPage();
-  const second = await openLesson(other);
-  await second.enter();
-  expect(await second.output('cat note')).toBe('first');
-  await second.run('echo second > note');
-  await expectStored(other, 'echo second > note');
+testOnDisk(
+  'of two tabs with one lesson, the one that was taken last saves it, and the other loses nothing',
+  async ({ page, context }) => {
+    const first = await openLesson(page);
+    await first.enter();
+    await first.run('echo first > note');
+    await expectStored(page, 'echo first > note');
+    const other = await context.newPage();
+    const second = await openLesson(other);
+    await second.enter();
+    expect(await second.output('cat note')).toBe('first');
+    await second.run('echo second > note');
+    await expectStored(other, 'echo second > note');
 
-  await expect(page.getByRole('alert')).toContainText(en.openElsewhere);
-  await page.bringToFront();
-  await first.run('echo unsaved > note');
-  // Longer than the delay after which a page saves its lab.
-  await page.waitForTimeout(1200);
-  await other.reload();
-  await second.enter();
-  expect(await second.output('cat note')).toBe('second');
+    await expect(page.getByRole('alert')).toContainText(en.openElsewhere);
+    await page.bringToFront();
+    await first.run('echo unsaved > note');
+    await expectStored(page, 'echo unsaved > note');
+    await other.reload();
+    await second.enter();
+    expect(await second.output('cat note')).toBe('second');
 
-  await page.bringToFront();
-  await page.getByRole('button', { name: en.continueHere }).click();
-  await expect(other.getByRole('alert')).toContainText(en.openElsewhere);
-  await expectStored(page, 'echo unsaved > note');
-  await page.reload();
-  await first.enter();
-  expect(await first.output('cat note')).toBe('unsaved');
-});
+    await page.bringToFront();
+    await page.getByRole('button', { name: en.continueHere }).click();
+    await expect(other.getByRole('alert')).toContainText(en.openElsewhere);
+    await page.reload();
+    await first.enter();
+    expect(await first.output('cat note')).toBe('unsaved');
+    await page.getByLabel(timelineWords.en.earlier).selectOption({ index: 1 });
+    await expect.poll(() => first.text()).toMatch(/^second$/m);
+  },
+);
 
 test('a tap on Run before anything has loaded waits, and a double tap runs once', async ({ page }) => {
   const release = await hold(page, /\.js$/);
@@ -385,8 +389,7 @@ test('keys that are typed before the terminal has loaded reach the shell in orde
   await manager.type('echo earlu');
   await manager.press('Backspace');
   await manager.type('y; ec');
-  // The page itself draws the prompt and the typed keys.
-  await expect(manager.screen.locator('.ahead')).toContainText(`${manager.prompt} echo early; ec`);
+  await expect(manager.screen.locator('.starting-notice')).toHaveText(`${en.starting} echo early; ec`);
   await release();
   await expect.poll(() => manager.lastRow(), { timeout: 30_000 }).toContain(`${manager.prompt} echo early; ec`);
   // The prompt appears once, not also above the typed line.
@@ -396,29 +399,28 @@ test('keys that are typed before the terminal has loaded reach the shell in orde
   expect((await manager.rows()).filter((row) => /^(early|late)$/.test(row))).toEqual(['early', 'late']);
 });
 
-test('the prompt takes a command while the emulator is still being fetched', async ({ page }) => {
+test('the terminal takes a command while the emulator is still being fetched', async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   const manager = await openLesson(page);
-  const ahead = manager.screen.locator('.ahead');
   // Meanwhile the page's components are hydrated, without changing the terminal.
-  await manager.screen.click();
+  await manager.screen.focus();
+  await manager.press('Enter');
   await manager.type('hostname');
   await expect(page.locator('html')).not.toHaveClass(/starting/);
   await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
-  await expect(ahead).toContainText(`${manager.prompt} hostname`);
+  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
   await manager.press('Enter');
-  await expect(ahead.getByText(en.starting)).toHaveCSS('opacity', '1');
   await release();
   const lines = [`${manager.prompt} hostname`, 'swarm-manager', manager.prompt];
   await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);
-  await expect(ahead).toBeHidden();
+  await expect(manager.screen.locator('.starting-notice')).toBeHidden();
   // The terminal has the focus, so typed keys reach it.
   await manager.type('echo on');
   await manager.submit('echo on');
 });
 
-test('the terminal works before the lesson is there, which then knows what was done', async ({ page }) => {
-  const release = await hold(page, /\/(components|lesson|LessonLab)\.[^/]*\.js$/);
+test('the terminal works before the components are there, which then know what was done', async ({ page }) => {
+  const release = await hold(page, /\/LessonLab\.[^/]*\.js$/);
   const manager = await openLesson(page);
   await manager.screen.click();
   await manager.expectPrompt();
@@ -432,11 +434,9 @@ test('the terminal works before the lesson is there, which then knows what was d
 
 test('buttons of a step that are pressed before the lesson is there take effect when it comes', async ({ page }) => {
   const release = await hold(page, lessons);
-  const manager = await openLesson(page);
-  await manager.expectPrompt();
+  await page.goto('/en/service-modes/', { waitUntil: 'commit' });
   const goal = page.locator('[data-step="replicated"]').getByRole('region', { name: en.goal });
   await goal.getByRole('button', { name: 'Hint 1 of 2' }).click();
-  await expect(goal.getByRole('button', { name: 'Hint 2 of 2' })).toBeVisible();
   await page.getByRole('button', { name: en.skip }).click();
   await release();
   await expect(page.locator('[data-step="scale-up"]')).toBeVisible({ timeout: 30_000 });
@@ -450,8 +450,7 @@ test('a command that is copied before the lesson is there is in the clipboard wh
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const release = await hold(page, lessons);
-  const manager = await openLesson(page);
-  await manager.expectPrompt();
+  await page.goto('/en/service-modes/', { waitUntil: 'commit' });
   const block = page.locator('[data-step="replicated"] .cmd').first();
   await block.getByRole('button', { name: en.copy, exact: true }).click();
   await release();

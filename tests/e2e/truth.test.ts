@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
-import { progressKey } from '../../src/site/state/progress.ts';
+import { progressKey } from '../../src/client/storage/progress-store.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 

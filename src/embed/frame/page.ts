@@ -10,6 +10,7 @@ export const frameWords = [
   'recorded',
   'notLoaded',
   'damaged',
+  'large',
   'mistakes',
 ] as const satisfies readonly (keyof Words)[];
 

@@ -9,8 +9,6 @@ import { Terminals } from '../../site/components/lab/terminal/Terminals.tsx';
 import { Tip } from '../../site/components/lab/terminal/Tip.tsx';
 import { TimeBar } from '../../site/components/lab/TimeBar.tsx';
 import { StepNotice } from '../../site/components/lesson/StepNotice.tsx';
-import { view, whenCreated } from '../../site/state/connection.ts';
-import { lesson, openStep } from '../../site/state/lesson.ts';
 import { Header } from '../Header.tsx';
 import { HostCards } from '../HostCards.tsx';
 import { words } from '../words.ts';

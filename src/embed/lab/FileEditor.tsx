@@ -1,7 +1,5 @@
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../site/words/index.ts';
-import { editFile, openEdits, opened, refused, saveFile } from '../../site/state/editor.ts';
-import { upperView } from '../../site/state/layout.ts';
 import { useLab } from '../../site/components/lab/context.tsx';
 
 /**

@@ -7,7 +7,6 @@ import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
 import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
 import { Icon } from '../../site/components/icons.tsx';
 import { richText } from '../../site/components/RichText.tsx';
-import { labStep, nextStep, openStep, shownStep, standing, stepAt } from '../../site/state/lesson.ts';
 import type { Words } from '../words.ts';
 import { blocksOf } from './markup.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';

@@ -1,7 +1,4 @@
 import { copyText } from '../../site/components/clipboard.ts';
-import { clock } from '../../site/state/connection.ts';
-import { labPage } from '../../site/state/page.ts';
-import { lines, saveScript } from '../../site/state/script.ts';
 import { toText } from '../../sharing/index.ts';
 import { words, type Words } from '../words.ts';
 import type { LabPage } from '../../site/state/lab-page.ts';

@@ -1,9 +1,6 @@
 import { effect, signal } from '@preact/signals';
 import { firstHost } from '../../lessons/actions.ts';
 import type { FromLab } from '../../lab/index.ts';
-import { input, replaying, whenAnswered, whenCreated } from '../../site/state/connection.ts';
-import { isSolved, labStep, preparing, shownStep, standing } from '../../site/state/lesson.ts';
-import { runCommand } from '../../site/state/terminals.ts';
 import type { CommandResult, LabRequest, SolvedStep } from '../messages.ts';
 import { readFile } from '../../client/files.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { LearnerRow } from '../../../classroom/protocol.ts';
 import { act, labOf, removeLearner, typeAlong } from '../../state/class/board.ts';
 import type { Teacher } from '../../state/class/own-classes.ts';
-import { fill, type Locale, type Messages } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/class.ts';
 import { richText } from '../RichText.tsx';
 import { loadLesson } from './load-lesson.ts';
@@ -12,7 +12,6 @@ import { ShowButton } from './ShowButton.tsx';
 
 interface Props {
   readonly w: ClassWords;
-  readonly t: Messages;
   readonly locale: Locale;
   readonly teacher: Teacher;
   readonly row: LearnerRow;
@@ -22,7 +21,7 @@ interface Props {
 }
 
 /** One learner: their cluster live, the condition that they are stuck on, and the teacher's ways to help. */
-export function LearnerPanel({ w, t, locale, teacher, row, alike, onClose }: Props): JSX.Element {
+export function LearnerPanel({ w, locale, teacher, row, alike, onClose }: Props): JSX.Element {
   const { id, name, standing, agreed } = row;
   const [hint, setHint] = useState('');
   const [asked, setAsked] = useState(false);
@@ -49,7 +48,7 @@ export function LearnerPanel({ w, t, locale, teacher, row, alike, onClose }: Pro
       </header>
       {standing?.unmet && <p>{richText(standing.unmet.text[locale])}</p>}
       <MirrorView
-        {...{ name, w, t }}
+        {...{ name, w, locale }}
         ask={(from, lab) => labOf(teacher, id, from, lab)}
         every={1000}
         onInput={agreed ? (terminal, keys) => void typeAlong(teacher, id, terminal, keys) : undefined}

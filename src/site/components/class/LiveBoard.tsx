@@ -122,7 +122,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
         {panel && !big && (
           <LearnerPanel
             key={panel.id}
-            {...{ w, t, teacher, locale }}
+            {...{ w, teacher, locale }}
             row={panel}
             alike={learners.filter((row) => areHeldAlike(panel, row))}
             onClose={() => setChosen('')}

@@ -36,7 +36,7 @@ export function MirrorView({ name, w, locale, ask, every, onInput }: Props): JSX
     const look = (): void =>
       void own.refresh().then(
         () => setTooLarge(false),
-        (error: unknown) => setTooLarge(error instanceof RefusedByServer && error.status === 413),
+        (error: unknown) => setTooLarge(error instanceof RefusedByServer && error.reason === 'too large'),
       );
     look();
     const timer = setInterval(look, every);

@@ -4,6 +4,7 @@ import type { Lesson } from '../../../lessons/schema.ts';
 import { readFragment } from '../../state/class/link.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { readPageConfig } from '../../state/page-config.ts';
+import { removePreference, savePreference } from '../../state/preferences.ts';
 import { connectSteps, firstStep } from '../../state/steps.ts';
 import { startStepBars } from '../lesson/step-bars.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
@@ -32,6 +33,7 @@ export async function boot(): Promise<void> {
     lesson: lesson && { ...lesson, first: firstStep() },
     setup: setup === undefined ? [] : [{ type: 'exec', id: 'set-up', host, command: setup }],
   });
+  if (!lesson) rememberHomeLab(page);
   startSitePage(page);
   const frame = document.querySelector<HTMLElement>('.screen')!;
   showScreen(page, frame);
@@ -48,6 +50,18 @@ async function loadLesson(name: string): Promise<{ content: Lesson; challenge?: 
   if (lesson) return { content: (await lesson()).default };
   const challenge = (await challenges[`${content}/challenges/${name}.ts`]!()).default;
   return { content: asLesson(challenge), challenge };
+}
+
+/** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */
+function rememberHomeLab({ lab }: LabPage): void {
+  lab.eachRun((run) => {
+    if (run.origin === 'new') removePreference('front-lab');
+    const stop = run.on('line', () => {
+      if (!run.hasWork) return;
+      savePreference('front-lab', 'kept');
+      stop();
+    });
+  });
 }
 
 /** Shows the message of LoadFailure.astro. */

@@ -23,6 +23,8 @@ export function connectPage(page: LabPage): void {
   );
   // Vite fires this for each part of the page that cannot be fetched.
   addEventListener('vite:preloadError', () => (lab.isCodeMissing.value = true));
+  for (const type of ['online', 'swarmbox:part-loaded'])
+    addEventListener(type, () => (lab.isCodeMissing.value = false));
   effect(() => {
     if (editor.unsaved.value.size > 0) addEventListener('beforeunload', askBeforeLeaving);
     else removeEventListener('beforeunload', askBeforeLeaving);

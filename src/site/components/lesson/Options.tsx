@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { richText } from '../RichText.tsx';
 
 /** Answers as radio buttons. Words, not only colours, mark the chosen answer and whether it is right. */
@@ -19,10 +19,14 @@ export function Options(props: {
   const { picked, grade, onPick } = props;
   const tone = grade === undefined ? 'info' : grade ? 'ok' : 'bad';
   const list = useRef<HTMLDivElement>(null);
-  // On a slow connection, an answer can be chosen before this script runs: take over the browser's selection.
+  // On a slow connection, an answer can be chosen before this script runs. It is kept until the lesson has taken it.
+  const early = useRef<string>();
+  useLayoutEffect(() => {
+    early.current = list.current?.querySelector<HTMLInputElement>('input:checked')?.value;
+  }, []);
   useEffect(() => {
-    const chosen = list.current?.querySelector<HTMLInputElement>('input:checked');
-    if (chosen && picked === undefined) onPick(chosen.value);
+    if (picked !== undefined) early.current = undefined;
+    else if (early.current !== undefined) onPick(early.current);
   }, [picked, onPick]);
   return (
     <div ref={list} class="opts" role="radiogroup" aria-label={props.label}>

@@ -62,9 +62,11 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
   useEffect(() => {
     if (!sound) return undefined;
     let isLatest = true;
-    void exerciseFragment(JSON.stringify(draft)).then((fragment) => {
-      if (isLatest) setAddress(`${embed}${locale}/${fragment}`);
-    });
+    exerciseFragment(JSON.stringify(draft)).then(
+      (fragment) => isLatest && setAddress(`${embed}${locale}/${fragment}`),
+      // The exercise is too large for an address.
+      () => isLatest && setAddress(''),
+    );
     return () => (isLatest = false);
   }, [draft, sound, embed, locale]);
   const theme = document.documentElement.dataset['theme'] ?? 'auto';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { useLab } from '../context.tsx';
-import typedText from './typed-text.ts';
+import { typedText } from './typed-text.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { enterTerminal, typeOn } from './enter.ts';
 
