@@ -3,15 +3,12 @@ import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
 import { emulated } from './scripts/emulated.ts';
-import { inlineRuntime } from './scripts/inline-runtime.ts';
-import { pageChunks } from './scripts/page-chunks.ts';
 import { workerChunks } from './scripts/worker-chunks.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { finishPages } from './src/site/build/finish-pages.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { lessonComponents } from './src/site/build/lesson-components.ts';
-import { narrowScripts } from './src/site/build/narrow-scripts.ts';
 import { offline } from './src/site/build/offline.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
@@ -39,21 +36,12 @@ export default defineConfig({
     ...(site ? [siteMap()] : []),
   ],
   vite: {
-    plugins: [
-      lessonComponents(),
-      keepLazyCss(),
-      onlyWhatIsUsed(),
-      inlineRuntime(),
-      narrowScripts(),
-      retryImports(),
-      await emulated(),
-    ],
+    plugins: [lessonComponents(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), await emulated()],
     worker: {
       format: 'es',
-      plugins: () => [inlineRuntime(), narrowScripts(), retryImports()],
+      plugins: () => [retryImports()],
       rolldownOptions: { output: { codeSplitting: workerChunks() } },
     },
-    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
     // A font inside the style sheet would be loaded by everybody, also where it is not needed.
     build: {
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),

@@ -73,7 +73,7 @@ async function visitor(origin: string, serviceWorkers: 'allow' | 'block'): Promi
 }
 
 async function open(page: Page, origin: string, lesson: string): Promise<number> {
-  const { shell } = await timeToPrompt(page, `${origin}/ko/${lesson}/`);
+  const shell = await timeToPrompt(page, `${origin}/ko/${lesson}/`);
   await page.waitForTimeout(rest);
   // A running lab would take time from the other browser.
   await page.goto(`${origin}/ko/glossary/`);

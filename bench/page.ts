@@ -1,108 +1,99 @@
 /*
- * `node bench/page.ts`: how long a built lesson page takes, without a cache, from navigation until a prompt takes keys, and
- * until the shell behind it has answered: when one follows a link on another site, at full CPU speed and at a quarter of it,
- * and from an empty tab. Each time a bare page that shows nothing but an xterm with a prompt is opened too: only the ratio of
- * both means something on a machine that others use. So is the lesson with a worker that only prints a prompt: a faster
- * emulator cannot beat that. Then a saved lab after a reload, and an embedded lab from the press of its button. At last the
- * size of the files that the lesson loads.
+ * `node bench/page.ts`: how long the first visit of a built lesson takes, from following a link until its shell has
+ * printed the prompt. The variants of a run take turns, so their ratios mean something on a machine that others use.
  *
- * `--runs 15` takes medians of 15 runs instead of 9.
+ *   --against FOLDER  also measures another build, such as the dist/ of an earlier release; may be repeated
+ *   --optimizations   also measures the page without each of its start-up optimizations
+ *   --slowdown 4      slows the CPU down by this factor; may be repeated, and is 1 and 4 by default
+ *   --runs 15         takes medians of 15 runs instead of 9
+ *   --more            also measures the reload of a saved lab, an embedded lab, and the size of the files
  */
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser.ts';
 import { reportSizes } from '../scripts/budgets.ts';
 import { serveDist } from '../scripts/dist-server.ts';
-import { lessonPath, loadedScripts, timeToPrompt, type PromptTimes } from '../scripts/first-load.ts';
-import { serveBarePage } from './bare-page.ts';
+import { lessonPath, loadedScripts, timeToPrompt } from '../scripts/first-load.ts';
 import { comeBack } from './come-back.ts';
-import { startEmbed, type EmbedStart } from './embed.ts';
+import { startEmbed } from './embed.ts';
 import { median } from './measure.ts';
-import { serveWithoutEmulator } from './no-emulator.ts';
+import { optimizations, serveSite, type Site } from './start-up.ts';
 
-const { values } = parseArgs({ options: { runs: { type: 'string' } } });
-const runs = Number(values.runs ?? 9);
+const { values } = parseArgs({
+  options: {
+    against: { type: 'string', multiple: true, default: [] },
+    optimizations: { type: 'boolean' },
+    slowdown: { type: 'string', multiple: true, default: ['1', '4'] },
+    runs: { type: 'string', default: '9' },
+    more: { type: 'boolean' },
+  },
+});
+const runs = Number(values.runs);
+
+const server = await serveDist();
+const own = await serveSite('dist');
+const others = new Map<string, Site>();
+for (const folder of values.against) others.set(folder, await serveSite(folder));
+for (const [name, pattern] of values.optimizations ? Object.entries(optimizations) : [])
+  others.set(`without "${name}"`, await serveSite('dist', pattern));
 
 const { executablePath, args } = await findBrowser();
-const [server, bare, hollow] = [await serveDist(), await serveBarePage(), await serveWithoutEmulator()];
 const browser = await chromium.launch({ executablePath, args: [...args] });
 
 /** Milliseconds that a browser needs for its own new window. Opening the window would slow the page down. */
-const windowOpens = 2000;
+const windowOpens = 1000;
 
-type OpenedFrom = 'a link' | 'an empty tab';
-
-/** Opens a page in a new browser profile. */
-async function measure(address: string, way: OpenedFrom, slowdown = 1): Promise<PromptTimes> {
-  const context = await browser.newContext();
+/** Opens the lesson in a new browser profile. */
+async function firstVisit({ origin }: Site, slowdown: number): Promise<number> {
+  const context = await browser.newContext({ serviceWorkers: 'block' });
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
-  if (way === 'a link') await page.goto(bare.linkTo(address));
+  await page.goto(`${origin}/link`);
   await page.waitForTimeout(windowOpens);
-  const times = await timeToPrompt(page, address, way === 'a link' ? () => page.click('a') : undefined);
+  const time = await timeToPrompt(page, origin + lessonPath, () => page.click('a'));
   await context.close();
-  return times;
+  return time;
 }
 
-interface Run {
-  readonly bare: PromptTimes;
-  readonly lesson: PromptTimes;
-  readonly hollow: PromptTimes;
-}
-
-/** Prints the ratio between a time of the lesson and that of the bare page, which draws no prompt of its own. */
-function report(what: string, all: readonly Run[], time: (run: Run) => number, target?: number): void {
-  const ratios = all.map((run) => time(run) / run.bare.shell).sort((a, b) => a - b);
-  const ratio = median(ratios);
-  console.log(
-    `  ${what}: lesson ${median(all.map(time)).toFixed(0)} ms, ` +
-      `bare terminal ${median(all.map(({ bare }) => bare.shell)).toFixed(0)} ms, ` +
-      `ratio ${ratio.toFixed(2)} (${ratios.map((each) => each.toFixed(1)).join(' ')})` +
-      (target === undefined ? '' : `, target ${target}${ratio > target ? ', MISSED' : ''}`),
-  );
-}
-
-try {
-  for (const [way, slowdown] of [
-    ['a link', 1],
-    ['a link', 4],
-    ['an empty tab', 1],
-  ] as const) {
-    const all: Run[] = [];
-    for (let run = 0; run < runs; run++)
-      all.push({
-        bare: await measure(bare.address, way, slowdown),
-        lesson: await measure(server.origin + lessonPath, way, slowdown),
-        hollow: await measure(hollow.origin + lessonPath, way, slowdown),
-      });
-    console.log(`from ${way}${slowdown > 1 ? `, ${slowdown}× slower CPU` : ''}`);
-    report('until the prompt takes keys', all, ({ lesson }) => lesson.drawn, 2);
-    report('until the shell answers', all, ({ lesson }) => lesson.shell, 1.5);
-    report('the same without an emulator', all, ({ hollow }) => hollow.shell);
+async function compareFirstVisits(slowdown: number): Promise<void> {
+  const times = new Map([own, ...others.values()].map((site) => [site, [] as number[]]));
+  for (let run = 0; run < runs; run++) for (const [site, all] of times) all.push(await firstVisit(site, slowdown));
+  const time = median(times.get(own)!);
+  console.log(`first visit, CPU ${slowdown}× slower: ${time.toFixed(0)} ms`);
+  for (const [name, site] of others) {
+    const other = median(times.get(site)!);
+    const difference = `${other >= time ? '+' : ''}${(other - time).toFixed(0)} ms`;
+    console.log(
+      `  ${name}: ${other.toFixed(0)} ms (${difference}); this build takes ${(time / other).toFixed(2)} of that`,
+    );
   }
+}
+
+async function measureMore(): Promise<void> {
   const returns = await comeBack(browser, server, runs);
   console.log(
-    `reload of a saved lab: its picture after ${median(returns.map(({ picture }) => picture)).toFixed(0)} ms, ` +
-      `${median(returns.map(({ picture, replayed }) => picture / replayed)).toFixed(2)} of the time until it is replayed`,
+    `reload of a saved lab: its snapshot after ${median(returns.map(({ picture }) => picture)).toFixed(0)} ms, ` +
+      `replayed after ${median(returns.map(({ replayed }) => replayed)).toFixed(0)} ms`,
   );
-  const embeds: (EmbedStart & { ratio: number })[] = [];
+  const embeds = [];
   for (let run = 0; run < runs; run++) {
-    const lesson = await measure(server.origin + lessonPath, 'an empty tab');
     const embed = await startEmbed(browser, server, windowOpens);
-    embeds.push({ ...embed, ratio: embed.time / lesson.shell });
+    embeds.push({ ...embed, ratio: embed.time / (await firstVisit(own, 1)) });
   }
   const { before, after } = embeds[0]!;
   console.log(
     `press of the button to prompt, embedded: ${median(embeds.map(({ time }) => time)).toFixed(0)} ms, ` +
       `${median(embeds.map(({ ratio }) => ratio)).toFixed(2)} of the lesson's page; ` +
-      `${before.toFixed(1)} KB loaded before, ${after.toFixed(0)} KB after`,
+      `${before.toFixed(1)} KB loaded before, ${after.toFixed(0)} KB after\n`,
   );
-  console.log();
   reportSizes(await loadedScripts(browser, server));
+}
+
+try {
+  for (const slowdown of values.slowdown) await compareFirstVisits(Number(slowdown));
+  if (values.more) await measureMore();
 } finally {
   await browser.close();
-  server.close();
-  bare.close();
-  hollow.close();
+  for (const site of [server, own, ...others.values()]) site.close();
 }

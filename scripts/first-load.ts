@@ -9,32 +9,17 @@ export const lessonPath = '/ko/service-modes/';
 /** The beginning of a lesson's first prompt. */
 export const promptText = 'root@swarm-manager';
 
-/** Milliseconds from the start of navigation. */
-export interface PromptTimes {
-  /** Until the screen showed a prompt that accepts keys. */
-  readonly drawn: number;
-  /** Until the shell had answered. */
-  readonly shell: number;
-}
-
 declare global {
-  // The measured page sets this when its shell has printed the prompt.
-  var promptTimes: PromptTimes | undefined;
+  // The measured page sets this when its shell has printed the prompt: milliseconds from the start of navigation.
+  var promptTime: number | undefined;
 }
 
 /** Opens a page, and makes it record the time at which its prompt appears. */
 async function visit(page: Page, open: () => Promise<unknown>): Promise<void> {
   await page.addInitScript((text) => {
-    let drawn: number | undefined;
-    // A lesson that was never opened draws the prompt with its text, in the first frame.
-    new PerformanceObserver((list) => {
-      const [first] = list.getEntriesByName('first-contentful-paint');
-      if (document.documentElement.classList.contains('at-once')) drawn = first?.startTime;
-    }).observe({ type: 'paint', buffered: true });
     const look = (): void => {
       const shown = [...document.querySelectorAll('.xterm-rows')].some((rows) => rows.textContent.includes(text));
-      const now = performance.now();
-      if (shown) setTimeout(() => (globalThis.promptTimes = { drawn: drawn ?? now, shell: now }));
+      if (shown) globalThis.promptTime = performance.now();
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
@@ -43,10 +28,10 @@ async function visit(page: Page, open: () => Promise<unknown>): Promise<void> {
 }
 
 /** Waits for the prompt; undefined after the timeout. */
-async function promptWithin(page: Page, timeout: number): Promise<PromptTimes | undefined> {
+async function promptWithin(page: Page, timeout: number): Promise<number | undefined> {
   try {
-    const times = await page.waitForFunction(() => globalThis.promptTimes, undefined, { timeout, polling: 50 });
-    return await times.jsonValue();
+    const time = await page.waitForFunction(() => globalThis.promptTime, undefined, { timeout, polling: 50 });
+    return await time.jsonValue();
   } catch (error) {
     if (error instanceof errors.TimeoutError) return undefined;
     throw error;
@@ -62,11 +47,11 @@ export async function timeToPrompt(
   page: Page,
   address: string,
   open: () => Promise<unknown> = () => page.goto(address, { waitUntil: 'commit' }),
-): Promise<PromptTimes> {
+): Promise<number> {
   await visit(page, open);
-  const times = await promptWithin(page, 60_000);
-  if (times === undefined) throw new Error('No prompt within a minute.');
-  return times;
+  const time = await promptWithin(page, 60_000);
+  if (time === undefined) throw new Error('No prompt within a minute.');
+  return time;
 }
 
 /** One script that the page fetched. */
@@ -123,7 +108,7 @@ export async function loadedScripts(browser: Browser, server: DistServer): Promi
   const whole = await browser.newPage({ serviceWorkers: 'block' });
   // Milliseconds without a prompt after which the page gets the next script: longer than the whole page takes on this
   // machine.
-  const patience = 500 + 1.5 * (await timeToPrompt(whole, server.origin + lessonPath)).shell;
+  const patience = 500 + 1.5 * (await timeToPrompt(whole, server.origin + lessonPath));
   await whole.close();
   const page = await browser.newPage({ serviceWorkers: 'block' });
   const given = new Set<string>();

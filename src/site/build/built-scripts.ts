@@ -3,10 +3,6 @@ import type { Plugin, Rolldown } from 'vite';
 const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
   Object.values(bundle).filter((file) => file.type === 'chunk');
 
-/** Whether a file has only the bundler's runtime, which `inlineRuntime` copies into those that import it. */
-const isRuntime = ({ moduleIds }: Rolldown.OutputChunk): boolean =>
-  moduleIds.every((id) => id.startsWith('\0rolldown/'));
-
 const lessonModule = /\/content\/(?:(?:guide\/)?([\w-]+)\/lab|challenges\/([\w-]+))\.ts$/;
 
 /** The scripts that the bundler makes, by their paths within the site: `_astro/first.BM7baY_M.js`. */
@@ -26,17 +22,11 @@ export class BuiltScripts {
       name: 'swarmbox:scripts-of-pages',
       applyToEnvironment: ({ name }) => name === 'client',
       generateBundle: (_, bundle) => {
-        const chunks = chunksOf(bundle);
-        const runtimes = new Set(chunks.filter(isRuntime).map(({ fileName }) => fileName));
-        for (const { fileName, facadeModuleId } of chunks) {
+        for (const { fileName, facadeModuleId, imports } of chunksOf(bundle)) {
+          this.imports.set(fileName, imports);
           const [, lesson, challenge] = lessonModule.exec(facadeModuleId ?? '') ?? [];
           if (lesson ?? challenge) this.lessons.set((lesson ?? challenge)!, fileName);
         }
-        for (const { fileName, imports } of chunks)
-          this.imports.set(
-            fileName,
-            imports.filter((name) => !runtimes.has(name)),
-          );
       },
     };
   }
