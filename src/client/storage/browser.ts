@@ -1,4 +1,4 @@
-import { openDB, type IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import {
   problemOf,
   StorageError,
@@ -9,7 +9,7 @@ import {
 } from './backend.ts';
 import type { SavedLab } from './saved-lab.ts';
 
-interface Schema {
+interface Schema extends DBSchema {
   labs: { key: string; value: SavedLab };
 }
 

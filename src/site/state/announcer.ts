@@ -14,7 +14,7 @@ export class Announcer {
   readonly text = signal('');
   readonly #t: () => Messages;
   #pending: string[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isScheduled = false;
   /** The view whose changes were announced last, and the newest one. */
   #views: { announced: View; latest: View } | undefined;
 
@@ -52,12 +52,14 @@ export class Announcer {
   }
 
   #schedule(): void {
-    this.#timer ??= setTimeout(() => {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    setTimeout(() => {
       const views = this.#views;
       const all = [...(views ? changesBetween(views.announced, views.latest, this.#t()) : []), ...this.#pending];
       if (views) views.announced = views.latest;
       this.#pending = [];
-      this.#timer = undefined;
+      this.#isScheduled = false;
       // If nothing changed, the last announcement stays, so that it can be read again.
       if (all.length > 0) this.text.value = all.join('. ');
     }, interval);

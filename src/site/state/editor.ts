@@ -47,7 +47,7 @@ export class Editor {
   readonly #announcer: Announcer;
   readonly #t: () => Messages;
   #wanted: HostFile | undefined;
-  #refreshTimer: ReturnType<typeof setTimeout> | undefined;
+  #isRefreshScheduled = false;
 
   constructor(lab: LabController, layout: Layout, announcer: Announcer, t: () => Messages) {
     this.#lab = lab;
@@ -158,8 +158,10 @@ export class Editor {
 
   /** Reads the file and the directory again, because commands change them, and another run has other ones. */
   #refreshSoon(): void {
-    this.#refreshTimer ??= setTimeout(() => {
-      this.#refreshTimer = undefined;
+    if (this.#isRefreshScheduled) return;
+    this.#isRefreshScheduled = true;
+    setTimeout(() => {
+      this.#isRefreshScheduled = false;
       if (this.#layout.upperView.value !== 'editor' || !this.#lab.isReady) return;
       if (this.#wanted) void this.#readFile(this.#wanted);
       if (this.folder.value.host !== '') void this.#readFolder(this.folder.value);

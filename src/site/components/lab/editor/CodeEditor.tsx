@@ -1,5 +1,5 @@
 import Monaco from '@monaco-editor/react';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { useLab } from '../context.tsx';
 import { markFaults, startComposeLanguage } from './compose-language.ts';
@@ -37,10 +37,10 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
   const hasEdits = files.edits !== undefined;
 
   /** The text of the open file; undefined while the editor still has another one. */
-  const openText = (): monaco.editor.ITextModel | undefined => {
+  const openText = useCallback((): monaco.editor.ITextModel | undefined => {
     const model = editor.current?.getModel();
     return model && files.opened.value && model.uri.toString() === uriOf(files.opened.value) ? model : undefined;
-  };
+  }, [files]);
   /**
    * Shows the host's version of the file, unless it has unsaved edits. Reads the present state, since a render may be
    * older than the last key.
@@ -52,7 +52,7 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
     if (model && unified(model.getValue()) !== unified(text))
       model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
   };
-  useEffect(showText, [files, file, hasEdits]);
+  useEffect(showText, [files, openText, file, hasEdits]);
   useEffect(() => () => stop.current?.(), []);
 
   return (
