@@ -1,9 +1,11 @@
 import { expect } from '@playwright/test';
 import { offlineWords as w } from '../../src/site/offline/words.ts';
+import { en } from '../../src/site/words/en.ts';
 import { menuWords } from '../../src/site/words/menu.ts';
 import { startClassServer } from './class-server.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { hold } from './hold.ts';
+import { HostTerminal } from './host-terminal.ts';
 import { backOnline, expectCopy, expectRelease, folder, openMenu, storedPaths, test } from './offline-fixtures.ts';
 
 /* Downloads that go wrong, and what else lives beside the site. Part of `npm run test:more`. */
@@ -188,4 +190,18 @@ test("embedded labs register nothing, and neither they nor a class server's API 
   } finally {
     classes.stop();
   }
+});
+
+// The timeline shares files with other parts, so this needs a browser that repeats failed imports, as Chromium 156 does.
+test('without service workers, the timeline appears when the network is back', async ({ page, server }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  server.drops = (path) => /\/(?:undo|last-picture)\./i.test(path);
+  await page.goto(`${server.origin}${folder}en/service-modes/`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker node ls');
+  await expect(page.getByText(en.failed)).toBeVisible();
+  server.switchOn();
+  await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
+  await expect(page.getByText(en.failed)).toHaveCount(0);
 });

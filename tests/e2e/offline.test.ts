@@ -162,6 +162,8 @@ test('without service workers, missing code is reported plainly and loads when t
   await manager.enter();
   await expectCopy(page, 'unavailable');
   await manager.run('docker node ls');
+  // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
+  await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
   await page.getByRole('tab', { name: en.editor, exact: true }).click();
   await expect(page.locator('.editor')).toBeVisible();
 
