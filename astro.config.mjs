@@ -3,6 +3,7 @@ import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
 import { emulated } from './scripts/emulated.ts';
+import { pageChunks } from './scripts/page-chunks.ts';
 import { workerChunks } from './scripts/worker-chunks.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
@@ -42,6 +43,7 @@ export default defineConfig({
       plugins: () => [retryImports()],
       rolldownOptions: { output: { codeSplitting: workerChunks() } },
     },
+    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
     // A font inside the style sheet would be loaded by everybody, also where it is not needed.
     build: {
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),

@@ -31,6 +31,8 @@ export interface LabOptions {
 
 /** What a page does with its lab besides running it. */
 export interface LabPlan {
+  /** Whether no saved lab is expected. A new lab then starts at once, instead of waiting for storage. */
+  readonly isFirstVisit?: boolean;
   /** Whether the page wants to continue this saved lab. By default it does. */
   readonly accepts?: (saved: SavedLab) => boolean;
   /** Sets up each new lab. */
@@ -141,10 +143,13 @@ export class LabController {
     this.#transport.connect();
     this.watchdog.start();
     this.resume();
+    if (plan.isFirstVisit) this.#begin();
+    const early = this.#run;
     return (this.#opened = this.autosave.load().then((saved) => {
-      if (this.phase.is !== 'opening') return;
+      // A saved lab that turns up late is still opened, unless the learner has begun to work in the new one.
+      if (this.phase.is === 'closed' || this.#run !== early || early?.hasWork) return;
       const fits = saved && sameHeader(saved.header, this.header) && saved.lines.some(isByLearner);
-      if (!fits || plan.accepts?.(saved) === false) return this.#begin();
+      if (!fits || plan.accepts?.(saved) === false) return early ? undefined : this.#begin();
       this.autosave.adopt(saved);
       this.#replay('restore', saved);
     }));

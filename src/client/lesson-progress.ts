@@ -21,6 +21,11 @@ export class LessonProgress {
     return this.#current.value;
   }
 
+  /** Whether the learner has never begun the lesson in this browser. */
+  get isFirstVisit(): boolean {
+    return Object.keys(this.current.steps).length === 0 && !this.store.problem.value;
+  }
+
   /** Whether a step was ever solved, with or without its solution. */
   isSolved(step: string): boolean {
     const state = this.current.steps[step];

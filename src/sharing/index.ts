@@ -1,5 +1,5 @@
 export { maxLines } from './line-bytes.ts';
 export { linesFromText, linesToText } from './lines.ts';
 export type { SharedLab } from './script-bytes.ts';
-export { fromText, toText, type TextOptions } from './shared-lab.ts';
+export { fromText, toText } from './shared-lab.ts';
 export { SharingError, type SharingFault } from './sharing-error.ts';

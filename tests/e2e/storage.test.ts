@@ -81,3 +81,15 @@ test('a lab that cannot be renamed on full storage keeps its name, and the page 
   await page.reload();
   await expect(page.getByRole('link', { name: fill(w.open, { name: 'One' }) })).toBeVisible();
 });
+
+test('a saved lab opens even if the lesson’s progress is gone, so that the visit looks like the first', async ({
+  page,
+}) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  await manager.run('echo kept > note');
+  await page.goto('/en/glossary/');
+  await page.evaluate(() => localStorage.removeItem('swarmbox:progress:service-modes'));
+  await openLesson(page);
+  await expect.poll(() => manager.text()).toContain('echo kept > note');
+});

@@ -46,8 +46,10 @@ const openDatabasesSlowly = (page: Page, delay: number): Promise<unknown> =>
   }, delay);
 
 testOnDisk('a command that is typed before the database has opened survives a reload', async ({ page }) => {
-  await openDatabasesSlowly(page, 2000);
   const manager = await openLesson(page);
+  await manager.expectPrompt();
+  await openDatabasesSlowly(page, 2000);
+  await page.reload();
   await manager.screen.locator('.xterm').waitFor();
   await manager.screen.click();
   await manager.type('echo kept > note\n');

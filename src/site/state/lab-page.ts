@@ -98,9 +98,10 @@ export class LabPage {
   }
 
   /** Opens the lab as the learner left it, or a new one. */
-  open(): Promise<void> {
+  open({ isFirstVisit = false } = {}): Promise<void> {
     this.#isOpen = true;
     return this.lab.open({
+      isFirstVisit,
       accepts: (saved) => this.lesson?.accepts(saved) ?? true,
       setUp: (view) => this.#setUp(view),
       snapshot: () => takeSnapshot(this.terminals, this.lab.run?.view && this.asShown(this.lab.run.view)),

@@ -1,5 +1,5 @@
 import { effect } from '@preact/signals';
-import { asLesson, type Challenge } from '../../../lessons/challenge.ts';
+import type { Challenge } from '../../../lessons/challenge.ts';
 import type { Lesson } from '../../../lessons/schema.ts';
 import { readFragment } from '../../state/class/link.ts';
 import type { LabPage } from '../../state/lab-page.ts';
@@ -48,7 +48,10 @@ export async function boot(): Promise<void> {
 async function loadLesson(name: string): Promise<{ content: Lesson; challenge?: Challenge }> {
   const lesson = lessons[`${content}/${name}/lab.ts`] ?? lessons[`${content}/guide/${name}/lab.ts`];
   if (lesson) return { content: (await lesson()).default };
-  const challenge = (await challenges[`${content}/challenges/${name}.ts`]!()).default;
+  const [{ default: challenge }, { asLesson }] = await Promise.all([
+    challenges[`${content}/challenges/${name}.ts`]!(),
+    import('../../../lessons/challenge.ts'),
+  ]);
   return { content: asLesson(challenge), challenge };
 }
 

@@ -36,7 +36,7 @@ export function createSitePage(options: SiteLab): LabPage {
 
 /** Opens a page's lab once its elements exist, and joins the learner's class. */
 export function startSitePage(page: LabPage): void {
-  void page.open();
+  void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
   connectPage(page);
   publishPage(page);
   // Other downloads, such as that for offline use, wait for this attribute.

@@ -1,0 +1,50 @@
+import { fileURLToPath } from 'node:url';
+import type { Rolldown } from 'vite';
+
+/*
+ * Divides the scripts of the pages into files. By default the bundler makes dozens of small ones, some of which are
+ * requested only after others have arrived.
+ */
+
+const source = (path: string): string => fileURLToPath(new URL(`../src/site/${path}`, import.meta.url));
+
+/**
+ * The files of a page with a lab, each with its first modules; the imports of these belong to the file too. A module
+ * that two files need is in the earlier one.
+ */
+const files: Readonly<Record<string, readonly string[]>> = {
+  /** What pages without a lab need too. */
+  common: [
+    'words/index.ts',
+    'state/preferences.ts',
+    'components/lesson/go-to-step.ts',
+    '../client/storage/progress-store.ts',
+  ],
+  /** All that the prompt needs. */
+  first: ['components/lab/boot.ts'],
+  /** The components around the terminal. */
+  components: ['components/lab/UpperPanes.tsx', 'components/lab/terminal/Terminals.tsx'],
+};
+
+export function pageChunks(): Rolldown.CodeSplittingOptions {
+  let names: Map<string, string> | undefined;
+  return {
+    groups: Object.keys(files).map((own, i, all) => ({
+      name: (id, context) => ((names ??= plan(context)).get(id) === own ? own : undefined),
+      debugName: own,
+      priority: all.length - i,
+    })),
+  };
+}
+
+function plan(context: Rolldown.ChunkingContext): Map<string, string> {
+  const names = new Map<string, string>();
+  const take = (id: string, name: string): void => {
+    const info = context.getModuleInfo(id);
+    if (!info || names.has(id)) return;
+    names.set(id, name);
+    for (const next of info.importedIds) take(next, name);
+  };
+  for (const [name, starts] of Object.entries(files)) for (const start of starts) take(source(start), name);
+  return names;
+}
