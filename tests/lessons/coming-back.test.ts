@@ -67,13 +67,15 @@ const ways = {
 
 const names = Object.keys(ways) as (keyof typeof ways)[];
 /**
- * Testing all actions at all steps takes minutes: `npm run test:more` does so. Otherwise they alternate, so that each
- * lesson has each action.
+ * Testing all actions at all steps takes minutes: `npm run test:more` does so. Otherwise each lesson has one of
+ * them, and both actions and steps alternate.
  */
 const isAll = process.env['WAYS'] === 'all';
 const cases = all.flatMap((lesson, i) =>
   placesIn(lesson).flatMap((step, j) =>
-    names.filter((_, k) => isAll || (i + j) % names.length === k).map((way) => ({ lesson, id: lesson.id, step, way })),
+    names
+      .filter((_, k) => isAll || (j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length))
+      .map((way) => ({ lesson, id: lesson.id, step, way })),
   ),
 );
 
