@@ -1,19 +1,26 @@
-import { expect, test, vi } from 'vitest';
-import { headerOf, topologyOf } from '../../../src/lab/index.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { headerOf, topologyOf, type FromLab, type ToLab } from '../../../src/lab/index.ts';
+import { LabSession } from '../../../src/lab/session.ts';
 
-test('a worker creates the lab that stands in its name, before any message arrives', async () => {
+test('a worker creates the lab in its name ahead of time, and shows it when a message asks for it', async () => {
   const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'seed');
-  const told: { type: string }[] = [];
-  vi.stubGlobal('self', {
-    name: JSON.stringify({ type: 'create', header }),
-    postMessage: (message: { type: string }) => told.push(message),
+  const sent: FromLab[] = [];
+  const scope = {
+    name: JSON.stringify(header),
+    postMessage: (message: FromLab) => sent.push(message),
+    onmessage: (_: { data: ToLab }): void => undefined,
+  };
+  const create = vi.spyOn(LabSession.prototype, 'create');
+  vi.stubGlobal('self', scope);
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+    create.mockRestore();
   });
   await import('../../../src/lab/worker.ts');
-  // Loading the emulator takes long on a busy machine.
-  const timeout = 60_000;
-  await vi.waitFor(
-    () => expect(told.map(({ type }) => type)).toEqual(expect.arrayContaining(['ready', 'view'])),
-    timeout,
-  );
-  vi.unstubAllGlobals();
+  await expect.poll(() => create.mock.calls).toEqual([[header]]);
+  expect(sent).toEqual([]);
+
+  scope.onmessage({ data: { type: 'create', header, run: 7, rate: 0 } });
+  expect(sent.slice(0, 2)).toMatchObject([{ type: 'ready', run: 7 }, { type: 'view' }]);
+  expect(create).toHaveBeenCalledTimes(1);
 });

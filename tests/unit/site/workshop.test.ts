@@ -25,7 +25,7 @@ test('every check but a question and those of other checks is offered, in words 
   });
   expect(names[0]).toEqual(names[1]);
   const others = Object.keys(checks).filter((name) => !names[0]!.includes(name));
-  expect(others.sort()).toEqual(['ask', 'both', 'lasting', 'never', 'seen']);
+  expect(others.sort()).toEqual(['ask', 'both', 'confirmed', 'lasting', 'never', 'seen']);
 });
 
 test('a check that is chosen begins without a mistake, on one host too', () => {

@@ -94,7 +94,7 @@ export class Store {
   }
 
   /** Storage that fails counts as empty: the site must still work from the network. */
-  #match(key: string, options: MultiCacheQueryOptions): Promise<Response | undefined> {
+  async #match(key: string, options: MultiCacheQueryOptions): Promise<Response | undefined> {
     return caches.match(key, { ignoreVary: true, ...options }).catch(() => undefined);
   }
 }
