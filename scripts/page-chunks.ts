@@ -18,6 +18,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'words/index.ts',
     'state/preferences.ts',
     'components/lesson/go-to-step.ts',
+    'derived/challenge-result.ts',
     '../client/storage/progress-store.ts',
   ],
   /** All that the prompt needs. */
