@@ -18,6 +18,8 @@ async function finish(page: Page, id: string, language: Language): Promise<void>
   await expect(goalOf(page, id, language)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
   const next = page.getByRole('button', { name: words[language].next, exact: true });
   if (await next.isVisible()) await next.click();
+  // Each step begins at normal speed.
+  await page.getByRole('radio', { name: '10×', exact: true }).dispatchEvent('click');
 }
 
 const lesson = sharedLesson();

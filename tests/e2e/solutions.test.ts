@@ -25,7 +25,6 @@ for (const [lesson, language] of [
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     const speed = (name: string): Promise<void> => page.getByRole('radio', { name, exact: true }).click();
-    await speed('100×');
 
     /** A host by its name; `@web` is the host that runs a task of web. */
     const hostOf = async (name: string): Promise<string> => {
@@ -36,6 +35,8 @@ for (const [lesson, language] of [
 
     for (const { id, solution, checks } of lesson.steps) {
       const step = page.locator(`[data-step="${id}"]`);
+      // Each step begins at normal speed.
+      await speed('100×');
       for (const action of solution) {
         const command = asCommand(lesson, action);
         if (!command) continue;
