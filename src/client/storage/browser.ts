@@ -1,4 +1,4 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import {
   problemOf,
   StorageError,
@@ -21,6 +21,9 @@ export class BrowserBackend implements StorageBackend {
   readonly values = localValues;
   #database: Promise<IDBPDatabase<Schema>> | undefined;
   #hasAskedToPersist = false;
+  readonly #running = new Set<{ abort: () => void }>();
+  /** Set while the page is frozen in the back/forward cache, and resolved when it is shown again. */
+  #frozen: Promise<unknown> | undefined;
 
   read<T>(work: (labs: LabReader) => Promise<T>): Promise<T> {
     return this.#transact('readonly', work);
@@ -32,9 +35,12 @@ export class BrowserBackend implements StorageBackend {
   }
 
   async #transact<T>(mode: 'readonly' | 'readwrite', work: (labs: LabTransaction) => Promise<T>): Promise<T> {
+    let transaction: IDBPTransaction<Schema, ['labs'], 'readwrite'> | undefined;
     try {
-      const transaction = await this.#begin(mode as 'readwrite');
-      const { store } = transaction;
+      if (this.#frozen) await this.#frozen;
+      const begun = (transaction = await this.#begin(mode as 'readwrite'));
+      this.#running.add(begun);
+      const { store } = begun;
       const result = work({
         keys: async () => (await store.getAllKeys()).filter((key) => typeof key === 'string'),
         get: async (key) => store.get(key),
@@ -42,18 +48,28 @@ export class BrowserBackend implements StorageBackend {
         delete: async (key) => store.delete(key),
       });
       // Some browsers report a lack of room only at the end of a transaction.
-      const [value] = await Promise.all([
-        result.catch((error: unknown) => abort(transaction, error)),
-        transaction.done,
-      ]);
+      const [value] = await Promise.all([result.catch((error: unknown) => abort(begun, error)), begun.done]);
       return value;
     } catch (error) {
+      if (this.#frozen) return await this.#transact(mode, work);
       throw new StorageError(problemOf(error), { cause: error });
+    } finally {
+      if (transaction) this.#running.delete(transaction);
     }
+  }
+
+  /**
+   * Call this when the page enters the back/forward cache. Safari would freeze a running transaction with the page, and
+   * every later page would wait for it. So transactions are undone, and run again when `thawed` resolves.
+   */
+  freeze(thawed: Promise<unknown>): void {
+    this.#frozen = thawed.then(() => (this.#frozen = undefined));
+    for (const transaction of this.#running) tryToAbort(transaction);
   }
 
   async #begin(mode: 'readwrite') {
     const database = await this.#open();
+    if (this.#frozen) await this.#frozen;
     try {
       return database.transaction('labs', mode);
     } catch {
@@ -85,13 +101,17 @@ export class BrowserBackend implements StorageBackend {
   }
 }
 
-/** Undoes the changes of a transaction whose work has failed, and passes the error on. */
-function abort(transaction: { abort: () => void }, error: unknown): never {
+function tryToAbort(transaction: { abort: () => void }): void {
   try {
     transaction.abort();
   } catch {
-    // The browser has already aborted it.
+    // It has already ended.
   }
+}
+
+/** Undoes the changes of a transaction whose work has failed, and passes the error on. */
+function abort(transaction: { abort: () => void }, error: unknown): never {
+  tryToAbort(transaction);
   throw error;
 }
 
