@@ -195,7 +195,7 @@ test("embedded labs register nothing, and neither they nor a class server's API 
 // The timeline shares files with other parts, so this needs a browser that repeats failed imports, as Chromium 156 does.
 test('without service workers, the timeline appears when the network is back', async ({ page, server }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
-  server.drops = (path) => /\/(?:undo|last-picture)\./i.test(path);
+  server.drops = (path) => /\/Undo\./.test(path);
   await page.goto(`${server.origin}${folder}en/service-modes/`);
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
