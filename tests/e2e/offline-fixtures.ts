@@ -35,6 +35,12 @@ export const expectRelease = (page: Page, name: string): Promise<void> =>
 /** Tells a page that the network is back, which makes it look for a new release. */
 export const backOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatchEvent(new Event('online')));
 
+/** Has a page look for a new release. Browsers merge a check into one that is running, which may have the old answer. */
+export async function checkForRelease(page: Page, server: OfflineServer): Promise<void> {
+  server.requests.length = 0;
+  await expect.poll(async () => (await backOnline(page)) && server.requests).toContain(`${folder}service-worker.js`);
+}
+
 /** The paths of all files and notes in the cache storage of a page's origin. */
 export const storedPaths = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {

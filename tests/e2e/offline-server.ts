@@ -17,6 +17,8 @@ export class OfflineServer {
   readonly requests: string[] = [];
   /** Requests for which this returns true lose their connection. */
   drops: (path: string) => boolean = () => false;
+  /** Requests for which this returns true get no answer. */
+  holds: (path: string) => boolean = () => false;
   origin = '';
   readonly #server = createServer((request, response) => this.#answer(request, response));
 
@@ -45,6 +47,7 @@ export class OfflineServer {
     const { pathname } = new URL(request.url ?? '/', this.origin);
     if (this.drops(pathname)) return void request.socket.destroy();
     this.requests.push(pathname);
+    if (this.holds(pathname)) return;
     const [folder] = [...this.sites.keys()]
       .filter((each) => pathname.startsWith(each))
       .sort((a, b) => b.length - a.length);

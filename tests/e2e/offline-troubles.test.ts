@@ -6,7 +6,16 @@ import { startClassServer } from './class-server.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { hold } from './hold.ts';
 import { HostTerminal } from './host-terminal.ts';
-import { backOnline, expectCopy, expectRelease, folder, openMenu, storedPaths, test } from './offline-fixtures.ts';
+import {
+  backOnline,
+  checkForRelease,
+  expectCopy,
+  expectRelease,
+  folder,
+  openMenu,
+  storedPaths,
+  test,
+} from './offline-fixtures.ts';
 
 /* Downloads that go wrong, and what else lives beside the site. Part of `npm run test:more`. */
 
@@ -204,4 +213,29 @@ test('without service workers, the timeline appears when the network is back', a
   server.switchOn();
   await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
   await expect(page.getByText(en.failed)).toHaveCount(0);
+});
+
+test('a new release is offered in every tab while the old service worker is still busy', async ({
+  page,
+  context,
+  server,
+  releases,
+}) => {
+  server.sites.set(folder, releases.first);
+  const other = await context.newPage();
+  for (const tab of [page, other]) {
+    await tab.goto(`${server.origin}${folder}en/glossary/`);
+    await expectCopy(tab, 'complete');
+  }
+  const slow = `${folder}_astro/slow.js`;
+  server.holds = (path) => path === slow;
+  await other.evaluate((path) => void fetch(path).catch(() => undefined), slow);
+  await expect.poll(() => server.requests).toContain(slow);
+
+  server.sites.set(folder, releases.second);
+  await checkForRelease(page, server);
+  for (const tab of [page, other]) await expect(tab.getByText(w.newRelease.en)).toBeVisible();
+  server.switchOff();
+  await page.getByRole('button', { name: w.reload.en, exact: true }).click();
+  await expectRelease(page, 'second');
 });

@@ -6,7 +6,16 @@ import type { SaveDetail } from '../../src/site/offline/reload.ts';
 import { offlineWords as w } from '../../src/site/offline/words.ts';
 import { en } from '../../src/site/words/en.ts';
 import { HostTerminal } from './host-terminal.ts';
-import { backOnline, expectCopy, expectRelease, folder, openMenu, storedPaths, test } from './offline-fixtures.ts';
+import {
+  backOnline,
+  checkForRelease,
+  expectCopy,
+  expectRelease,
+  folder,
+  openMenu,
+  storedPaths,
+  test,
+} from './offline-fixtures.ts';
 
 /* Offline use as most learners meet it. offline-troubles.test.ts has the rare cases. */
 
@@ -81,8 +90,7 @@ test('a new release is offered and keeps the lab, while another tab keeps the fi
   await expect(other.getByText(w.newRelease.en)).toBeHidden();
 
   server.sites.set(folder, releases.second);
-  server.requests.length = 0;
-  await backOnline(page);
+  await checkForRelease(page, server);
   await expect(other.getByText(w.newRelease.en)).toBeVisible();
   // Of the scripts and style sheets, only what has changed is downloaded.
   expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);

@@ -19,11 +19,16 @@ const checkEvery = 600_000;
 
 const savesData = (): boolean => (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
 
-/** Resolves when a service worker has become active, or has failed to. */
-function settled(worker: ServiceWorker | null): Promise<void> {
+/**
+ * Resolves when the newest service worker can be asked, or has failed. One that replaces another needn't be active for
+ * that: browsers may let it wait for minutes while the old one is busy, and both use the same store.
+ */
+function settled(registration: ServiceWorkerRegistration): Promise<void> {
+  const worker = registration.installing ?? registration.waiting ?? registration.active;
   return new Promise((resolve) => {
     const look = (): void => {
-      if (!worker || worker.state === 'activated' || worker.state === 'redundant') resolve();
+      const isWaiting = worker?.state === 'installed' && registration.active !== null;
+      if (!worker || isWaiting || worker.state === 'activated' || worker.state === 'redundant') resolve();
     };
     worker?.addEventListener('statechange', look);
     look();
@@ -110,6 +115,8 @@ export class OfflineCopy {
     // A registration for a folder above belongs to another copy of the site, or to another application.
     let registration = found?.scope === this.#root.href ? found : undefined;
     if (registration?.active) {
+      // Another tab may be the one that finds a new release.
+      registration.onupdatefound = () => this.#sync();
       // On a bad connection the check for a new release takes long, and the stored copy is usable meanwhile.
       if (this.#state.copy === 'unavailable' && (await this.#isStored())) yield { copy: 'complete', progress: 1 };
       if (await this.#isWithdrawn(registration)) {
@@ -121,12 +128,12 @@ export class OfflineCopy {
     else return yield { copy: 'on-request' };
     // Tools that block service workers, such as Playwright, return no registration.
     if (!registration) return yield { copy: 'unavailable' };
-    await settled(registration.installing ?? registration.waiting ?? registration.active);
+    await settled(registration);
 
     for (;;) {
       const download = this.#requested === 'just now' ? 'again' : mayDownload ? 'yes' : 'no';
       if (download === 'again') this.#requested = 'earlier';
-      const { state, progress, release } = await this.#ask(registration.active, download);
+      const { state, progress, release } = await this.#ask(registration.waiting ?? registration.active, download);
       // Until its download is complete, the new release would come from the network.
       const isReady = state === 'complete' || (state !== 'downloading' && state !== 'interrupted' && navigator.onLine);
       const outdated = release !== this.#release && isReady;
