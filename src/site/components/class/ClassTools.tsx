@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Input } from '../../../lab/index.ts';
-import { act, doorOpen, joinAsTeacher, lastingAction, rows, setDoor } from '../../state/class/board.ts';
-import type { Teacher } from '../../state/class/own-classes.ts';
+import type { BoardState } from '../../state/class/board.ts';
 import { remember } from '../../state/class/membership.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { ClassWords } from '../../words/class.ts';
@@ -20,41 +19,41 @@ const faults: Readonly<Record<keyof ClassWords['faults'], Input>> = {
 export function ClassTools(props: {
   w: ClassWords;
   t: Messages;
-  teacher: Teacher;
+  board: BoardState;
   lessons: readonly LessonChoice[];
 }): JSX.Element {
-  const { w, teacher, lessons } = props;
+  const { w, board, lessons } = props;
   const [text, setText] = useState('');
-  const paused = lastingAction('pause')?.paused ?? false;
+  const paused = board.lastingAction('pause')?.paused ?? false;
   const paces = Array.from({ length: Math.max(...lessons.map(({ steps }) => steps.length)) }, (_, i) => i + 1);
   /** The learner whose cluster is shown to the class; by default the teacher's own lab. */
-  const shown = lastingAction('look')?.learner ?? rows.value.find((row) => row.teacher)?.id;
+  const shown = board.lastingAction('look')?.learner ?? board.rows.value.find((row) => row.teacher)?.id;
   const openOwn = async (): Promise<void> => {
-    const { id, token, name, last } = await joinAsTeacher(teacher, w.teacher);
-    remember({ code: teacher.code, id, token, name, heard: last });
-    const at = rows.value.find(({ standing }) => standing)?.standing?.lesson;
+    const { id, token, name, last } = await board.joinAsTeacher(w.teacher);
+    remember({ code: board.teacher.code, id, token, name, heard: last });
+    const at = board.rows.value.find(({ standing }) => standing)?.standing?.lesson;
     window.open(`../${lessons.find(({ id }) => id === at)?.folder ?? 'lab'}/`);
   };
   const send = async (): Promise<void> => {
     // If the message was not sent, it stays in the field.
-    if (await act(teacher, { type: 'message', text: text.trim() })) setText('');
+    if (await board.act({ type: 'message', text: text.trim() })) setText('');
   };
   return (
     <div class="row tools-row">
       <label>
         <input
           type="checkbox"
-          checked={doorOpen.value}
-          onChange={(event) => void setDoor(teacher, event.currentTarget.checked)}
+          checked={board.doorOpen.value}
+          onChange={(event) => void board.setDoor(event.currentTarget.checked)}
         />{' '}
         {w.door}
       </label>
       <label>
         <span>{w.pace}</span>{' '}
         <select
-          value={lastingAction('open')?.steps ?? ''}
+          value={board.lastingAction('open')?.steps ?? ''}
           onChange={({ currentTarget: { value } }) =>
-            void act(teacher, { type: 'open', steps: value === '' ? null : Number(value) })
+            void board.act({ type: 'open', steps: value === '' ? null : Number(value) })
           }
         >
           <option value="">{w.allSteps}</option>
@@ -68,10 +67,8 @@ export function ClassTools(props: {
       <label>
         <span>{w.goOnWith}</span>{' '}
         <select
-          value={lastingAction('lesson')?.lesson ?? ''}
-          onChange={({ currentTarget: { value } }) =>
-            value !== '' && void act(teacher, { type: 'lesson', lesson: value })
-          }
+          value={board.lastingAction('lesson')?.lesson ?? ''}
+          onChange={({ currentTarget: { value } }) => value !== '' && void board.act({ type: 'lesson', lesson: value })}
         >
           <option value="">–</option>
           <LessonOptions w={w} lessons={lessons} />
@@ -81,7 +78,7 @@ export function ClassTools(props: {
         type="button"
         class="btn s"
         aria-pressed={paused}
-        onClick={() => void act(teacher, { type: 'pause', paused: !paused })}
+        onClick={() => void board.act({ type: 'pause', paused: !paused })}
       >
         {paused ? w.resumeAll : w.pauseAll}
       </button>
@@ -92,7 +89,7 @@ export function ClassTools(props: {
           onChange={(event) => {
             const chosen = event.currentTarget.value as keyof typeof faults | '';
             event.currentTarget.value = '';
-            if (chosen !== '') void act(teacher, { type: 'fault', input: faults[chosen] });
+            if (chosen !== '') void board.act({ type: 'fault', input: faults[chosen] });
           }}
         >
           <option value="">{w.faultForAll}</option>
@@ -104,7 +101,7 @@ export function ClassTools(props: {
         </select>
       </label>
       {shown ? (
-        <ShowButton {...{ w, teacher }} learner={shown} word={w.showOwn} />
+        <ShowButton {...{ w, board }} learner={shown} word={w.showOwn} />
       ) : (
         <button type="button" class="btn s" onClick={() => void openOwn()}>
           {w.ownLab}

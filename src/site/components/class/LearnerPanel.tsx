@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LearnerRow } from '../../../classroom/protocol.ts';
-import { act, labOf, removeLearner, typeAlong } from '../../state/class/board.ts';
-import type { Teacher } from '../../state/class/own-classes.ts';
+import type { BoardState } from '../../state/class/board.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/class.ts';
 import { richText } from '../RichText.tsx';
@@ -13,7 +12,7 @@ import { ShowButton } from './ShowButton.tsx';
 interface Props {
   readonly w: ClassWords;
   readonly locale: Locale;
-  readonly teacher: Teacher;
+  readonly board: BoardState;
   readonly row: LearnerRow;
   /** All learners who are stuck on the same condition, this one included. */
   readonly alike: readonly LearnerRow[];
@@ -21,7 +20,7 @@ interface Props {
 }
 
 /** One learner: their cluster live, the condition that they are stuck on, and the teacher's ways to help. */
-export function LearnerPanel({ w, locale, teacher, row, alike, onClose }: Props): JSX.Element {
+export function LearnerPanel({ w, locale, board, row, alike, onClose }: Props): JSX.Element {
   const { id, name, standing, agreed } = row;
   const [hint, setHint] = useState('');
   const [asked, setAsked] = useState(false);
@@ -36,7 +35,7 @@ export function LearnerPanel({ w, locale, teacher, row, alike, onClose }: Props)
   const send = async (to: readonly LearnerRow[]): Promise<void> => {
     if (hint.trim() === '') return;
     const names = to.map((learner) => learner.id);
-    setSent(await act(teacher, { type: 'hint', text: hint.trim() }, names));
+    setSent(await board.act({ type: 'hint', text: hint.trim() }, names));
   };
   return (
     <aside class="panel" aria-label={fill(w.clusterOf, { name })}>
@@ -49,9 +48,9 @@ export function LearnerPanel({ w, locale, teacher, row, alike, onClose }: Props)
       {standing?.unmet && <p>{richText(standing.unmet.text[locale])}</p>}
       <MirrorView
         {...{ name, w, locale }}
-        ask={(from, lab) => labOf(teacher, id, from, lab)}
+        ask={(from, lab) => board.labOf(id, from, lab)}
         every={1000}
-        onInput={agreed ? (terminal, keys) => void typeAlong(teacher, id, terminal, keys) : undefined}
+        onInput={agreed ? (terminal, keys) => void board.typeAlong(id, terminal, keys) : undefined}
       />
       <label class="fields wide">
         <span>{w.hintFor}</span>
@@ -83,14 +82,14 @@ export function LearnerPanel({ w, locale, teacher, row, alike, onClose }: Props)
             class="btn s"
             onClick={() => {
               setAsked(true);
-              void act(teacher, { type: 'ask' }, [id]);
+              void board.act({ type: 'ask' }, [id]);
             }}
           >
             {asked ? w.askAgain : w.askToType}
           </button>
         )}
-        <ShowButton {...{ w, teacher }} learner={id} word={w.showToAll} />
-        <button type="button" class="btn s danger" onClick={() => void removeLearner(teacher, id)}>
+        <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />
+        <button type="button" class="btn s danger" onClick={() => void board.removeLearner(id)}>
           {w.remove}
         </button>
       </div>

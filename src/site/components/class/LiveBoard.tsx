@@ -1,19 +1,10 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LearnerRow } from '../../../classroom/protocol.ts';
-import {
-  areHeldAlike,
-  classEnded,
-  endClass,
-  followBoard,
-  inBoardOrder,
-  isAway,
-  isStuck,
-  isUnsent,
-  rows,
-  secondsWithoutNews,
-  serverTime,
-} from '../../state/class/board.ts';
+import { connectToClass } from '../../../classroom/server-connection.ts';
+import { areHeldAlike, inBoardOrder, isAway, isStuck } from '../../state/class/board-order.ts';
+import { BoardState } from '../../state/class/board.ts';
+import { siteRoot } from '../../state/class/membership.ts';
 import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/class.ts';
@@ -44,15 +35,17 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
   const [chosen, setChosen] = useState('');
   const [ending, setEnding] = useState(false);
   const [big, setBig] = useState(false);
-  useEffect(() => followBoard(teacher), [teacher]);
+  const board = useMemo(() => new BoardState(teacher, connectToClass(siteRoot())), [teacher]);
+  useEffect(() => board.follow(), [board]);
   useEffect(() => hideKey(teacher, big), [teacher, big]);
-  if (classEnded.value) return <p role="status">{w.ended}</p>;
-  const ordered = inBoardOrder(rows.value);
+  if (board.hasEnded.value) return <p role="status">{w.ended}</p>;
+  const now = board.serverTime.value;
+  const ordered = inBoardOrder(board.rows.value, now);
   // The whole room sees the large board: it tells who is how far, in the order of joining, and not who needs help.
-  const learners = big ? rows.value.filter((row) => !row.teacher) : ordered;
-  const stuck = ordered.filter(isStuck);
+  const learners = big ? board.rows.value.filter((row) => !row.teacher) : ordered;
+  const stuck = ordered.filter((row) => isStuck(row, now));
   const hands = ordered.filter(({ hand }) => hand);
-  const age = secondsWithoutNews.value;
+  const age = board.secondsWithoutNews.value;
   const taught = [...new Set(learners.map(({ standing }) => standing?.lesson))];
   const panel = learners.find(({ id }) => id === chosen);
   const lessonOf = (lesson: string | undefined): LessonChoice | undefined => lessons.find(({ id }) => id === lesson);
@@ -80,7 +73,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
           <div class="in">
             <p>{w.endSure}</p>
             <div class="row">
-              <button type="button" class="btn danger" onClick={() => void endClass(teacher)}>
+              <button type="button" class="btn danger" onClick={() => void board.endClass()}>
                 {w.endNow}
               </button>
               <button type="button" class="btn quiet" onClick={() => setEnding(false)}>
@@ -90,8 +83,8 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
           </div>
         </div>
       )}
-      <ClassTools {...{ w, t, teacher, lessons }} />
-      {isUnsent.value && <p role="alert">{w.unsent}</p>}
+      <ClassTools {...{ w, t, board, lessons }} />
+      {board.isUnsent.value && <p role="alert">{w.unsent}</p>}
       {age * 1000 > staleAfter && (
         <p class="mute" role="status">
           {fill(w.lost, { n: age })}
@@ -110,7 +103,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
                 .map((row) => (
                   <LearnerLine
                     key={row.id}
-                    {...{ w, locale, row, big }}
+                    {...{ w, locale, row, now, big }}
                     lesson={lessonOf(id)}
                     isChosen={!big && row.id === chosen}
                     onChoose={() => setChosen(row.id === chosen ? '' : row.id)}
@@ -122,7 +115,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
         {panel && !big && (
           <LearnerPanel
             key={panel.id}
-            {...{ w, teacher, locale }}
+            {...{ w, board, locale }}
             row={panel}
             alike={learners.filter((row) => areHeldAlike(panel, row))}
             onClose={() => setChosen('')}
@@ -139,15 +132,16 @@ function LearnerLine(props: {
   locale: Locale;
   lesson: LessonChoice | undefined;
   row: LearnerRow;
+  now: number;
   /** The large board does not tell who is stuck. */
   big: boolean;
   isChosen: boolean;
   onChoose: () => void;
 }): JSX.Element {
-  const { w, locale, lesson, row, big, isChosen, onChoose } = props;
-  const stuck = !big && isStuck(row);
+  const { w, locale, lesson, row, now, big, isChosen, onChoose } = props;
+  const stuck = !big && isStuck(row, now);
   return (
-    <tr class={stuck ? 'stuck' : isAway(row) ? 'away' : ''} aria-current={isChosen ? 'true' : undefined}>
+    <tr class={stuck ? 'stuck' : isAway(row, now) ? 'away' : ''} aria-current={isChosen ? 'true' : undefined}>
       <th scope="row">
         <button type="button" class="link" onClick={onChoose}>
           {row.name}
@@ -165,7 +159,7 @@ function LearnerLine(props: {
         {stuck
           ? richText(row.standing!.unmet!.text[locale])
           : row.standing?.command && <code title={row.standing.command}>{row.standing.command}</code>}{' '}
-        <small class="mute num">{ageOf(row, w)}</small>
+        <small class="mute num">{ageOf(row, now, w)}</small>
       </td>
     </tr>
   );
@@ -179,9 +173,9 @@ function stateOf(row: LearnerRow, step: string, stuck: boolean): StepState {
 }
 
 /** How long a learner has been stuck, or how long ago the server last heard from their page. */
-function ageOf(row: LearnerRow, w: ClassWords): string {
-  const stuck = isStuck(row);
-  const seconds = Math.max(0, Math.round((serverTime.value - (stuck ? row.heldSince! : row.seen)) / 1000));
+function ageOf(row: LearnerRow, now: number, w: ClassWords): string {
+  const stuck = isStuck(row, now);
+  const seconds = Math.max(0, Math.round((now - (stuck ? row.heldSince! : row.seen)) / 1000));
   if (stuck) return fill(w.minutes, { n: Math.floor(seconds / 60) });
   return seconds < 60 ? fill(w.ago, { n: seconds }) : fill(w.minutesAgo, { n: Math.floor(seconds / 60) });
 }
