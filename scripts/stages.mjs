@@ -37,6 +37,7 @@ export const stages = {
     'whoever comes back to a lesson finds the lab as it was left, after everything at every place',
   ],
   simulation: ['vitest run --project simulation', 'a lab loses no work in many more random orders of events'],
+  skipping: ['playwright test --project=walks -g skipping.through', 'skipping solves no step of any lesson'],
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],
   seeds: ['node tests/conformance/seeds.ts', 'recordings of a real swarm, on other seeds'],
