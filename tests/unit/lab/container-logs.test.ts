@@ -57,6 +57,60 @@ describe('a container’s log', () => {
   });
 });
 
+describe('a log file that is changed while its container runs', () => {
+  /** Writes `lines` lines at once, then one each second. */
+  const writer = (lines: number): string => `alpine sh -c 'seq ${lines}; while :; do sleep 1; echo tick; done'`;
+  const truncate = 'sleep 3; truncate -s 0 /var/lib/docker/containers/*/*-json.log; sleep 3';
+  const briefly = (command: string): Promise<string> => typed(`timeout 5 ${command} | uniq; echo \${PIPESTATUS[0]}`);
+
+  it('makes --tail hang and -f miss new lines after truncate, until a restart', async () => {
+    await typed(`docker run -d --name app ${writer(50)}; ${truncate}`);
+    expect(await briefly('docker logs app')).toBe('tick\n0\n');
+    expect(await briefly('docker logs --tail 2 app')).toBe('124\n');
+    expect(await briefly('docker logs --tail 0 app')).toBe('0\n');
+    expect(await briefly('docker logs -f --tail 0 app')).toBe('124\n');
+    expect(await briefly('docker logs -f app')).toBe('tick\n124\n');
+    await typed('docker restart -t 0 app; sleep 3');
+    expect(await briefly('docker logs --tail 2 app')).toBe('tick\n0\n');
+    expect(await briefly('docker logs -f --tail 0 app')).toBe('tick\n124\n');
+  });
+
+  it('makes --tail print nothing if little was truncated, unless it asks for all lines', async () => {
+    await typed(`docker run -d --name app ${writer(1)}; ${truncate}`);
+    expect(await briefly('docker logs --tail 2 app')).toBe('0\n');
+    expect(await briefly('docker logs --tail 100 app')).toBe('tick\n0\n');
+  });
+
+  it('recovers at the next rotation, which counts the truncated bytes', async () => {
+    await typed(`docker run -d --name app --log-opt max-size=4k ${writer(40)}; ${truncate}`);
+    expect(await briefly('docker logs --tail 1 app')).toBe('124\n');
+    await typed('sleep 15');
+    expect(await briefly('docker logs --tail 1 app')).toBe('tick\n0\n');
+  });
+
+  it('affects the logs of a service in the same way', async () => {
+    await typed(`docker swarm init; docker service create --name api ${writer(50)}; ${truncate}`);
+    expect(await briefly('docker service logs --raw api')).toBe('tick\n0\n');
+    expect(await briefly('docker service logs --raw --tail 1 api')).toBe('124\n');
+    await typed('rm /var/lib/docker/containers/*/*-json.log');
+    expect(await briefly('docker service logs --raw api')).toBe('0\n');
+  });
+
+  it('cannot be read once it is removed, and is empty after a stop', async () => {
+    await typed(`docker run -d --name app ${writer(1)}; rm ${log}`);
+    expect(await typed('docker logs app')).toMatch(
+      /^error from daemon in stream: Error grabbing logs: open \S+-json.log: no such file or directory\n\n$/,
+    );
+    expect(await typed(`docker stop -t 0 app; docker logs app; wc -c < ${log}`)).toBe('app\n0\n');
+  });
+
+  it('loses only the lines of an older file that is removed', async () => {
+    await typed(`docker run -d --name app --log-opt max-size=1k --log-opt max-file=2 ${writer(20)}; sleep 1`);
+    expect(await typed('docker logs app | head -n 1')).toBe('1\n');
+    expect(await typed(`rm ${log}.1; docker logs app | head -n 1`)).toMatch(/^1\d\n$/);
+  });
+});
+
 describe('rotation', () => {
   it('keeps the newest files, of about the given size', async () => {
     await typed('docker run -d --name app --log-opt max-size=10m --log-opt max-file=3 demo/chatty:1; sleep 5');

@@ -114,6 +114,7 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
     reportMounts(daemon, container, false);
     container.space?.destroy();
     container.space = undefined;
+    container.log.end();
     const problem =
       error instanceof ApiError ? error : new ApiError(500, String(error instanceof Error ? error.message : error));
     container.error = problem.message;
@@ -139,7 +140,7 @@ function launch(daemon: Daemon, container: Container): void {
   const { config, hostConfig } = container;
   const unlogged = hostConfig.LogConfig && logProblem(hostConfig.LogConfig);
   if (unlogged) throw new ApiError(500, `${notCreated}: failed to initialize logging driver: ${unlogged}`);
-  showLog(daemon, container);
+  openLog(daemon, container);
   const hostNetwork = container.endpoints.has('host');
   const unset = sysctlProblem(hostConfig.Sysctls, hostNetwork);
   if (unset)
@@ -206,13 +207,13 @@ function launch(daemon: Daemon, container: Container): void {
 }
 
 /** Opens the files of a container's log. */
-function showLog({ host }: Daemon, container: Container): void {
+function openLog({ host }: Daemon, container: Container): void {
   const { log, hostConfig } = container;
   const name = { 'json-file': `${container.id}-json.log`, local: 'local-logs/container.log' }[
     hostConfig.LogConfig?.Type ?? ''
   ];
   if (name === undefined) return;
-  log.show(host.root.files, `${container.folder}/${name}`);
+  log.open(host.root.files, `${container.folder}/${name}`);
 }
 
 /** Handles the end of the first process: ends all others, and releases addresses and ports. */
@@ -225,8 +226,6 @@ export function ended(daemon: Daemon, container: Container, exitCode: number): v
   container.stdin = undefined;
   container.terminal = undefined;
   container.log.end();
-  // A log whose file was removed has taken space until now.
-  if (container.log.path !== undefined && !daemon.host.root.files.exists(container.log.path)) container.log.discard();
   container.exitCode = exitCode;
   container.finishedAt = daemon.clock.now;
   if (container.health) container.health.status = 'unhealthy';

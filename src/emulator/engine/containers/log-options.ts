@@ -55,8 +55,9 @@ const bytesOf = (size: string): number =>
 /** How a driver keeps its files; undefined for drivers that send logs elsewhere. */
 export function limitsOf({ Type, Config }: LogConfig): LogLimits | undefined {
   const { 'max-size': size, 'max-file': files } = Config;
-  if (Type === 'local') return { size: bytesOf(size ?? '20m'), files: Number(files ?? 5) };
-  return Type === 'json-file' ? { size: size ? bytesOf(size) : Infinity, files: Number(files ?? 1) } : undefined;
+  if (Type === 'local') return { size: bytesOf(size ?? '20m'), files: Number(files ?? 5), scansLines: false };
+  if (Type !== 'json-file') return undefined;
+  return { size: size ? bytesOf(size) : Infinity, files: Number(files ?? 1), scansLines: true };
 }
 
 /** Why a driver that writes files cannot start. Docker reports this error when the container starts. */

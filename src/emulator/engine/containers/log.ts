@@ -29,6 +29,8 @@ export interface LogLimits {
   /** Bytes. */
   readonly size: number;
   readonly files: number;
+  /** Whether the end of a file is found by searching backwards for newlines, as `json-file` does. */
+  readonly scansLines: boolean;
 }
 
 interface LogFile {
@@ -46,6 +48,8 @@ const flood = 200_000;
 const copies = 20;
 /** The longest time between two pieces of one reading. */
 const TOGETHER = 10 * millisecond;
+/** Bytes that the daemon reads at once when it searches a file backwards (moby pkg/tailfile). */
+const TAIL_BLOCK = 1024;
 const notice = 'Swarmbox keeps only the end of this log.\n';
 
 /** A line of the driver `json-file`. Go writes three characters as escapes. */
@@ -65,10 +69,14 @@ export class Log {
   /** Characters in memory. */
   #size = 0;
   #partial = { stdout: '', stderr: '' };
-  /** The newest file; undefined while there is none. */
-  path: string | undefined;
-  /** Called when there is one more file. */
-  onRotate: (count: number) => void = () => undefined;
+  /** Where the newest file is; undefined until the driver has opened it. */
+  #place: { readonly disk: FileSystem; readonly path: string } | undefined;
+  /**
+   * Bytes that were truncated from the newest file while the daemon had it open. The daemon counts what it writes and
+   * never checks the size, so until it opens a file again, it looks for the end this far past the real one.
+   */
+  #truncated = 0;
+  #isOpen = false;
 
   /** @param limits of the driver's files; undefined: it writes none */
   constructor({ clock, storage }: Pick<Host, 'clock' | 'storage'>, limits: LogLimits | undefined) {
@@ -91,6 +99,9 @@ export class Log {
       this.#partial[stream] = '';
     }
     this.#added.emit(undefined);
+    this.#isOpen = false;
+    this.#truncated = 0;
+    this.#dropRemoved();
   }
 
   #add(stream: LogLine['stream'], text: string, times: number): void {
@@ -102,20 +113,26 @@ export class Log {
       // Most of a flood would be deleted again by rotation. Lines that find no space are lost.
       let left = Math.min(times, Math.ceil((size * (files + 1)) / bytes), Math.max(0, free));
       while (left > 0) {
-        if (this.#current.bytes >= size) this.#rotate(files);
-        const count = Math.min(left, Math.ceil((size - this.#current.bytes) / bytes));
+        if (this.#position >= size) this.#rotate(files);
+        const count = Math.min(left, Math.ceil((size - this.#position) / bytes));
         this.#current.bytes += count * bytes;
         this.#storage.used += count * bytes;
         this.#keep({ ...line, times: count });
         left -= count;
       }
-      if (free <= 0) return;
+      // Followers read the file too, at a position where a truncated one has nothing.
+      if (free <= 0 || this.#truncated > 0) return;
     } else this.#keep({ ...line, times });
     this.#added.emit({ ...line, times });
   }
 
   get #current(): LogFile {
     return this.#files.at(-1) as LogFile;
+  }
+
+  /** The size of the newest file as the daemon has counted it. */
+  get #position(): number {
+    return this.#current.bytes + this.#truncated;
   }
 
   #keep(entry: Entry): void {
@@ -133,9 +150,11 @@ export class Log {
   }
 
   #rotate(most: number): void {
-    this.#files.push(newFile());
+    this.#dropRemoved();
+    this.#truncated = 0;
+    if (this.#current.bytes > 0) this.#files.push(newFile());
     if (this.#files.length > most) this.#drop(this.#files.shift());
-    else this.onRotate(this.#files.length);
+    this.#showFiles();
   }
 
   #drop(file: LogFile | undefined): void {
@@ -144,38 +163,85 @@ export class Log {
     this.#forget(file.entries);
   }
 
+  #empty(file: LogFile): void {
+    this.#drop(file);
+    Object.assign(file, newFile());
+  }
+
   /** Frees the disk when the container is removed. */
   discard(): void {
     for (const file of this.#files.splice(0, Infinity, newFile())) this.#drop(file);
   }
 
-  /**
-   * Shows the driver's files at a path, `PATH.1` being the newest of the older ones. Like a daemon that has the file open,
-   * a log goes on taking space after its name is removed.
-   */
-  show(files: FileSystem, path: string): void {
-    this.path = path;
-    const show = (age: number): void => {
-      const file = (): LogFile => this.#files.at(-1 - age) ?? newFile();
-      // A program reads a long file in pieces, which must belong together.
-      let last = { bytes: -1, at: -Infinity, text: '' };
-      const content = (): string => {
-        const { entries, cut, bytes } = file();
-        const at = this.#clock.now;
-        const isSame = bytes === last.bytes || (bytes > last.bytes && at - last.at < TOGETHER);
-        last = isSame
-          ? { ...last, at }
-          : { bytes, at, text: [...newestFirst([{ entries, cut }])].reverse().map(jsonOf).join('') };
-        return last.text;
-      };
-      const clear = (): void => {
-        this.#drop(file());
-        Object.assign(file(), newFile());
-      };
-      files.writeGenerated(`${path}${age > 0 ? `.${age}` : ''}`, content, 0o640, { size: () => file().bytes, clear });
+  /** The path of the newest file; undefined while there is none. */
+  get path(): string | undefined {
+    return this.#place?.path;
+  }
+
+  /** The path of a file. `PATH.1` is the newest of the older ones. */
+  #pathOf(age: number): string {
+    return `${this.path}${age > 0 ? `.${age}` : ''}`;
+  }
+
+  #isRemoved(age: number): boolean {
+    return this.#place?.disk.exists(this.#pathOf(age)) === false;
+  }
+
+  /** Empties the files whose names were removed. With `from` 1, the newest is spared: an open file keeps its space. */
+  #dropRemoved(from = 0): void {
+    for (const [age, file] of this.#files.toReversed().entries())
+      if (age >= from && this.#isRemoved(age)) this.#empty(file);
+  }
+
+  /** Opens the driver's files when the container starts. */
+  open(disk: FileSystem, path: string): void {
+    this.#dropRemoved();
+    this.#place = { disk, path };
+    this.#isOpen = true;
+    this.#showFiles();
+  }
+
+  /** Puts the files on the disk that are not there yet. */
+  #showFiles(): void {
+    for (const [age, { bytes }] of this.#files.toReversed().entries())
+      if ((age === 0 || bytes > 0) && this.#isRemoved(age)) this.#show(age);
+  }
+
+  #show(age: number): void {
+    const file = (): LogFile => this.#files.at(-1 - age) ?? newFile();
+    // A program reads a long file in pieces, which must belong together.
+    let last = { bytes: -1, at: -Infinity, text: '' };
+    const content = (): string => {
+      const { entries, cut, bytes } = file();
+      const at = this.#clock.now;
+      const isSame = bytes === last.bytes || (bytes > last.bytes && at - last.at < TOGETHER);
+      last = isSame
+        ? { ...last, at }
+        : { bytes, at, text: [...newestFirst([{ entries, cut }])].reverse().map(jsonOf).join('') };
+      return last.text;
     };
-    this.onRotate = (count) => show(count - 1);
-    for (const age of this.#files.keys()) show(age);
+    const clear = (): void => {
+      if (age === 0 && this.#isOpen) this.#truncated += file().bytes;
+      this.#empty(file());
+    };
+    this.#place?.disk.writeGenerated(this.#pathOf(age), content, 0o640, { size: () => file().bytes, clear });
+  }
+
+  /** The daemon's error if the file of a running container was removed. For a stopped one, it creates a new file. */
+  get readError(): string | undefined {
+    return this.#isOpen && this.#isRemoved(0) ? `open ${this.path}: no such file or directory` : undefined;
+  }
+
+  /**
+   * What comes of a request for the last lines. In a truncated file, the daemon's search never ends if the first block
+   * that it reads is empty. Otherwise it starts reading in the wrong place, unless all lines were asked for.
+   */
+  #findTail(lines: number | undefined): 'found' | 'missed' | 'hangs' {
+    if (this.#truncated === 0 || lines === undefined || lines === 0 || lines === Infinity) return 'found';
+    if (!this.#limits?.scansLines) return 'missed';
+    const { bytes, entries } = this.#current;
+    if (bytes === 0 || this.#truncated >= TAIL_BLOCK) return 'hangs';
+    return lines > entries.reduce((sum, { times }) => sum + times, 0) ? 'found' : 'missed';
   }
 
   /** The lines in a range, the oldest first. The time limits are inclusive. */
@@ -194,7 +260,11 @@ export class Log {
   read(query: LogRange, live: boolean): Source<LogLine> {
     const channel = new Channel<LogLine>();
     const { since = -Infinity, until = Infinity, streams } = query;
-    for (const line of this.past(query)) channel.push(line);
+    this.#dropRemoved(this.#isOpen ? 1 : 0);
+    if (!this.#isOpen) this.#showFiles();
+    const tail = this.#findTail(query.tail);
+    if (tail === 'hangs') return channel;
+    if (tail === 'found') for (const line of this.past(query)) channel.push(line);
     if (!query.follow || !live) {
       channel.close();
       return channel;

@@ -13,6 +13,14 @@ export function containerLogs(daemon: Daemon, container: Container, { query }: C
   if (streams.length === 0) throw new ApiError(400, 'Bad parameters: you must choose at least one stream');
   if (container.hostConfig.LogConfig?.Type === 'none')
     throw new ApiError(501, 'configured logging driver does not support reading');
+  const headers = streamType(container.config.Tty);
+  const { readError } = container.log;
+  if (readError) {
+    const failure = new Channel<LogFrame>();
+    failure.push({ stream: 'systemerr', data: `Error grabbing logs: ${readError}\n` });
+    failure.close();
+    return { stream: failure, headers };
+  }
   const lines = container.log.read(
     {
       follow: flag(query, 'follow'),
@@ -25,7 +33,7 @@ export function containerLogs(daemon: Daemon, container: Container, { query }: C
   );
   const timestamps = flag(query, 'timestamps');
   const stream = mapped(daemon, lines, (line): LogFrame => frame(line, { timestamps }));
-  return { stream, headers: streamType(container.config.Tty) };
+  return { stream, headers };
 }
 
 /** A source that converts each item of another. */

@@ -90,8 +90,8 @@ function announceIngress(daemon: Daemon, id: string): void {
 function taskLogs(daemon: Daemon, task: Task, query: LogQuery): Source<TaskLogLine> {
   const out = new Channel<TaskLogLine>();
   const container = daemon.containers.all.find((each) => each.task?.taskId === task.id);
-  // Only the node's own log mentions a driver that cannot be read.
-  if (!container || container.hostConfig.LogConfig?.Type === 'none') {
+  // Only the node's own log mentions a driver or a file that cannot be read.
+  if (!container || container.hostConfig.LogConfig?.Type === 'none' || container.log.readError) {
     out.close();
     return out;
   }
