@@ -1,0 +1,28 @@
+#!/bin/bash
+# Unpacks the programs that the real images are made of into $ENGINE/programs (default /opt/engine28/programs).
+# Needs Debian 12, binutils and micromamba. Nothing is installed on the machine, and no service is started.
+set -euo pipefail
+programs=${ENGINE:-/opt/engine28}/programs
+traefik=3.6.12
+work=$(mktemp -d); trap 'rm -rf "$work"' EXIT; cd "$work"; chmod 755 .
+
+# The libraries are those that a minimal Debian lacks.
+apt-get -qq -o APT::Sandbox::User=root download nginx redis-tools docker-registry prometheus prometheus-node-exporter \
+  apache2-utils libapr1 libaprutil1 libatomic1 libexpat1 libjemalloc2 liblzf1 libssl3
+
+# The BusyBox of Debian 12 crashes on `wget -T`, so it comes from the suite that the engine comes from.
+mirror=$(awk '/^URIs:/ { print $2; exit }' /etc/apt/sources.list.d/debian.sources)
+mkdir -p parts state/lists/partial cache/archives/partial; touch status
+echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror forky main" > sources.list
+forky=(-qq -o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourceparts="$work/parts" -o Dir::State="$work/state"
+  -o Dir::State::status="$work/status" -o Dir::Cache="$work/cache" -o APT::Sandbox::User=root)
+apt-get "${forky[@]}" update
+apt-get "${forky[@]}" download busybox-static
+
+for package in *.deb; do dpkg-deb -x "$package" root; done
+micromamba create -q -y -p "$work/conda" -c conda-forge "traefik=$traefik"
+# Without its symbols, the program is half the size, and every host that pulls it has half as much to unpack.
+strip -o root/usr/bin/traefik conda/bin/traefik
+
+rm -rf "$programs"; mkdir -p "$(dirname "$programs")"; mv root "$programs"
+echo "The programs are in $programs."

@@ -1,0 +1,55 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ImageFile } from '../image.ts';
+
+const libraryFolders = ['usr/lib/x86_64-linux-gnu', 'lib/x86_64-linux-gnu'];
+
+/** The programs that `install.sh` has unpacked, as files of images. */
+export class Programs {
+  readonly #root = join(process.env['ENGINE'] ?? '/opt/engine28', 'programs');
+
+  /** @throws Error if the programs have not been unpacked */
+  constructor() {
+    if (!existsSync(this.#root))
+      throw new Error(`${this.#root} is missing. Run tests/recorder/real-images/install.sh to create it.`);
+  }
+
+  /** An unpacked program at `path` in the image, with the libraries that it needs. */
+  unpacked(source: string, path = source): ImageFile[] {
+    return this.#withLibraries(join(this.#root, source), path);
+  }
+
+  /** A program from this machine's PATH, with the libraries that it needs. */
+  installed(name: string): ImageFile[] {
+    const source = execFileSync('sh', ['-c', 'command -v "$0"', name], { encoding: 'utf8' }).trim();
+    return this.#withLibraries(source, `/usr/bin/${name}`);
+  }
+
+  #withLibraries(source: string, path: string): ImageFile[] {
+    const LD_LIBRARY_PATH = libraryFolders.map((folder) => join(this.#root, folder)).join(':');
+    // For a static program, ldd fails and lists nothing.
+    const { stdout } = spawnSync('ldd', [source], { encoding: 'utf8', env: { ...process.env, LD_LIBRARY_PATH } });
+    const missing = /(\S+) => not found/.exec(stdout)?.[1];
+    if (missing) throw new Error(`${source} needs ${missing}. Add its package to install.sh.`);
+    const libraries = [...stdout.matchAll(/^\s*(?:(\S+) => )?(\/\S+) \(/gm)].map(([, name, copy = '']) => ({
+      // The loader has no name of its own: programs refer to it by its path.
+      path: name ? `/${libraryFolders[0]}/${name}` : copy,
+      copy,
+    }));
+    return [{ path, copy: source }, ...libraries];
+  }
+}
+
+/** An executable shell script. */
+export const script = (path: string, ...lines: string[]): ImageFile => ({
+  path,
+  content: ['#!/bin/sh', ...lines, ''].join('\n'),
+  mode: 0o755,
+});
+
+/** The entrypoint of images that run their command as it is. */
+export const plainEntrypoint = (path: string): ImageFile => script(path, 'exec "$@"');
+
+/** A set of ports or volumes, as an image's configuration has it. */
+export const setOf = (...keys: string[]): Record<string, object> => Object.fromEntries(keys.map((key) => [key, {}]));

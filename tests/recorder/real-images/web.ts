@@ -1,0 +1,84 @@
+import { packaged, welcome } from '../../../src/emulator/images/nginx-files.ts';
+import { defaultPath, type Image, type ImageFile } from '../image.ts';
+import { plainEntrypoint, script, setOf, type Programs } from './programs.ts';
+
+/* The images that are made of nginx: its own, and the lessons' `demo/` servers. They all share one layer. */
+
+const mainConfig = (logs: string, http: string): string =>
+  `user nobody nogroup;\npid /run/nginx.pid;\nevents {}\n${logs}\nhttp {\n${http}\n}\n`;
+
+/** Answers like the emulator's `demo/web`. The version is in the file that the server includes. */
+const demoServer = `access_log off;
+default_type text/plain;
+map $http_x_forwarded_for $client { "" $remote_addr; default $http_x_forwarded_for; }
+server {
+  listen 80;
+  location = /health { if (-f /tmp/sick) { return 500 "sick\\n"; } return 200 "ok\\n"; }
+  location / { include /run/answer.conf; }
+}`;
+
+const serve = (answer: string): string[] => [
+  `echo 'return 200 "${answer}\\n";' > /run/answer.conf`,
+  "exec nginx -c /etc/nginx/demo.conf -g 'daemon off;'",
+];
+
+/** BusyBox's httpd runs this for each request to `demo/api`. */
+const apiAnswer = script(
+  '/srv/api/cgi-bin/index.cgi',
+  'DB=${DB:-db:6379}',
+  'name=${DB%:*}',
+  'if error=$(nc -w 2 "$name" "${DB#*:}" 2>&1 < /dev/null); then',
+  String.raw`  printf 'Content-Type: text/plain\r\n\r\napi %s with %s\n' "$(hostname)" "$name"`,
+  'else',
+  String.raw`  printf 'Status: 502 Bad Gateway\r\nContent-Type: text/plain\r\n\r\n'`,
+  '  echo "${error#nc: }"',
+  'fi',
+);
+
+function sharedFiles(programs: Programs): ImageFile[] {
+  const site = 'access_log /dev/stdout;\ntypes { text/html html; text/plain txt; }\ninclude /etc/nginx/conf.d/*.conf;';
+  return [
+    ...programs.unpacked('/usr/sbin/nginx'),
+    ...programs.installed('getent'),
+    { path: '/var/lib/nginx', folder: true },
+    { path: '/var/log/nginx/error.log', link: '/dev/stderr' },
+    { path: '/etc/nginx/nginx.conf', content: mainConfig('error_log stderr notice;', site) },
+    { path: '/etc/nginx/conf.d/default.conf', content: packaged },
+    { path: '/etc/nginx/demo.conf', content: mainConfig('error_log stderr;', demoServer) },
+    { path: '/usr/share/nginx/html/index.html', content: welcome },
+    plainEntrypoint('/docker-entrypoint.sh'),
+    script('/usr/local/bin/web', ...serve(`web '"$VERSION"' $hostname from $client`)),
+    script('/usr/local/bin/slow', "trap 'exit 0' TERM", 'sleep 8 & wait', ...serve('ready')),
+    script('/usr/local/bin/crash', 'sleep 2', "echo 'fatal: cannot go on' >&2", 'exit 1'),
+    script('/usr/local/bin/api', "trap 'exit 0' TERM", 'httpd -f -h /srv/api & wait'),
+    apiAnswer,
+  ];
+}
+
+export function webImages(programs: Programs): Image[] {
+  const files = sharedFiles(programs);
+  const nginx = (tag: string): Image => ({
+    name: `nginx:${tag}`,
+    files,
+    config: {
+      Entrypoint: ['/docker-entrypoint.sh'],
+      Cmd: ['nginx', '-g', 'daemon off;'],
+      Env: [defaultPath, `NGINX_VERSION=${tag}`],
+      ExposedPorts: setOf('80/tcp'),
+      StopSignal: 'SIGQUIT',
+    },
+  });
+  const demo = (repository: string, tag: string, command = repository): Image => ({
+    name: `demo/${repository}:${tag}`,
+    files,
+    config: { Cmd: [command], Env: [defaultPath, `VERSION=${tag}`], ExposedPorts: setOf('80/tcp') },
+  });
+  return [
+    ...['latest', '1.25', '1.27'].map(nginx),
+    demo('web', '1.0'),
+    demo('web', '1.1'),
+    demo('web', '2.0-crash', 'crash'),
+    demo('slow', '1'),
+    demo('api', '1'),
+  ];
+}
