@@ -21,6 +21,7 @@ export default {
         'bench/{index,page,map,class,emulator,offline}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
+        'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
         'tests/every-page/playwright.config.ts',
         'tests/generators/playwright.config.ts',
         'tests/package/{program.ts,page.tsx}', // checked against the installed types

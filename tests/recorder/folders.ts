@@ -1,0 +1,16 @@
+import { join, resolve } from 'node:path';
+
+/** Where the recorder keeps its files. Apart from transcripts, it writes nowhere else. */
+export interface Folders {
+  /** The unpacked engine, and the other programs of the hosts. */
+  engine: string;
+  /** Image sets that are ready for use. */
+  images: string;
+  /** One folder for each recording in progress. */
+  runs: string;
+}
+
+export function recorderFolders(home = process.env['SWARMBOX_RECORDER'] ?? '/var/lib/swarmbox-recorder'): Folders {
+  const root = resolve(home);
+  return { engine: join(root, 'engine'), images: join(root, 'images'), runs: join(root, 'runs') };
+}

@@ -1,0 +1,102 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { request as forward, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer } from 'node:https';
+import { join } from 'node:path';
+import { gateway } from './network.ts';
+import { system } from './system.ts';
+
+/*
+ * The lab's Docker Hub: a real registry, behind a proxy that grants access as Docker Hub does. Anybody may pull what
+ * exists. Any password logs a user in, who may then push to USER/….
+ */
+
+export const hubNames = ['registry-1.docker.io', 'auth.docker.io', 'index.docker.io'];
+
+const registry = { host: '127.0.0.1', port: 5000 };
+
+/** Starts the hub on a copy of `storage`, and returns its certificate. */
+export async function startHub(folder: string, storage: string): Promise<string> {
+  const [key, cert, copy] = [join(folder, 'tls.key'), join(folder, 'tls.crt'), join(folder, 'storage')];
+  fs.mkdirSync(folder);
+  await system(
+    ...['openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-noenc', '-days', '30'],
+    ...['-subj', '/CN=Docker Hub', '-addext', `subjectAltName=${hubNames.map((name) => `DNS:${name}`).join()}`],
+    ...['-keyout', key, '-out', cert],
+  );
+  // Links are enough, because the registry replaces its files instead of changing them.
+  await system('cp', '--archive', '--symbolic-link', storage, copy);
+  await startRegistry(join(folder, 'config.yml'), copy);
+
+  const exists = (name: string): boolean => fs.existsSync(join(copy, 'docker/registry/v2/repositories', name));
+  const tls = { key: fs.readFileSync(key), cert: fs.readFileSync(cert) };
+  const server = createServer(tls, (request, response) => handle(request, response, exists));
+  await once(server.listen(443, gateway), 'listening');
+  return tls.cert.toString();
+}
+
+function startRegistry(file: string, rootdirectory: string): Promise<void> {
+  const config = {
+    version: '0.1',
+    log: { accesslog: { disabled: true } },
+    storage: { filesystem: { rootdirectory } },
+    http: { addr: `${registry.host}:${registry.port}`, relativeurls: true },
+  };
+  fs.writeFileSync(file, JSON.stringify(config));
+  const child = spawn('docker-registry', ['serve', file], { stdio: ['ignore', 'ignore', 'pipe'] });
+  return new Promise((resolve, reject) => {
+    let log = '';
+    child.stderr.on('data', (data: Buffer) => {
+      log = log.slice(-2000) + data.toString();
+      if (log.includes('listening on')) resolve();
+    });
+    child.on('error', reject).on('close', () => reject(new Error(`The registry didn't start:\n${log}`)));
+  });
+}
+
+function handle(request: IncomingMessage, response: ServerResponse, exists: (name: string) => boolean): void {
+  const { method = 'GET', url = '/', headers } = request;
+  const json = { 'content-type': 'application/json', 'docker-distribution-api-version': 'registry/2.0' };
+  if (url.startsWith('/token')) {
+    response.writeHead(200, json).end(JSON.stringify({ token: tokenFor(headers.authorization), expires_in: 300 }));
+    return;
+  }
+  const challenge = challengeFor(method, url, headers.authorization, exists);
+  if (challenge !== undefined) {
+    const errors = [{ code: 'UNAUTHORIZED', message: 'authentication required' }];
+    response.writeHead(401, { ...json, 'www-authenticate': challenge }).end(JSON.stringify({ errors }));
+    return;
+  }
+  const upstream = forward({ ...registry, method, path: url, headers }, (answer) =>
+    answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+  );
+  request.pipe(upstream.on('error', () => response.destroy()));
+}
+
+/** A token names the user who has logged in, if any. */
+export function tokenFor(authorization = ''): string {
+  const [user = ''] = Buffer.from(authorization.replace(/^Basic /, ''), 'base64')
+    .toString()
+    .split(':');
+  return `user=${encodeURIComponent(user)}`;
+}
+
+/** The WWW-Authenticate header with which a request is refused, or nothing if it is allowed. */
+export function challengeFor(
+  method: string,
+  url: string,
+  authorization: string | undefined,
+  exists: (repository: string) => boolean,
+): string | undefined {
+  const user = /^Bearer user=(.*)$/.exec(authorization ?? '')?.[1];
+  const repository = /^\/v2\/([^?]+)\/(?:manifests|blobs|tags)\//.exec(url)?.[1];
+  const challenge = 'Bearer realm="https://auth.docker.io/token",service="registry.docker.io"';
+  if (repository === undefined) return user === undefined ? challenge : undefined;
+
+  const pulls = method === 'GET' || method === 'HEAD';
+  const scoped = `${challenge},scope="repository:${repository}:${pulls ? 'pull' : 'pull,push'}"`;
+  if (user === undefined) return scoped;
+  const allowed = repository.startsWith(`${user}/`) || (pulls && exists(repository));
+  return allowed ? undefined : `${scoped},error="insufficient_scope"`;
+}

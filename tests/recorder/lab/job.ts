@@ -1,0 +1,22 @@
+import type { Cgroup } from '../cgroups.ts';
+import type { Scenario } from '../scenario.ts';
+import type { RecordedTranscript } from '../transcript.ts';
+
+/** Record a scenario, or pull images and save them in the image set. */
+export type Task = { scenario: Scenario } | { preload: string[] };
+
+/** What the recorder asks of the lab in its sandbox. */
+export interface Job {
+  task: Task;
+  /** The folders of the engine, of the image set, and for the hosts' disks. */
+  engine: string;
+  images: string;
+  disks: string;
+  /** Where to create the hosts' cgroups. In User-mode Linux, the lab chooses. */
+  cgroups?: Cgroup[];
+}
+
+export interface JobResult {
+  transcript?: RecordedTranscript;
+  error?: string;
+}

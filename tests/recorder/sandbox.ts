@@ -1,0 +1,86 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { join } from 'node:path';
+import { removeCgroups } from './cgroups.ts';
+import { defaultPath } from './image.ts';
+import type { Job, JobResult, Task } from './lab/job.ts';
+import { firstChildOf, signalIfRunning } from './processes.ts';
+import { findClient } from './requirements.ts';
+import type { Run } from './run.ts';
+
+/*
+ * Runs lab/main.ts as the first process of new namespaces. Its network has no link to the machine's, its mounts are
+ * private, and the kernel kills everything in it when this process ends, even by SIGKILL.
+ */
+
+const labFolder = join(import.meta.dirname, 'lab');
+const isolation = [
+  ...['--pdeathsig', 'KILL', 'unshare', '--net', '--mount', '--uts', '--ipc'],
+  ...['--pid', '--fork', '--kill-child', '--mount-proc'],
+];
+const overlayUsr = 'mount -t overlay -o "ro,lowerdir=$0" overlay /usr && exec "$@"';
+
+export interface SandboxOptions {
+  engine: string;
+  /** The folder of the image set. */
+  images: string;
+  task: Task;
+  /** Whether to run the lab in User-mode Linux. */
+  uml: boolean;
+}
+
+/** Carries out a task in a lab of its own, and returns the folder in which the lab has worked and its result. */
+export async function runInSandbox(run: Run, { engine, images, task, uml }: SandboxOptions): Promise<JobResult> {
+  run.signal.throwIfAborted();
+  const folder = fs.mkdtempSync(join(run.folder, 'lab-'));
+  const job: Job = { engine, images, task, ...(uml ? { disks: '/run/lab' } : { disks: folder, cgroups: run.cgroups }) };
+  fs.writeFileSync(join(folder, 'job.json'), JSON.stringify(job));
+  const layers = [programLayer(join(folder, 'usr'), uml), join(engine, 'usr'), '/usr'];
+  const lab = [process.execPath, join(labFolder, 'main.ts'), folder];
+  const argv = [...isolation, 'sh', '-c', overlayUsr, layers.join(':'), ...(uml ? inUml(lab, folder) : lab)];
+
+  const log = fs.openSync(join(folder, 'log'), 'w');
+  const env = { PATH: defaultPath.slice('PATH='.length) };
+  const child = spawn('setpriv', argv, { detached: true, env, stdio: ['ignore', log, log] });
+  fs.closeSync(log);
+  try {
+    await once(child, 'exit', { signal: run.signal });
+  } finally {
+    const running = child.pid !== undefined && child.exitCode === null && child.signalCode === null;
+    const exited = running ? once(child, 'exit') : undefined;
+    // unshare exits only when every process below its child is gone.
+    if (running) signalIfRunning(firstChildOf(child.pid) ?? child.pid!, 'SIGKILL');
+    await Promise.all([removeCgroups(run.cgroups), exited]);
+  }
+
+  const result = join(folder, 'result.json');
+  if (fs.existsSync(result)) return JSON.parse(fs.readFileSync(result, 'utf8')) as JobResult;
+  return { error: `The lab ended unexpectedly:\n${fs.readFileSync(join(folder, 'log'), 'utf8').slice(-3000)}` };
+}
+
+/** The programs that depend on the machine or on the kernel. */
+function programLayer(usr: string, uml: boolean): string {
+  for (const name of ['bin', 'sbin']) fs.mkdirSync(join(usr, name), { recursive: true });
+  fs.copyFileSync(findClient()!, join(usr, 'bin/docker'));
+  // Debian's User-mode Linux has no nftables.
+  const xtables = uml ? 'xtables-legacy-multi' : 'xtables-nft-multi';
+  for (const name of ['iptables', 'ip6tables'])
+    for (const suffix of ['', '-save', '-restore']) fs.symlinkSync(xtables, join(usr, 'sbin', name + suffix));
+  if (uml) {
+    fs.mkdirSync(join(usr, 'lib'));
+    fs.symlinkSync('uml/modules', join(usr, 'lib/modules'));
+  }
+  return usr;
+}
+
+/** The command that boots User-mode Linux on the sandbox's files, read-only, and runs `argv` in it. */
+function inUml(argv: readonly string[], folder: string): string[] {
+  const quote = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  const command = [join(labFolder, 'uml-init.sh'), folder, ...argv].map(quote).join(' ');
+  const init = join(folder, 'init');
+  fs.writeFileSync(init, `#!/bin/sh\nexec /bin/bash ${command}\n`, { mode: 0o755 });
+  const kernel = ['mem=8G', 'rootfstype=hostfs', 'rootflags=/', 'ro', `init=${init}`, `uml_dir=${folder}`];
+  // The kernel signals itself, which the first process of a namespace can't do, so it runs below a shell.
+  return ['sh', '-c', '"$@"; exit', 'sh', 'linux.uml', ...kernel, 'con=null', 'con0=null,fd:1', 'quiet'];
+}
