@@ -1,7 +1,7 @@
 import type { HttpRequest, Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import type { Options } from '../shared/options.ts';
 import { sendRequest, type Address, type Answer, type Fault } from './client.ts';
+import type { CurlOptions } from './curl-options.ts';
 import { AUTHORITIES, authoritiesIn, distrust, greet, handshake, mismatch } from './tls.ts';
 
 /** The problem with a server's certificate. */
@@ -10,20 +10,20 @@ export interface Refusal {
 }
 
 /** Checks the certificate of a server over TLS. Returns nothing if it is trusted, or if `-k` says that it need not be. */
-function* checkServer(self: Process, to: Address, options: Options, made: string): Co<Refusal | Fault | undefined> {
+function* checkServer(self: Process, to: Address, options: CurlOptions, made: string): Co<Refusal | Fault | undefined> {
   const chain = yield* greet(self, to);
   if (typeof chain === 'string') return chain;
   if (chain === undefined) {
-    if (options.has('v')) yield* self.printError(made);
+    if (options.has('verbose')) yield* self.printError(made);
     return undefined;
   }
-  const own = options.value('9');
+  const own = options.value('cacert');
   const verdict = {
-    file: options.has('k') ? undefined : (own ?? AUTHORITIES),
+    file: options.has('insecure') ? undefined : (own ?? AUTHORITIES),
     doubt: distrust(self, chain, own === undefined ? undefined : authoritiesIn(self, own)),
     mismatch: mismatch(chain[0], to.host),
   };
-  if (options.has('v')) yield* self.printError(made + handshake(chain, to.host, verdict));
+  if (options.has('verbose')) yield* self.printError(made + handshake(chain, to.host, verdict));
   if (verdict.file === undefined) return undefined;
   if (verdict.doubt !== undefined) return { refusal: `SSL certificate problem: ${verdict.doubt}` };
   return verdict.mismatch === undefined ? undefined : { refusal: `SSL: ${verdict.mismatch}` };
@@ -40,10 +40,10 @@ export function* ask(
   self: Process,
   to: Address,
   request: Omit<HttpRequest, 'target'>,
-  options: Options,
+  options: CurlOptions,
 ): Co<Answer | Refusal> {
   const say = function* (text: string): Co<void> {
-    if (options.has('v')) yield* self.printError(text);
+    if (options.has('verbose')) yield* self.printError(text);
   };
   const { host, port } = to;
   const ip = to.ip ?? self.space.lookup(host)?.[0];
@@ -59,7 +59,7 @@ export function* ask(
     }
     yield* say(shown(to, request));
   }
-  const answer = yield* sendRequest(self, to, request, options.value('8'));
+  const answer = yield* sendRequest(self, to, request, options.value('unix-socket'));
   if (!to.secure && typeof answer === 'object') yield* say(made + shown(to, request));
   return answer;
 }

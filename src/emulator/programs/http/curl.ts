@@ -5,49 +5,11 @@ import { encodeUtf8 } from '../../sim/utf8.ts';
 import { encodeBase64 } from '../../text/base64.ts';
 import { headOf } from '../../text/http.ts';
 import { parseUrl, withTimeout, type Address, type Fault } from './client.ts';
-import { Failure, getopt, program, type Options } from '../shared/options.ts';
+import { program } from '../shared/options.ts';
+import { dataOf } from './curl-data.ts';
 import { ask } from './curl-exchange.ts';
+import { CurlOptions, emulatedOptions, HELP_HINT, UsageError } from './curl-options.ts';
 import { authoritiesIn } from './tls.ts';
-
-const long = {
-  silent: 's',
-  'show-error': 'S',
-  output: 'o',
-  head: 'I',
-  include: 'i',
-  fail: 'f',
-  request: 'X',
-  data: 'd',
-  'data-raw': 'd',
-  header: 'H',
-  'write-out': 'w',
-  'max-time': 'm',
-  location: 'L',
-  verbose: 'v',
-  'connect-timeout': '5',
-  insecure: 'k',
-  'user-agent': 'A',
-  'remote-name': 'O',
-  retry: 'r',
-  ipv4: '4',
-  'unix-socket': '8',
-  user: 'u',
-  cacert: '9',
-  resolve: '2',
-  'no-progress-meter': 's',
-  compressed: 'z',
-  // These options are accepted without effect.
-  noproxy: '6',
-  'retry-delay': '6',
-  'retry-max-time': '6',
-  'retry-connrefused': 'z',
-  'retry-all-errors': 'z',
-  'fail-with-body': 'f',
-  globoff: 'z',
-  http2: '0',
-  http1: '0',
-  'http1.1': '0',
-};
 
 /** curl's exit codes and messages. */
 function failure(fault: Fault | 'too slow', address: Address, waited: number): [number, string] {
@@ -68,19 +30,22 @@ function failure(fault: Fault | 'too slow', address: Address, waited: number): [
   }
 }
 
-function requestOf(options: Options): { method: string; headers: Record<string, string>; body?: string } {
-  const data = options.values('d').join('&');
-  const hasData = options.has('d');
-  const headers: Record<string, string> = { 'user-agent': options.value('A') ?? 'curl/7.88.1', accept: '*/*' };
-  if (hasData) headers['content-type'] = 'application/x-www-form-urlencoded';
-  const user = options.value('u');
+function requestOf(
+  options: CurlOptions,
+  body: string | undefined,
+): { method: string; headers: Record<string, string>; body?: string } {
+  const hasData = body !== undefined;
+  const headers: Record<string, string> = { 'user-agent': options.value('user-agent') ?? 'curl/7.88.1', accept: '*/*' };
+  if (options.has('json')) headers['content-type'] = headers['accept'] = 'application/json';
+  else if (hasData) headers['content-type'] = 'application/x-www-form-urlencoded';
+  const user = options.value('user');
   if (user !== undefined) headers['authorization'] = `Basic ${encodeBase64(encodeUtf8(user))}`;
-  for (const line of options.values('H')) {
+  for (const line of options.values('header')) {
     const at = line.indexOf(':');
     if (at > 0) headers[line.slice(0, at).toLowerCase()] = line.slice(at + 1).trim();
   }
-  const method = options.value('X') ?? (options.has('I') ? 'HEAD' : hasData ? 'POST' : 'GET');
-  return { method, headers, ...(hasData ? { body: data } : {}) };
+  const method = options.value('request') ?? (options.has('head') ? 'HEAD' : hasData ? 'POST' : 'GET');
+  return { method, headers, ...(hasData ? { body } : {}) };
 }
 
 /** Text that curl adds when it rejects a certificate. */
@@ -102,24 +67,25 @@ function addressFor(address: Address, resolve: readonly string[]): Address {
 const METER =
   '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n                                 Dload  Upload   Total   Spent    Left  Speed\n';
 
-function* fetchOne(self: Process, url: string, options: Options): Co<number> {
-  const quiet = options.has('s');
+function* fetchOne(self: Process, url: string, options: CurlOptions, body: string | undefined): Co<number> {
+  const quiet = options.has('silent');
   const complain = function* (code: number, words: string): Co<number> {
-    if (!quiet || options.has('S')) yield* self.printError(`curl: (${code}) ${words}\n`);
+    if (!quiet || options.has('show-error')) yield* self.printError(`curl: (${code}) ${words}\n`);
     return code;
   };
   let address = parseUrl(url);
   if (!address)
     return yield* complain(1, `Protocol "${/^(\w+):/.exec(url)?.[1] ?? ''}" not supported or disabled in libcurl`);
-  const request = requestOf(options);
-  const authorities = options.value('9');
-  if (address.secure && !options.has('k') && authorities !== undefined && !authoritiesIn(self, authorities))
+  const request = requestOf(options, body);
+  const authorities = options.value('cacert');
+  if (address.secure && !options.has('insecure') && authorities !== undefined && !authoritiesIn(self, authorities))
     return yield* complain(77, `error setting certificate file: ${authorities}`);
-  const limit = Math.min(...['m', '5'].map((name) => Number(options.value(name) ?? Infinity))) * second;
+  const limit =
+    Math.min(...['max-time', 'connect-timeout'].map((name) => Number(options.value(name) ?? Infinity))) * second;
   const started = self.clock.now;
   let hops = 0;
   for (;;) {
-    const to = addressFor(address, options.values('2'));
+    const to = addressFor(address, options.values('resolve'));
     const headers = {
       host: to.port === (to.secure ? 443 : 80) ? to.host : `${to.host}:${to.port}`,
       ...request.headers,
@@ -127,32 +93,41 @@ function* fetchOne(self: Process, url: string, options: Options): Co<number> {
     const answer = yield* withTimeout(self, limit, (process) => ask(process, to, { ...request, headers }, options));
     const waited = self.clock.now - started;
     if (typeof answer !== 'object') {
-      if (options.has('w')) yield* self.print(writeOut(options.value('w') ?? '', 0, '', url, waited));
+      if (options.has('write-out')) yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, waited));
       return yield* complain(...failure(answer ?? 'too slow', to, waited));
     }
     if ('refusal' in answer) return yield* complain(60, `${answer.refusal}\n${DISTRUST}`);
     const { response, text } = answer;
     const head = headOf(response, text);
-    if (options.has('v'))
+    if (options.has('verbose'))
       yield* self.printError(
         `${head.replace(/\r\n/g, '\n').replace(/^/gm, '< ').replace(/< $/, '')}* Connection #0 to host ${to.host} left intact\n`,
       );
     const location = response.headers['location'];
-    if (options.has('L') && location !== undefined && response.status >= 300 && response.status < 400 && hops++ < 50) {
+    if (
+      options.has('location') &&
+      location !== undefined &&
+      response.status >= 300 &&
+      response.status < 400 &&
+      hops++ < 50
+    ) {
       const next: Address | undefined = /^\w+:\/\//.test(location) ? parseUrl(location) : { ...to, target: location };
       if (next) {
-        if (options.has('i') || options.has('I')) yield* self.print(head);
+        if (options.has('include') || options.has('head')) yield* self.print(head);
         address = next;
         continue;
       }
     }
-    if (options.has('f') && response.status >= 400) {
-      if (options.has('w')) yield* self.print(writeOut(options.value('w') ?? '', response.status, '', url, waited));
+    if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
+      if (options.has('fail-with-body') && !options.has('output')) yield* self.print(text);
+      if (options.has('write-out'))
+        yield* self.print(writeOut(options.value('write-out') ?? '', response.status, '', url, waited));
       return yield* complain(22, `The requested URL returned error: ${response.status}`);
     }
-    const shown = (options.has('I') || options.has('i') ? head : '') + (options.has('I') ? '' : text);
-    const file = options.value('o') ?? (options.has('O') ? to.target.split('/').pop() : undefined);
-    const meter = !quiet && (file !== undefined || !self.stdout.terminal) && text !== '';
+    const shown = (options.has('head') || options.has('include') ? head : '') + (options.has('head') ? '' : text);
+    const file = options.value('output') ?? (options.has('remote-name') ? to.target.split('/').pop() : undefined);
+    const meter =
+      !quiet && !options.has('no-progress-meter') && (file !== undefined || !self.stdout.terminal) && text !== '';
     if (meter) yield* self.printError(METER + progress(utf8Length(text)));
     if (file === undefined || file === '-') yield* self.print(shown);
     else {
@@ -160,7 +135,8 @@ function* fetchOne(self: Process, url: string, options: Options): Co<number> {
       yield* out.write(shown);
       out.close();
     }
-    if (options.has('w')) yield* self.print(writeOut(options.value('w') ?? '', response.status, text, url, waited));
+    if (options.has('write-out'))
+      yield* self.print(writeOut(options.value('write-out') ?? '', response.status, text, url, waited));
     return 0;
   }
 }
@@ -182,37 +158,42 @@ function writeOut(format: string, status: number, text: string, url: string, wai
   return unescape(format.replace(/%\{(\w+)\}/g, (_, name: string) => values[name] ?? '').replace(/%%/g, '%')).text;
 }
 
+/** `--get` appends the data to the query of the URL. */
+function withQuery(url: string, data: string | undefined): string {
+  const [address = ''] = url.split('#');
+  return data ? `${address}${address.includes('?') ? '&' : '?'}${data}` : url;
+}
+
 /** Sends a request over HTTP and prints the answer. */
 export const main = program(function* (self) {
-  let options: Options;
+  let options: CurlOptions;
   try {
-    options = getopt(self.argv, 'sSo:IifX:d:H:w:m:Lvk5:A:Or:4u:z0V8:9:2:6:', long);
+    options = new CurlOptions(self.argv.slice(1));
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    const option = /'(.*?)'/.exec(error.message)?.[1] ?? '';
-    yield* self.printError(
-      `curl: option ${option.startsWith('--') ? option : `-${option}`}: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
-    );
+    if (!(error instanceof UsageError)) throw error;
+    yield* self.printError(error.message);
     return 2;
   }
-  if (options.has('version') || options.has('V')) {
+  if (options.has('help')) {
+    const list = emulatedOptions.map((line) => ` ${line}\n`).join('');
+    yield* self.print(`Usage: curl [options...] <url>\nSwarmbox emulates these options:\n${list}`);
+    return 0;
+  }
+  if (options.has('version')) {
     yield* self.print(
       'curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1 OpenSSL/3.0.17\nRelease-Date: 2023-02-20\nProtocols: http\n',
     );
     return 0;
   }
-  const wrong = ['m', '5'].find((name) => !/^(\d+\.?\d*)?$/.test(options.value(name) ?? ''));
-  if (wrong !== undefined) {
-    yield* self.printError(
-      `curl: option ${wrong === 'm' ? '-m' : '--connect-timeout'}: expected a proper numerical parameter\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
-    );
+  if (!options.has('url')) {
+    yield* self.printError(HELP_HINT);
     return 2;
   }
-  if (options.operands.length === 0) {
-    yield* self.printError("curl: try 'curl --help' or 'curl --manual' for more information\n");
-    return 2;
-  }
+  const data = yield* dataOf(self, options);
   let status = 0;
-  for (const url of options.operands) status = yield* fetchOne(self, url, options);
+  for (const url of options.values('url'))
+    status = yield* options.has('get')
+      ? fetchOne(self, withQuery(url, data), options, undefined)
+      : fetchOne(self, url, options, data);
   return status;
 });
