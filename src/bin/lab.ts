@@ -5,8 +5,9 @@ import { fail, readOptions, secondsOf } from './options.ts';
 import { readTwin } from './read-twin.ts';
 
 const usage = `usage: lab [OPTIONS] 'docker service ls' …
-  Runs lines one after the other on a host of a fresh lab and prints what a learner would see. Ends with the status of the
-  last line that failed, or 0.
+  Runs lines one after the other on a host of a fresh lab and prints what a learner would see. Exits with the status of the
+  last line that failed, or 0. Each argument runs in a shell of its own, so cd and variables do not carry over to the next
+  one: write 'cd /tmp && pwd' as one argument.
   --host NAME   where (swarm-manager)
   --tty         on a terminal of 120 × 40
   --wait N      virtual seconds between lines (0)
