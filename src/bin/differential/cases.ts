@@ -1,5 +1,6 @@
 import { clientCommands, type ClientCommand } from './client-commands.ts';
 import { selectedLines, revertedChanges } from './selected-lines.ts';
+import { mergeLines } from './merge-lines.ts';
 import { templateLines } from './template-lines.ts';
 import { stackLines } from './stack-lines.ts';
 
@@ -212,4 +213,5 @@ export const cases = (): Case[] => [
   ...readOnly(...templateLines()),
   ...revertedChanges.map((lines) => changing(...lines)),
   ...readOnly(...stackLines()),
+  ...mergeLines.map((line) => changing(line)),
 ];

@@ -14,14 +14,19 @@ const keyed =
 const replaced: Merger = (_, over) => over;
 const files = keyed<FileReference>(({ source = '' }) => source);
 
-/** Fields of a service with a separate rule for merging. */
-const rules: Readonly<Record<string, Merger>> = {
-  command: replaced,
-  entrypoint: replaced,
+/** The lists whose entries have a key. */
+const keyedLists: Readonly<Record<string, Merger>> = {
   ports: keyed<ServicePort>(({ published = 0 }) => published),
   secrets: files,
   configs: files,
   volumes: keyed<ServiceVolume>(({ target = '' }) => target),
+};
+
+/** Fields of a service with a separate rule for merging. */
+const rules: Readonly<Record<string, Merger>> = {
+  command: replaced,
+  entrypoint: replaced,
+  ...keyedLists,
   ulimits: (base, over) => ({ ...(base as object), ...(over as object) }),
   networks: (base, over) => {
     const result: Record<string, ServiceNetwork | null> = { ...(base as Record<string, ServiceNetwork | null>) };
@@ -79,6 +84,15 @@ function winning<T>(base: unknown, over: T, within = ''): T {
 }
 
 /**
+ * A service as `docker stack` merges it into its earlier definition. The earlier lists lose the entries that share a key
+ * even if the later file does not mention them: of `443/tcp` and `443/udp`, only one is left (docker/cli#6223).
+ */
+function asStackOverride(base: ComposeService, over: ComposeService): ComposeService {
+  const untouched = Object.keys(keyedLists).filter((key) => key in base);
+  return { ...Object.fromEntries(untouched.map((key) => [key, []])), ...winning(base, over) };
+}
+
+/**
  * Merges files; later ones take precedence. Models docker/cli compose/loader merge.
  *
  * @param zeros whether zero values win too, as `docker compose` has it
@@ -90,7 +104,7 @@ export function merge(files: readonly Compose[], zeros = false): Compose {
     const services = { ...result.services };
     for (const [name, service] of Object.entries(over.services)) {
       const base = services[name];
-      services[name] = base ? mergedService(base, zeros ? service : winning(base, service)) : service;
+      services[name] = base ? mergedService(base, zeros ? service : asStackOverride(base, service)) : service;
     }
     result = {
       ...result,
