@@ -52,6 +52,8 @@ export class Api {
     const { query = {}, body, headers = {}, input } = extras;
     let response: HttpResponse;
     yield* this.#self.charge(exchange);
+    const problem = this.endpoint.startsWith('ssh:') && (yield* load(overSsh)).sshUrlProblem(this.endpoint);
+    if (problem) throw new Failure(`Failed to initialize: ${problem}`);
     try {
       response = yield* this.#self.request(this.endpoint, {
         method,

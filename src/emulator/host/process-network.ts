@@ -67,7 +67,7 @@ export class NetworkOfProcess {
     const response = yield* scheme === 'unix'
       ? this.#askSocket(place, head)
       : scheme === 'ssh'
-        ? this.#askOverSsh(place.replace(/^.*@/, ''), Number(port ?? SSH_PORT), head)
+        ? this.#askOverSsh(endpoint, head)
         : this.#askHost(place, Number(port ?? HTTP_PORT), head, keep, address);
     const { stream } = response;
     if (stream) this.#cleanups.add(() => stream.cancel());
@@ -123,9 +123,11 @@ export class NetworkOfProcess {
     return yield* answer(this.#space.host.clock, handler, head, '');
   }
 
-  *#askOverSsh(name: string, port: number, head: HttpRequest): Co<HttpResponse> {
-    const { requestOverSsh } = yield* load(overSsh);
-    return yield* requestOverSsh(this.#space.host.clock, yield* this.connect(name, port), head);
+  *#askOverSsh(url: string, head: HttpRequest): Co<HttpResponse> {
+    const { parseSshUrl, requestOverSsh } = yield* load(overSsh);
+    const { host, port, path } = parseSshUrl(url);
+    const connection = yield* this.connect(host, Number(port || SSH_PORT));
+    return yield* requestOverSsh(this.#space.host.clock, connection, head, path);
   }
 
   *#askHost(name: string, port: number, head: HttpRequest, keep: boolean, address?: string): Co<HttpResponse> {

@@ -32,7 +32,10 @@ export function serveClient(host: Host, connection: Connection): void {
   });
 
   function passTo(socket: string): void {
-    const handler = host.sockets.get(socket);
+    // The path may lead through links, as /var/run does.
+    const { files } = host.root;
+    const isSocket = (path: string): boolean => files.exists(path) && files.realpath(path) === files.realpath(socket);
+    const [, handler] = (files.exists(socket) && [...host.sockets].find(([path]) => isSocket(path))) || [];
     connection.send({ listens: handler !== undefined } satisfies ToCaller);
     if (handler) serveHttp(host.clock, handler)(connection);
     else connection.close();

@@ -6,6 +6,7 @@ import { inspect } from '../inspect.ts';
 import { contextSpecs } from './usage.ts';
 import type { Call, Command, Group } from '../command.ts';
 import { contexts, findContext, hasContext, placesOf, removeContext, saveContext, type Context } from './store.ts';
+import { sshUrlProblem } from './ssh-failure.ts';
 
 const aboutDefault = 'Current DOCKER_HOST based configuration';
 const overridden = (which: string): string =>
@@ -115,6 +116,9 @@ function endpointOf(call: Call): Context['Endpoints'] | undefined {
       if (!call.self.space.files.exists(given[name])) fail(`open ${given[name]}: no such file or directory`);
       throw new Failure(`docker: certificates of contexts are not emulated by Swarmbox: use host=ssh://USER@HOST`);
     }
+  const problem = given['host']?.startsWith('ssh://') && sshUrlProblem(given['host']);
+  if (problem)
+    throw new Failure(`unable to create docker endpoint config: invalid docker endpoint options: ${problem}`);
   return { docker: { Host: given['host'] ?? '', SkipTLSVerify: given['skip-tls-verify'] === 'true' } };
 }
 

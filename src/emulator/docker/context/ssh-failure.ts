@@ -1,15 +1,30 @@
 import { Errno } from '../../host/index.ts';
+import { DOCKER_SOCKET, parseSshUrl } from '../../host/ssh-socket.ts';
 import { Failure } from '../failure.ts';
+
+/** Why the client refuses an `ssh://` endpoint; undefined if it is valid. Models docker/cli connhelper/ssh. */
+export function sshUrlProblem(url: string): string | undefined {
+  const { login, host, port, query, fragment } = parseSshUrl(url);
+  const invalid = (why: string): string => `ssh host connection is not valid: invalid SSH URL: ${why}`;
+  if (!/^\d*$/.test(port)) return `parse "${url}": invalid port ":${port}" after host`;
+  if (login.includes(':')) return invalid('plain-text password is not supported');
+  if (host === '') return invalid('hostname is empty');
+  if (query !== '') return invalid(`query parameters are not allowed: ${JSON.stringify(query)}`);
+  return fragment === '' ? undefined : invalid(`fragments are not allowed: ${JSON.stringify(fragment)}`);
+}
 
 /** What the client says where it gets no answer over SSH: it shows how it called `ssh`, and what that printed. */
 export function sshFailure(endpoint: string, method: string, target: string, cause: Error): Failure {
-  const [, user = '', name = '', port = ''] = /^ssh:\/\/(?:(.*)@)?([^:/]*)(?::(\d+))?/.exec(endpoint) ?? [];
-  const [status, said] = cause instanceof Errno ? [1, engineSaid] : [255, sshSaid(name, port || '22', cause.message)];
+  const { login: user, host: name, port, path } = parseSshUrl(endpoint);
+  const [status, said] =
+    cause instanceof Errno ? [1, engineSaid(path || DOCKER_SOCKET)] : [255, sshSaid(name, port || '22', cause.message)];
   const call = [
     'ssh -o ConnectTimeout=30 -T',
     user && `-l ${user}`,
     port && `-p ${port}`,
-    `-- ${name} docker system dial-stdio`,
+    `-- ${name} docker`,
+    path && `--host unix://${path}`,
+    'system dial-stdio',
   ];
   const verb = method[0]! + method.slice(1).toLowerCase();
   return new Failure(
@@ -17,8 +32,8 @@ export function sshFailure(endpoint: string, method: string, target: string, cau
   );
 }
 
-const engineSaid =
-  'failed to open the raw stream connection: dial unix /var/run/docker.sock: connect: no such file or directory';
+const engineSaid = (socket: string): string =>
+  `failed to open the raw stream connection: dial unix ${socket}: connect: no such file or directory`;
 
 function sshSaid(name: string, port: string, fault: string): string {
   if (fault === 'no such host') return `ssh: Could not resolve hostname ${name}: Name or service not known`;

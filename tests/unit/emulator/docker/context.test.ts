@@ -69,6 +69,28 @@ describe('an engine behind SSH', () => {
     expect(await says('docker context rm -f prod; docker context show')).toBe('prod\ndefault\n0');
   });
 
+  it('listens at the socket that the path of the URL names', async () => {
+    const names = 'ps --format "{{.Names}}"';
+    expect(await says(`docker -H ssh://root@swarm-worker1:22/var/run/docker.sock ${names}`)).toBe('there\n0');
+    expect(await says(`docker -H ssh://swarm-worker1/run/docker.sock ${names}`)).toBe('there\n0');
+    expect(await says('docker -H ssh://swarm-worker1/tmp/x.sock ps')).toMatch(
+      /-- swarm-worker1 docker --host unix:\/\/\/tmp\/x.sock system dial-stdio\] .* dial unix \/tmp\/x.sock: connect: no such/,
+    );
+  });
+
+  it.each([
+    ['root:pw@swarm-worker1', 'plain-text password is not supported'],
+    ['', 'hostname is empty'],
+    ['swarm-worker1?x=1', 'query parameters are not allowed: "x=1"'],
+    ['swarm-worker1#f', 'fragments are not allowed: "f"'],
+  ])('cannot be ssh://%s', async (rest, why) => {
+    const message = `ssh host connection is not valid: invalid SSH URL: ${why}\n1`;
+    expect(await says(`docker -H 'ssh://${rest}' ps`)).toBe(`Failed to initialize: ${message}`);
+    expect(await says(`docker context create bad --docker 'host=ssh://${rest}'`)).toBe(
+      `unable to create docker endpoint config: invalid docker endpoint options: ${message}`,
+    );
+  });
+
   it('is asked for as the client calls ssh', async () => {
     expect(await says('docker -H ssh://root@nowhere:2222 ps')).toBe(
       `error during connect: Get "http://docker.example.com/v1.50/containers/json": command [ssh -o ConnectTimeout=30 -T -l root -p 2222 -- nowhere docker system dial-stdio] has exited with exit status 255, make sure the URL is valid, and Docker 18.09 or later is installed on the remote host: stderr=ssh: Could not resolve hostname nowhere: Name or service not known
