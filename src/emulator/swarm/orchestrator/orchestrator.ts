@@ -16,7 +16,7 @@ export function orchestrate(leader: Leader): void {
   const attempts = new Attempts();
   const starts = new Starts(leader);
   const changes = new Changes(leader, attempts, starts);
-  const rollouts = new Rollouts(leader, starts);
+  const rollouts = new Rollouts(leader, starts, (id) => services(id));
 
   const services = worklist(leader, (tx, ids) => {
     for (const id of ids) {

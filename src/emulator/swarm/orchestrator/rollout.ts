@@ -70,17 +70,20 @@ export class Rollout {
     return this.#service.updateStatus?.state === 'rollback_started';
   }
 
-  *run(slots: readonly Slot[]): Co<void> {
+  /** Returns whether it has completed an update or a rollback. */
+  *run(slots: readonly Slot[]): Co<boolean> {
     const state = this.#service.updateStatus?.state;
-    if (state === 'paused' || state === 'rollback_paused') return;
+    if (state === 'paused' || state === 'rollback_paused') return false;
     this.#queue = slots.filter((slot) => slot.length > 1 || slot.some((task) => this.#isOutdated(task)));
     if (this.#queue.length > 0) {
       if (!state) yield* this.#report((status, now) => status ?? begun(now));
       if (this.#config.action !== 'continue') this.#observe();
       yield* this.#takeTurns();
       if (!this.#failed) yield* this.#watch();
-    } else if (state !== 'updating' && state !== 'rollback_started') return;
-    if (!this.#failed) yield* this.#report((status, now) => status && completed(status, now));
+    } else if (state !== 'updating' && state !== 'rollback_started') return false;
+    if (this.#failed) return false;
+    yield* this.#report((status, now) => status && completed(status, now));
+    return true;
   }
 
   #isOutdated(task: Task): boolean {

@@ -13,9 +13,15 @@ export const rollout = () => import('./rollout.ts');
 export class Rollouts {
   readonly #leader: Leader;
   readonly #starts: Starts;
+  readonly #onCompleted: (serviceId: string) => void;
   readonly #current = new Map<string, { readonly service: Service; readonly scope: Scope }>();
 
-  constructor(leader: Leader, starts: Starts) {
+  /**
+   * @param onCompleted called after a rollout has completed. A slot may have two tasks by then, because restarts replace
+   *   tasks while a start-first update is under way.
+   */
+  constructor(leader: Leader, starts: Starts, onCompleted: (serviceId: string) => void) {
+    this.#onCompleted = onCompleted;
     this.#leader = leader;
     this.#starts = starts;
   }
@@ -28,15 +34,16 @@ export class Rollouts {
     const scope = this.#leader.scope.child();
     const begun = { service, scope };
     this.#current.set(service.id, begun);
-    scope.run(this.#run({ ...this.#leader, scope }, service, slots), () => {
+    scope.run(this.#run({ ...this.#leader, scope }, service, slots), (outcome) => {
       scope.end();
       if (this.#current.get(service.id) === begun) this.#current.delete(service.id);
+      if (outcome.ok && outcome.value) this.#onCompleted(service.id);
     });
   }
 
-  *#run(leader: Leader, service: Service, slots: readonly Slot[]): Co<void> {
+  *#run(leader: Leader, service: Service, slots: readonly Slot[]): Co<boolean> {
     const { Rollout } = yield* load(rollout);
-    yield* new Rollout(leader, this.#starts, service).run(slots);
+    return yield* new Rollout(leader, this.#starts, service).run(slots);
   }
 
   cancel(serviceId: string): void {

@@ -59,6 +59,15 @@ describe('a rolling update', () => {
     expect(images(lab)).toEqual(['nginx:2']);
   });
 
+  it('keeps the old task beside the new one while a start-first update is paused', () => {
+    const lab = formed(2, { Order: 'start-first' });
+    lab.image('web', 'missing');
+    lab.until(() => state(lab) === 'paused');
+    lab.pass(30 * second);
+    expect(lab.running('web')).toHaveLength(2);
+    expect(lab.live('web').length).toBeGreaterThan(2);
+  });
+
   it('replaces no task for labels, replicas or update settings, and has no status then', () => {
     const lab = formed(2);
     const before = lab.tasks('web').map(({ id }) => id);
