@@ -69,7 +69,7 @@ export interface Member {
   start: () => void;
   /** Called before the daemon stops: stops and removes the node's tasks while this node can still act as a manager. */
   finish: () => Co<void>;
-  /** Called when the daemon stops: a leader hands over its leadership. Tasks that are left end in the background. */
+  /** Called when the daemon stops: a leader does not hand over its leadership. Tasks that are left end in the background. */
   stop: () => void;
   /** Called when the machine loses power: everything in memory is lost at once, and no other node is notified. */
   powerLost: () => void;

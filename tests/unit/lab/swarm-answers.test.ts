@@ -104,7 +104,20 @@ it('continues with more tasks than a network has addresses', async () => {
   ).toBe('big\n0');
 });
 
-it('a leader whose daemon stops ends its tasks first, then hands over', async () => {
+it('a completed start-first update leaves no extra task, even if its first tasks were rejected', async () => {
+  const lab = createLab(headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'answers'));
+  const { stdout } = await runCommand(
+    lab,
+    host,
+    `docker service create -q --name f --replicas 2 --update-order start-first --update-failure-action continue --restart-delay 1s nginx > x
+    docker service update -d --mount-add type=bind,source=/root/later,target=/later f > x
+    sleep 2; mkdir /root/later; sleep 30
+    docker service ls --format '{{.Replicas}}'; docker service inspect -f '{{.UpdateStatus.State}}' f`,
+  );
+  expect(stdout).toBe('2/2\ncompleted\n');
+});
+
+it('a leader whose daemon stops ends its tasks first, and is replaced by an election', async () => {
   const lab = createLab(headerOf(topologyOf({ nodes: 3, managers: 3, swarm: true }), 'answers'));
   const leader = `docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | grep Leader`;
   await runCommand(
@@ -113,7 +126,7 @@ it('a leader whose daemon stops ends its tasks first, then hands over', async ()
     'docker service create -d --mode global alpine sleep 1d; sleep 10; (systemctl stop docker &)',
   );
   expect((await runCommand(lab, 'swarm-manager2', `sleep 8; ${leader}`)).stdout).toBe('swarm-manager Leader\n');
-  expect((await runCommand(lab, 'swarm-manager2', `sleep 5; ${leader}`)).stdout).toMatch(
+  expect((await runCommand(lab, 'swarm-manager2', `sleep 25; ${leader}`)).stdout).toMatch(
     /^swarm-manager[23] Leader\n$/,
   );
 });

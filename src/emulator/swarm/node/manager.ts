@@ -54,8 +54,6 @@ export class Manager {
   constructor(options: ManagerOptions) {
     this.#o = options;
     const { scope, chance, caller, nodeId, disk, onRemoved } = options;
-    // This clean-up is registered first, so that it runs before the connections close: the last messages still need
-    // them.
     scope.adopt(() => {
       this.raft.stop();
       this.#follow();

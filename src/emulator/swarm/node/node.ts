@@ -273,7 +273,6 @@ class SwarmNode implements Member {
   }
 
   powerLost(): void {
-    this.#manager?.manager.raft.vanish();
     this.#halt();
   }
 
@@ -519,7 +518,7 @@ class SwarmNode implements Member {
     if (this.#disk) this.#disk.manager = undefined;
   }
 
-  /** Ends all parts of the node. A leader hands over its leadership first, unless the machine has lost power. */
+  /** Ends all parts of the node. */
   #halt(): void {
     this.#scope?.end();
     this.#scope = this.#manager = this.#agent = this.#renewer = this.#conversion = undefined;

@@ -221,15 +221,8 @@ export class Raft implements Proposer {
     }
   }
 
-  /** Stops this member; its log is kept. A leader first hands over the leadership if the other members are a quorum. */
+  /** Stops this member; its log is kept. Not even a leader tells the others: they notice its silence and hold an election. */
   stop(): void {
-    const others = [...this.#o.members.keys()].filter((id) => id !== this.#o.id && this.reachable(id)).length;
-    if (this.#quorum(others)) this.transfer();
-    this.vanish();
-  }
-
-  /** Stops without notifying any member, as when the machine loses power. */
-  vanish(): void {
     this.#ticking?.();
     this.#ticking = undefined;
     this.#become('follower', this.#o.log.term);

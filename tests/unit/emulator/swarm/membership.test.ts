@@ -199,11 +199,7 @@ describe('a daemon that is stopped', () => {
     lab.until(() => lab.machine(1).member.state === 'active');
   });
 
-  it('hands over leadership only if the others are a quorum', () => {
-    const three = formed(3, 0);
-    three.machine(1).member.stop();
-    three.pass(second);
-    expect(three.do(control(three, 2).list('node'))).toHaveLength(3);
+  it('is not missed at once by the other manager when it stops as the leader', () => {
     const two = formed(2, 0);
     two.machine(1).member.stop();
     two.pass(5 * second);
