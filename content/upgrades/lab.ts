@@ -3,11 +3,10 @@ import {
   conv,
   defineLesson,
   each,
-  lasting,
   managers,
   never,
   node,
-  noLeader,
+  otherLeader,
   ready,
   role,
   secret,
@@ -45,6 +44,8 @@ const take = (host: string, availability: 'active' | 'drain'): string =>
 /** What learners do for one node, as a script. */
 const script = `${take('$1', 'drain')}
 ssh $1 '${packages}'
+# Wait until the swarm has a leader and the node is back.
+until docker node ls 2>/dev/null | grep -q "$1  *Ready"; do sleep 2; done
 ${take('$1', 'active')}
 `;
 const upgrade = (host: string): readonly Action[] => [take(host, 'drain'), at(host, packages), take(host, 'active')];
@@ -70,8 +71,19 @@ const upgraded = (...names: readonly string[]): Predicate => ({
     },
 });
 
-/** Handing over takes a moment, an election much longer. */
-const noGap = never(lasting(noLeader, 5), { ko: '리더 공백', en: 'a time without a leader' });
+const twoStopped: Predicate = {
+  name: 'stopped(managers)>=2',
+  begin:
+    () =>
+    ({ now }) => {
+      const stopped = [first, second, third].filter((name) => now.hosts[name]?.engine !== 'running');
+      const message = { ko: '매니저의 과반이 실행 중이에요.', en: 'A majority of the managers is running.' };
+      return stopped.length >= 2 ? { met: true } : { met: false, message };
+    },
+};
+
+/** Stopping the leader always costs an election, so the check allows one. Only the loss of the quorum can be avoided. */
+const noGap = never(twoStopped, { ko: '매니저 2대가 동시에 멈춘 상황', en: 'two managers stopped at the same time' });
 
 /** Tasks count only where they can be reached: for a while, a restored swarm takes lost nodes for running. */
 const alive: Predicate = {
@@ -109,7 +121,9 @@ export default defineLesson({
     // The lab's view has the files of volumes, longer ones only with this label.
     at(worker, 'docker volume create --label shown=20000 backups; ln -s /var/lib/docker/volumes/backups/_data /backup'),
     // Another manager becomes the leader.
-    'systemctl restart docker',
+    stop,
+    { until: otherLeader(first) },
+    start,
     { until: ready(4) },
     'echo s3cret | docker secret create key -',
     'docker service create -d --name web --replicas 4 --secret key -p 80:80 demo/web:1.0',
@@ -160,7 +174,7 @@ export default defineLesson({
           },
           answer: 'goes',
           reason: {
-            ko: '3대 중 2대면 과반이에요. 리더가 아닌 매니저를 고르면 리더를 새로 뽑을 일도 없어요.',
+            ko: '3대 중 2대면 과반이에요. 이 매니저는 리더가 아니라서 새 리더가 뽑힐 때까지 기다릴 일도 없어요.',
             en: 'Two of three are a majority. And since it is not the leader, no election is needed.',
           },
         },
@@ -306,7 +320,7 @@ export default defineLesson({
       ],
       alternatives: [
         [
-          ...[worker, third, first].flatMap((host) => [at(host, 'apt-get upgrade -y'), 'sleep 10']),
+          ...[worker, third, first].flatMap((host) => [at(host, 'apt-get upgrade -y'), 'sleep 30']),
           'docker service scale web=0',
           'docker service scale web=4',
         ],
