@@ -17,4 +17,6 @@ export {
   type Certified,
   type HttpRequest,
   type HttpResponse,
+  type Packet,
+  type Verdict,
 } from '../net/index.ts';

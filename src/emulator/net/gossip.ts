@@ -1,4 +1,5 @@
 import { second, Signal, type Cancel, type Clock } from '../sim/index.ts';
+import { verdictBetween } from './filter.ts';
 import type { Netns } from './types.ts';
 
 /** What gossip depends on: the machines, and the links that are cut between them. */
@@ -71,8 +72,7 @@ export class Gossip {
     const group = new Map<string, number>();
     const machines = [...this.#network.machines];
     const admits = (from: (typeof machines)[number], to: (typeof machines)[number]): boolean =>
-      to.filter === undefined ||
-      protocols.some((protocol) => to.filter?.(GOSSIP_PORT, from.address, protocol) === 'allow');
+      protocols.some((protocol) => verdictBetween(from, to, protocol, GOSSIP_PORT) === 'allow');
     const cut = new Set(this.#network.cuts.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
     for (const [n, first] of machines.entries()) {
       if (group.has(first.name)) continue;

@@ -160,8 +160,8 @@ export class Namespace implements PathNode {
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
 
-  *dial(address: string, port: number): Co<Connection> {
-    const path = new Path(this, address, port);
+  *dial(address: string, port: number, unfiltered = false): Co<Connection> {
+    const path = new Path(this, address, port, unfiltered ? undefined : { protocol: 'tcp', port });
     const deadline = this.clock.now + DIAL.patience;
     for (let pause = DIAL.pause; ; pause *= 2) {
       if (yield* path.walk()) return yield* path.connect();
@@ -171,7 +171,7 @@ export class Namespace implements PathNode {
   }
 
   *ping(address: string, size = 0): Co<{ time: Micros; ttl: number } | undefined> {
-    const path = new Path(this, address, 0);
+    const path = new Path(this, address, 0, { protocol: 'icmp', port: 0 });
     const start = this.clock.now;
     if (!(yield* path.walk()) || !path.fits(size)) return undefined;
     yield* sleep(this.clock, path.latency(-1));
@@ -180,8 +180,8 @@ export class Namespace implements PathNode {
 
   *refusesUdp(address: string, port: number): Co<boolean> {
     // Load balancers and translated ports do not carry datagrams here, as they do not carry pings.
-    const path = new Path(this, address, 0);
-    return (yield* path.walk()) && !path.end.listeningUdp.has(port);
+    const path = new Path(this, address, 0, { protocol: 'udp', port });
+    return (yield* path.walk()) ? !path.end.listeningUdp.has(port) : path.wasRejected;
   }
 
   /**

@@ -1,11 +1,23 @@
 import { sleep, wait, type Clock, type Co, type Micros } from '../sim/index.ts';
 import { connect, type Direction, type End } from './connection.ts';
-import { NetError, type Connection, type Hop, type Lane, type Netns, type Step } from './types.ts';
+import { answerTo, CLIENT_PORT, verdictBetween } from './filter.ts';
+import {
+  NetError,
+  type Connection,
+  type Hop,
+  type Lane,
+  type Netns,
+  type Packet,
+  type Step,
+  type Verdict,
+} from './types.ts';
 
 /** Bytes that VXLAN adds to a packet, and what all headers add to a small message. */
 const [VXLAN_HEADERS, HEADERS] = [50, 100];
 /** UDP port of overlay networks. */
 const VXLAN_PORT = 4789;
+
+type Traffic = Pick<Packet, 'protocol' | 'port'>;
 
 /** The links between machines, by host names. */
 export interface Lanes {
@@ -41,9 +53,13 @@ export class Path {
   readonly #from: PathNode;
   readonly #address: string;
   readonly #port: number;
+  readonly #traffic: Traffic | undefined;
   readonly #hops: Hop[] = [];
+  #wasRejected = false;
 
-  constructor(from: PathNode, address: string, port: number) {
+  /** @param traffic what the path carries, for packet filters; undefined if they do not see it */
+  constructor(from: PathNode, address: string, port: number, traffic: Traffic | undefined) {
+    this.#traffic = traffic;
     this.#from = from;
     this.#address = address;
     this.#port = port;
@@ -74,16 +90,42 @@ export class Path {
       yield* sleep(clock, this.#lane(n).latency);
       if (!this.#arrives(n)) return false;
     }
-    const verdict = this.#verdict();
-    if (verdict === 'reject') throw new NetError('connection refused', this.names);
-    return verdict !== 'deny' && this.#hops.every((_, n) => this.#arrives(n, true));
+    const verdict = this.#verdict(false, false);
+    if (verdict === 'allow') return this.#passes(true) && this.#hops.every((_, n) => this.#arrives(n, true));
+    this.#wasRejected = verdict !== 'deny';
+    if (verdict === 'deny' || this.#traffic?.protocol !== 'tcp') return false;
+    throw new NetError(verdict === 'reject' ? 'connection refused' : 'no route to host', this.names);
   }
 
-  /** The verdict of the packet filter at the end, which accepts pings and the machine's own packets. */
-  #verdict(): 'allow' | 'deny' | 'reject' | undefined {
-    const { to, port, source } = this.#hops.at(-1) as Hop;
-    const isOwn = port !== 0 && to.name === to.machine && to.machine !== this.#from.machine;
-    return isOwn ? to.filter?.(port, source, 'tcp') : undefined;
+  /** Whether a filter has answered the last walk with an error. */
+  get wasRejected(): boolean {
+    return this.#wasRejected;
+  }
+
+  /** Whether the filters let a packet of an open connection through. */
+  #passes(back: boolean): boolean {
+    return this.#verdict(back, true) === 'allow';
+  }
+
+  /**
+   * The verdict of the packet filters at both ends. A machine filters only its own traffic, so an end in a container has
+   * none.
+   */
+  #verdict(back: boolean, established: boolean): Verdict {
+    const [from, last] = [this.#from, this.#hops.at(-1) as Hop];
+    if (!this.#traffic || (!from.filter && !last.to.filter)) return 'allow';
+    const { protocol, port: dialled } = this.#traffic;
+    const judge = (at: Netns, chain: Packet['chain'], hop: Hop, peer: Netns): Verdict => {
+      if (at.name !== at.machine || !at.filter) return 'allow';
+      const device = peer === at ? 'lo' : peer.machine === at.machine ? 'docker0' : 'eth0';
+      const ends = { source: hop.source, sourcePort: CLIENT_PORT, destination: hop.address, port: hop.port || dialled };
+      const packet = { chain, protocol, device, established, ...ends } as const;
+      return at.filter(back ? answerTo(packet) : packet);
+    };
+    // The sender's filter sees the destination after the machine has translated it.
+    const first = this.#hops.find(({ to }) => to !== from) ?? last;
+    const verdict = judge(from, 'OUTPUT', first, first.to);
+    return verdict === 'allow' ? judge(last.to, 'INPUT', last, from) : verdict;
   }
 
   /** Whether a packet that may not be split gets through, after a walk that succeeded. */
@@ -161,7 +203,7 @@ export class Path {
     // What goes to a container on another machine is wrapped into datagrams for that machine, and so are the answers.
     if (here.machine === there.machine || there.name === there.machine) return true;
     const [sender, receiver] = back ? [there, here] : [here, there];
-    return (receiver.filter?.(VXLAN_PORT, sender.address, 'udp') ?? 'allow') === 'allow';
+    return verdictBetween(sender, receiver, 'udp', VXLAN_PORT) === 'allow';
   }
 
   /** Machines learn what a link carries. What wraps the packets of containers does not, so large ones get lost (VXLAN). */
@@ -182,7 +224,7 @@ export class Path {
       address,
       peer,
       ends: (back ? ((this.#hops.at(-1) as Hop).to as PathNode) : this.#from).ends,
-      reaches: () => this.#hops.every((_, n) => this.#open(n, back)),
+      reaches: () => this.#hops.every((_, n) => this.#open(n, back)) && this.#passes(back),
       carries: (size) => this.#hops.every((_, n) => this.#carries(n, back, size)),
       latency: () =>
         this.#hops.reduce((sum, _, n) => {

@@ -98,11 +98,30 @@ export interface Plug {
   /**
    * Connects; throws NetError (refused at once by a live host, timed out after 20 s by silence). 127.0.0.1 and
    * localhost are this namespace.
+   *
+   * @param unfiltered the connection stands for a Unix socket, which no packet filter sees
    */
-  dial: (address: string, port: number) => Co<Connection>;
+  dial: (address: string, port: number, unfiltered?: boolean) => Co<Connection>;
 }
 
-export type Filter = (port: number, source: string, protocol: 'tcp' | 'udp') => 'allow' | 'deny' | 'reject';
+/** A packet that a machine itself sends (`OUTPUT`) or receives (`INPUT`), as its filter sees it. */
+export interface Packet {
+  readonly chain: 'INPUT' | 'OUTPUT';
+  readonly protocol: 'tcp' | 'udp' | 'icmp';
+  readonly source: string;
+  readonly sourcePort: number;
+  readonly destination: string;
+  readonly port: number;
+  /** `docker0` stands for the bridge of any container on the machine. */
+  readonly device: 'lo' | 'eth0' | 'docker0';
+  /** It answers another packet, or belongs to an open connection. */
+  readonly established: boolean;
+}
+
+/** `deny` drops a packet silently. After `reject` a client finds the port closed, after `prohibit` the host unreachable. */
+export type Verdict = 'allow' | 'deny' | 'reject' | 'prohibit';
+
+export type Filter = (packet: Packet) => Verdict;
 
 /** A network namespace: a machine's own, or that of a container on it. */
 export interface Netns extends Plug {
@@ -112,7 +131,7 @@ export interface Netns extends Plug {
   /** Whether its container has been removed, and listeners for that moment. */
   readonly closed: boolean;
   readonly closing: Signal<void>;
-  /** A machine's packet filter: the verdict on what comes from elsewhere to one of its own ports. Setting it takes effect at once. */
+  /** A machine's packet filter: it judges what the machine itself sends and receives. Setting it takes effect at once. */
   filter: Filter | undefined;
   /** Ports with a listener. */
   readonly listening: readonly number[];

@@ -51,9 +51,15 @@ export function endpoint(address: string): [ip: string, port: number] {
   return colon < 0 ? [address, swarmPort] : [address.slice(0, colon), Number(address.slice(colon + 1))];
 }
 
+/** A node talks to its own manager over a Unix socket, so its firewall never separates the two. */
+function dial({ plug }: Caller, address: string): Co<Connection> {
+  const [ip, port] = endpoint(address);
+  return plug.dial(ip, port, ip === plug.address);
+}
+
 /** Opens a stream; throws NetError. */
 export function* open(caller: Caller, address: string, call: string, payload: unknown): Co<Connection> {
-  const connection = yield* caller.plug.dial(...endpoint(address));
+  const connection = yield* dial(caller, address);
   greet(connection, caller, call, payload);
   return connection;
 }
@@ -169,10 +175,9 @@ export class ClientConn {
   }
 
   *#dial(caller: Caller, address: string, chance: Chance): Co<void> {
-    const [ip, port] = endpoint(address);
     for (let pause = PAUSE.first; ; pause *= PAUSE.growth) {
       try {
-        this.#last = { connection: yield* caller.plug.dial(ip, port) };
+        this.#last = { connection: yield* dial(caller, address) };
       } catch (error) {
         this.#last = { error };
       }

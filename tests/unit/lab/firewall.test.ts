@@ -53,6 +53,12 @@ To                         Action      From
     expect(await join()).toBe('This node joined a swarm as a worker.\n');
   });
 
+  it('blocks outgoing connections', async () => {
+    await typed('ufw deny out 22/tcp; ufw --force enable');
+    expect(await typed('nc -z -w 2 node2 22; echo $?; ufw status | grep -c "DENY OUT"')).toBe('1\n2\n');
+    expect(await typed('ufw disable > x; nc -z -w 2 node2 22; echo $?')).toBe('0\n');
+  });
+
   it('does not block published ports of containers', async () => {
     await typed('ufw --force enable; docker run -d -p 8080:80 nginx; sleep 1');
     expect(await on('node2', 'curl -s -o /dev/null -w "%{http_code}" node1:8080')).toBe('200');
@@ -75,12 +81,73 @@ describe('iptables', () => {
     expect(await typed('iptables -D INPUT 3')).toBe('iptables: Index of deletion too big.\n');
   });
 
+  it('filters answers, pings and the loopback interface too', async () => {
+    const works = async (line: string): Promise<boolean> => (await typed(`${line} > x 2>&1; echo $?`)) === '0\n';
+    const probes = async (): Promise<boolean[]> => [
+      await works('nc -z -w 2 node2 22'),
+      await works('ping -c 1 -W 1 node2'),
+      await works('nc -z -w 2 localhost 22'),
+    ];
+    await typed('iptables -P INPUT DROP');
+    expect(await probes()).toEqual([false, false, false]);
+    await typed('iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT');
+    expect(await probes()).toEqual([true, true, false]);
+    await typed('iptables -A INPUT -i lo -j ACCEPT; iptables -A OUTPUT -p icmp -j DROP');
+    expect(await probes()).toEqual([true, false, true]);
+  });
+
+  it('says which rules it does not emulate', async () => {
+    for (const rule of [
+      '-I DOCKER-USER -j DROP',
+      '-P FORWARD ACCEPT',
+      '-t nat -A OUTPUT -j ACCEPT',
+      '-A INPUT -j LOG',
+      '-A INPUT -m limit --limit 1/s -j ACCEPT',
+      '-A INPUT -p tcp --syn -j DROP',
+      '-N mine',
+    ])
+      expect(await typed(`iptables ${rule} 2>&1; echo $?`)).toMatch(/^iptables: .* is not emulated by Swarmbox\.\n1\n$/);
+    expect(await typed('iptables -A INPUT --dport 7946 -j DROP 2>&1; echo $?; iptables -S INPUT; ufw status')).toBe(
+      'iptables v1.8.9 (nf_tables): unknown option "--dport"\n' +
+        "Try `iptables -h' or 'iptables --help' for more information.\n2\n-P INPUT ACCEPT\nStatus: inactive\n",
+    );
+  });
+
   it('drops, and accepts, by port', async () => {
     await typed('docker swarm init; iptables -A INPUT -p tcp --dport 2377 -j DROP');
     expect(await on('node2', 'timeout 5 nc -z -w 2 node1 2377; echo $?')).not.toBe('0\n');
     await typed('iptables -I INPUT -p tcp -m tcp --dport 2377 -j ACCEPT');
     expect(await join()).toBe('This node joined a swarm as a worker.\n');
   });
+});
+
+describe('port 2377 between nodes that have joined', () => {
+  const status = "docker node inspect -f '{{.Status.State}}' node1 node2 | xargs";
+
+  it.each([
+    ['node1', 'INPUT', 'DROP'],
+    ['node1', 'INPUT', 'REJECT'],
+    ['node2', 'OUTPUT', 'DROP'],
+    ['node2', 'OUTPUT', 'REJECT'],
+  ])('makes the worker Down until the rule is gone: %s %s %s', async (host, chain, target) => {
+    await typed('docker swarm init');
+    await join();
+    await on(host, `iptables -A ${chain} -p tcp --dport 2377 -j ${target}`);
+    expect(await typed(`sleep 20; ${status}`)).toBe('ready down\n');
+    await on(host, `iptables -F ${chain}`);
+    expect(await typed(`sleep 20; ${status}`)).toBe('ready ready\n');
+  });
+
+  it.each(['iptables -A INPUT -m state --state ESTABLISHED -j ACCEPT; iptables -P INPUT DROP', 'ufw --force enable'])(
+    'stays open behind a rule for established connections: %s',
+    async (rules) => {
+      await typed('docker swarm init');
+      await join();
+      await typed(rules);
+      expect(await typed(`sleep 30; ${status}`)).toBe('ready ready\n');
+      expect(await on('node2', 'nc -z -w 2 node1 2377; echo $?')).toBe('1\n');
+    },
+  );
 });
 
 describe('firewall-cmd', () => {

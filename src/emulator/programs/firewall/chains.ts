@@ -1,56 +1,66 @@
-import type { Process } from '../../host/index.ts';
-import { Failure } from '../shared/options.ts';
-import { firewallOf, type Rule, type Verdict } from './rules.ts';
+import { IptablesError, misuse } from './errors.ts';
+import { ruleText } from './listing.ts';
+import { parseRule } from './parse-rule.ts';
+import type { Chain } from './rules.ts';
 
-/* Changes of the machine's packet filter by iptables. */
+/** A command of iptables that works on one chain. `words` are those after the chain's name. */
+type Edit = (chain: Chain, name: string, words: readonly string[]) => void;
 
-const verdicts: Readonly<Record<string, Verdict>> = { ACCEPT: 'allow', DROP: 'deny', REJECT: 'reject' };
-
-/**
- * Reads rules for the machine's own ports, such as `-A INPUT -p tcp --dport 2377 -j ACCEPT`; undefined for other lines.
- * Rules of other chains are accepted and have no effect: only the machine's own ports are filtered.
- */
-export function changed(self: Process): string | undefined {
-  const words = self.argv.slice(1);
-  const at = words.findIndex((word) => /^(-[AIDPF]|--(append|insert|delete|policy|flush))$/.test(word));
-  if (at < 0) return undefined;
-  const verb = (words[at] ?? '').replace(/^-+/, '').charAt(0).toUpperCase();
-  const after = (...names: string[]): string => {
-    const place = words.findIndex((word) => names.includes(word));
-    return place < 0 ? '' : (words[place + 1] ?? '');
-  };
-  const firewall = firewallOf(self);
-  const chain = words[at + 1];
-  if (!/^(filter)?$/.test(after('-t', '--table'))) return '';
-  if (verb === 'F') firewall.rules = chain === undefined || chain === 'INPUT' ? [] : firewall.rules;
-  if (chain !== 'INPUT' || verb === 'F') return '';
-  // A filter without rules accepts all connections.
-  if (!firewall.active) Object.assign(firewall, { active: true, incoming: 'allow' });
-  if (verb === 'P') {
-    firewall.incoming = verdicts[words[at + 2] ?? ''] ?? 'allow';
-    return '';
-  }
-  if (verb === 'D' && /^\d+$/.test(words[at + 2] ?? '')) {
-    if (firewall.rules.splice(Number(words[at + 2]) - 1, 1).length === 0)
-      throw new Failure('Index of deletion too big.');
-    return '';
-  }
-  const verdict = verdicts[after('-j', '--jump')];
-  // Established connections (conntrack) and those of the machine to itself are always accepted.
-  if (!verdict || /^(conntrack|state)$/.test(after('-m', '--match')) || after('-i', '--in-interface') === 'lo')
-    return '';
-  const rule: Rule = {
-    verdict,
-    ports: after('--dport', '--dports', '--destination-port'),
-    protocol: after('-p', '--protocol') as Rule['protocol'],
-    from: after('-s', '--source'),
-  };
-  const text = JSON.stringify(rule);
-  if (verb === 'D') {
-    const place = firewall.rules.findIndex((each) => JSON.stringify(each) === text);
-    if (place < 0) throw new Failure('Bad rule (does a matching rule exist in that chain?).');
-    firewall.rules.splice(place, 1);
-  } else if (verb === 'I') firewall.rules.splice(Number(/^\d+$/.exec(words[at + 2] ?? '')?.[0] ?? 1) - 1, 0, rule);
-  else firewall.rules.push(rule);
-  return '';
+/** The index of the rule whose number is the first word; undefined if that word is no number. */
+function indexIn([word = '']: readonly string[]): number | undefined {
+  if (!/^\d+$/.test(word)) return undefined;
+  return Number(word) > 0 ? Number(word) - 1 : misuse(`Invalid rule number \`${word}'`);
 }
+
+function find({ rules }: Chain, name: string, words: readonly string[]): number {
+  const text = ruleText(name, parseRule(name, words));
+  const index = rules.findIndex((rule) => ruleText(name, rule) === text);
+  if (index < 0) throw new IptablesError('iptables: Bad rule (does a matching rule exist in that chain?).');
+  return index;
+}
+
+function tooBig(what: string): never {
+  throw new IptablesError(`iptables: Index of ${what} too big.`);
+}
+
+function expectEnd([word]: readonly string[]): void {
+  if (word !== undefined) misuse(`Bad argument \`${word}'`, '');
+}
+
+/** By the command's letter. */
+export const edits: Readonly<Record<string, Edit>> = {
+  A(chain, name, words) {
+    chain.rules.push(parseRule(name, words));
+  },
+  C(chain, name, words) {
+    find(chain, name, words);
+  },
+  D(chain, name, words) {
+    const index = indexIn(words);
+    if (index !== undefined) expectEnd(words.slice(1));
+    if (chain.rules.splice(index ?? find(chain, name, words), 1).length === 0) tooBig('deletion');
+  },
+  F(chain, _, words) {
+    expectEnd(words);
+    chain.rules = [];
+  },
+  I(chain, name, words) {
+    const index = indexIn(words);
+    const rule = parseRule(name, index === undefined ? words : words.slice(1));
+    if ((index ?? 0) > chain.rules.length) tooBig('insertion');
+    chain.rules.splice(index ?? 0, 0, rule);
+  },
+  P(chain, _, [policy, ...rest]) {
+    if (policy === undefined) misuse('-P requires a chain and a policy');
+    expectEnd(rest);
+    if (policy !== 'ACCEPT' && policy !== 'DROP')
+      throw new IptablesError("iptables: Bad policy name. Run `dmesg' for more information.");
+    chain.policy = policy;
+  },
+  R(chain, name, words) {
+    const index = indexIn(words) ?? misuse('-R requires a rule number');
+    const rule = parseRule(name, words.slice(1));
+    if (index >= chain.rules.length) tooBig('replacement');
+    chain.rules[index] = rule;
+  },
+};

@@ -1,71 +1,100 @@
-import type { Process } from '../../host/index.ts';
+import type { Packet, Process, Verdict } from '../../host/index.ts';
 
 /*
- * A machine's packet filter, for the machine's own ports: ssh, swarm managers, servers on the host's network, and the gossip
- * and the overlay networks between nodes. Published ports of containers are not filtered, because Docker's own rules come first.
+ * A machine's packet filter: the chains INPUT and OUTPUT, which see what the machine itself receives and sends. That includes
+ * the swarm's management traffic, gossip and overlay networks. Traffic to a container's published port is forwarded, so
+ * neither chain sees it.
  */
 
-export type Verdict = 'allow' | 'deny' | 'reject';
-
-export interface Rule {
-  readonly verdict: Verdict;
-  /** `22`, `6000:6007`, `80,443`; '' for every port. */
-  readonly ports: string;
-  readonly protocol: '' | 'tcp' | 'udp';
-  /** An address or a network; '' for anywhere. */
-  readonly from: string;
+/** What a rule requires of a packet. */
+export interface Condition {
+  readonly field: keyof typeof tests;
+  /** In the form that `iptables -S` prints: `10.0.0.0/8`, `80,6000:6007`, `RELATED,ESTABLISHED`. */
+  readonly value: string;
+  readonly negated?: boolean;
+  /** The extension that provides it, as named by `-m`. */
+  readonly module?: string;
 }
 
-export interface Firewall {
-  active: boolean;
-  incoming: Verdict;
+/** The answers that REJECT can send, and what they mean to the sender. */
+export const rejections = {
+  'icmp-port-unreachable': 'reject',
+  'tcp-reset': 'reject',
+  'icmp-host-unreachable': 'prohibit',
+  'icmp-host-prohibited': 'prohibit',
+  'icmp-admin-prohibited': 'prohibit',
+} as const satisfies Record<string, Verdict>;
+
+export interface Rule {
+  readonly conditions: readonly Condition[];
+  /** A rule without a target only counts packets. */
+  readonly target: '' | 'ACCEPT' | 'DROP' | 'REJECT';
+  readonly rejectWith?: keyof typeof rejections;
+}
+
+export interface Chain {
+  policy: 'ACCEPT' | 'DROP';
   rules: Rule[];
+}
+
+export type Firewall = Readonly<Record<Packet['chain'], Chain>>;
+
+/** The network of an address: `10.1.2.3` with 8 bits is `10.0.0.0`. */
+export const networkOf = (address: string, bits: number): string =>
+  address
+    .split('.')
+    .map((octet, n) => Number(octet) & (0xff00 >> Math.max(0, Math.min(8, bits - 8 * n))))
+    .join('.');
+
+function contains(network: string, address: string): boolean {
+  const [base = '', bits = '32'] = network.split('/');
+  return networkOf(base, Number(bits)) === networkOf(address, Number(bits));
+}
+
+const covers = (ports: string, port: number): boolean =>
+  ports.split(',').some((range) => {
+    const [first = '', last = first] = range.split(':');
+    return port >= Number(first) && port <= Number(last);
+  });
+
+const tests = {
+  source: (value, { source }) => contains(value, source),
+  destination: (value, { destination }) => contains(value, destination),
+  device: (value, { device }) => (value.endsWith('+') ? device.startsWith(value.slice(0, -1)) : value === device),
+  protocol: (value, { protocol }) => value === protocol,
+  sourcePort: (value, { sourcePort }) => covers(value, sourcePort),
+  port: (value, { port }) => covers(value, port),
+  state: (value, { established }) => value.split(',').includes(established ? 'ESTABLISHED' : 'NEW'),
+  icmpType: (value, { established }) => value === (established ? '0' : '8'),
+  comment: () => true,
+} satisfies Record<string, (value: string, packet: Packet) => boolean>;
+
+/** The first matching rule with a target decides; without one, the chain's policy does. */
+function verdictOf({ policy, rules }: Chain, packet: Packet): Verdict {
+  const { target = policy, rejectWith = 'icmp-port-unreachable' } =
+    rules.find(
+      (rule) =>
+        rule.target !== '' &&
+        rule.conditions.every(({ field, value, negated = false }) => tests[field](value, packet) !== negated),
+    ) ?? {};
+  if (target === 'REJECT') return rejections[rejectWith];
+  return target === 'DROP' ? 'deny' : 'allow';
 }
 
 const firewalls = new WeakMap<object, Firewall>();
 
-const bits = (address: string): string =>
-  address
-    .split('.')
-    .map((octet) => Number(octet).toString(2).padStart(8, '0'))
-    .join('');
-
-function comesFrom(network: string, address: string): boolean {
-  const [place = '', prefix = '32'] = network.split('/');
-  return network === '' || bits(place).slice(0, Number(prefix)) === bits(address).slice(0, Number(prefix));
-}
-
-const covers = (ports: string, port: number): boolean =>
-  ports === '' ||
-  ports.split(',').some((each) => {
-    const [first = '', last = first] = each.split(/[:-]/);
-    return port >= Number(first) && port <= Number(last);
-  });
-
-/** Whether a connection or a datagram is let in: the first matching rule decides. */
-function verdictOf(
-  { active, incoming, rules }: Firewall,
-  port: number,
-  from: string,
-  protocol: 'tcp' | 'udp',
-): Verdict {
-  if (!active) return 'allow';
-  const decides = (rule: Rule): boolean =>
-    (rule.protocol === '' || rule.protocol === protocol) && covers(rule.ports, port) && comesFrom(rule.from, from);
-  return rules.find(decides)?.verdict ?? incoming;
-}
-
-/** The filter of a process's machine. It accepts all connections until it has rules. */
+/** The filter of a process's machine. It accepts everything until it has rules. */
 export function firewallOf({ host }: Process): Firewall {
-  const known = firewalls.get(host);
-  if (known) return known;
-  const fresh: Firewall = { active: false, incoming: 'deny', rules: [] };
-  firewalls.set(host, fresh);
-  return fresh;
+  const firewall = firewalls.get(host) ?? {
+    INPUT: { policy: 'ACCEPT', rules: [] },
+    OUTPUT: { policy: 'ACCEPT', rules: [] },
+  };
+  firewalls.set(host, firewall);
+  return firewall;
 }
 
-/** Makes changed rules count: what they held back may go on. */
-export function apply({ host }: Process): void {
-  const rules = firewalls.get(host);
-  if (rules) host.plug.filter = (port, from, protocol) => verdictOf(rules, port, from, protocol);
+/** Puts changed rules into effect, for open connections too. */
+export function apply(self: Process): void {
+  const firewall = firewallOf(self);
+  self.host.plug.filter = (packet) => verdictOf(firewall[packet.chain], packet);
 }
