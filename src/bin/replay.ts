@@ -7,7 +7,8 @@ import { replay, transcriptProblem, type Transcript } from './transcript.ts';
 
 const usage = `usage: replay [OPTIONS] FILE.json | replay [OPTIONS] DIR
   Replays recordings of a real swarm in the emulator.
-  FILE.json         prints {"scenario", "steps": [{"i", "stdout", "stderr", "exit"}]}
+  FILE.json         prints {"scenario", "steps": [{"i", "stdout", "stderr", "exit", "took"}],
+                    "waits": [{"i", "met", "took"}]}; a command that hangs has "cut_short"
   DIR               writes replay/<same name> for each recording
   --out OUT         writes OUT/<same name>
   --images MODULE   exports \`options: Partial<LabOptions>\`, the images of the recordings`;
@@ -29,7 +30,12 @@ async function answer(path: string): Promise<string> {
   const problem = transcriptProblem(value);
   if (problem !== undefined) fail(`${path} is no recording of a swarm: ${problem}`);
   const transcript = value as Transcript;
-  return JSON.stringify({ scenario: transcript.scenario, steps: await replay(transcript, options) });
+  const answers = await replay(transcript, options);
+  return JSON.stringify({
+    scenario: transcript.scenario,
+    steps: answers.filter(({ met }) => met === undefined),
+    waits: answers.filter(({ met }) => met !== undefined).map(({ i, met, took }) => ({ i, met, took })),
+  });
 }
 
 if (statSync(source).isDirectory()) {

@@ -16,6 +16,8 @@ export interface Step {
   template?: string;
   tty?: boolean;
   ctrl_c_after?: number;
+  /** The command was still running after `took` seconds, so the recorder ended it. */
+  cut_short?: boolean;
   seconds?: number;
   path?: string;
   content?: string;
@@ -32,11 +34,19 @@ export interface Transcript {
   steps: Step[];
 }
 
+/** The emulator's result for a command, or for a wait (`until`), which has no output. */
 export interface Answer {
   i: number;
   stdout: string;
   stderr: string;
+  /** -1 if the command did not end, or if its host was off. */
   exit: number;
+  /** Seconds of virtual time. */
+  took?: number;
+  /** The command was still running when the replay gave up on it. */
+  cut_short?: boolean;
+  /** Only for a wait: whether its condition came true in time. */
+  met?: boolean;
 }
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
@@ -64,7 +74,8 @@ const patience: Micros = 120 * second;
 const terminal = { cols: 120, rows: 40 };
 
 /**
- * Replays one recording on a new lab, and returns the output of its commands. The seed determines all random values.
+ * Replays one recording on a new lab, and returns the results of its commands and waits. The seed determines all random
+ * values.
  */
 export async function replay(
   transcript: Transcript,
@@ -78,16 +89,18 @@ export async function replay(
   for (const step of transcript.steps) {
     const due = lab.header.start + Math.round((step.t ?? 0) * second);
     if (due > lab.now) await advanceTo(lab, due);
+    const began = lab.now;
     const answer = await perform(lab, step, captured);
-    if (answer) answers.push({ i: step.i, ...answer });
+    if (answer) answers.push({ i: step.i, ...answer, took: Math.round((100 * (lab.now - began)) / second) / 100 });
   }
   return answers;
 }
 
-type Result = { stdout: string; stderr: string; exit: number };
+type Result = Omit<Answer, 'i' | 'took'>;
 
 async function perform(lab: Lab, step: Step, captured: Map<string, string>): Promise<Result | undefined> {
-  const limit = Math.round((step.took ?? 0) * second) + patience;
+  // A command that hung gets as long as it had in the recording, so that the later steps stay on schedule.
+  const limit = Math.round((step.took ?? 0) * second) + (step.cut_short ? 0 : patience);
   const text = fill(step.template ?? step.cmd ?? '', captured);
   switch (step.kind) {
     case 'cmd':
@@ -95,9 +108,10 @@ async function perform(lab: Lab, step: Step, captured: Map<string, string>): Pro
     case 'capture':
       captured.set(step.var ?? '', (await runCommand(lab, step.host, text, { limit })).stdout.trim());
       return undefined;
-    case 'until':
-      await until(lab, step, text);
-      return undefined;
+    case 'until': {
+      const met = await until(lab, step, text);
+      return { stdout: '', stderr: '', exit: met ? 0 : 1, met };
+    }
     case 'sleep':
       await advanceTo(lab, lab.now + Math.round((step.seconds ?? 0) * second));
       return undefined;
@@ -135,22 +149,24 @@ async function command(lab: Lab, step: Step, text: string, limit: Micros): Promi
     execution.signal('SIGINT');
   }
   await advanceTo(lab, deadline, ended);
-  const exit = execution.exit ?? -1;
-  if (!ended()) execution.signal('SIGKILL');
-  return { stdout: unnumbered(execution.stdout), stderr: unnumbered(execution.stderr), exit };
+  const output = { stdout: unnumbered(execution.stdout), stderr: unnumbered(execution.stderr) };
+  if (execution.exit !== undefined) return { ...output, exit: execution.exit };
+  execution.signal('SIGKILL');
+  return { ...output, exit: -1, cut_short: true };
 }
 
 /** Removes the line numbers from a shell's errors: a shell at a prompt, as in the recordings, prints none. */
 const unnumbered = (text: string): string => text.replace(/^bash: line \d+: /gm, 'bash: ');
 
-/** The recorder checked about five times a second. */
-async function until(lab: Lab, step: Step, text: string): Promise<void> {
+/** Whether a command succeeds within the step's limit. Like the recorder, this tries about five times a second. */
+async function until(lab: Lab, step: Step, text: string): Promise<boolean> {
   const deadline = lab.now + Math.round((step.limit ?? 60) * second);
   while (lab.now < deadline) {
     const { exit } = await runCommand(lab, step.host, text, { limit: deadline - lab.now });
-    if (exit === 0) return;
+    if (exit === 0) return true;
     await advanceTo(lab, lab.now + second / 5);
   }
+  return false;
 }
 
 /**
@@ -166,7 +182,8 @@ async function machine(lab: Lab, action: string, target: string): Promise<void> 
       break;
     case 'stop':
     case 'start': {
-      const service = host?.services.get('docker');
+      // The recorded hosts have no docker.socket to start a stopped engine again. Stopping that unit stops both.
+      const service = host?.services.get(action === 'start' ? 'docker' : 'docker.socket');
       if (!service) return;
       let done = false;
       run(lab.cluster.clock, action === 'start' ? service.start() : service.stop(), () => {
