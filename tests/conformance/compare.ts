@@ -1,16 +1,17 @@
+import type { Answer as Replayed } from '../../src/bin/transcript.ts';
 import { readAnswer } from './comparer/answer.ts';
-import type { Answer, Block, Context } from './comparer/block.ts';
+import type { Answer, Block } from './comparer/block.ts';
 import { sameLine, sameMoment } from './comparer/ages.ts';
+import { outcomeDifferences } from './comparer/outcome.ts';
 import { situations, type AnsweredStep } from './comparer/scenario.ts';
 import { readTable } from './comparer/tables.ts';
 import { mask, type Names } from './comparer/values.ts';
-import { comparable, modern, modernExit } from './comparer/versions.ts';
 
 /*
- * Compares the emulator's answers with those of a real swarm, step by step. A step is exact  when exit status, standard
- * output and standard error are the same in their order, once values that no two swarms share (IDs, keys, dates, free
- * nodes) are masked and ages are about the same; loose  when they are also allowed to differ in what chance decides,
- * which `comparer/` recognises by rules.
+ * Compares the emulator's answers with those of a real swarm, step by step. A step matches exactly when it ends the same
+ * way after about the same time, and prints the same lines in the same order, once values that no two swarms share
+ * (IDs, keys, dates, the choice among equal nodes) are masked. It matches loosely when it differs only in what a real
+ * swarm leaves to chance, which the rules in `comparer/` recognize.
  */
 
 export interface Verdict {
@@ -21,39 +22,37 @@ export interface Verdict {
   difference: string[];
 }
 
-/** Compares the commands of a recording, except those that were cut short, with the emulator's answers. */
+/**
+ * Compares the commands and waits of a recording with the emulator's answers. Durations are ignored in a `mesh`
+ * recording, which is made in User-mode Linux, where programs start about ten times slower.
+ */
 export function compareTranscript(
-  recorded: { steps: readonly AnsweredStep[] },
-  answers: readonly { i: number; stdout: string; stderr: string; exit: number }[],
+  recorded: { steps: readonly AnsweredStep[]; mesh?: boolean },
+  answers: readonly Replayed[],
 ): Verdict[] {
   const ours = new Map(answers.map((answer) => [answer.i, answer]));
   const situation = situations(recorded.steps);
   const names = commonNames(recorded.steps, answers);
-  return recorded.steps
-    .filter((step) => step.kind === 'cmd' && !step.cut_short && (step.exit ?? -1) >= 0)
-    .map((step) => {
-      const answer = ours.get(step.i);
-      const base = {
-        command: step.cmd ?? '',
-        interrupted: step.exit !== 0 || step.ctrl_c_after !== undefined,
-        situation: situation.get(step.i)!,
-        terminal: step.tty === true,
-      };
-      const read = (side: 0 | 1, text = ''): Answer => {
-        const words = side === 0 ? modern : comparable;
-        const masked: Context['mask'] = (part, isId) => mask(part, names[side], isId);
-        return readAnswer(text, { ...base, words, mask: masked, read: (part, isId) => masked(words(part), isId) });
-      };
-      const pairs = (['stdout', 'stderr'] as const).map((key) => [read(0, step[key]), read(1, answer?.[key])] as const);
-      const exit = modernExit(step.exit, step.stdout ?? '') === answer?.exit;
-      const exact = exit && pairs.every(([theirs, own]) => sameLines(theirs.lines, own.lines));
-      const loose = exact || (exit && pairs.every(([theirs, own]) => sameBlocks(theirs.blocks, own.blocks)));
-      const difference = loose
-        ? []
-        : [...(exit ? [] : [`- exit ${step.exit}`, `+ exit ${answer?.exit}`]), ...pairs.flatMap(differing)];
-      return { step, exact, loose, difference };
-    });
+  return recorded.steps.filter(isCompared).map((step) => {
+    const answer = ours.get(step.i);
+    const base = {
+      command: step.cmd ?? '',
+      interrupted: step.exit !== 0 || step.ctrl_c_after !== undefined || step.cut_short === true,
+      situation: situation.get(step.i)!,
+      terminal: step.tty === true,
+    };
+    const read = (side: 0 | 1, text = ''): Answer =>
+      readAnswer(text, { ...base, mask: (part, isId) => mask(part, names[side], isId) });
+    const pairs = (['stdout', 'stderr'] as const).map((key) => [read(0, step[key]), read(1, answer?.[key])] as const);
+    const outcome = outcomeDifferences(step, answer, recorded.mesh !== true);
+    const sameOutcome = outcome.length === 0;
+    const exact = sameOutcome && pairs.every(([theirs, own]) => sameLines(theirs.lines, own.lines));
+    const loose = exact || (sameOutcome && pairs.every(([theirs, own]) => sameBlocks(theirs.blocks, own.blocks)));
+    return { step, exact, loose, difference: loose ? [] : [...outcome, ...pairs.flatMap(differing)] };
+  });
 }
+
+const isCompared = ({ kind }: AnsweredStep): boolean => kind === 'cmd' || kind === 'until';
 
 /** For both sides, the names of the IDs that tables show, where both have an object of this name. */
 function commonNames(...sides: (readonly { stdout?: string }[])[]): [Names, Names] {

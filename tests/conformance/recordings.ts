@@ -7,6 +7,8 @@ import type { Verdict } from './compare.ts';
 /** A recording of a real swarm, with its number, such as `05`. */
 export interface Recording extends Transcript {
   number: string;
+  /** Recorded in User-mode Linux, which has a routing mesh but is slow. */
+  mesh?: boolean;
   steps: AnsweredStep[];
 }
 

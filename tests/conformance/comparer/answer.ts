@@ -1,4 +1,5 @@
 import { free, ordered, type Answer, type Context } from './block.ts';
+import { maskInstallation } from './installation.ts';
 import { readJson } from './json.ts';
 import { screen } from './screen.ts';
 import { readTable } from './tables.ts';
@@ -7,7 +8,9 @@ import { readText } from './text.ts';
 import { areSorted } from './ages.ts';
 
 export function readAnswer(text: string, context: Context): Answer {
-  const { command, words, mask } = context;
+  const { mask } = context;
+  // A command substitution does not determine the kind of output.
+  const command = context.command.replace(/\$\([^)]*\)/g, '');
   const shown = /\x1b\[/.test(text) ? screen(text) : text.replace(/\r/g, '');
   // The index of a version grows with each change of the store, including those that only depend on time.
   const clean = /\{\{\.Version\.Index\}\}['"]/.test(command) ? shown.replace(/\b[1-9]\d*$/gm, '<index>') : shown;
@@ -15,7 +18,7 @@ export function readAnswer(text: string, context: Context): Answer {
     return readTaskTable(clean, context) ?? readTaskLines(clean, context);
   if (/\bservice logs\b/.test(command)) return readLogs(clean, context);
   const root = /\{\{json ([.\w]+)\}\}/.exec(command)?.[1] ?? '';
-  const json = readJson(words(clean), root === '.' ? '' : root, mask);
+  const json = readJson(maskInstallation(clean), root === '.' ? '' : root, mask);
   if (json) return { lines: json, blocks: [ordered(numberNetworks(json))] };
   return readList(clean, context) ?? readText(clean, context);
 }
@@ -41,13 +44,13 @@ function numberNetworks(lines: readonly string[]): string[] {
 const ofTask = /\.<[^>]*id[^>]*>$/;
 
 /** Reads a list of objects. Its order is free if it depends on random names, or on images of the same age. */
-function readList(text: string, { read, situation }: Context): Answer | undefined {
+function readList(text: string, { mask, situation }: Context): Answer | undefined {
   const table = readTable(text);
   if (!table) return undefined;
   const [id, name, created] = [/ID$/, /NAMES?$/, /^CREATED$/].map((title) =>
     table.header.findIndex((column) => title.test(column)),
   ) as [number, number, number];
-  const cells = table.rows.map((row) => row.map((cell, i) => read(cell, i === id)));
+  const cells = table.rows.map((row) => row.map((cell, i) => mask(cell, i === id)));
   const rows = cells.map((row) => row.join(' | '));
   const title = table.header.join(' | ');
   const isFree =

@@ -21,12 +21,8 @@ export interface Context {
   interrupted: boolean;
   /** On a terminal standard output and error come together. */
   terminal: boolean;
-  /** Words a text as Engine 28 does. */
-  words: (text: string) => string;
-  /** Masks its values. `isId` says that it is an ID in a column of its own. */
+  /** Masks the values in a text. `isId` says that the text is an ID in a column of its own. */
   mask: (text: string, isId?: boolean) => string;
-  /** Both. */
-  read: (text: string, isId?: boolean) => string;
   situation: Situation;
 }
 

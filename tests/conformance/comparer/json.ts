@@ -1,10 +1,8 @@
-import { changedKeys, movedKeys } from './versions.ts';
-
 /** Arrays that the engine or client fills from a Go map, in a random order. */
 const fromMaps = /\.(Secrets|Configs|Networks|RemoteManagers|Peers)$/;
 
 /** Numbers that grow with each change of the store, or belong to the machine. */
-const unlike = /\.(Index|Pid|MemoryBytes|MemTotal)$/;
+const unlike = /\.(Index|Pid|PID|MemoryBytes|MemTotal)$/;
 
 type Mask = (text: string) => string;
 
@@ -22,7 +20,7 @@ export function readJson(text: string, root: string, mask: Mask): string[] | und
   } catch {
     return undefined;
   }
-  return [`indented: ${/\n\s/.test(text)}`, ...leaves(value, root, mask).filter((line) => !changedKeys.test(line))];
+  return [`indented: ${/\n\s/.test(text)}`, ...leaves(value, root, mask)];
 }
 
 function leaves(value: unknown, path: string, mask: Mask): string[] {
@@ -33,9 +31,7 @@ function leaves(value: unknown, path: string, mask: Mask): string[] {
     if (fromMaps.test(path)) items.sort(byText);
     return [`${path} has ${items.length}`, ...items.flatMap((item, i) => item.map((leaf) => `${path}.${i}${leaf}`))];
   }
-  const all = Object.entries(value);
-  const isMoved = ([key]: [string, unknown]): boolean => movedKeys.test(key);
-  const entries = [...all.filter((entry) => !isMoved(entry)), ...all.filter(isMoved).sort()];
+  const entries = Object.entries(value);
   if (entries.length === 0) return [`${path} = {}`];
   const items = entries.map(([key, child]) => leaves(child, `${path}.${mask(key)}`, mask));
   // Keys are sorted, so their order is random if they are IDs.

@@ -5,7 +5,8 @@ export interface AnsweredStep extends Step {
   stdout?: string;
   stderr?: string;
   exit?: number;
-  cut_short?: boolean;
+  /** Whether the condition of a wait came true in time. */
+  met?: boolean;
 }
 
 /** The facts from a scenario's commands that determine where tasks may randomly be placed, at each of its steps. */

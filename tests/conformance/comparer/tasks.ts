@@ -67,7 +67,7 @@ export function readTaskTable(text: string, context: Context): Answer | undefine
   const lines: string[] = [];
   const slots: string[][] = [];
   for (const row of table.rows) {
-    const cells = row.map((cell, i) => context.read(cell, i === 0));
+    const cells = row.map((cell, i) => context.mask(cell, i === 0));
     const history = older.exec(cells[name]!)?.[0] ?? '';
     const own = cells[name]!.slice(history.length);
     const task = tasks.see(own, cells[node]!, alive.test(cells[desired]!));
@@ -90,7 +90,7 @@ export function readTaskLines(text: string, context: Context): Answer {
   const tasks = new Tasks(context.situation);
   const lines: string[] = [];
   const parts: string[][] = [];
-  for (const line of context.read(text).trimEnd().split('\n')) {
+  for (const line of context.mask(text).replace(/\n$/, '').split('\n')) {
     const [, before = '', name = '', rest = line] =
       /^(.*[| ]|)([\w-]+\.(?:\d+|<[^>]*>))(?=[| ]|$)(.*)$/.exec(line) ?? [];
     const host = /\bswarm-\w+/.exec(rest)?.[0] ?? '';
@@ -113,10 +113,10 @@ export function readLogs(text: string, context: Context): Answer {
   for (const line of text.trimEnd().split('\n')) {
     const [, time = '', service, slot, id = '', host = '', said] = entry.exec(line) ?? [];
     const owner = service ? `${service}.${slot}${id}` : '';
-    const task = tasks.see(context.read(service ? `${service}.${slot}` : ''), host, false);
-    const tail = service ? `${id ? '.<id>' : ''}@${task.node} | ${context.read(said!)}` : context.read(line);
-    lines.push(`${context.read(time)}${service ? `${service}.${slot}` : ''}${tail}`);
-    parts.set(owner, [...(parts.get(owner) ?? []), `${context.read(time)}${task.name}${tail}`]);
+    const task = tasks.see(context.mask(service ? `${service}.${slot}` : ''), host, false);
+    const tail = service ? `${id ? '.<id>' : ''}@${task.node} | ${context.mask(said!)}` : context.mask(line);
+    lines.push(`${context.mask(time)}${service ? `${service}.${slot}` : ''}${tail}`);
+    parts.set(owner, [...(parts.get(owner) ?? []), `${context.mask(time)}${task.name}${tail}`]);
   }
   // A terminal combines both outputs of a task, in a random order.
   if (context.terminal) for (const part of parts.values()) part.sort();

@@ -8,7 +8,7 @@ const ofMap = /^(Creating|Updating|Removing) (service|network|secret|config)\b|^
 
 export function readText(text: string, context: Context): Answer {
   const lines = context
-    .read(text)
+    .mask(text)
     .replace(/(?<=^ Runtimes: ).*/gm, (names) => names.split(' ').sort().join(' '))
     .split('\n')
     .map((line) => line.trimEnd().replace(/\t/g, ' ').replace(/ {2,}/g, '  '));

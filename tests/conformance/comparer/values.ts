@@ -1,4 +1,5 @@
 import { adjectives, surnames } from '../../../src/emulator/engine/containers/names.ts';
+import { maskInstallation } from './installation.ts';
 
 /*
  * Replaces values that differ between any two swarms by their kinds: IDs, keys, times of day, addresses, measurements.
@@ -16,29 +17,28 @@ const masks: [pattern: RegExp, kind: string][] = [
   [/\bMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE[\w+/]{86}==/g, '<public key>'],
   [/sha256:[0-9a-f]{64}/g, '<digest>'],
   [/\b[0-9a-f]{64}\b/g, '<container>'],
-  [/\b[0-9A-Z]{4}(:[0-9A-Z]{4}){11}\b/g, '<engine>'],
+  [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<uuid>'],
   [/\b(?=[0-9a-z]*\d)(?=[0-9a-z]*[a-z])[0-9a-z]{25}\b/g, '<id>'],
   [/\b(?=[0-9a-z]*\d)(?=[0-9a-z]*[a-z])[0-9a-z]{12}\b/g, '<short id>'],
   [/^[0-9a-z]{12}$/gm, '<short id>'],
+  [/(?<=\bgateway_)[0-9a-f]{12}\b/g, '<short id>'],
+  [/(?<=in use by task )[0-9a-z]{25}/g, '<id>'], // `docker stack rm` prints its next message right after it
   [/(?<=\.\d+\.)[0-9a-z]+…/g, '<id>…'], // of a task, in an error that is cut short
   // Dates of the recording. The text between their numbers is kept, and so are time zones.
   [/\d{4}-\d\d-\d\d([T ])\d\d:\d\d:\d\d(\.\d+)?/g, '<date>$1<time>'],
   [/\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) [ \d]\d \d\d:\d\d\b/g, '<date>'],
   [/"?time(Nano)?"?[:=] ?\d{10,}/g, '<time$1>'],
   [/\b1\d{10}[\0 ]\d{6}(?=\0)/g, '<time and checksum>'], // of a file in a tar archive
-  [/\b0?2(:[0-9a-f]{2}){5}\b/gi, '<mac>'],
+  // A MAC address is derived from the IP address on an overlay network, and random elsewhere.
+  [/\b0?2:42(:[0-9a-f]{2}){4}\b/gi, '<derived mac>'],
+  [/\b[0-9a-f][26ae](:[0-9a-f]{2}){5}\b/gi, '<random mac>'],
   // The address of a container is random, but those of its network and the gateway are not: first bridges of a host,
   // then overlays.
   [/\b(172\.\d+\.0|10\.\d+\.\d+)\.(?![01]\b|255\b)\d+\b/g, '$1.<n>'],
-  [/\b(20\.10\.24(\+dfsg1)?|28\.2\.2)(?![\d.])/g, '<engine version>'],
-  // Of a build: its parts and their commits.
-  [
-    /\b((?:Git ?commit|Go version|Built|(?:containerd|runc|init) version|(?<=^ {2})Version):) *\S.*|\b(GitCommit:|init version:) *$/gim,
-    '$1$2 <build>',
-  ],
   [/(?<=^\w+ +)\d+ +\d+ +\d+ +\d\d:\d\d(?= )/gm, '<process>'], // PID, PPID, C and STIME of `docker top`
-  // Measurements: round trips of ping, traffic and numbers of interfaces, memory of the machine.
+  // Measurements: round trips of ping and curl, traffic and numbers of interfaces, memory of the machine.
   [/\b\d+\.\d{3}(?=(\/\d+\.\d{3})* ms\b|\/\d+\.\d{3})/g, '<measured>'],
+  [/(?<=^curl: .* after )\d{1,2}(?= ms\b)/gm, '<measured>'],
   [/\b([RT]X (packets|bytes)):\d+( \([\d.]+ \w+\))?/g, '$1:<measured>'],
   [/^\d+(?=: eth)|(?<=@if)\d+/gm, '<n>'],
   [/(?<=Memory:\s+)[\d.]+GiB/g, '<memory>'],
@@ -52,7 +52,7 @@ export type Names = ReadonlyMap<string, string>;
  * digits, and a star may follow it.
  */
 export function mask(text: string, names: Names, isId = false): string {
-  const named = text.replace(/\b[0-9a-z]{12}([0-9a-z]{13})?\b/g, (id) => {
+  const named = maskInstallation(text).replace(/\b[0-9a-z]{12}([0-9a-z]{13})?\b/g, (id) => {
     const name = names.get(id.slice(0, 12));
     return name ? `<id of ${name}>` : id;
   });

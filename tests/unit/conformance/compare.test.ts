@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Answer } from '../../../src/bin/transcript.ts';
 import { compareTranscript } from '../../conformance/compare.ts';
 import type { AnsweredStep } from '../../conformance/comparer/scenario.ts';
 
@@ -182,6 +183,7 @@ describe('values', () => {
     ['subnets', 'inet 10.0.1.5/24\n', 'inet 10.0.2.5/24\n'],
     ['gateways', 'via 172.18.0.1\n', 'via 172.18.0.5\n'],
     ['names of stacks', 'shop_web\n', 'shop_db\n'],
+    ['random and derived MAC addresses', 'ether 7e:bf:d1:e1:58:9e\n', 'ether 02:42:ac:12:00:03\n'],
     ['sizes', '1.98MB\n', '2.98MB\n'],
     ['time zones', '2026-11-22 10:58:57 +0000 UTC\n', '2026-11-22 10:58:57 +0900 KST\n'],
   ])('tells %s apart', (_, a, b) => {
@@ -219,29 +221,73 @@ describe('JSON', () => {
     expect(judge(inspect, spec({ Replicas: 3 }), `${JSON.stringify([{ Replicas: 3 }])}\n`)).toBe('wrong');
   });
 
-  it('may have keys that newer engines add or move', () => {
-    expect(judge(inspect, spec({ Ports: {}, HairpinMode: false }), spec({ HairpinMode: false, Ports: {} }))).toBe(
-      'exact',
-    );
-    expect(judge(inspect, spec({ Name: 'a', Mode: 'b' }), spec({ Mode: 'b', Name: 'a' }))).toBe('wrong');
-    expect(judge(inspect, spec({ A: { X: 1 } }), spec({ A: { X: 1, OomScoreAdj: 0 } }))).toBe('exact');
+  it('must have its keys in the same order', () => {
+    expect(judge(inspect, spec({ Ports: {}, Mode: 'b' }), spec({ Mode: 'b', Ports: {} }))).toBe('wrong');
+  });
+
+  it('is recognized when a command substitution lists tasks', () => {
+    const command = 'docker inspect $(docker service ps -q web)';
+    expect(judge(command, spec({ Version: { Index: 26 } }), spec({ Version: { Index: 24 } }))).toBe('exact');
   });
 });
 
-describe('versions', () => {
-  const real = { stderr: "Error response from daemon: Invalid filter 'x'\n", exit: 1 };
-  const modern = { stderr: "Error response from daemon: invalid filter 'x'\n", exit: 1 };
+describe('the installation', () => {
+  const failed = 'OCI runtime exec failed: exec: "x": executable file not found in $PATH';
 
-  it('accepts the messages of Engine 28 instead of those of 20.10, but not the reverse', () => {
-    expect(judge('docker ps -f x=1', real, modern)).toBe('exact');
-    expect(judge('docker ps -f x=1', real, real)).toBe('wrong');
+  it.each([
+    ['engine version', ' Server Version: 28.5.2+dfsg4\n', ' Server Version: 28.2.2\n'],
+    ['API version', '1.51 (minimum version 1.24)\n', '1.50 (minimum version 1.24)\n'],
+    ['component versions', ' containerd version: \n', ' containerd version: 05044ec0\n'],
+    ['log drivers', 'Log: fluentd gelf\n', 'Log: fluentd gcplogs gelf\n'],
+    ["containerd's suffix", `${failed}\n`, `${failed}: unknown\n`],
+  ])('may differ in its %s', (_, real, ours) => {
+    expect(judge('docker info', real, ours)).toBe('exact');
   });
 
-  it('takes the exit status of Engine 28 for a missing program', () => {
-    const stdout = 'OCI runtime exec failed: exec failed: "x": executable file not found in $PATH: unknown\n';
-    expect(judge('docker exec web x', { stdout, exit: 126 }, { stdout, exit: 127 })).toBe('exact');
-    expect(judge('docker exec web x', { stdout, exit: 126 }, { stdout, exit: 126 })).toBe('wrong');
-    expect(judge('docker exec web x', { stdout: '', exit: 126 }, { stdout: '', exit: 127 })).toBe('wrong');
+  it.each([
+    ['another major version', ' Server Version: 28.5.2+dfsg4\n', ' Server Version: 27.5.1\n'],
+    ['another minimum API version', '1.51 (minimum version 1.24)\n', '1.50 (minimum version 1.12)\n'],
+    ['a missing log driver', 'Log: fluentd gelf\n', 'Log: gcplogs gelf\n'],
+    ['the suffix on other errors', 'no such image\n', 'no such image: unknown\n'],
+    ['other wording', "invalid filter 'x'\n", "Invalid filter 'x'\n"],
+    ['a slash before a name', 'cannot remove container "web"\n', 'cannot remove container "/web"\n'],
+  ])('does not excuse %s', (_, real, ours) => {
+    expect(judge('docker info', real, ours)).toBe('wrong');
+  });
+});
+
+describe('durations, waits and hanging commands', () => {
+  const silent = { i: 0, stdout: '', stderr: '', exit: 0 };
+  const differences = (real: Partial<AnsweredStep>, ours: Partial<Answer>, mesh = false): string[] => {
+    const steps = [{ ...silent, host: '', kind: 'cmd', cmd: 'docker node ls', ...real }];
+    return compareTranscript({ steps, mesh }, [{ ...silent, ...ours }])[0]!.difference;
+  };
+
+  it('allows for a busy machine, but not for a missing or an extra delay', () => {
+    expect(differences({ took: 2.5 }, { took: 0.03 })).toEqual([]);
+    expect(differences({ took: 17 }, { took: 10 })).toEqual([]);
+    expect(differences({ took: 7.7 }, { took: 0.03 })).toEqual(['- took 7.7 s', '+ took 0.03 s']);
+    expect(differences({ took: 6 }, { took: 16 })).toEqual(['- took 6 s', '+ took 16 s']);
+  });
+
+  it('ignores durations in a mesh recording, but not outcomes', () => {
+    expect(differences({ took: 30 }, { took: 1 }, true)).toEqual([]);
+    expect(differences({}, { exit: -1, cut_short: true }, true)).toEqual(['- exit 0', '+ hangs']);
+  });
+
+  it('compares whether and when a wait succeeds', () => {
+    const wait = { kind: 'until', met: true, took: 12 };
+    expect(differences(wait, { met: true, took: 13 })).toEqual([]);
+    expect(differences(wait, { met: true, took: 0 })).toHaveLength(2);
+    expect(differences(wait, { met: false, took: 12 })).toEqual(['- the wait succeeds', '+ the wait times out']);
+    expect(differences({ ...wait, met: false }, { met: true, took: 12 })).toHaveLength(2);
+  });
+
+  it('expects a command that hung to hang, with the same output', () => {
+    const hung = { cut_short: true, exit: 130 };
+    expect(differences(hung, { cut_short: true, exit: -1 })).toEqual([]);
+    expect(differences(hung, { cut_short: true, exit: -1, stdout: 'tick\n' })).toEqual(['+ tick']);
+    expect(differences(hung, { exit: 130 })).toEqual(['- hangs', '+ exit 130']);
   });
 });
 
