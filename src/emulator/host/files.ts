@@ -21,6 +21,7 @@ import {
   type Stat,
   type Tree,
 } from './types.ts';
+import { roomFor } from './tmpfs.ts';
 import { walk, type ResolvedPath } from './walk.ts';
 
 type WriteOptions = NonNullable<Parameters<FileSystem['writeFile']>[2]>;
@@ -86,9 +87,19 @@ export class Files implements FileSystem {
   writeFile(path: string, content: string, options: WriteOptions = {}): void {
     if (options.parents) this.mkdir(path.slice(0, path.lastIndexOf('/')) || '/', { parents: true });
     if (content === '' && !options.append && this.cleared(path)) return;
+    const spot = this.spot(path);
+    const store = storeOf(spot);
+    if (store) return store(content);
     const node = this.writable(path, options);
-    node.content = options.append ? node.content + content : content;
+    const whole = options.append ? node.content + content : content;
+    const room = roomFor(spot.mount, node, whole.length);
+    node.content = whole.slice(0, room);
     node.mtime = this.disk.now;
+    if (room < whole.length) throw new Errno('ENOSPC');
+  }
+
+  mountOf(path: string): MountEntry {
+    return this.spot(path).mount;
   }
 
   /** Empties a generated file that allows it. */
@@ -282,6 +293,13 @@ export class Files implements FileSystem {
     if (mount.readOnly) throw new Errno('EROFS');
     return node;
   }
+}
+
+/** The function that takes what is written to a file in /proc/sys; undefined for other files. Throws EROFS. */
+export function storeOf({ node, mount }: ResolvedPath): Generated['store'] {
+  if (node?.kind !== 'generated' || !node.store) return undefined;
+  if (mount.readOnly) throw new Errno('EROFS');
+  return node.store;
 }
 
 /** The content of a file. Throws EISDIR, EACCES, ENXIO for those that have no text. */

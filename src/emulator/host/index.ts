@@ -8,6 +8,8 @@ export { superviseChild } from './docker-init.ts';
 export { createPipe } from './pipe.ts';
 export { signalNamed, signalNumber, signals } from './signals.ts';
 export { service, ssh, systemctl } from './programs.ts';
+export { sysctlFiles, sysctlSettings } from './sysctls.ts';
+export { PAGE, tmpfsSize } from './tmpfs.ts';
 export { standIn } from './stand-in.ts';
 export {
   HELLO,

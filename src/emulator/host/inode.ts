@@ -104,6 +104,12 @@ export class Disk {
   }
 }
 
+/** A directory whose entries are created when they are first needed. */
+export function lazyDirectory(disk: Disk, mode: number, fill: () => Map<string, Inode>): Directory {
+  let entries: Map<string, Inode> | undefined;
+  return Object.defineProperty(disk.directory(mode), 'entries', { get: () => (entries ??= fill()) });
+}
+
 export function statOf(node: Inode): Stat {
   const kind: FileKind = node.kind === 'generated' ? 'file' : node.kind;
   const { mode, uid, gid, mtime, inode } = node;

@@ -195,6 +195,7 @@ export class Machine implements Host {
   #boot(): void {
     this.bootedAt = this.clock.now;
     mountRun(this, this.#disk, this.root.files);
+    this.root.sysctls.boot(this.root.files);
     this.root.start({ argv: ['/sbin/init'], program: init });
   }
 

@@ -1,10 +1,11 @@
 import type { Co } from '../sim/index.ts';
 import { openDevice } from './device.ts';
 import { permits } from './execute.ts';
-import { contentOf, type Files } from './files.ts';
+import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
 import { Handle, type Owner, type Stream } from './open-file.ts';
-import { Errno, type OpenFile, type Process } from './types.ts';
+import { roomFor } from './tmpfs.ts';
+import { Errno, type MountEntry, type OpenFile, type Process } from './types.ts';
 
 const READ = 4;
 const WRITE = 2;
@@ -18,17 +19,17 @@ export function openPath(self: Opener, path: string, mode: keyof typeof RIGHTS):
   const { files } = self.space;
   const { user } = self;
   const absolute = self.resolve(path);
-  const { node: there, directory } = files.spot(absolute);
+  const spot = files.spot(absolute);
+  const { node: there, directory, mount } = spot;
   // Creating a file needs write access to its directory.
   const asked = there ?? (mode === 'r' ? undefined : directory);
   if (asked && !permits(asked, user, there ? RIGHTS[mode] : WRITE)) throw new Errno('EACCES');
   if (there?.kind === 'device') return device(self, there.device);
-  const emptied = mode === 'w' && files.cleared(absolute);
-  const node =
-    mode === 'r' || emptied ? files.node(absolute) : files.writable(absolute, { uid: user.uid, gid: user.gid });
+  const isKept = mode === 'r' || storeOf(spot) !== undefined || (mode === 'w' && files.cleared(absolute));
+  const node = isKept ? files.node(absolute) : files.writable(absolute, { uid: user.uid, gid: user.gid });
   if (node.kind === 'directory') throw new Errno('EISDIR');
   if (mode === 'w' && node.kind === 'file') Object.assign(node, { content: '', mtime: self.clock.now });
-  return new Handle(new FileStream(node, files.disk, { append: mode === 'a', mayWrite: mode !== 'r' }), self);
+  return new Handle(new FileStream(node, files.disk, mount, { append: mode === 'a', mayWrite: mode !== 'r' }), self);
 }
 
 const STANDARD: Readonly<Record<string, number>> = { stdin: 0, stdout: 1, stderr: 2 };
@@ -65,13 +66,15 @@ class FileStream implements Stream {
   handles = 0;
   readonly #node: Inode;
   readonly #disk: Disk;
+  readonly #mount: MountEntry;
   readonly #append: boolean;
   readonly #mayWrite: boolean;
   #at = 0;
 
-  constructor(node: Inode, disk: Disk, options: { append: boolean; mayWrite: boolean }) {
+  constructor(node: Inode, disk: Disk, mount: MountEntry, options: { append: boolean; mayWrite: boolean }) {
     this.#node = node;
     this.#disk = disk;
+    this.#mount = mount;
     this.#append = options.append;
     this.#mayWrite = options.mayWrite;
   }
@@ -84,13 +87,16 @@ class FileStream implements Stream {
 
   *write(data: string): Co<void> {
     const node = this.#node;
+    if (this.#mayWrite && node.kind === 'generated' && node.store) return node.store(data);
     if (!this.#mayWrite || node.kind !== 'file') throw new Errno('EBADF');
     const at = this.#append ? node.content.length : this.#at;
-    if (this.#disk.full || at + data.length > FILE_LIMIT) throw new Errno('ENOSPC');
+    if ((this.#disk.full && this.#mount.type !== 'tmpfs') || at + data.length > FILE_LIMIT) throw new Errno('ENOSPC');
+    const fitting = data.slice(0, Math.max(0, roomFor(this.#mount, node, at + data.length) - at));
     const before = at === node.content.length ? node.content : node.content.slice(0, at).padEnd(at, '\0');
-    node.content = before + data + node.content.slice(at + data.length);
+    node.content = before + fitting + node.content.slice(at + fitting.length);
     node.mtime = this.#disk.now;
-    this.#at = at + data.length;
+    this.#at = at + fitting.length;
+    if (fitting.length < data.length) throw new Errno('ENOSPC');
   }
 
   release(): void {

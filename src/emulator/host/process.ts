@@ -136,7 +136,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   get disk(): FileSystem {
-    return filesFor(this.space.files, this.user);
+    return filesFor(this.space.files, this.user, this.space.mayChown);
   }
 
   get clock(): Clock {

@@ -4,7 +4,9 @@ import { openDevice } from './device.ts';
 import { dockerInit } from './docker-init.ts';
 import { findProgram } from './execute.ts';
 import type { Files } from './files.ts';
+import { rootOf } from './inode.ts';
 import { LinuxProcess, type Fork, type SpaceOfProcess } from './process.ts';
+import { Sysctls } from './sysctls.ts';
 import type { ExitStatus, Host, Space, User } from './types.ts';
 
 /** A machine, whose own space counts all processes. */
@@ -22,10 +24,12 @@ export class LinuxSpace implements SpaceOfProcess {
   hostname: string;
   readonly host: Machine;
   readonly files: Files;
+  readonly sysctls: Sysctls;
   readonly interfaces: Space['interfaces'];
   readonly processes = new Map<number, LinuxProcess>();
   resolver: Space['resolver'];
   limits: NonNullable<Space['limits']> = {};
+  mayChown = true;
   memory: Space['memory'];
   onOutOfMemory: Space['onOutOfMemory'];
   #plug: Netns | undefined;
@@ -51,6 +55,17 @@ export class LinuxSpace implements SpaceOfProcess {
     this.#plug = options.id === '' || options.hostNetwork ? this.host.plug : network?.plug;
     this.#own = this.#plug === undefined;
     if (network) this.resolver = (name) => network.resolver?.(name);
+    const { host, files } = this;
+    const facts = (): Record<string, string> => ({
+      'kernel.hostname': this.hostname,
+      'kernel.osrelease': host.kernelRelease,
+      'kernel.ostype': 'Linux',
+    });
+    const owner = options.hostNetwork ? host.root : network instanceof LinuxSpace ? network : undefined;
+    const shared = options.id === '' ? undefined : { host: host.root.sysctls, network: owner?.sysctls };
+    this.sysctls = new Sysctls(files.disk, facts, shared);
+    const proc = files.node('/proc');
+    if (proc.kind === 'directory') proc.entries.set('sys', rootOf(this.sysctls.tree()));
   }
 
   get isRoot(): boolean {

@@ -19,6 +19,8 @@ export function standardTree(
     '/etc/issue': 'Debian GNU/Linux 12 \\n \\l\n\n',
     '/etc/localtime': { link: '/usr/share/zoneinfo/Etc/UTC' },
     '/etc/machine-id': `${host.chance.hex('machine-id', host.name, 32)}\n`,
+    '/etc/sysctl.conf': '# Kernel parameters to set at boot. See also /etc/sysctl.d/.\n',
+    '/etc/sysctl.d': folder,
     '/etc/timezone': 'Etc/UTC\n',
     '/etc/hostname': `${host.name}\n`,
     '/etc/hosts': `127.0.0.1\tlocalhost\n${host.address}\t${host.name}\n${names}`,

@@ -161,6 +161,20 @@ export interface Generated {
   readonly size?: () => number;
   /** Empties the file. A file that has this can be emptied, but not written. */
   readonly clear?: () => void;
+  /** Takes what is written to the file, as those in /proc/sys do. Throws Errno. */
+  readonly store?: (text: string) => void;
+}
+
+/** The kernel parameters of a space, by their dotted names. */
+export interface KernelParameters {
+  /** Sorted. */
+  readonly names: readonly string[];
+  /** Undefined if the space has no such parameter. */
+  get: (name: string) => string | undefined;
+  /** Throws ENOENT, EISDIR, EACCES, EINVAL. */
+  set: (name: string, value: string) => void;
+  /** The parameters as files, for /proc/sys. */
+  tree: () => Tree;
 }
 
 /**
@@ -197,6 +211,8 @@ export interface FileSystem {
   mount: (entry: MountEntry) => void;
   unmount: (target: string) => void;
   readonly mounts: readonly MountEntry[];
+  /** The mount that a path is on. Its last part need not exist. */
+  mountOf: (path: string) => MountEntry;
   /** The directory at a path as a tree, for a bind mount. */
   subtree: (path: string) => Tree;
   /** An independent copy of everything below a path. */
@@ -326,6 +342,7 @@ export interface Space {
   readonly id: string;
   hostname: string;
   readonly files: FileSystem;
+  readonly sysctls: KernelParameters;
   /** The live processes, by pid in this space. */
   readonly processes: ReadonlyMap<number, Process>;
   /** From /etc/passwd and /etc/group; only root without these files. */
@@ -343,6 +360,8 @@ export interface Space {
   resolver?: ((name: string) => string[] | undefined) | undefined;
   /** Soft and hard limits of its processes, by ulimit name; the engine sets those of a container. */
   limits?: Readonly<Record<string, readonly [soft: number, hard: number]>>;
+  /** False if root may not give files away, because the container lacks CAP_CHOWN. */
+  mayChown?: boolean;
   /** Bytes that one of its processes may hold; absent: the host's memory. The engine sets those of a container. */
   memory?: number | undefined;
   /** Called when a process has been killed because it needed too much memory. */

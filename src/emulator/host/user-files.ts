@@ -8,10 +8,10 @@ const parentOf = (path: string): string => path.replace(/\/+$/, '').replace(/\/[
 
 /**
  * A file system with the rights of a user: calls that the rights of a file or its directory forbid throw EACCES or
- * EPERM, and new files belong to the user. Root may do everything.
+ * EPERM, and new files belong to the user. Root may do everything, but it changes owners only with `mayChown`.
  */
-export function filesFor(files: FileSystem, user: User): FileSystem {
-  if (user.uid === 0) return files;
+export function filesFor(files: FileSystem, user: User, mayChown = true): FileSystem {
+  if (user.uid === 0) return mayChown ? files : withoutChown(files);
   const own = { uid: user.uid, gid: user.gid };
   const check = (stat: Stat, bits: number): void => {
     if (!permits(stat, user, bits)) throw new Errno('EACCES');
@@ -85,6 +85,20 @@ export function filesFor(files: FileSystem, user: User): FileSystem {
       files.touch(path, mtime);
     },
   };
+  return overriding(files, guarded);
+}
+
+function withoutChown(files: FileSystem): FileSystem {
+  return overriding(files, {
+    chown(path, uid, gid) {
+      const before = files.stat(path);
+      if (before.uid !== 0 || uid !== 0 || ![0, before.gid].includes(gid)) throw new Errno('EPERM');
+      files.chown(path, uid, gid);
+    },
+  });
+}
+
+function overriding(files: FileSystem, guarded: Partial<FileSystem>): FileSystem {
   return new Proxy(files, {
     get(target, key: keyof FileSystem) {
       const value = guarded[key] ?? target[key];

@@ -83,8 +83,7 @@ export const sick = web('2.0', () => false);
 
 /** `net.ipv4.tcp_keepalive_time` of a container's network: two hours, unless `--sysctl` sets it. */
 function keepAliveOf({ space }: Process): number {
-  const path = '/proc/sys/net/ipv4/tcp_keepalive_time';
-  return (space.files.exists(path) ? Number(space.files.readFile(path)) : 7200) * second;
+  return Number(space.sysctls.get('net.ipv4.tcp_keepalive_time')) * second;
 }
 
 /**

@@ -92,7 +92,7 @@ const creating: FlagTable = {
   '--rm': 'Automatically remove the container and its associated anonymous volumes when it exits',
   '--runtime string': withoutEffect('Runtime to use for this container'),
   '--security-opt list': withoutEffect('Security Options'),
-  '--shm-size bytes': withoutEffect('Size of /dev/shm'),
+  '--shm-size bytes': 'Size of /dev/shm',
   '--stop-signal string': 'Signal to stop the container',
   '--stop-timeout int': 'Timeout (in seconds) to stop a container',
   '--storage-opt list': withoutEffect('Storage driver options for the container'),

@@ -11,7 +11,7 @@ export const readMounts: MountReader = (daemon, body) => {
   const driver = VolumeDriver ? { DriverConfig: { Name: VolumeDriver } } : {};
   const own = [
     ...(Binds ?? []).map((bind) => parseBind(daemon, bind, driver)),
-    ...Object.entries(Tmpfs ?? {}).map(([target, text]) => parseTmpfs(target, text)),
+    ...Object.entries(Tmpfs ?? {}).map(([target, text]) => parseTmpfs(target, text, daemon.host.memory)),
   ];
   return { own, borrowed: volumesFrom(daemon, body), ofImage };
 };
@@ -69,11 +69,11 @@ function parseBind(daemon: Daemon, bind: string, driver: Mount['VolumeOptions'])
   return { Type: 'bind', Source: source, Target: target, ReadOnly };
 }
 
-/** `--tmpfs /run:size=64m,mode=1770`. */
-function parseTmpfs(Target: string, text: string): Mount {
-  const value = (name: string): string | undefined => new RegExp(`(?:^|,)${name}=(\\w+)`).exec(text)?.[1];
-  const [, digits = '', unit = ''] = /^(\d+)([kmg]?)/i.exec(value('size') ?? '') ?? [];
-  const scale = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 }[unit.toLowerCase()] ?? 1;
+/** `--tmpfs /run:size=64m,mode=1770`. A size with `%` is a share of the host's memory. */
+function parseTmpfs(Target: string, text: string, memory: number): Mount {
+  const value = (name: string): string | undefined => new RegExp(`(?:^|,)${name}=([\\w%]+)`).exec(text)?.[1];
+  const [, digits = '', unit = ''] = /^(\d+)([kmg%]?)/i.exec(value('size') ?? '') ?? [];
+  const scale = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3, '%': memory / 100 }[unit.toLowerCase()] ?? 1;
   const mode = value('mode');
   return {
     Type: 'tmpfs',

@@ -1,33 +1,6 @@
 import { ApiError, type HostConfig } from '../../api/index.ts';
 import type { Space } from '../../host/index.ts';
 
-const namespaced =
-  /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced|domainname)|fs\.mqueue\..*|net\..*)$/;
-
-/**
- * The reason why runc refuses a kernel parameter that does not belong to one of the container's namespaces
- * (libcontainer's validator).
- */
-export function sysctlProblem(
-  sysctls: Readonly<Record<string, string>> = {},
-  hostNetwork: boolean,
-): string | undefined {
-  const shared = hostNetwork && Object.keys(sysctls).find((each) => each.startsWith('net.'));
-  if (shared) return `sysctl "${shared}" not allowed in host network namespace`;
-  const name = Object.keys(sysctls).find((each) => !namespaced.test(each));
-  if (name === 'kernel.hostname')
-    return `sysctl "${name}" is not allowed as it conflicts with the OCI "hostname" field`;
-  return name === undefined ? undefined : `sysctl "${name}" is not in a separate kernel namespace`;
-}
-
-/** Parameters of a new network namespace: the daemon's, and the kernel's defaults. */
-const ofNetwork = {
-  'net.core.somaxconn': '4096',
-  'net.ipv4.ip_forward': '1',
-  'net.ipv4.ip_unprivileged_port_start': '0',
-  'net.ipv4.ping_group_range': '0\t2147483647',
-};
-
 /** The container's limits as files of its control group (version 2). */
 const limits: Readonly<Record<string, (config: HostConfig) => string | number>> = {
   'cpu.max': ({ NanoCpus }) => (NanoCpus ? `${Math.round(NanoCpus / 10_000)} 100000` : 'max 100000'),
@@ -36,15 +9,15 @@ const limits: Readonly<Record<string, (config: HostConfig) => string | number>> 
 };
 
 /**
- * Writes a container's kernel parameters, capabilities, limits and interfaces to where its processes read them. This
+ * Writes a container's capabilities, limits and interfaces to where its processes read them. This
  * precedes the mounts that were asked for: below one of the host's /sys or /proc, the files are the host's.
  */
 export function setKernel(space: Space, hostConfig: HostConfig): void {
-  const { Sysctls, Ulimits, NetworkMode } = hostConfig;
-  for (const [name, value] of Object.entries({ ...(NetworkMode === 'host' ? {} : ofNetwork), ...Sysctls }))
-    space.files.writeFile(`/proc/sys/${name.replaceAll('.', '/')}`, `${value}\n`, { parents: true });
+  const { Ulimits } = hostConfig;
   const none = '0'.repeat(16);
-  const mask = capabilityMask(hostConfig);
+  const capabilities = capabilitiesOf(hostConfig);
+  space.mayChown = capabilities.includes('CHOWN');
+  const mask = maskOf(capabilities);
   const status = (): string => {
     const own = space.processes.get(1)?.user.uid === 0 ? mask : none;
     return `CapInh:\t${none}\nCapPrm:\t${own}\nCapEff:\t${own}\nCapBnd:\t${mask}\nCapAmb:\t${none}\n`;
@@ -83,11 +56,16 @@ export function checkCapabilities(lists: HostConfig = {}): void {
         throw new ApiError(400, `invalid ${field}: unknown capability: "CAP_${name}"`);
 }
 
-/** The capabilities of a container's processes as /proc/PID/status shows them (models oci/caps TweakCapabilities). */
-function capabilityMask({ CapAdd, CapDrop, Privileged }: HostConfig): string {
+/** The capabilities of a container's processes (models oci/caps TweakCapabilities). */
+function capabilitiesOf({ CapAdd, CapDrop, Privileged }: HostConfig): string[] {
   const [add, drop] = [CapAdd, CapDrop].map((list) => new Set((list ?? []).map(bare))) as [Set<string>, Set<string>];
   const start = Privileged || add.has('ALL') ? known : drop.has('ALL') ? [] : usual;
   const has = (name: string): boolean => add.has(name) || (start.includes(name) && (Privileged || !drop.has(name)));
-  const mask = known.reduce((sum, name, bit) => sum + (has(name) ? 2 ** bit : 0), 0);
+  return known.filter(has);
+}
+
+/** Capabilities as /proc/PID/status shows them. */
+function maskOf(capabilities: readonly string[]): string {
+  const mask = capabilities.reduce((sum, name) => sum + 2 ** known.indexOf(name), 0);
   return mask.toString(16).padStart(16, '0');
 }

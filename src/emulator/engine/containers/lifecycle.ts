@@ -11,12 +11,13 @@ import { limitProblems, mergeConfig, useOf } from './config.ts';
 import { Container, type ContainerTask } from './container.ts';
 import { environmentOf, userOf } from './environment.ts';
 import { filesOfImage, mountEtcFiles } from './etc-files.ts';
-import { setKernel, sysctlProblem } from './kernel.ts';
+import { setKernel } from './kernel.ts';
 import { linkVariables } from './links.ts';
 import { Log } from './log.ts';
 import { limitsOf, logConfigOf, logProblem } from './log-options.ts';
 import {
   mountAll,
+  mountSharedMemory,
   mountTaskFiles,
   prepareMounts,
   prepareTaskFiles,
@@ -27,6 +28,7 @@ import { chooseName } from './names.ts';
 import { notCreated, runcFailure, unstartable } from './runc.ts';
 import { parseSignal, signalSpace } from './signals.ts';
 import { standardFiles } from './streams.ts';
+import { setSysctls, sysctlProblem } from './sysctls.ts';
 
 /**
  * Creates a container from a request (models moby daemon/create). Takes no emulated time.
@@ -162,6 +164,8 @@ function launch(daemon: Daemon, container: Container): void {
   container.space = space;
   plugIn(daemon, container, space);
   setKernel(space, hostConfig);
+  mountSharedMemory(daemon, container, space);
+  setSysctls(space, hostConfig);
   mountEtcFiles(daemon, container, space, owner?.space);
   mountAll(container, space);
   mountTaskFiles(daemon, container, space);

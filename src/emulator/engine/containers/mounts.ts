@@ -1,5 +1,5 @@
 import { ApiError, type ContainerCreate, type Mount } from '../../api/index.ts';
-import { Errno, type FileSystem, type MountEntry, type Space } from '../../host/index.ts';
+import { Errno, PAGE, type FileSystem, type MountEntry, type Space } from '../../host/index.ts';
 import { atoi } from '../api/parameters.ts';
 import type { Daemon } from '../daemon.ts';
 import { createVolume } from '../volumes/create.ts';
@@ -13,7 +13,7 @@ export const diskDevice = { type: 'ext4', source: '/dev/sda1' } as const;
 
 /** A tmpfs's options as the kernel shows them; the kernel omits the default mode 1777. */
 function tmpfsOptions({ SizeBytes, Mode }: NonNullable<Mount['TmpfsOptions']> = {}): string {
-  const size = SizeBytes ? `,size=${Math.ceil(SizeBytes / 1024)}k` : '';
+  const size = SizeBytes ? `,size=${(Math.ceil(SizeBytes / PAGE) * PAGE) / 1024}k` : '';
   return `nosuid,nodev,noexec,relatime${size}${Mode && Mode !== 0o1777 ? `,mode=${Mode.toString(8)}` : ''}`;
 }
 
@@ -205,6 +205,17 @@ function populate(files: FileSystem, mount: ContainerMount, target: string): voi
     for (const name of names) copyTree(files, `${target}/${name}`, files, `${staging}/${name}`);
   files.unmount(staging);
   files.remove(staging);
+}
+
+/** The size of /dev/shm without `--shm-size`. */
+export const defaultShmSize = 64 * 1024 ** 2;
+
+/** Mounts /dev/shm, unless the container has a mount of its own there. */
+export function mountSharedMemory({ host }: Daemon, { hostConfig, mounts }: Container, space: Space): void {
+  const target = '/dev/shm';
+  if (mounts.some(({ point }) => point.Destination === target)) return;
+  const options = tmpfsOptions({ SizeBytes: Number(hostConfig['ShmSize'] ?? 0) || defaultShmSize });
+  space.files.mount({ target, source: 'shm', type: 'tmpfs', readOnly: false, options, tree: host.emptyTree(0o1777) });
 }
 
 /**

@@ -6,6 +6,7 @@ import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
 import type { Container } from './container.ts';
 import { humanDuration } from './duration.ts';
+import { defaultShmSize } from './mounts.ts';
 import { portList, portMap } from './port-lists.ts';
 
 const zeroTime = '0001-01-01T00:00:00Z';
@@ -265,7 +266,7 @@ const emptyHostConfig = {
   Tmpfs: undefined,
   UTSMode: '',
   UsernsMode: '',
-  ShmSize: 67_108_864,
+  ShmSize: defaultShmSize,
   Sysctls: undefined,
   Runtime: 'runc',
   Isolation: '',

@@ -106,6 +106,10 @@ function* requestProblems({ HostConfig: given = {}, ...config }: ContainerCreate
     for (const wrong of [port.split('/')[0] ?? '', ...(bindings ?? []).map(({ HostPort }) => HostPort)])
       if (!/^(\d+(-\d+)?)?$/.test(wrong)) yield `invalid port specification: ${JSON.stringify(wrong)}`;
 
+  for (const name of Object.keys(given.Sysctls ?? {}))
+    if (/^net\.[^.]+\.[^.]+\.eth[^.]*\../.test(name))
+      yield `interface specific sysctl setting "${name}" must be supplied using driver option 'com.docker.network.endpoint.sysctls'`;
+
   yield* setProblems('cpus', 'CPUs', text(given['CpusetCpus']), cpus);
   yield* setProblems('mems', 'memory nodes', text(given['CpusetMems']), 1);
   if (!/^(|none|private|shareable|host|container:.*)$/.test(text(given['IpcMode'])))

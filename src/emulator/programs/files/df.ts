@@ -1,4 +1,4 @@
-import { Errno, type MountEntry, type Process } from '../../host/index.ts';
+import { Errno, tmpfsSize, type MountEntry, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { human, tenths } from '../../text/size.ts';
 import { diskUsage } from '../shared/disk-usage.ts';
@@ -18,7 +18,7 @@ function* rowOf(self: Process, mount: MountEntry): Co<Row> {
     const size = storage.size / 1024;
     return { mount, size, used: diskFull ? size : Math.ceil(storage.used / 1024) };
   }
-  const size = Number(/size=(\d+)k/.exec(mount.options ?? '')?.[1] ?? Math.floor(self.host.memory / 2048));
+  const size = Math.floor((tmpfsSize(mount) ?? self.host.memory / 2) / 1024);
   const { kind } = self.space.files.stat(mount.target);
   // The size of a tmpfs does not include its top directory and devices.
   const used =

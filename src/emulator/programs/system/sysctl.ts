@@ -1,46 +1,73 @@
-import type { Process } from '../../host/index.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Errno, sysctlFiles, sysctlSettings, type Process } from '../../host/index.ts';
+import type { Co } from '../../sim/index.ts';
+import { isBusybox } from '../shared/busybox.ts';
+import { Failure, getopt, program, type Options } from '../shared/options.ts';
 
-/** Settings that `sysctl -w` has changed, until the machine restarts. */
-const changed = new WeakMap<Process, Map<string, string>>();
+const pathOf = (key: string): string => `/proc/sys/${key.replaceAll('.', '/')}`;
 
-const settings: Readonly<Record<string, string>> = {
-  'net.ipv4.ip_forward': '1',
-  'net.bridge.bridge-nf-call-iptables': '1',
-  'net.bridge.bridge-nf-call-ip6tables': '1',
-  'net.core.somaxconn': '4096',
-  'vm.max_map_count': '65530',
-  'vm.overcommit_memory': '0',
-  'vm.swappiness': '60',
-  'fs.file-max': '9223372036854775807',
-  'kernel.hostname': '',
-};
+/** Why a key could not be read or set, in the words of BusyBox or procps. */
+function problemWith(self: Process, key: string, { code, message }: Errno): string {
+  if (isBusybox(self)) {
+    if (code === 'ENOENT') return `error: '${key}' is an unknown key`;
+    return code === 'EINVAL' ? `write error: ${message}` : `error setting key '${key}': ${message}`;
+  }
+  if (code === 'ENOENT') return `cannot stat ${pathOf(key)}: ${message}`;
+  return code === 'EINVAL' ? `setting key "${key}": ${message}` : `permission denied on key "${key}"`;
+}
 
-/** Prints and sets the kernel's settings. */
-export const main = program(function* (self) {
-  const options = getopt(self.argv, 'wnap', { system: 'p', load: 'p', write: 'w' });
-  // The first process identifies the present start of the machine.
-  const boot = self.host.root.processes.get(1) ?? self;
-  const own = changed.get(boot) ?? new Map<string, string>();
-  changed.set(boot, own);
-  const { files, hostname } = self.space;
-  const now = (key: string): string | undefined => {
-    const path = `/proc/sys/${key.replaceAll('.', '/')}`;
-    if (key === 'kernel.hostname') return hostname;
-    return own.get(key) ?? (files.exists(path) ? files.readFile(path).trimEnd() : settings[key]);
-  };
-  const words = options.has('a') ? Object.keys(settings) : options.operands;
-  let status = 0;
-  for (const word of words) {
-    const [, key = '', value] = /^([^=\s]+)(?:\s*=\s*(.*))?$/.exec(word.replaceAll('/', '.')) ?? [];
-    if (now(key) === undefined) {
-      yield* self.printError(`sysctl: cannot stat /proc/sys/${key.replaceAll('.', '/')}: No such file or directory\n`);
-      status = 1;
-      continue;
+/** Sets a key, or without a value prints it or all keys below it. Returns whether this worked. */
+function* handle(self: Process, options: Options, key: string, value?: string): Co<boolean> {
+  const { disk } = self;
+  const line = (name: string, text: string): string =>
+    options.has('N') ? `${name}\n` : options.has('n') ? `${text}\n` : `${name} = ${text}\n`;
+  const linesOf = (name: string): string =>
+    disk.stat(pathOf(name)).kind === 'directory'
+      ? disk
+          .list(pathOf(name))
+          .map((child) => linesOf(name === '' ? child : `${name}.${child}`))
+          .join('')
+      : line(name, disk.readFile(pathOf(name)).replace(/\n$/, ''));
+  try {
+    if (value === undefined) yield* self.print(linesOf(key));
+    else {
+      if (!disk.exists(pathOf(key))) throw new Errno('ENOENT');
+      disk.writeFile(pathOf(key), `${value}\n`);
+      if (!options.has('q')) yield* self.print(line(key, value));
     }
-    if (value !== undefined && self.user.uid !== 0) throw new Failure(`permission denied on key "${key}"`);
-    if (value !== undefined) own.set(key, value);
-    yield* self.print(options.has('n') ? `${now(key) ?? ''}\n` : `${key} = ${now(key) ?? ''}\n`);
+    return true;
+  } catch (error) {
+    if (!(error instanceof Errno) || error.code === 'EPIPE') throw error;
+    if (error.code === 'ENOENT' && options.has('e')) return true;
+    yield* self.printError(`sysctl: ${problemWith(self, key, error)}\n`);
+    return false;
+  }
+}
+
+/** `sysctl -p` and `--system`: sets the keys of configuration files. */
+function* applyFiles(self: Process, options: Options): Co<boolean> {
+  const named = options.operands.length > 0 ? options.operands : ['/etc/sysctl.conf'];
+  let ok = true;
+  for (const path of options.has('system') ? sysctlFiles(self.space.files) : named) {
+    if (!self.disk.exists(self.resolve(path)))
+      throw new Failure(
+        `${isBusybox(self) ? `can't open '${path}'` : `cannot open "${path}"`}: No such file or directory`,
+      );
+    if (options.has('system') && !options.has('q')) yield* self.print(`* Applying ${path} ...\n`);
+    for (const [key, value] of sysctlSettings(self.disk.readFile(self.resolve(path))))
+      if (!(yield* handle(self, options, key, value))) ok = false;
+  }
+  return ok;
+}
+
+/** Prints and sets kernel parameters, through their files in /proc/sys. */
+export const main = program(function* (self) {
+  const long = { all: 'a', ignore: 'e', load: 'p', names: 'N', quiet: 'q', system: 'system', values: 'n', write: 'w' };
+  const options = getopt(self.argv, 'aeNnpqw', long);
+  if (options.has('p') || options.has('system')) return (yield* applyFiles(self, options)) ? 0 : 1;
+  let status = 0;
+  for (const word of options.has('a') ? [''] : options.operands) {
+    const [key = '', value] = word.split(/=(.*)/s);
+    if (!(yield* handle(self, options, key.trim().replaceAll('/', '.'), value?.trim()))) status = 1;
   }
   return status;
 });
