@@ -3,6 +3,7 @@ import { second, type Co } from '../sim/index.ts';
 import { execRest, untilSignal } from './daemon.ts';
 import { clockTime, dateOf } from './dates.ts';
 import { orTaken } from './port-taken.ts';
+import { isReadOnly } from './read-only.ts';
 import type { Databases } from './sql/engine.ts';
 import { askSql } from './sql/client.ts';
 import { errorText } from './sql/mysql.ts';
@@ -43,6 +44,26 @@ function unbound(port: number, { clock }: Process): string {
     say('010257', `Do you already have another mysqld server running on port: ${port} ?`) +
     say('010119', 'Aborting')
   );
+}
+
+/** The server's last words if it cannot create its temporary files or its socket; undefined if it can. */
+function unwritable(self: Process, { maria }: Flavour): string | undefined {
+  const option = (name: string): string | undefined => new RegExp(`--${name}=(\\S+)`).exec(self.argv.join(' '))?.[1];
+  const say = (text: string): string =>
+    `${dateOf(self.clock.now)}T${clockTime(self.clock.now)}.000000Z 0 [ERROR] ${text}\n`;
+  const file = `${option('tmpdir') ?? self.env.get('TMPDIR') ?? '/tmp'}/ib${self.chance.base36('mysql', 'temporary', 7).slice(1)}`;
+  if (isReadOnly(self, file))
+    return (
+      `${maria ? 'mariadbd' : 'mysqld'}: Can't create/write to file '${file}' (Errcode: 30 - Read-only file system)\n` +
+      say('InnoDB: Unable to create temporary file; errno: 30') +
+      say('Aborting')
+    );
+  const socket = option('socket') ?? '/var/run/mysqld/mysqld.sock';
+  if (!isReadOnly(self, socket)) return undefined;
+  const problem = maria
+    ? "Can't start server : Bind on unix socket: Read-only file system"
+    : `Could not create unix socket lock file ${socket}.lock.`;
+  return say(problem) + say('Aborting');
 }
 
 /** The images' entrypoint with the server. Like the real ones, it refuses a first start without a root password. */
@@ -108,6 +129,11 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
         files.writeFile(users, JSON.stringify(given === undefined ? others : { ...others, [name]: given }));
       },
     });
+  const lastWords = unwritable(self, flavour);
+  if (lastWords !== undefined) {
+    yield* self.printError(lastWords);
+    return 1;
+  }
   if (!files.exists(users)) {
     const excused = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
       (name) => self.env.get(`MYSQL_${name}`) ?? self.env.get(`MARIADB_${name}`),

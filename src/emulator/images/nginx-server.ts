@@ -6,6 +6,8 @@ import { accessTime, clockTime, dateOf } from './dates.ts';
 import { answer, plainRequest } from './nginx-answer.ts';
 import { packaged } from './nginx-files.ts';
 import { BadConfiguration, readConfiguration } from './nginx-config.ts';
+import { checkWrites } from './nginx-writes.ts';
+import { isReadOnly } from './read-only.ts';
 import { byVersion, filesIn, isExecutable, runScript } from './start-files.ts';
 import { configurationOf, siteFor, type Configuration } from './nginx-sites.ts';
 
@@ -105,6 +107,7 @@ export function nginx(version: string, talks = false): Program {
     };
     try {
       configuration = read(self);
+      checkWrites(self, readConfiguration(self.space.files, main), version);
     } catch (error) {
       yield* self.printError(`${refused(error)}nginx: [emerg] ${(error as Error).message}\n`);
       return 1;
@@ -171,6 +174,8 @@ function* fillTemplates(self: Process): Co<void> {
   const suffix = self.env.get('NGINX_ENVSUBST_TEMPLATE_SUFFIX') ?? '.template';
   const target = self.env.get('NGINX_ENVSUBST_OUTPUT_DIR') ?? '/etc/nginx/conf.d';
   const filter = new RegExp(self.env.get('NGINX_ENVSUBST_FILTER') ?? '');
+  if (files.exists(folder) && isReadOnly(self, target))
+    return yield* self.print(`20-envsubst-on-templates.sh: ERROR: ${folder} exists, but ${target} is not writable\n`);
   for (const path of filesIn(self, folder).filter((name) => name.endsWith(suffix))) {
     const output = `${target}/${path.slice(folder.length + 1, -suffix.length)}`;
     yield* self.print(`20-envsubst-on-templates.sh: Running envsubst on ${path} to ${output}\n`);
@@ -198,6 +203,8 @@ function* prepare(self: Process): Co<number> {
   const own: Readonly<Record<string, () => Co<void>>> = {
     *[listen]() {
       const text = files.exists(conf) ? files.readFile(conf) : undefined;
+      if (text !== undefined && isReadOnly(self, conf))
+        return yield* self.print(`${listen}: info: can not modify ${conf} (read-only file system?)\n`);
       yield* self.print(
         text === undefined
           ? `${listen}: info: ${conf} is not a file or does not exist\n`

@@ -3,6 +3,7 @@ import { second, type Co, type Micros } from '../sim/index.ts';
 import { execRest, untilSignal } from './daemon.ts';
 import { clockTime, dateOf, millis } from './dates.ts';
 import { orTaken } from './port-taken.ts';
+import { isReadOnly } from './read-only.ts';
 import type { Databases } from './sql/engine.ts';
 import { askSql } from './sql/client.ts';
 import { errorText, table } from './sql/psql.ts';
@@ -160,6 +161,13 @@ function* serve(self: Process, version: string): Co<number> {
     });
     listens = true;
   };
+  const sockets =
+    /(?:^| )(?:-k ?|(?:-c ?|--)unix_socket_directories=)([^\s,]*)/.exec(words)?.[1] ?? '/var/run/postgresql';
+  const lock = `${sockets}/.s.PGSQL.${port}.lock`;
+  const unlocked =
+    sockets.startsWith('/') && isReadOnly(self, lock)
+      ? `${stamp(self.clock.now)} [1] FATAL:  could not create lock file "${lock}": Read-only file system\n${say('database system is shut down')}`
+      : undefined;
   if (files.exists(`${data}/PG_VERSION`)) {
     const major = files.readFile(`${data}/PG_VERSION`).trim();
     yield* self.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
@@ -186,6 +194,11 @@ function* serve(self: Process, version: string): Co<number> {
     files.writeFile(hba, ownRules(self.env.get('POSTGRES_HOST_AUTH_METHOD') ?? 'scram-sha-256'));
     files.writeFile(accounts, JSON.stringify({ [user]: password }));
     files.writeFile(file, JSON.stringify(fresh), { parents: true });
+    if (unlocked) {
+      yield* self.print(`waiting for server to start....${unlocked} stopped waiting\n`);
+      yield* self.printError('pg_ctl: could not start server\nExamine the log output.\n');
+      return 1;
+    }
     yield* self.print('waiting for server to start.... done\nserver started\n\n');
     listen();
     self.env.set('PGPASSWORD', password);
@@ -208,6 +221,10 @@ function* serve(self: Process, version: string): Co<number> {
     yield* self.print(
       '\n\nwaiting for server to shut down.... done\nserver stopped\n\nPostgreSQL init process complete; ready for start up.\n\n',
     );
+  }
+  if (unlocked) {
+    yield* self.printError(unlocked);
+    return 1;
   }
   self.argv = self.argv[1] === 'postgres' ? self.argv.slice(1) : ['postgres', ...self.argv.slice(1)];
   const primary = primaryOf(files, data);

@@ -2,6 +2,7 @@ import type { Process, Program, Signal } from '../host/index.ts';
 import type { HttpHandler } from '../net/index.ts';
 import { untilSignal } from './daemon.ts';
 import { orTaken } from './port-taken.ts';
+import { isReadOnly } from './read-only.ts';
 
 /* Small web servers; loaded when the first one runs. */
 
@@ -32,9 +33,18 @@ const server = orTaken(
     `${unnamed}(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down\nAH00015: Unable to open logs\n`,
 );
 
+const startHttpd: Program = function* (self) {
+  const pid = '/usr/local/apache2/logs/httpd.pid';
+  if (!isReadOnly(self, pid)) return yield* server(self);
+  yield* self.printError(
+    `${unnamed}(30)Read-only file system: AH00099: could not create ${pid}\nAH00100: httpd: could not log pid to file ${pid}\n`,
+  );
+  return 1;
+};
+
 /** The start script and the `httpd` command. */
 export const httpd: Program = function* (self) {
-  if (!/^(-v|--version)$/.test(self.argv[1] ?? '')) return yield* server(self);
+  if (!/^(-v|--version)$/.test(self.argv[1] ?? '')) return yield* startHttpd(self);
   yield* self.print('Server version: Apache/2.4.65 (Unix)\n');
   return 0;
 };
