@@ -26,6 +26,12 @@ export function routes(daemon: Daemon): Route[] {
   const { volumes } = daemon;
   const used = (volume: Volume): boolean => volumes.users(volume, daemon.containers.all).length > 0;
 
+  /** A manager also looks among the swarm's cluster volumes, and reports the error of that lookup. */
+  const lookUp = (name: string): Volume => {
+    if (!volumes.find(name) && daemon.swarm.member.control) throw new ApiError(404, `volume ${name} not found`);
+    return volumes.get(name);
+  };
+
   const present = (volume: Volume): Record<string, unknown> => ({
     CreatedAt: rfc3339(Math.floor(volume.createdAt / second) * second),
     Driver: 'local',
@@ -93,7 +99,7 @@ export function routes(daemon: Daemon): Route[] {
       '/volumes/{id*}',
 
       function* ({ id }) {
-        return { body: present(volumes.get(id)) };
+        return { body: present(lookUp(id)) };
       },
     ],
     [
@@ -102,7 +108,7 @@ export function routes(daemon: Daemon): Route[] {
 
       function* ({ id, query }) {
         if (!volumes.find(id) && flag(query, 'force')) return { status: 204 };
-        volumes.remove(volumes.get(id), daemon.containers.all);
+        volumes.remove(lookUp(id), daemon.containers.all);
         return { status: 204 };
       },
     ],
