@@ -18,7 +18,8 @@ const config = 'invalid network config:\n';
 
 it.each<readonly [string, string]>([
   ["''", 'invalid name: name is empty'],
-  ['-d overlay host', 'operation is not permitted on predefined host network'],
+  ['-d overlay host', 'network with name host already exists'],
+  ['none', 'operation is not permitted on predefined none network'],
   ['--subnet 10.9.0.5/24 n', `${config}invalid subnet 10.9.0.5/24: it should be 10.9.0.0/24`],
   [
     '-d overlay --subnet 10.9.0.5/24 --ip-range 10.9.0.0/16 n',
@@ -53,6 +54,12 @@ it.each<readonly [string, string]>([
 it('says on a worker that it is no manager', async () => {
   expect(await answer('docker network create -d overlay n', 'swarm-worker1')).toBe(
     'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.\n1',
+  );
+});
+
+it('refuses a predefined name on a worker, where no network of the swarm has it', async () => {
+  expect(await answer('docker network create host', 'swarm-worker1')).toBe(
+    'operation is not permitted on predefined host network\n1',
   );
 });
 

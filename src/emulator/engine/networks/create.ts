@@ -74,6 +74,8 @@ export function* createNetwork(daemon: Daemon, call: Call): Co<Answer> {
   const taken = new ApiError(409, `network with name ${name} already exists`);
   const { control } = swarm.member;
   if (control && (yield* control.list('network')).some(({ spec }) => spec.Name === name)) throw taken;
+  // The swarm has its own entries for these two, so that services can use them.
+  if (control && ['bridge', 'host'].includes(name)) throw taken;
   if ([...predefined, 'default'].includes(name))
     throw new ApiError(403, `operation is not permitted on predefined ${name} network `);
   if (driver === 'overlay' && !control) throw new ApiError(403, texts.noSwarm);

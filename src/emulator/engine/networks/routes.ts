@@ -213,7 +213,7 @@ export function routes(daemon: Daemon): Route[] {
       }
     }
     daemon.events.pruned('network', 0);
-    return { body: { NetworksDeleted: [...gone.map(({ name }) => name), ...swarmNames] } };
+    return { body: { NetworksDeleted: [...swarmNames, ...gone.map(({ name }) => name)] } };
   }
 
   return [
