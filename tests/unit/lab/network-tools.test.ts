@@ -46,6 +46,13 @@ describe('in a BusyBox container', () => {
     );
   });
 
+  it('ip shows the IPv6 address of the loopback interface, unless it is asked for IPv4', async () => {
+    const families = async (flags: string): Promise<unknown> => (await inside(`ip ${flags}`)).text.match(/inet6? \S+/g);
+    expect(await families('addr show lo')).toEqual(['inet 127.0.0.1/8', 'inet6 ::1/128']);
+    expect(await families('-4 addr show lo')).toEqual(['inet 127.0.0.1/8']);
+    expect(await families('-o -6 addr')).toEqual(['inet6 ::1/128']);
+  });
+
   it('nslookup queries 127.0.0.11 for IPv4 and IPv6', async () => {
     expect(await inside('nslookup web')).toEqual({
       text: 'Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\nNon-authoritative answer:\nName:\tweb\nAddress: 10.0.9.2\n\nNon-authoritative answer:\n\n',

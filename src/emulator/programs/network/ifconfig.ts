@@ -11,6 +11,7 @@ function olderLayout(link: Link, mac: string): string {
   const flags = lo ? 'UP LOOPBACK RUNNING' : 'UP BROADCAST RUNNING MULTICAST';
   const lines = [
     `inet addr:${link.address}${bcast}  Mask:${netmask(link)}`,
+    ...(lo ? ['inet6 addr: ::1/128 Scope:Host'] : []),
     `${flags}  MTU:${String(link.mtu)}  Metric:1`,
     'RX packets:0 errors:0 dropped:0 overruns:0 frame:0',
     'TX packets:0 errors:0 dropped:0 overruns:0 carrier:0',
@@ -25,6 +26,7 @@ function debianIfconfig(link: Link): string {
   const flags = lo ? 'flags=73<UP,LOOPBACK,RUNNING>' : 'flags=4163<UP,BROADCAST,RUNNING,MULTICAST>';
   const lines = [
     `inet ${link.address}  netmask ${netmask(link)}${lo ? '' : `  broadcast ${broadcast(link)}`}`,
+    ...(lo ? ['inet6 ::1  prefixlen 128  scopeid 0x10<host>'] : []),
     lo ? 'loop  txqueuelen 1000  (Local Loopback)' : `ether ${link.mac}  txqueuelen 0  (Ethernet)`,
     'RX packets 0  bytes 0 (0.0 B)',
     'RX errors 0  dropped 0  overruns 0  frame 0',

@@ -23,12 +23,25 @@ function head(link: Link, busybox: boolean, mode = ''): string {
   return `${String(link.index)}: ${link.name}${other}: <${flags}> mtu ${String(link.mtu)} qdisc noqueue ${tail}\n    link/${kind} ${link.mac} brd ${brd}${netns}\n`;
 }
 
-function inet(link: Link): string {
-  if (link.address === '') return '';
-  const place = `${link.address}/${String(link.prefix)}`;
-  const rest = link.name === 'lo' ? 'scope host lo' : `brd ${broadcast(link)} scope global ${link.name}`;
-  return `    inet ${place} ${rest}\n       valid_lft forever preferred_lft forever\n`;
+interface Address {
+  readonly family: 'inet' | 'inet6';
+  readonly cidr: string;
+  readonly details: string;
 }
+
+/** An interface's addresses, limited to one family by `-4` or `-6`. Only the loopback interface has an IPv6 address. */
+function addresses(link: Link, flags: ReadonlySet<string>): Address[] {
+  const lo = link.name === 'lo';
+  const details = lo ? 'scope host lo' : `brd ${broadcast(link)} scope global ${link.name}`;
+  const found: Address[] = [];
+  if (link.address !== '' && !flags.has('-6'))
+    found.push({ family: 'inet', cidr: `${link.address}/${String(link.prefix)}`, details });
+  if (lo && !flags.has('-4')) found.push({ family: 'inet6', cidr: '::1/128', details: 'scope host ' });
+  return found;
+}
+
+const addressEntry = ({ family, cidr, details }: Address): string =>
+  `    ${family} ${cidr} ${details}\n       valid_lft forever preferred_lft forever\n`;
 
 function routes(self: Process): string {
   const all = links(self);
@@ -47,11 +60,11 @@ function routes(self: Process): string {
 }
 
 /** `-br`: a line for each interface. */
-function brief(link: Link, object: 'address' | 'link'): string {
+function brief(link: Link, object: 'address' | 'link', shown: readonly Address[]): string {
   const lo = link.name === 'lo';
   const name = link.name + (link.peer === undefined ? '' : `@if${String(link.peer)}`);
   const flags = lo ? 'LOOPBACK,UP,LOWER_UP' : 'BROADCAST,MULTICAST,UP,LOWER_UP';
-  const more = object === 'link' ? `${link.mac} <${flags}>` : link.address && `${link.address}/${String(link.prefix)}`;
+  const more = object === 'link' ? `${link.mac} <${flags}>` : shown.map(({ cidr }) => cidr).join(' ');
   return `${name.padEnd(16)} ${(lo ? 'UNKNOWN' : 'UP').padEnd(14)} ${more} \n`;
 }
 
@@ -116,10 +129,13 @@ function* show({ self, busybox, flags, words }: Call, object: 'address' | 'link'
   }
   for (const link of found) {
     const top = head(link, busybox, object === 'link' ? ' mode DEFAULT' : '');
-    if (flags.has('-br') || flags.has('-brief')) yield* self.print(brief(link, object));
+    const shown = object === 'address' ? addresses(link, flags) : [];
+    if (object === 'address' && shown.length === 0 && (flags.has('-4') || flags.has('-6'))) continue;
+    const entries = shown.map(addressEntry);
+    if (flags.has('-br') || flags.has('-brief')) yield* self.print(brief(link, object, shown));
     else if (flags.has('-o') || flags.has('-oneline'))
-      yield* self.print(inOneLine(link, object, object === 'link' ? top : inet(link)));
-    else yield* self.print(top + (object === 'address' ? inet(link) : ''));
+      yield* self.print((object === 'link' ? [top] : entries).map((text) => inOneLine(link, object, text)).join(''));
+    else yield* self.print(top + entries.join(''));
   }
   return 0;
 }
