@@ -57,14 +57,18 @@ export function summary(daemon: Daemon, container: Container): ContainerSummary 
     State: container.status,
     Status: statusText(container, daemon.clock.now),
     HostConfig: { NetworkMode: container.hostConfig.NetworkMode || 'default' },
-    NetworkSettings: { Networks: networksOf(container) },
+    NetworkSettings: { Networks: networksOf(container, { Aliases: null, DNSNames: null }) },
     Mounts: container.mounts.map((mount) => mount.point),
   };
 }
 
-function networksOf(container: Container): Record<string, EndpointSettings> {
+/** @param omitted replaces the fields that a list of containers leaves empty */
+function networksOf(container: Container, omitted: Partial<EndpointSettings> = {}): Record<string, EndpointSettings> {
   return Object.fromEntries(
-    [...container.endpoints].map(([name, endpoint]) => [name, endpointSettings(container, endpoint)]),
+    [...container.endpoints].map(([name, endpoint]) => [
+      name,
+      { ...endpointSettings(container, endpoint), ...omitted },
+    ]),
   );
 }
 
