@@ -10,7 +10,7 @@ import { rfc3339 } from '../emulator/sim/index.ts';
 
 /*
  * differential [OPTIONS]: runs the same command lines with the real docker client and with ours, on the same engine, and
- * prints the differences. The last line is `differential: N lines, P % equal`. Fails below 99 %.
+ * prints the differences. The last line is `differential: N lines, P % equal`. Fails if any line differs.
  *   --only TEXT   only lines that contain TEXT
  *   --list        lists the lines without running them
  *   --recorded    compares with the recorded answers of the real client; the default where it is not on PATH
@@ -92,5 +92,7 @@ if (values.record && !recorded) {
   writeRecorded({ at: before?.at ?? present, answers: new Map([...(before?.answers ?? []), ...fresh]) });
 }
 const equal = shown.filter((text) => text === '').length;
-process.stdout.write(`differential: ${pairs.length} lines, ${((100 * equal) / pairs.length).toFixed(1)} % equal\n`);
-process.exit(equal / pairs.length >= 0.99 ? 0 : 1);
+// Round down, so that a single difference does not show as 100 %.
+const percent = Math.floor((1000 * equal) / pairs.length) / 10;
+process.stdout.write(`differential: ${pairs.length} lines, ${percent.toFixed(1)} % equal\n`);
+process.exit(pairs.length > 0 && equal === pairs.length ? 0 : 1);
