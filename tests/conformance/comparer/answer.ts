@@ -1,4 +1,4 @@
-import { free, ordered, type Answer, type Context } from './block.ts';
+import { free, ordered, withoutSlots, type Answer, type Context } from './block.ts';
 import { maskInstallation } from './installation.ts';
 import { readJson } from './json.ts';
 import { screen } from './screen.ts';
@@ -30,13 +30,12 @@ export function readAnswer(text: string, context: Context): Answer {
 function numberNetworks(lines: readonly string[]): string[] {
   const subnets: string[] = [];
   return lines.map((line) =>
-    line
+    withoutSlots(line)
       .replace(/\b10\.\d+\.\d+(?=\.)/g, (subnet) => {
         if (!subnets.includes(subnet)) subnets.push(subnet);
         return `<subnet ${subnets.indexOf(subnet)}>`;
       })
-      .replace(/(?<=vxlanid_list = ")\d+/, '<number>')
-      .replace(/\.\d+(?=\.<id>)/, '.<slot>'),
+      .replace(/(?<=vxlanid_list = ")\d+/, '<number>'),
   );
 }
 
@@ -56,7 +55,8 @@ function readList(text: string, { mask, situation }: Context): Answer | undefine
   const isFree =
     cells.some((row) => /^<(random name|container)>$/.test(row[name] ?? '')) ||
     (table.header[0] === 'REPOSITORY' && new Set(cells.map((row) => row[created])).size === 1);
-  if (isFree) return { lines: [title, ...rows], blocks: [ordered([title]), free(rows.map((row) => [row]))] };
+  if (isFree)
+    return { lines: [title, ...rows], blocks: [ordered([title]), free(rows.map((row) => [withoutSlots(row)]))] };
   const blocks = [ordered([title])];
   const manager = situation.elected ? table.header.indexOf('MANAGER STATUS') : -1;
   if (manager >= 0)
@@ -70,7 +70,7 @@ function readList(text: string, { mask, situation }: Context): Answer | undefine
     );
   for (const cell of cells) {
     const row = cell
-      .map((part, n) => (n === manager ? part.replace(/^(Leader|Reachable)$/, '<manager>') : part))
+      .map((part, n) => (n === manager ? part.replace(/^(Leader|Reachable)$/, '<manager>') : withoutSlots(part)))
       .join(' | ');
     const last = blocks.at(-1)!;
     const isTask = ofTask.test(cell[name] ?? '');

@@ -26,5 +26,8 @@ export interface Context {
   situation: Situation;
 }
 
+/** Removes the slots from the names of containers, because it is random which slots a node gets. */
+export const withoutSlots = (line: string): string => line.replace(/\.\d+(?=\.<id>)/g, '.<slot>');
+
 export const ordered = (lines: string[]): Block => ({ free: false, parts: [lines] });
 export const free = (parts: string[][]): Block => ({ free: true, parts });

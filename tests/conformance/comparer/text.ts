@@ -1,25 +1,31 @@
-import { free, ordered, type Answer, type Block, type Context } from './block.ts';
+import { free, ordered, withoutSlots, type Answer, type Block, type Context } from './block.ts';
 
 /** Progress lines, which `docker` repeats until all tasks run. Only the last state of each is compared. */
 const progress = /^(overall progress|job progress|active tasks|\d+\/\d+|<[^>]*id[^>]*>)(?=:)|^(verify: Waiting)/;
 const progressEnd = /^(verify: Service|job complete)/;
-/** Lines for each entry of a Go map or each record of a DNS answer, in a random order. */
+/** Commands that print the records of a DNS answer, or the volumes in a Go map, in a random order. */
+const unordered = /\b(nslookup|volume prune|system df -v)\b/;
+/** Lines for each entry of a Go map, in a random order. */
 const ofMap = /^(Creating|Updating|Removing) (service|network|secret|config)\b|^tmpfs on \/run\/secrets\b/;
 
 export function readText(text: string, context: Context): Answer {
   const lines = context
     .mask(text)
     .replace(/(?<=^ Runtimes: ).*/gm, (names) => names.split(' ').sort().join(' '))
+    .replace(/(?<= has active endpoints \().*(?=\))/g, (endpoints) => endpoints.split(', ').sort().join(', '))
     .split('\n')
     .map((line) => line.trimEnd().replace(/\t/g, ' ').replace(/ {2,}/g, '  '));
   const answer: Answer = { lines: [], blocks: [] };
   const isStack = /\bstack deploy\b/.test(context.command);
-  const isDns = /\bnslookup\b/.test(context.command);
+  const isUnordered = unordered.test(context.command);
+  const listsContainers = /\bdocker (ps|container ls)\b/.test(context.command);
   for (const waited of untilSteady(lines)) {
     answer.lines.push(...waited);
     const isState = (line: string): boolean => progress.test(line) || progressEnd.test(line);
     for (const line of waited.filter((line) => line !== '' && !isState(line)))
-      add(answer.blocks, isDns ? 'records' : (ofMap.exec(line)?.[0] ?? ''), [line]);
+      add(answer.blocks, isUnordered ? 'entries' : (ofMap.exec(line)?.[0] ?? ''), [
+        listsContainers ? withoutSlots(line) : line,
+      ]);
     const states = waited.filter((line) => isState(line) && !(context.interrupted && progress.test(line)));
     // The client waits for a stack's services in the order of a Go map.
     if (states.length > 0) add(answer.blocks, isStack ? 'waits' : '', states.sort());

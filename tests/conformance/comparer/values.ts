@@ -1,4 +1,4 @@
-import { adjectives, surnames } from '../../../src/emulator/engine/containers/names.ts';
+import { adjectives } from '../../../src/emulator/engine/containers/names.ts';
 import { maskInstallation } from './installation.ts';
 
 /*
@@ -8,10 +8,13 @@ import { maskInstallation } from './installation.ts';
 
 /** The name of a container or service that was created without one: `distracted_bassi`. */
 const randomName = '<random name>';
+/** Docker chooses from more adjectives and surnames than the emulator does. */
+const moreAdjectives =
+  'adoring affectionate agitated angry beautiful boring compassionate competent condescending confident';
 const oneOf = (words: string): string => `(?:${words.replaceAll(' ', '|')})`;
 
 const masks: [pattern: RegExp, kind: string][] = [
-  [new RegExp(String.raw`\b${oneOf(adjectives)}_${oneOf(surnames)}\b`, 'g'), randomName],
+  [new RegExp(String.raw`\b${oneOf(`${adjectives} ${moreAdjectives}`)}_[a-z]+\b`, 'g'), randomName],
   [/SWM(TKN|KEY)-1-[A-Za-z0-9+/=_-]+/g, '<$1>'],
   [/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g, '<certificate>'],
   [/\bMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE[\w+/]{86}==/g, '<public key>'],
@@ -20,7 +23,7 @@ const masks: [pattern: RegExp, kind: string][] = [
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<uuid>'],
   [/\b(?=[0-9a-z]*\d)(?=[0-9a-z]*[a-z])[0-9a-z]{25}\b/g, '<id>'],
   [/\b(?=[0-9a-z]*\d)(?=[0-9a-z]*[a-z])[0-9a-z]{12}\b/g, '<short id>'],
-  [/^[0-9a-z]{12}$/gm, '<short id>'],
+  [/^[0-9a-z]{12}(?=\||$)/gm, '<short id>'],
   [/(?<=\bgateway_)[0-9a-f]{12}\b/g, '<short id>'],
   [/(?<=in use by task )[0-9a-z]{25}/g, '<id>'], // `docker stack rm` prints its next message right after it
   [/(?<=\.\d+\.)[0-9a-z]+…/g, '<id>…'], // of a task, in an error that is cut short

@@ -171,7 +171,7 @@ describe('values', () => {
     ['IDs', `${id('x')}\n`, `${id('y')}\n`],
     ['join tokens', 'SWMTKN-1-abc-def\n', 'SWMTKN-1-ghi-jkl\n'],
     ['addresses of containers', 'inet 10.0.1.5/24\n', 'inet 10.0.1.9/24\n'],
-    ['names that Docker chose', 'distracted_bassi\n', 'nice_noether\n'],
+    ['names that Docker chose', 'beautiful_rosalind\n', 'nice_noether\n'],
     ['times of day', '2026-11-22T10:58:57.62Z\n', '2026-11-02T09:00:01.5Z\n'],
   ])('may have other %s', (_, a, b) => {
     expect(judge('echo', a, b)).toBe('exact');
@@ -301,6 +301,12 @@ describe('lists', () => {
     expect(judge('docker ps', real, containers(row(5, other!), row(5, one!), row(6, 'db')))).toBe('loose');
     expect(judge('docker ps', real, containers(row(6, other!), row(5, one!), row(6, 'db')))).toBe('wrong');
     expect(judge('docker ps', real, containers(row(6, 'db'), row(5, one!), row(5, other!)))).toBe('wrong');
+  });
+
+  it('may have other slots of a service on a node, but not another service', () => {
+    const only = (name: string): string => containers(`1a2b3c4d5e6f|5 seconds ago|${name}`);
+    expect(judge('docker ps', only(one!), only(other!))).toBe('loose');
+    expect(judge('docker ps', only(one!), only(other!.replace('web', 'api')))).toBe('wrong');
   });
 
   it('may have another leader, but only once a manager was stopped', () => {
