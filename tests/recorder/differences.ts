@@ -36,7 +36,7 @@ export function describeDifferences(differences: readonly Difference[], seeds: n
   return [
     ...section('Different with every seed', always),
     ...section('Different with some seeds', sometimes),
-    `Compared ${steps} steps with ${seeds} seeds: ${always.length} differ with every seed, ${sometimes.length} with some.`,
+    `Steps compared: ${steps}. Different with every seed: ${always.length}. Different with some seeds: ${sometimes.length}.`,
   ];
 }
 
@@ -44,6 +44,6 @@ export function describeDifferences(differences: readonly Difference[], seeds: n
 export const warningsAbout = (steps: readonly RecordedStep[]): string[] =>
   steps.flatMap(({ i, cmd = '', cut_short, met, value }) => {
     if (cut_short) return `Warning: step ${i} was cut short: ${cmd}`;
-    if (met === false) return `Warning: step ${i} waited in vain: ${cmd}`;
+    if (met === false) return `Warning: step ${i} timed out waiting for: ${cmd}`;
     return value === '' ? `Warning: step ${i} captured nothing: ${cmd}` : [];
   });

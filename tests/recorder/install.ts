@@ -53,6 +53,7 @@ export function install(folders: Folders): Promise<void> {
     addEngine(root, newer);
     const problem = engineProblem(root);
     if (problem !== undefined) throw new Error(`Debian ${engineSuite} no longer has a suitable engine. ${problem}`);
+    if (fs.readdirSync(folders.runs).length > 1) throw new Error('A recording is using the engine. Try again later.');
     if (fs.existsSync(folders.engine)) fs.renameSync(folders.engine, join(folder, 'previous'));
     fs.renameSync(root, folders.engine);
   });

@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { removeCgroups } from './cgroups.ts';
 import { defaultPath } from './image.ts';
+import { quote } from './lab/command.ts';
 import type { Job, JobResult, Task } from './lab/job.ts';
 import { firstChildOf, signalIfRunning } from './processes.ts';
 import { findClient } from './requirements.ts';
@@ -30,7 +31,7 @@ export interface SandboxOptions {
   uml: boolean;
 }
 
-/** Carries out a task in a lab of its own, and returns the folder in which the lab has worked and its result. */
+/** Carries out a task in a lab of its own, and returns when no process of that lab is left. */
 export async function runInSandbox(run: Run, { engine, images, task, uml }: SandboxOptions): Promise<JobResult> {
   run.signal.throwIfAborted();
   const folder = fs.mkdtempSync(join(run.folder, 'lab-'));
@@ -76,7 +77,6 @@ function programLayer(usr: string, uml: boolean): string {
 
 /** The command that boots User-mode Linux on the sandbox's files, read-only, and runs `argv` in it. */
 function inUml(argv: readonly string[], folder: string): string[] {
-  const quote = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
   const command = [join(labFolder, 'uml-init.sh'), folder, ...argv].map(quote).join(' ');
   const init = join(folder, 'init');
   fs.writeFileSync(init, `#!/bin/sh\nexec /bin/bash ${command}\n`, { mode: 0o755 });

@@ -135,7 +135,8 @@ function parseNodes(value: string): HostAddress[] {
 
 function parseNode(word: string): HostAddress {
   const standard = /^\d$/.test(word)
- ? numberedHosts[Number(word) - 1] : [...numberedHosts, builder].find(({ host }) => word === host);
+    ? numberedHosts[Number(word) - 1]
+    : [...numberedHosts, builder].find(({ host }) => word === host);
   if (standard) return standard;
   const [, host, addr, last] = /^([a-z][a-z0-9-]{0,62})=(192\.168\.99\.([1-9]\d*))$/.exec(word) ?? [];
   if (host && addr && Number(last) >= 2 && Number(last) <= 254) return { host, addr };
@@ -157,7 +158,9 @@ function parseAction(word: string, rest: string, nodes: readonly HostAddress[]):
     case '!':
       return parseDirective(...firstWord(rest), nodes);
     default:
-      throw new Mistake(`expected a line that starts with $, $tty, $int, $ttyint, ~, !, @, %file or #, found "${word}"`);
+      throw new Mistake(
+        `expected a line that starts with $, $tty, $int, $ttyint, ~, !, @, %file or #, found "${word}"`,
+      );
   }
 }
 

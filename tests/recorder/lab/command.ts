@@ -42,7 +42,11 @@ const drainTime = 100;
 export const quote = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 /** Runs a line of Bash in a session of its own. `enter` is a command that runs its arguments in a child process. */
-export async function runCommand(enter: readonly string[], line: string, options: CommandOptions): Promise<CommandResult> {
+export async function runCommand(
+  enter: readonly string[],
+  line: string,
+  options: CommandOptions,
+): Promise<CommandResult> {
   const { limit, interruptAfter, tty = false, input } = options;
   const [program = '', ...args] = [...enter, ...(tty ? onTerminal(line) : ['setsid', 'bash', '-c', line])];
   const start = performance.now();

@@ -30,6 +30,7 @@ export async function createTemplate(root: string, engine: string, hubCertificat
   for (const [name, target] of Object.entries(links)) fs.symlinkSync(target, join(root, name));
   for (const name of packagedFiles) fs.cpSync(join(engine, name), join(root, name), { recursive: true });
   fs.cpSync(join(import.meta.dirname, 'etc'), join(root, 'etc'), { recursive: true });
+  fs.copyFileSync('/etc/ld.so.cache', join(root, 'etc/ld.so.cache'));
   fs.writeFileSync(join(root, 'etc/resolv.conf'), `nameserver ${gateway}\n`);
   fs.writeFileSync(join(root, 'etc/ssl/certs/ca-certificates.crt'), hubCertificate);
 

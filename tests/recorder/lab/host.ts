@@ -58,7 +58,7 @@ export class Host {
       if (!isRunning(unshare) || performance.now() - start > patience * 1000)
         throw new Error(`${this.name} didn't boot. ${log}`);
       await sleep(50);
-      // boot.sh creates this file once the host's own root is in place, and systemd then creates the socket.
+      // boot.sh creates the file once the host's own root is in place, and systemd then creates the socket.
       const init = firstChildOf(unshare.pid);
       const has = (path: string): boolean => init !== undefined && existsSync(`/proc/${init}/root${path}`);
       if (has('/run/lab-host') && has('/run/systemd/private')) this.#power = { unshare, init: init! };
@@ -72,11 +72,10 @@ export class Host {
     const { unshare, init } = this.#power;
     this.#power = undefined;
     // The cable goes first. Otherwise the kernel would close the host's connections, and its peers would know at once.
-    await system('ip', 'link', 'set', this.#port, 'down');
+    await system('ip', 'link', 'delete', this.#port);
     const exited = isRunning(unshare) ? once(unshare, 'exit') : undefined;
-    const unplugged = system('ip', 'link', 'delete', this.#port).catch(() => undefined);
     signalIfRunning(init, 'SIGKILL');
-    await Promise.all([removeCgroups(this.#cgroups), exited, unplugged]);
+    await Promise.all([removeCgroups(this.#cgroups), exited]);
   }
 
   /** Stops the socket too, so that the next `docker` command doesn't start the engine again. */

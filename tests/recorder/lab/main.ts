@@ -20,7 +20,8 @@ process.exit(0);
 
 async function carryOut(job: Job): Promise<JobResult> {
   const { task } = job;
-  if ('scenario' in task) return { transcript: await perform(task.scenario, await Lab.start(job, task.scenario.nodes)) };
+  if ('scenario' in task)
+    return { transcript: await perform(task.scenario, await Lab.start(job, task.scenario.nodes)) };
 
   const lab = await Lab.start(job, [{ host: 'preload', addr: '192.168.99.2' }]);
   const host = lab.host('preload');

@@ -7,7 +7,10 @@ import { quote } from './command.ts';
 import type { Host } from './host.ts';
 import type { Faults } from './network.ts';
 
-export type ScenarioHost = Pick<Host, 'address' | 'run' | 'output' | 'powerOn' | 'powerOff' | 'startEngine' | 'stopEngine'>;
+export type ScenarioHost = Pick<
+  Host,
+  'address' | 'run' | 'output' | 'powerOn' | 'powerOff' | 'startEngine' | 'stopEngine'
+>;
 
 interface Hosts {
   faults: Pick<Faults, 'cut' | 'limitSize'>;
@@ -17,7 +20,7 @@ interface Hosts {
 type Outcome = Omit<RecordedStep, 'i' | 't' | 'host' | 'kind'>;
 
 /* In seconds. */
-const pollInterval = 0.2;
+const [shortestPause, longestPause] = [0.2, 3];
 const pollLimit = 20;
 const limitAfterInterrupt = 20;
 const settleAfterJoin = 1.5;
@@ -25,7 +28,9 @@ const settleAfterJoin = 1.5;
 /** Performs the steps of a scenario on running hosts, and returns what happened. */
 export async function perform(scenario: Scenario, hosts: Hosts): Promise<RecordedTranscript> {
   const { name, title, nodes, mesh, images } = scenario;
-  const versions = await hosts.host(nodes[0]!.host).output("docker version -f '{{.Client.Version}} {{.Server.Version}}'");
+  const versions = await hosts
+    .host(nodes[0]!.host)
+    .output("docker version -f '{{.Client.Version}} {{.Server.Version}}'");
   const [cli = '', engine = ''] = versions.split(' ').map((version) => version.split('+')[0]);
   const performer = new Performer(hosts, scenario.timeout);
   const steps: RecordedStep[] = [];
@@ -37,7 +42,16 @@ export async function perform(scenario: Scenario, hosts: Hosts): Promise<Recorde
     });
     steps.push({ i: steps.length, t, host: step.host, kind: step.kind === 'link' ? 'machine' : step.kind, ...outcome });
   }
-  return { scenario: name, title, engine, cli, ...(mesh && { mesh }), ...(images === 'real' && { images }), nodes, steps };
+  return {
+    scenario: name,
+    title,
+    engine,
+    cli,
+    ...(mesh && { mesh }),
+    ...(images === 'real' && { images }),
+    nodes,
+    steps,
+  };
 }
 
 class Performer {
@@ -113,7 +127,9 @@ class Performer {
     const leader = this.#hosts.host(first);
     await leader.output(`docker swarm init --advertise-addr ${leader.address}`);
     for (const name of others) {
-      const token = await leader.output(`docker swarm join-token -q ${name.includes('manager') ? 'manager' : 'worker'}`);
+      const token = await leader.output(
+        `docker swarm join-token -q ${name.includes('manager') ? 'manager' : 'worker'}`,
+      );
       await this.#hosts.host(name).output(`docker swarm join --token ${token} ${leader.address}:2377`);
     }
     await sleep(settleAfterJoin * 1000);
@@ -143,8 +159,10 @@ class Performer {
 async function poll(host: ScenarioHost, line: string, limit: number): Promise<boolean> {
   const start = performance.now();
   do {
-    if ((await host.run(line, { limit: pollLimit })).exit === 0) return true;
-    await sleep(pollInterval * 1000);
+    const { exit, took } = await host.run(line, { limit: pollLimit });
+    if (exit === 0) return true;
+    // Where starting a program is slow, polling must leave most of the processor to the swarm.
+    await sleep(Math.min(Math.max(shortestPause, 2 * took), longestPause) * 1000);
   } while (secondsSince(start) < limit);
   return false;
 }
