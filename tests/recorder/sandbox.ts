@@ -11,8 +11,8 @@ import { findClient } from './requirements.ts';
 import type { Run } from './run.ts';
 
 /*
- * Runs lab/main.ts as the first process of new namespaces. Its network has no link to the machine's, its mounts are
- * private, and the kernel kills everything in it when this process ends, even by SIGKILL.
+ * Runs lab/main.ts in new namespaces. Their network has no link to the machine's, their mounts are private, and the
+ * kernel kills everything in them when this process ends, even by SIGKILL.
  */
 
 const labFolder = join(import.meta.dirname, 'lab');
@@ -39,7 +39,9 @@ export async function runInSandbox(run: Run, { engine, images, task, uml }: Sand
   fs.writeFileSync(join(folder, 'job.json'), JSON.stringify(job));
   const layers = [programLayer(join(folder, 'usr'), uml), join(engine, 'usr'), '/usr'];
   const lab = [process.execPath, join(labFolder, 'main.ts'), folder];
-  const argv = [...isolation, 'sh', '-c', overlayUsr, layers.join(':'), ...(uml ? inUml(lab, folder) : lab)];
+  // Node doesn't reap orphans, and a host can't be switched off while one of its processes is a zombie.
+  const init = ['docker-init', '--', ...(uml ? inUml(lab, folder) : lab)];
+  const argv = [...isolation, 'sh', '-c', overlayUsr, layers.join(':'), ...init];
 
   const log = fs.openSync(join(folder, 'log'), 'w');
   const env = { PATH: defaultPath.slice('PATH='.length) };
@@ -81,6 +83,5 @@ function inUml(argv: readonly string[], folder: string): string[] {
   const init = join(folder, 'init');
   fs.writeFileSync(init, `#!/bin/sh\nexec /bin/bash ${command}\n`, { mode: 0o755 });
   const kernel = ['mem=8G', 'rootfstype=hostfs', 'rootflags=/', 'ro', `init=${init}`, `uml_dir=${folder}`];
-  // The kernel signals itself, which the first process of a namespace can't do, so it runs below a shell.
-  return ['sh', '-c', '"$@"; exit', 'sh', 'linux.uml', ...kernel, 'con=null', 'con0=null,fd:1', 'quiet'];
+  return ['linux.uml', ...kernel, 'con=null', 'con0=null,fd:1', 'quiet'];
 }
