@@ -152,7 +152,7 @@ export const faults: readonly Fault[] = [
     'true',
     '12',
   ),
-  fault('preferences spread over a label', 'swarm/scheduler/spread.ts', 'if (!label) return', 'return', '12'),
+  fault('preferences spread over a label', 'swarm/scheduler/spread.ts', 'if (!label)', 'if (true)', '12'),
   // Nodes
   fault('a node is down after 3 missed heartbeats', 'swarm/dispatcher/liveness.ts', 'GRACE = 3', 'GRACE = 12', '09'),
   fault(

@@ -1,18 +1,26 @@
 import { groupBy } from '../group.ts';
 
+/** A node, with the number of the service's tasks that it has. Filling the node raises that number. */
 interface Member {
-  /** How many tasks of the service it has, with those that it was just given. */
   readonly population: number;
 }
 
 const populationOf = (members: readonly Member[]): number =>
   members.reduce((sum, { population }) => sum + population, 0);
 
+/** Deals out tasks one by one, each to the group that has the fewest so far. Returns how many each group gets. */
+function deal(populations: readonly number[], tasks: number): number[] {
+  const totals = [...populations];
+  for (let dealt = 0; dealt < tasks; dealt++) totals[totals.indexOf(Math.min(...totals))]!++;
+  return totals.map((total, n) => total - populations[n]!);
+}
+
 /**
- * Divides tasks among nodes by placement preferences: evenly over the values of the first label, the tasks of each value
- * evenly over the values of the next. Returns how many tasks found room.
+ * Places tasks so that all values of the first label end up with the same number, as far as they have room. The tasks of
+ * each value are divided by the next label in the same way. Of equal values, the one with the earliest member goes first.
  *
- * @param fill gives tasks to nodes that have all labels in common, and returns how many found room there
+ * @param fill places up to so many tasks on members that no label tells apart, and returns how many it placed
+ * @returns how many tasks were placed
  */
 export function spread<M extends Member>(
   members: readonly M[],
@@ -20,24 +28,16 @@ export function spread<M extends Member>(
   tasks: number,
   fill: (members: readonly M[], tasks: number) => number,
 ): number {
-  const [label, ...others] = labels;
+  const [label, ...finer] = labels;
   if (!label) return fill(members, tasks);
-  // No label is a value, too.
-  const open = new Set(groupBy(members, label).values());
-  let left = tasks;
-  // What a full part could not take is divided anew among the others.
-  while (left > 0 && open.size > 0) {
-    const total = left + populationOf([...open].flat());
-    const even = Math.floor(total / open.size);
-    let odd = total % open.size;
-    for (const part of [...open]) {
-      const share = Math.min(left, even + Math.sign(odd) - populationOf(part));
-      if (share <= 0) continue;
-      const taken = spread(part, others, share, fill);
-      left -= taken;
-      if (taken < share) open.delete(part);
-      else odd = Math.max(0, odd - 1);
-    }
+  let open = [...groupBy(members, label).values()];
+  let placed = 0;
+  // A group that takes less than its share is full. What it leaves is dealt to the others.
+  while (placed < tasks && open.length > 0) {
+    const shares = deal(open.map(populationOf), tasks - placed);
+    const taken = open.map((group, n) => (shares[n] ? spread(group, finer, shares[n], fill) : 0));
+    placed += taken.reduce((sum, count) => sum + count, 0);
+    open = open.filter((_, n) => taken[n] === shares[n]);
   }
-  return tasks - left;
+  return placed;
 }
