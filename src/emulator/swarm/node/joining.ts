@@ -93,7 +93,8 @@ export function* enlist(caller: Caller, peer: Peer, options: Enlisting): Co<read
   }
 }
 
-function* serving(): Co<true> {
+/** Answers a health check. */
+export function* serving(): Co<true> {
   return true;
 }
 

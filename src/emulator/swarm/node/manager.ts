@@ -22,7 +22,7 @@ import type { Scope } from '../scope.ts';
 import type { Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { ManagerDisk } from './disk.ts';
-import { checkHealth } from './joining.ts';
+import { checkHealth, serving } from './joining.ts';
 import { manageRoles } from './roles.ts';
 
 /** How long the leader may need for a call that another manager forwards. */
@@ -96,6 +96,7 @@ export class Manager {
       (payload) =>
         this.#dispatcher ? method(payload) : this.#forward(name, payload);
     const answers = new Map<string, Method>([
+      ['health', serving],
       ['control', atLeader('control', (call: ControlCall) => this.#control.execute(call))],
       ['certificate', atLeader('certificate', (application: Application) => this.#certify(application))],
       ['certificate.status', atLeader('certificate.status', (nodeId: string) => this.#certificate(nodeId))],
@@ -117,7 +118,19 @@ export class Manager {
    */
   #receive(connection: Connection, message: Message): void {
     if (this.raft.expelled(message)) connection.send(REMOVED);
+    else if (message.type === 'vote') this.#o.scope.run(this.#hearCandidate(message));
     else this.raft.receive(message);
+  }
+
+  /**
+   * Ignores a candidate that this manager does not know as a member, or cannot reach. One that can send but not receive
+   * would otherwise disturb every election.
+   */
+  *#hearCandidate(message: Message): Co<void> {
+    const candidate = this.raft.members.get(message.from);
+    if (!candidate) return;
+    yield* checkHealth(this.#o.caller, candidate.addr);
+    this.raft.receive(message);
   }
 
   /** Handles an agent's session: the leader accepts it; any other manager forwards it to the leader, but only once. */
