@@ -10,6 +10,9 @@ import { Rollouts } from './rollouts.ts';
 import { Starts } from './starts.ts';
 import { isLost } from './task.ts';
 
+/** A change of a node never concerns a job: otherwise a global job would run on nodes that joined after it. */
+const isNoJob = ({ jobIteration }: Task): boolean => jobIteration === undefined;
+
 /** Keeps the tasks of every service as its spec wants them, until the leadership ends. */
 export function orchestrate(leader: Leader): void {
   const { store } = leader;
@@ -69,7 +72,7 @@ export function orchestrate(leader: Leader): void {
       }
     } else if (change.kind === 'node') {
       nodes(id);
-      if (isLost(change.after)) for (const task of store.tasksOn(id)) inspect(task);
+      if (isLost(change.after)) for (const task of store.tasksOn(id).filter(isNoJob)) inspect(task);
       if (!change.after) store.update((tx) => clear(tx, id));
     } else if (change.kind === 'task') {
       if (change.after) inspect(change.after);
