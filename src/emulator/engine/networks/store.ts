@@ -142,6 +142,10 @@ export class NetworkStore {
     for (const network of this.all) this.#balance(network);
   }
 
+  hasBalancerAddress(networkId: string): boolean {
+    return this.#balancers[networkId] !== undefined;
+  }
+
   #balance(network: NodeNetwork): void {
     const address = this.#balancers[network.id];
     if (!address || network.balancer?.address === address) return;

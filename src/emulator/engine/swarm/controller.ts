@@ -16,6 +16,9 @@ import { taskName } from './membership.ts';
 
 /** The time between leaving the load balancers and the stop signal, so that open connections can end. */
 const drain = 2 * second;
+/** How long a task waits for its node's addresses, and how often it looks for them. */
+const [attachmentTimeout, attachmentPoll] = [30 * second, second / 10];
+const noAttachment = 'node is missing network attachments, ip addresses may be exhausted';
 
 /** Creates the controller of a task. */
 export function* createController(daemon: Daemon, task: Task, dependencies: Dependencies): Co<Controller> {
@@ -54,6 +57,7 @@ class TaskController implements Controller {
     const daemon = this.#daemon;
     const { spec } = this.#task;
     if (this.#find()) return;
+    yield* this.#awaitAttachments();
     yield* this.#pull(spec.ContainerSpec ?? {});
     yield* daemon.mesh.settled();
     yield* work(daemon, 'create', 60, 120);
@@ -69,6 +73,18 @@ class TaskController implements Controller {
       this.#remember(container);
     } catch (error) {
       throw asControllerError(error);
+    }
+  }
+
+  /** The node needs an address of its own on each of the task's overlay networks, for its load balancer. */
+  *#awaitAttachments(): Co<void> {
+    const { clock, networks } = this.#daemon;
+    const deadline = clock.now + attachmentTimeout;
+    const isMissing = ({ network: { id, spec } }: Task['networks'][number]): boolean =>
+      (spec.Driver ?? 'overlay') === 'overlay' && !networks.hasBalancerAddress(id);
+    while (this.#task.networks.some(isMissing)) {
+      if (clock.now >= deadline) throw new ControllerError(noAttachment);
+      yield* sleep(clock, attachmentPoll);
     }
   }
 
@@ -95,7 +111,7 @@ class TaskController implements Controller {
     }
     for (const { network, addresses, aliases } of networks) {
       const address = addresses[0]?.split('/')[0];
-      if (!address) throw new ControllerError('node is missing network attachments, ip addresses may be exhausted');
+      if (!address) throw new ControllerError(noAttachment);
       const here = this.#daemon.networks.adopt(network);
       container.endpoints.set(here.name, planEndpoint(here, aliases, address));
     }
@@ -226,8 +242,7 @@ class AttachmentController implements Controller {
   get #place(): Attached {
     const [place] = this.#task.networks;
     const address = place?.addresses[0]?.split('/')[0];
-    if (!place || !address)
-      throw new ControllerError('node is missing network attachments, ip addresses may be exhausted');
+    if (!place || !address) throw new ControllerError(noAttachment);
     return { network: place.network, address };
   }
 

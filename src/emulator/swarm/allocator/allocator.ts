@@ -29,10 +29,11 @@ export function allocate(leader: Leader): void {
   const { store } = leader;
   const addresses = new Addresses();
   const ports = new Ports();
-  /** Nodes that may lack a load-balancer address, or have one that they no longer need. */
-  const unsettled = new Set<string>();
+  /** Nodes that may lack a load-balancer address, or have one that they no longer need, each with the networks that had none left for it. */
+  const unsettled = new Map<string, readonly string[]>();
+  const recheck = (nodeId: string): void => void unsettled.set(nodeId, unsettled.get(nodeId) ?? []);
   const unsettle = (): void => {
-    for (const { id } of store.all('node')) unsettled.add(id);
+    for (const { id } of store.all('node')) recheck(id);
   };
   const round = worklist(leader, (tx) => new Round(tx, addresses, ports).run(unsettled));
   for (const [kind, after] of store.snapshot()) addresses.follow({ kind, before: undefined, after } as StoreChange);
@@ -42,13 +43,13 @@ export function allocate(leader: Leader): void {
     if (change.kind === 'network' || change.kind === 'service') round('');
     else if (change.kind === 'node') {
       if (!change.after) unsettled.delete(change.before?.id ?? '');
-      else if (!change.before) unsettled.add(change.after.id);
+      else if (!change.before) recheck(change.after.id);
       if (!change.after || !change.before) round('');
     } else if (change.kind === 'task') {
       const { before: old, after } = change;
       const ended = old && after && terminal(old) !== terminal(after);
       if (old?.nodeId === after?.nodeId && old?.networks === after?.networks && !ended) return;
-      for (const id of [old?.nodeId, after?.nodeId]) if (id) unsettled.add(id);
+      for (const id of [old?.nodeId, after?.nodeId]) if (id) recheck(id);
       round('');
     }
   });
@@ -83,11 +84,15 @@ class Round {
     this.#ingress = [...this.#networks.values()].find((network) => network.spec.Ingress);
   }
 
-  /** @param unsettled the nodes to check; those that have all their addresses are removed from the set */
-  run(unsettled: Set<string>): void {
+  /** @param unsettled the nodes to check; those that have all their addresses are removed */
+  run(unsettled: Map<string, readonly string[]>): void {
     if (unsettled.size > 0)
-      for (const node of this.#tx.all('node'))
-        if (unsettled.has(node.id) && this.#node(node)) unsettled.delete(node.id);
+      for (const node of this.#tx.all('node')) {
+        const awaited = unsettled.get(node.id);
+        const missing = awaited ? this.#node(node, awaited) : [];
+        if (missing.length > 0) unsettled.set(node.id, missing);
+        else unsettled.delete(node.id);
+      }
     for (const service of this.#tx.all('service')) this.#service(service);
     for (const task of this.#tx.tasksIn('new')) this.#task(task);
   }
@@ -116,11 +121,15 @@ class Round {
   }
 
   /**
-   * Allocates a node's load-balancer addresses: on the ingress network, and on all networks of its tasks. Returns false
-   * if one is missing.
+   * Allocates a node's load-balancer addresses: on the ingress network, and on all networks of its tasks. Returns the
+   * networks on which one is missing.
+   *
+   * @param awaited the networks on which one was missing before. The node still gets the next free address there if its
+   *   tasks were rejected meanwhile, or their successors would take all addresses again.
    */
-  #node(node: Node): boolean {
+  #node(node: Node, awaited: readonly string[]): string[] {
     const needed = new Set(this.#ingress ? [this.#ingress.id] : []);
+    for (const id of awaited) if (this.#networks.has(id)) needed.add(id);
     for (const task of this.#tx.tasksOn(node.id))
       if (!terminal(task)) for (const { network } of task.networks) needed.add(network.id);
     const attachments: Record<string, string> = {};
@@ -130,7 +139,7 @@ class Round {
       if (address) attachments[id] = address;
     }
     if (!same(attachments, node.attachments)) this.#tx.update('node', { ...node, attachments });
-    return Object.keys(attachments).length === needed.size;
+    return [...needed].filter((id) => !(id in attachments));
   }
 
   #service(service: Service): void {
