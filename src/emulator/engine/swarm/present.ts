@@ -51,6 +51,10 @@ function presentAttachedNetwork(network: Network): Record<string, unknown> {
   const configs = ipam
     ? { Configs: [{ Subnet: ipam.subnet, ...(ipam.range ? { Range: ipam.range } : {}), Gateway: ipam.gateway }] }
     : {};
+  // The spec has only what was requested, although it shares a requested subnet's gateway with the allocated one.
+  const requested = spec.IPAM
+    ? { Driver: { Name: spec.IPAM.Driver || 'default' }, ...(spec.IPAM.Config?.length ? configs : {}) }
+    : spec.Ingress && { Driver: {} };
   return {
     ...presentMeta(network),
     Spec: {
@@ -65,7 +69,7 @@ function presentAttachedNetwork(network: Network): Record<string, unknown> {
       ...(spec.Internal ? { Internal: true } : {}),
       ...(spec.Attachable ? { Attachable: true } : {}),
       ...(spec.Ingress ? { Ingress: true } : {}),
-      IPAMOptions: spec.Ingress ? { Driver: {} } : { Driver: { Name: 'default' }, ...configs },
+      ...(requested && { IPAMOptions: requested }),
       Scope: 'swarm',
     },
     DriverState: {

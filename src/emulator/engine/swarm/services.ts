@@ -1,4 +1,4 @@
-import { ApiError, type ServiceMode, type ServiceSpec, type UpdateConfig } from '../../api/index.ts';
+import { ApiError, type EndpointSpec, type ServiceMode, type ServiceSpec, type UpdateConfig } from '../../api/index.ts';
 import { lazy, type Co } from '../../sim/index.ts';
 import type { Service } from '../../swarm/objects.ts';
 import { objectBody } from '../api/body.ts';
@@ -30,6 +30,12 @@ function completeMode(mode: ServiceMode): ServiceMode {
 
 /** Without an order, tasks are stopped first. */
 const completeUpdate = (config: UpdateConfig): UpdateConfig => ({ ...config, Order: config.Order || 'stop-first' });
+
+/** The swarm stores these fields as enumerations, so a missing one comes back as the first value. */
+function completeEndpoint({ Mode = 'vip', Ports }: EndpointSpec): EndpointSpec {
+  const ports = Ports?.map((port) => ({ Protocol: 'tcp', PublishMode: 'ingress', ...port }) as const);
+  return { Mode, ...(ports && { Ports: ports }) };
+}
 
 /** The spec with the user's credentials, with which nodes pull the image. */
 function pullingAs(auth: string | undefined, spec: ServiceSpec): ServiceSpec {
@@ -128,7 +134,7 @@ export function routes(daemon: Daemon): Route[] {
         Runtime: 'container',
       },
       Mode: completeMode(spec.Mode),
-      ...(spec.EndpointSpec ? { EndpointSpec: { ...spec.EndpointSpec, Mode: spec.EndpointSpec.Mode ?? 'vip' } } : {}),
+      ...(spec.EndpointSpec ? { EndpointSpec: completeEndpoint(spec.EndpointSpec) } : {}),
     };
   }
 
