@@ -2,6 +2,7 @@ import { minute, second, type Micros } from '../../../src/emulator/sim/index.ts'
 import type { Scenario } from './operations.ts';
 import { perform } from './perform.ts';
 import { differingStores, lostWrites, neverSettling, unsettled } from './settled.ts';
+import { isUpdating } from './stranded-updates.ts';
 import { World } from './world.ts';
 
 /** The longest virtual time that a swarm may take to settle after its faults have ended. */
@@ -48,13 +49,15 @@ function settle(world: World, findProblems: (world: World) => string[]): void {
   }
 }
 
-/** Waits while an update makes progress: that of a global service looks settled between two nodes. */
+/** Waits while an update makes progress, then checks that none is left without a reason. */
 function finishUpdates(world: World): void {
-  const isUpdating = (): boolean =>
-    world.ledger.services.some(({ updateStatus }) => /^(updating|rollback_started)$/.test(updateStatus?.state ?? ''));
-  const end: Micros = world.clock.now + SETTLE_LIMIT;
-  for (let commits = -1; commits !== world.ledger.commits && isUpdating() && world.clock.now < end; world.pass(minute))
-    ({ commits } = world.ledger);
+  const { ledger, clock } = world;
+  const end: Micros = clock.now + SETTLE_LIMIT;
+  for (let commits = -1; commits !== ledger.commits && ledger.services.some(isUpdating); world.pass(minute)) {
+    if (clock.now >= end) throw new Error('an update never ends');
+    ({ commits } = ledger);
+  }
+  settle(world, unsettled);
 }
 
 /**

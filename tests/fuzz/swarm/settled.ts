@@ -4,6 +4,7 @@ import { active, terminal, wanted } from '../../../src/emulator/swarm/states.ts'
 import { longRunning } from './engine.ts';
 import { meetsConstraints, hostPorts, isPlaced } from './invariants.ts';
 import { difference, type Ledger } from './ledger.ts';
+import { isUpdating } from './stranded-updates.ts';
 import type { Machine, World } from './world.ts';
 
 /* The state that a swarm must reach after its faults have ended. Each function returns a list of problems. */
@@ -88,7 +89,7 @@ function global(ledger: Ledger, service: Service): string[] {
   });
 }
 
-function longRunningService(ledger: Ledger, service: Service): string[] {
+function longRunningService({ ledger, strandedUpdates }: World, service: Service): string[] {
   const mode = modeOf(service.spec);
   const problems = mode === 'replicated' ? replicated(ledger, service) : global(ledger, service);
   const live = ledger.tasksOf(service.id).filter(wanted);
@@ -106,11 +107,8 @@ function longRunningService(ledger: Ledger, service: Service): string[] {
   const state = service.updateStatus?.state;
   // As in SwarmKit, the updater waits for a task that it created even if its node is gone (orchestrator/update updateTask).
   const waits = ledger.tasksOf(service.id).some((task) => !terminal(task) && task.status.state !== 'running');
-  // As in SwarmKit, the update of a global service keeps its state when there is no task to replace (orchestrator/global
-  // reconcileServices).
-  const looked = modeOf(service.spec) === 'replicated' && live.length > 0;
-  if (looked && !waits && (state === 'updating' || state === 'rollback_started'))
-    problems.push(`${service.spec.Name} stays ${state}`);
+  const mustEnd = mode === 'global' ? !strandedUpdates.has(service) : live.length > 0;
+  if (mustEnd && !waits && isUpdating(service)) problems.push(`${service.spec.Name} stays ${String(state)}`);
   // Only check this if there is a status: a second update clears the status of the first, which may then stop
   // unnoticed, as in SwarmKit.
   if (state?.endsWith('completed'))
@@ -164,7 +162,7 @@ export function unsettled(world: World): string[] {
   }
   for (const service of ledger.services)
     if (modeOf(service.spec).endsWith('-job')) problems.push(...job(ledger, service));
-    else if (isLongRunning(service)) problems.push(...longRunningService(ledger, service));
+    else if (isLongRunning(service)) problems.push(...longRunningService(world, service));
   for (const task of ledger.tasks)
     // On a node that is down a task stays until it is orphaned after 24 hours.
     if (!ledger.tables.service.has(task.serviceId) && ledger.tables.node.get(task.nodeId)?.status.state !== 'down')

@@ -14,6 +14,7 @@ import { clusterSpec, START } from '../../unit/emulator/swarm/cluster.ts';
 import { FuzzEngine } from './engine.ts';
 import { invariants } from './invariants.ts';
 import { StoreCopy, Ledger } from './ledger.ts';
+import { StrandedUpdates } from './stranded-updates.ts';
 import { ObservedPlug } from './tap.ts';
 
 export interface SwarmShape {
@@ -49,6 +50,7 @@ export class World {
   readonly fabric: Fabric;
   readonly machines: Machine[] = [];
   readonly ledger: Ledger;
+  readonly strandedUpdates = new StrandedUpdates();
   /** Managers that left without a demotion. The raft group still counts them as members. */
   readonly departedManagers = new Set<string>();
   /** The nodes that have ever been managers. */
@@ -74,6 +76,7 @@ export class World {
       this.clock.soon(() => {
         this.#checkScheduled = false;
         checkState(this.ledger);
+        this.strandedUpdates.observe(this.ledger);
       });
     });
     for (let i = 0; i < managers + workers + spares; i++) this.#machine(i + 1);
@@ -232,7 +235,8 @@ export class World {
   allowLeave({ member: { nodeId } }: Machine): boolean {
     const managers = this.ledger.nodes.filter(({ role, spec }) => role === 'manager' || spec.Role === 'manager');
     if (!managers.some(({ id }) => id === nodeId)) return true;
-    // Leaving takes as long as the machine's tasks need to stop.
+    // A manager that is still stopping its tasks does not count. If a second of three leaves meanwhile, a real swarm
+    // loses its quorum for good too (recording 66).
     const up = this.machines.filter(
       ({ powered, running, member }) =>
         powered && running && member.isManager && !this.departedManagers.has(member.nodeId),
@@ -240,7 +244,8 @@ export class World {
     const settled = managers.every(({ role, spec }) => role === spec.Role);
     if (!settled || up.length + this.departedManagers.size < managers.length || up.length - 1 <= managers.length / 2)
       return false;
-    // A manager that was cut off when another one joined has no address for it, so the two make no majority.
+    // A manager that was cut off when another one joined does not vote for it, so the two never elect a leader, not in a
+    // real swarm either (recording 67).
     if (!up.every(({ member }) => managers.every(({ id }) => member.managers.some((known) => known.nodeId === id))))
       return false;
     this.departedManagers.add(nodeId);
