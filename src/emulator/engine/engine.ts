@@ -16,7 +16,7 @@ import { onDemand } from './on-demand.ts';
 import { losePower, restartContainers } from './power.ts';
 import { routes } from './routes.ts';
 import type { Settings } from './settings.ts';
-import { createExecutor } from './swarm/executor.ts';
+import { createExecutor, dropIdleNetworks } from './swarm/executor.ts';
 import { DockerSocket } from './socket.ts';
 import { beginSwarm, joinSwarm } from './swarm/forming.ts';
 import { SwarmMembership } from './swarm/membership.ts';
@@ -73,6 +73,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
       () => daemon,
       () => store.follow(),
     ),
+    onRoleChange: () => follow(),
   });
   const daemon: Daemon = {
     host,
@@ -119,7 +120,8 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
       follow();
     },
     *joinSwarm(remote, token) {
-      yield* joinSwarm(daemon, { ...addresses, token, remoteAddresses: [remote], availability: 'active' });
+      const joining = { token, remoteAddresses: [remote], availability: 'active', isDetected: true } as const;
+      yield* joinSwarm(daemon, { ...addresses, ...joining });
       follow();
     },
     copySwarm: (copy) => copySwarm(daemon, copy),
@@ -208,12 +210,14 @@ class DockerService implements Service {
     const installed = listedVersion(host.root.files, 'docker-ce');
     this.#daemon.version = installed?.replace(/^5:|-.*/g, '') ?? engineVersion;
     this.#process();
+    this.#daemon.events.clear();
     yield* sleep(clock, durationOf(this.#daemon, 'daemon', 400, 600));
     this.active = true;
     this.since = clock.now;
     this.#folder.restore();
     restartContainers(this.#daemon);
     swarm.member.start();
+    if (swarm.member.state === 'locked') dropIdleNetworks(this.#daemon);
     yield* this.#settle();
     this.#store.follow();
   }

@@ -20,6 +20,11 @@ export class Events {
     return this.#past;
   }
 
+  /** The log is kept in memory only, so a daemon starts without any events. */
+  clear(): void {
+    this.#past = [];
+  }
+
   /** Adds the event that ends each `docker … prune`. */
   pruned(type: string, bytes: number): void {
     this.emit(type, 'prune', '', { reclaimed: String(bytes) });

@@ -24,6 +24,8 @@ export interface InitOptions {
 export interface JoinOptions {
   listenAddress: string;
   advertiseAddress: string;
+  /** The user gave no valid address to advertise. */
+  isDetected?: boolean;
   token: string;
   remoteAddresses: readonly string[];
   availability: 'active' | 'pause' | 'drain';

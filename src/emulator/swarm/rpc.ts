@@ -32,6 +32,16 @@ interface Hello {
 
 type Answer = { readonly value: unknown } | { readonly code: Code; readonly message: string };
 
+const isAnswer = (message: unknown): message is Answer =>
+  typeof message === 'object' && message !== null && ('value' in message || 'code' in message);
+
+/** The result of calling a port on which something other than a manager answers. */
+const NO_TLS: Answer = {
+  code: 'Unavailable',
+  message:
+    'connection error: desc = "transport: authentication handshake failed: tls: first record does not look like a TLS handshake"',
+};
+
 /** The default port of the swarm's managers. */
 export const swarmPort = 2377;
 
@@ -79,7 +89,7 @@ function* exchange(caller: Caller, address: string, call: string, payload: unkno
   const answer = yield* wait<Answer>((resume) => {
     connection.onMessage((message) => {
       connection.close();
-      resume.value(message as Answer);
+      resume.value(isAnswer(message) ? message : NO_TLS);
     });
     connection.onClose((fault) => resume.error(new SwarmError('Unavailable', fault ?? 'transport is closing')));
     return () => connection.close();

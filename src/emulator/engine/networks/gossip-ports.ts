@@ -14,7 +14,11 @@ const PATIENCE = 10 * second;
  */
 export function openGossip({ plug, clock }: Host): Cancel {
   const accept = (connection: Connection): void => {
-    connection.onMessage(() => connection.close());
+    connection.onMessage((message) => {
+      // A node that tries to join at this port gets an error that it cannot read.
+      if (typeof message === 'object' && message !== null && 'call' in message) connection.send({ refused: true });
+      connection.close();
+    });
     const cancel = clock.after(PATIENCE, () => connection.close());
     connection.onClose(cancel);
   };

@@ -1,6 +1,7 @@
 import { ApiError } from '../../api/index.ts';
 import type { Host } from '../../host/index.ts';
 import { parseIp } from '../../swarm/allocator/subnet.ts';
+import type { JoinOptions } from '../../swarm/member.ts';
 
 const listenProblem = 'listen address must be an IP address or network interface (with optional port number)';
 const advertiseProblem =
@@ -53,6 +54,23 @@ export function resolveAdvertise(host: Host, text: string | undefined, listen: s
       `could not choose an IP address to advertise since this system has multiple addresses on different interfaces (${first.address} on ${first.name} and ${second.address} on ${second.name})`,
     );
   return `${first.address}:${port}`;
+}
+
+/**
+ * The address that a joining node advertises. One that is missing or invalid is no error, because the manager can detect the
+ * address from the connection.
+ */
+export function resolveForJoin(
+  host: Host,
+  text: string | undefined,
+  listen: string,
+): Pick<JoinOptions, 'advertiseAddress' | 'isDetected'> {
+  try {
+    if (text) return { advertiseAddress: resolveAdvertise(host, text, listen) };
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+  }
+  return { advertiseAddress: listen.replace(/^0\.0\.0\.0/, host.address), isDetected: true };
 }
 
 /** Checks the address for data traffic. The emulator uses the advertised one for it. */

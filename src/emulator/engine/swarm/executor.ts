@@ -111,6 +111,12 @@ function taskLogs(daemon: Daemon, task: Task, query: LogQuery): Source<TaskLogLi
   return out;
 }
 
+/** A locked node has none of the swarm's networks, until the managers assign them again. */
+export function dropIdleNetworks({ networks }: Daemon): void {
+  for (const network of networks.all)
+    if (network.scope === 'swarm' && (network.spec.Ingress || network.endpoints.size === 0)) networks.delete(network);
+}
+
 /** Kills and removes all task containers, and removes the swarm's networks; docker_gwbridge stays. */
 function* leaveSwarm(daemon: Daemon): Co<void> {
   daemon.mesh.close();

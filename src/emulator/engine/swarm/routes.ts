@@ -9,7 +9,7 @@ import { versionOf } from '../api/parameters.ts';
 import { flag } from '../api/query.ts';
 import type { Answer, Call, Route } from '../api/call.ts';
 import { durationOf, type Daemon } from '../daemon.ts';
-import { checkDataPath, resolveAdvertise, resolveListen, resolveRemote } from './addresses.ts';
+import { checkDataPath, resolveAdvertise, resolveForJoin, resolveListen, resolveRemote } from './addresses.ts';
 import { beginSwarm, joinSwarm } from './forming.ts';
 import { presentSwarm } from './present.ts';
 import { isEmpty, shaped } from './shape.ts';
@@ -97,11 +97,11 @@ export function routes(daemon: Daemon): Route[] {
     if (token !== '' && !/^SWMTKN-[12]-[0-9a-z]{50}-[0-9a-z]{25}$/.test(token) && !/^SWMTKN-2-1-/.test(token))
       throw new ApiError(400, 'invalid join token');
     const listenAddress = resolveListen(daemon.host, body.ListenAddr);
-    const advertiseAddress = resolveAdvertise(daemon.host, body.AdvertiseAddr, listenAddress);
+    const advertised = resolveForJoin(daemon.host, body.AdvertiseAddr, listenAddress);
     checkDataPath(daemon.host, body.DataPathAddr);
     const joining = joinSwarm(daemon, {
       listenAddress,
-      advertiseAddress,
+      ...advertised,
       token,
       remoteAddresses: remotes.map((remote) => resolveRemote(daemon.host, remote)),
       availability: availability(body.Availability),
@@ -138,14 +138,13 @@ export function routes(daemon: Daemon): Route[] {
     const start = 'You are attempting to leave the swarm on a node that is participating as a manager. ';
     const tail =
       'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
-    const unknown = `${start}Doing so may lose the consensus of your cluster. ${tail}`;
-    if (!member.control) return unknown;
+    const general = start + tail;
     let nodes: readonly Node[];
     try {
-      nodes = yield* member.control.list('node');
+      nodes = yield* daemon.swarm.control().list('node');
     } catch (error) {
       // Without a quorum nobody can say how many there are.
-      if (error instanceof SwarmError) return unknown;
+      if (error instanceof SwarmError) return general;
       throw error;
     }
     const managers = nodes.filter((node) => node.managerStatus);
@@ -155,7 +154,7 @@ export function routes(daemon: Daemon): Route[] {
     const unreachable = managers.length - reachable;
     if (reachable - 2 <= unreachable)
       return `${start}Removing this node leaves ${reachable - 1} managers out of ${managers.length}. Without a Raft quorum your swarm will be inaccessible. ${tail}`;
-    return unknown;
+    return general;
   }
 
   function* cluster(): Co<Cluster> {

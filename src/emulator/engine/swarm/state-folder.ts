@@ -1,5 +1,5 @@
 import type { Backup } from '../../swarm/index.ts';
-import { nodeCertificate } from '../../swarm/ca/node-certificate.ts';
+import { nodeCertificate, nodeKey } from '../../swarm/ca/node-certificate.ts';
 import type { Daemon } from '../daemon.ts';
 
 /*
@@ -14,6 +14,25 @@ const folder = '/var/lib/docker/swarm';
 const state = `${folder}/worker/tasks.db`;
 /** Follows the key while the daemon runs. */
 const open = ' open';
+const raft = `${folder}/raft`;
+const wal = `${raft}/wal-v3-encrypted`;
+
+/** What the daemon remembers of the request that made it a node. */
+function dockerState(hostAddress: string, { origin }: Backup): string {
+  const joined = origin && 'remoteAddresses' in origin ? origin : undefined;
+  const created = origin && 'subnetSize' in origin ? origin : undefined;
+  return JSON.stringify({
+    LocalAddr: joined ? '' : hostAddress,
+    RemoteAddr: joined?.remoteAddresses[0] ?? '',
+    ListenAddr: origin?.listenAddress,
+    AdvertiseAddr: joined?.isDetected ? '' : origin?.advertiseAddress,
+    DataPathAddr: '',
+    DefaultAddressPool: created?.defaultAddressPool ?? null,
+    SubnetSize: created?.subnetSize ?? 0,
+    DataPathPort: created?.dataPathPort ?? 0,
+    JoinInProgress: false,
+  });
+}
 
 export class StateFolder {
   readonly #daemon: Daemon;
@@ -32,44 +51,51 @@ export class StateFolder {
       if (this.#own !== undefined && files.exists(folder))
         for (const name of files.list(folder)) files.remove(`${folder}/${name}`, { recursive: true });
       this.#own = undefined;
-    } else this.#own ??= this.#write();
+    } else {
+      this.#own ??= this.#write();
+      if (member.state === 'active') this.#followRole();
+    }
+  }
+
+  /** Only a manager has a raft log. */
+  #followRole(): void {
+    const { host, swarm } = this.#daemon;
+    const { files } = host.root;
+    if (swarm.member.isManager === files.exists(raft)) return;
+    if (!swarm.member.isManager) files.remove(raft, { recursive: true });
+    else if (!host.diskFull) {
+      for (const name of [raft, `${raft}/snap-v3-encrypted`, wal]) {
+        files.mkdir(name, { parents: true });
+        files.chmod(name, 0o700);
+      }
+      files.writeGenerated(`${wal}/0000000000000000-0000000000000000.wal`, () => '', 0o600);
+    }
   }
 
   #write(): number {
     const { host, registry, swarm } = this.#daemon;
     const { files } = host.root;
     const { member } = swarm;
-    const make = (name: string, content: () => string): void =>
-      files.writeGenerated(`${folder}/${name}`, content, 0o600);
-    make('certificates/swarm-root-ca.crt', () => member.backup()?.tls.TrustRoot ?? '');
-    make('certificates/swarm-node.crt', () => {
-      const backup = member.backup();
-      return backup ? nodeCertificate(backup) : '';
-    });
-    make('docker-state.json', () =>
-      JSON.stringify({
-        LocalAddr: host.address,
-        RemoteAddr: '',
-        ListenAddr: '0.0.0.0:2377',
-        AdvertiseAddr: `${member.address}:2377`,
-        DataPathAddr: '',
-        DefaultAddressPool: null,
-        SubnetSize: 0,
-        DataPathPort: 0,
-        JoinInProgress: false,
-      }),
+    const make = (name: string, mode: number, content: (backup: Backup) => string): void => {
+      const text = (): string => {
+        const backup = member.backup();
+        return backup ? content(backup) : '';
+      };
+      files.writeGenerated(`${folder}/${name}`, text, mode);
+    };
+    make('certificates/swarm-root-ca.crt', 0o644, ({ tls }) => tls.TrustRoot);
+    make('certificates/swarm-node.crt', 0o644, nodeCertificate);
+    make('certificates/swarm-node.key', 0o600, nodeKey);
+    make('docker-state.json', 0o600, (backup) => dockerState(host.address, backup));
+    make('state.json', 0o600, () =>
+      JSON.stringify(member.managers.map(({ nodeId, addr }) => ({ node_id: nodeId, addr }))),
     );
-    make('state.json', () => JSON.stringify(member.managers.map(({ nodeId, addr }) => ({ node_id: nodeId, addr }))));
-    make('worker/tasks.db', () => {
-      const backup = member.backup();
-      if (!backup) return '';
+    make('worker/tasks.db', 0o644, (backup) => {
       const key = `${backup.identity.nodeId} ${String(backup.manager?.log.applied ?? this.#daemon.clock.now)}`;
       if (!registry.swarms.has(key)) registry.swarms.set(key, backup);
       return host.services.get('docker')?.active ? `${key}${open}` : key;
     });
-    if (member.isManager)
-      for (const name of ['snap-v3-encrypted', 'wal-v3-encrypted'])
-        files.mkdir(`${folder}/raft/${name}`, { parents: true });
+    if (member.isManager) this.#followRole();
     return files.stat(state).inode;
   }
 

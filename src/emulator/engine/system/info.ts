@@ -6,6 +6,7 @@ import { apiOf, minApiVersion, type Daemon } from '../daemon.ts';
 import { registryConfig } from '../images/remote/insecure.ts';
 import { listed, type Settings } from '../settings.ts';
 import { plugins } from '../swarm/executor.ts';
+import { texts } from '../swarm/membership.ts';
 import { presentCluster } from '../swarm/present.ts';
 
 const containerd = { Version: '1.7.27', GitCommit: '05044ec0a9a75232cad458027ca83437aae3f4da' };
@@ -123,7 +124,7 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
       NodeAddr: member.state === 'inactive' ? '' : member.address,
       LocalNodeState: member.state,
       ControlAvailable: member.control !== undefined,
-      Error: member.error,
+      Error: member.state === 'locked' ? texts.locked : member.error,
       RemoteManagers: managers.length > 0 ? managers : null,
       ...(yield* infoCluster(daemon)),
     },

@@ -1,6 +1,7 @@
 import { Chance } from '../../sim/index.ts';
 import type { Backup } from '../node/disk.ts';
 import { BACKDATED, KEY, NAME, pem, SIGNATURE, validity } from './root.ts';
+import { base64 } from './tokens.ts';
 
 /** A value of ASN.1 with its tag and length before it, in hexadecimal digits. */
 function der(tag: string, ...parts: readonly string[]): string {
@@ -34,4 +35,15 @@ export function nodeCertificate({ identity, role, issued, expiry }: Backup): str
     der('30', der('02', `5${random(32).slice(1)}`), der('02', `5${random(32).slice(1)}`)),
   );
   return pem(der('30', body, SIGNATURE, signature));
+}
+
+/** A node's private key as a file, with random content. A manager keeps the key of its raft log in the headers. */
+export function nodeKey({ identity, role, issued }: Backup): string {
+  const chance = new Chance(`${identity.nodeId} ${issued}`);
+  const random = (bytes: number): string => chance.hex('key', role, 2 * bytes);
+  const raftKey = role === 'manager' ? [`raft-dek: ${base64(`1220${random(32)}`)}`] : [];
+  // PKCS #8 for the curve P-256.
+  const key = `308187020100301306072a8648ce3d020106082a8648ce3d030107046d306b0201010420${random(32)}a14403420004${random(64)}`;
+  const lines = ['kek-version: 0', ...raftKey, '', ...(base64(key).match(/.{1,64}/g) ?? [])];
+  return `-----BEGIN PRIVATE KEY-----\n${lines.join('\n')}\n-----END PRIVATE KEY-----\n`;
 }

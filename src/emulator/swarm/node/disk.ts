@@ -14,6 +14,11 @@ export interface ManagerDisk {
   readonly store: Store;
 }
 
+type Origin = { readonly listenAddress: string; readonly advertiseAddress: string } & (
+  | { readonly remoteAddresses: readonly string[]; readonly isDetected?: boolean }
+  | { readonly defaultAddressPool: readonly string[]; readonly subnetSize: number; readonly dataPathPort: number }
+);
+
 /** A node's state on disk (/var/lib/docker/swarm). It is kept when the daemon restarts or the machine loses power. */
 export interface NodeDisk {
   readonly identity: Identity;
@@ -29,6 +34,8 @@ export interface NodeDisk {
   readonly address: string;
   /** The port on which the node listens while it is a manager. */
   readonly port: number;
+  /** The request with which the node created or joined the swarm. */
+  readonly origin?: Origin;
   /** The last known managers. */
   managers: readonly Peer[];
   /** Undefined on a worker, and until a manager has joined the raft group. */

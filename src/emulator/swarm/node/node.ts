@@ -52,6 +52,8 @@ export interface MemberOptions {
   readonly chance: Chance;
   readonly plug: Plug;
   readonly executor: Executor;
+  /** Called when a promoted node has caught up with the cluster's state, and when a manager has become a worker. */
+  readonly onRoleChange?: () => void;
 }
 
 /** This machine's part in a swarm. */
@@ -156,13 +158,13 @@ class SwarmNode implements Member {
       const since = old.manager.members.get(nodeId)?.since ?? FIRST;
       old.manager.members.clear();
       old.manager.members.set(nodeId, { id: nodeId, addr: address, since });
-      this.#disk = { ...old, address, port: listen };
+      this.#disk = { ...old, address, port: listen, origin: options };
       yield* sleep(clock, KEYS.init);
       this.#run();
     } else {
       const identity = { nodeId: chance.id('node', hostname), clusterId: chance.id('cluster', hostname) };
       const self: Voter = { id: identity.nodeId, addr: address, since: FIRST };
-      this.#disk = this.#blank(identity, 'manager', address, listen, [self]);
+      this.#disk = { ...this.#blank(identity, 'manager', address, listen, [self]), origin: options };
       yield* sleep(clock, KEYS.init);
       const rootCa = createRootCa(chance, clock.now);
       this.#disk.tls = tlsInfo(rootCa, rootCa);
@@ -196,7 +198,7 @@ class SwarmNode implements Member {
       const disk = this.#blank({ nodeId, clusterId }, role, address, portOf(options.listenAddress), undefined);
       this.#disk = disk;
       disk.managers = admission.managers;
-      Object.assign(disk, { tls, expiry });
+      Object.assign(disk, { tls, expiry, origin: options });
       if (role === 'manager') yield* this.#joinGroup(disk);
       if (this.#attempt !== attempt) return fail('Unknown', 'context canceled');
       this.#run();
@@ -482,6 +484,10 @@ class SwarmNode implements Member {
   *#promote(disk: NodeDisk, scope: Scope): Co<void> {
     yield* this.#enlist(disk, scope, true);
     this.#manage();
+    const { clusterId } = disk.identity;
+    const store = disk.manager?.store;
+    const caughtUp = store?.until([clusterId], () => store.get('cluster', clusterId) !== undefined);
+    if (caughtUp) this.#manager?.scope.run(caughtUp, () => this.#o.onRoleChange?.());
   }
 
   /**
@@ -516,6 +522,7 @@ class SwarmNode implements Member {
     this.#manager?.scope.end();
     this.#manager = undefined;
     if (this.#disk) this.#disk.manager = undefined;
+    this.#o.onRoleChange?.();
   }
 
   /** Ends all parts of the node. */
