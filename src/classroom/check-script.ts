@@ -1,3 +1,4 @@
+import { isOfOtherVersion } from '../lab/header.ts';
 import type { Input, LabPort, View } from '../lab/index.ts';
 import { apply } from '../lab/patch.ts';
 import type { Lesson } from '../lessons/schema.ts';
@@ -13,7 +14,7 @@ export interface CheckedScript {
   readonly step?: string;
   readonly unmet?: { readonly name: string; readonly text: Text };
   readonly view: View;
-  /** Replaying the script led to another state than the one recorded. */
+  /** The replay led to another state than the one recorded, or may have, because the emulator's rules have changed. */
   readonly diverged: boolean;
 }
 
@@ -33,7 +34,7 @@ export function checkScript(lesson: Lesson, { script, until }: SharedLab, port: 
   let step: string | undefined;
   /** Whether the learner has done anything since the step began. */
   let isOwn = false;
-  let diverged = false;
+  let diverged = isOfOtherVersion(script.header);
   const solved = new Set<string>();
 
   const look = (now: View): void => {

@@ -1,4 +1,5 @@
 import { computed, signal } from '@preact/signals-core';
+import { isOfOtherVersion } from '../lab/header.ts';
 import type { FromLab, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/valid.ts';
 import type { Walkthrough } from '../lessons/walkthrough.ts';
@@ -63,7 +64,7 @@ export class LabController {
   );
   /** The lab's time and its actual rate, as the emulator last reported them. */
   readonly clock = signal<{ now: Micros; rate: number } | undefined>(undefined);
-  /** The replay has led to another state, because another version of the emulator recorded the script. */
+  /** The replay may have led to another state, because another version of the emulator recorded the script. */
   readonly hasDiverged = signal(false);
   /** Code that a command needs could not be fetched. */
   readonly isCodeMissing = signal(false);
@@ -307,7 +308,7 @@ export class LabController {
     this.time.setFastForwarding(false);
     this.#run = new LabRun(this.header, origin, (toLab) => this.#transport.post(toLab), recording);
     this.clock.value = undefined;
-    this.hasDiverged.value = false;
+    this.hasDiverged.value = recording !== undefined && isOfOtherVersion(recording.header);
     this.#retry = () => this.#transport.start(message());
     this.#retry();
     return this.#run;

@@ -5,9 +5,13 @@ import type { LabHeader, Topology } from './port.ts';
  */
 
 /**
- * Scripts of another version are replayed too. Their digests of the view show whether the lab reaches the same states.
+ * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still
+ * replayed, with a notice.
  */
-export const emulatorVersion = '0.1.0';
+export const emulatorVersion = '0.2.0';
+
+/** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
+export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => emulator !== emulatorVersion;
 
 /** The start time of a lab whose maker sets none. */
 const firstInstant = parseRfc3339('2026-11-02T09:00:00Z') ?? 0;

@@ -1,9 +1,15 @@
 import { afterAll, expect, it } from 'vitest';
+import { LabStore } from '../../src/client/storage/lab-store.ts';
+import { MemoryBackend } from '../../src/client/storage/memory.ts';
+import { ProgressStore } from '../../src/client/storage/progress-store.ts';
+import type { SavedLab } from '../../src/client/storage/saved-lab.ts';
 import { asLesson } from '../../src/lessons/challenge.ts';
-import type { Lesson } from '../../src/lessons/index.ts';
+import { newProgress, type Lesson } from '../../src/lessons/index.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { challenges } from './challenges.ts';
 import { lessons } from './lessons.ts';
+/** The whole lesson, solved when a stopped leader still handed over. */
+import savedUpgrades from './upgrades-saved-by-0.1.0.json' with { type: 'json' };
 
 /* Learners who return to a lesson find the lab as they left it: at any step, after each kind of action. */
 
@@ -39,9 +45,27 @@ async function comesBack(page: Page): Promise<Page> {
   again.lab.time.setPaused(true);
   await again.reaches(step);
   expect(seen(again)).toEqual(before);
+  expect(again.lab.hasDiverged.value).toBe(false);
   again.lab.time.setPaused(false);
   return again;
 }
+
+it('opens a short lab that older rules recorded, says so, and keeps its solved steps', async () => {
+  const lesson = all.find(({ id }) => id === 'upgrades')!;
+  const saved = { ...(savedUpgrades as SavedLab), saved: 1 };
+  expect(saved.lines.some(({ digest }) => digest)).toBe(false);
+  const store = new LabStore(new MemoryBackend());
+  await store.write({ name: lesson.id, as: 'current', lab: saved });
+  const steps = Object.fromEntries(lesson.steps.map(({ id }) => [id, 'solved'] as const));
+  new ProgressStore(store.values).write({ ...newProgress(lesson.id), steps }, true);
+
+  const page = new Page(lesson, undefined, store);
+  await page.reaches('on-your-own');
+  expect(page.printed()).toContain('sh upgrade.sh swarm-worker1');
+  expect(page.lab.hasDiverged.value).toBe(true);
+  expect(page.runner.rebuild.value).toBeUndefined();
+  expect(lesson.steps.filter(({ id }) => !page.runner.progress.isSolved(id))).toEqual([]);
+});
 
 /** Actions before the page is left, each with a command whose effect must be restored. */
 const ways = {

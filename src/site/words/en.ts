@@ -233,6 +233,8 @@ export const en = {
   backToMine: 'Back to my cluster',
   pastLimits:
     'This lab has grown too long to be saved. What you did until now is kept; what you do from now on is lost when you leave.',
+  savedByOtherVersion:
+    'Swarmbox has been updated since you saved this lab, so the cluster may differ from how you left it. Your progress is kept.',
   diverged: 'The emulator is newer than your saved lab: some things may differ.',
   actions: {
     'file.write': 'saved a file on {host}',

@@ -41,6 +41,12 @@ test('finds the steps that the learner solved, and what is missing in the presen
   expect(checked.unmet?.text.en).toMatch(/\.$/);
 });
 
+test('says that a short script of another emulator version may have been replayed differently', async () => {
+  const { script, until } = shared(await open(modes));
+  const older = { ...script, header: { ...script.header, emulator: '0.1.0' } };
+  expect((await checkScript(modes, { script: older, until }, openPort())).diverged).toBe(true);
+});
+
 test('does not count what the page solved for a learner who skipped a step', async () => {
   const lab = await open(jobs);
   const [first, second] = jobs.steps as [Step, Step];
