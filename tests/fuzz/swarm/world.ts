@@ -235,7 +235,7 @@ export class World {
   allowLeave({ member: { nodeId } }: Machine): boolean {
     const managers = this.ledger.nodes.filter(({ role, spec }) => role === 'manager' || spec.Role === 'manager');
     if (!managers.some(({ id }) => id === nodeId)) return true;
-    // A manager that is still stopping its tasks does not count. If a second of three leaves meanwhile, a real swarm
+    // A manager that is still leaving does not count. If a second of three leaves meanwhile, a real swarm
     // loses its quorum for good too (recording 66).
     const up = this.machines.filter(
       ({ powered, running, member }) =>

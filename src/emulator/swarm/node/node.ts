@@ -220,8 +220,8 @@ class SwarmNode implements Member {
     }
   }
 
+  /** The tasks get no grace period: the executor kills them. */
   *leave(): Co<void> {
-    yield* this.finish();
     this.#halt();
     this.#forget();
     yield* this.#o.executor.leave();
