@@ -140,6 +140,8 @@ export class Container {
   restartDelay: Micros = 0;
   /** Whether a user stopped the container, so that the restart policy does not apply. */
   manuallyStopped = false;
+  /** Whether a request to stop the container is waiting for it to end. */
+  stopping = false;
   health: HealthState | undefined;
   /** The endpoints by network name, in the order of the interfaces. */
   readonly endpoints = new Map<string, Endpoint>();

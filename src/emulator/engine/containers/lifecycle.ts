@@ -238,6 +238,7 @@ export function ended(daemon: Daemon, container: Container, exitCode: number): v
   container.output.emit(undefined);
   disconnectAll(daemon, container);
   reportMounts(daemon, container, false);
+  if (container.stopping) daemon.events.emit('container', 'stop', container.id, container.attributes());
   daemon.events.emit(
     'container',
     'die',
@@ -318,10 +319,14 @@ export function* stopContainer(
   const signal = parseSignal(options.signal || container.config.StopSignal || 'SIGTERM');
   const grace = options.timeout ?? container.config.StopTimeout ?? defaultGrace;
   yield* work(daemon, 'stop', 25, 60);
-  killContainer(daemon, container, signal);
-  if (!(yield* endsWithin(daemon, container, grace < 0 ? Infinity : grace * second)))
-    yield* killAndWait(daemon, container);
-  daemon.events.emit('container', 'stop', container.id, container.attributes());
+  container.stopping = true;
+  try {
+    killContainer(daemon, container, signal);
+    if (!(yield* endsWithin(daemon, container, grace < 0 ? Infinity : grace * second)))
+      yield* killAndWait(daemon, container);
+  } finally {
+    container.stopping = false;
+  }
 }
 
 export function pause(daemon: Daemon, container: Container): void {
