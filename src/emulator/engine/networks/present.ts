@@ -3,6 +3,7 @@ import type { Peer, Station } from '../../net/index.ts';
 import { rfc3339 } from '../../sim/index.ts';
 import { formatIp, formatSubnet, parseSubnet } from '../../swarm/allocator/subnet.ts';
 import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
+import { sortedMap } from '../api/body.ts';
 import type { Daemon } from '../daemon.ts';
 import { macOf } from './ip.ts';
 import type { NodeNetwork } from './network.ts';
@@ -14,6 +15,9 @@ const furtherSubnets = ({ IPAM }: NetworkCreate): IpamConfig[] =>
     ...(IPRange ? { IPRange } : {}),
     Gateway: Gateway || formatIp((parseSubnet(Subnet)?.base ?? 0) + 1),
   }));
+
+const overlayOptions = (vxlanId: number, { Options }: NetworkCreate): Record<string, string> =>
+  sortedMap({ 'com.docker.network.driver.overlay.vxlanid_list': String(vxlanId), ...Options });
 
 /** A network of this host in the API's format, with the endpoints on this host. */
 export function presentLocal(network: NodeNetwork, peers: readonly Peer[]): Network {
@@ -27,7 +31,7 @@ export function presentLocal(network: NodeNetwork, peers: readonly Peer[]): Netw
   // For objects from the swarm's store, an empty map is shown as null.
   const ipamOptions = swarm && Object.keys(given ?? {}).length === 0 ? null : given;
   const options = swarm
-    ? { 'com.docker.network.driver.overlay.vxlanid_list': String(swarm.vxlanId), ...spec.Options }
+    ? overlayOptions(swarm.vxlanId, spec)
     : network.options;
   return {
     ...shape(network, spec),
@@ -56,7 +60,7 @@ export function presentRemote(network: SwarmNetwork): Network {
         ...furtherSubnets(spec),
       ],
     },
-    Options: { 'com.docker.network.driver.overlay.vxlanid_list': String(network.vxlanId), ...spec.Options },
+    Options: overlayOptions(network.vxlanId, spec),
   };
   return {
     ...shape({ id: network.id, name: spec.Name, scope: 'swarm', driver: '' }, spec),
