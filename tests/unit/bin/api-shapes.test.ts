@@ -4,17 +4,8 @@ import { ServedLab } from './served.ts';
 
 /*
  * The fields that dashboards read (the visualizer of dockersamples, Portainer), with their types. They were recorded
- * from Engine 20.10. Fields that 28 has added or changed are listed here (api/types of moby 28.2.2).
+ * from Engine 28.5.2 with API 1.50, after the same commands as here.
  */
-const since20: Readonly<Record<string, readonly string[]>> = {
-  '/tasks': ['[].Volumes null'],
-  '/networks': ['[].EnableIPv4 boolean', '[].IPAM.Config array|null'],
-  '/containers/json?all=1': [
-    '[].NetworkSettings.Networks.*.GwPriority number',
-    '[].NetworkSettings.Networks.*.DNSNames array|null',
-    '[].NetworkSettings.Networks.*.DNSNames[] string',
-  ],
-};
 
 /** Objects whose keys users choose. */
 const free = /\.(Labels|Options|DriverOpts|Containers)$/;
@@ -61,13 +52,9 @@ describe('the API that dashboards read', () => {
   afterAll(() => served.close());
 
   it.each(Object.entries(recorded))('GET %s', async (path, fields) => {
-    const newer = since20[path] ?? [];
-    const nameOf = (field: string): string => field.replace(/ \S+$/, '');
-    const changed = newer.map(nameOf);
-    const expected = [...fields.filter((field) => !changed.includes(nameOf(field))), ...newer];
     const found = [...fieldsOf(await api(path))].map(
       ([name, types]) => `${name || '.'} ${[...types].sort().join('|')}`,
     );
-    expect(found.sort()).toEqual(expected.sort());
+    expect(found.sort()).toEqual(fields.toSorted());
   });
 });

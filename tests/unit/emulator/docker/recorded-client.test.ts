@@ -6,9 +6,9 @@ import { FakeEngine, status } from './fake-engine.ts';
 
 /*
  * Runs our client with the same command lines, time and engine answers (recorded-answers.json) with which the real
- * client 28.2.2 printed recorded-client.json.
+ * client 28.2.2 printed recorded-client.json. The answers are those of Engine 28.5.2.
  */
-const asked = parseRfc3339('2026-11-24T13:58:43Z') as number;
+const asked = parseRfc3339('2026-12-26T04:00:18Z') as number;
 
 interface ListedObject {
   ID?: string;
