@@ -21,7 +21,6 @@ export interface ArchiveEntry {
 
 const block = 512;
 const types = { file: '0', symlink: '2', directory: '5' } as const;
-const typeBits = { file: 0o100_000, symlink: 0o120_000, directory: 0o040_000 } as const;
 
 const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0');
 const padding = (size: number): string => '\0'.repeat((block - (size % block)) % block);
@@ -45,7 +44,7 @@ function header(entry: ArchiveEntry, size: number): string {
   const [name, prefix] = splitName(entry.name + (entry.kind === 'directory' ? '/' : ''));
   const lead =
     field(name, 100) +
-    `${octal(typeBits[entry.kind] | entry.mode, 7)}\0${octal(entry.uid, 7)}\0${octal(entry.gid, 7)}\0` +
+    `${octal(entry.mode, 7)}\0${octal(entry.uid, 7)}\0${octal(entry.gid, 7)}\0` +
     `${octal(size, 11)}\0${octal(entry.mtime, 11)}\0`;
   const tail =
     types[entry.kind] +
