@@ -218,7 +218,7 @@ function checkRename(container: Container, name: string): void {
   if (endpoint)
     throw new ApiError(
       500,
-      `Could not add service state for endpoint ${name} to cluster on rename: cannot create entry in table endpoint_table with network id ${endpoint.networkId} and key ${endpoint.id}, already exists`,
+      `could not add service state for endpoint ${name} to cluster on UpdateDNSNames: cannot create entry in table endpoint_table with network id ${endpoint.networkId} and key ${endpoint.id}, already exists`,
     );
 }
 
