@@ -10,7 +10,7 @@ import { parseRfc3339, second, type Co } from '../../src/emulator/sim/index.ts';
 
 const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const created = parseRfc3339('2024-05-03T19:49:21Z') ?? 0;
-const baseLayer = { size: 1_985_579, createdBy: '/bin/sh -c #(nop) ADD file in / ' };
+const baseLayer = { size: 1_985_574, createdBy: '/bin/sh -c #(nop) ADD file in / ' };
 
 /** Waits until the container is told to stop, then ends at once with status 0. */
 function* waitForStop(self: Process): Co<number> {
@@ -145,7 +145,7 @@ const redisImage = (version: string, tags: readonly string[]): ImageDefinition =
   });
 
 const images: readonly ImageDefinition[] = [
-  nginxImage('1.25.5', ['1.25'], 1_986_000),
+  nginxImage('1.25.5', ['1.25']),
   nginxImage('1.27.0', ['latest', 'alpine']),
   nginxImage('1.11.13', ['1.11'], 1_985_874),
   nginxImage('1.10.3', ['1.10'], 1_985_873),

@@ -18,13 +18,13 @@ export function readText(text: string, context: Context): Answer {
   const answer: Answer = { lines: [], blocks: [] };
   const isStack = /\bstack deploy\b/.test(context.command);
   const isUnordered = unordered.test(context.command);
-  const listsContainers = /\bdocker (ps|container ls)\b/.test(context.command);
+  const namesContainers = /\bdocker (ps|container ls|events)\b/.test(context.command);
   for (const waited of untilSteady(lines)) {
     answer.lines.push(...waited);
     const isState = (line: string): boolean => progress.test(line) || progressEnd.test(line);
     for (const line of waited.filter((line) => line !== '' && !isState(line)))
       add(answer.blocks, isUnordered ? 'entries' : (ofMap.exec(line)?.[0] ?? ''), [
-        listsContainers ? withoutSlots(line) : line,
+        namesContainers ? withoutSlots(line) : line,
       ]);
     const states = waited.filter((line) => isState(line) && !(context.interrupted && progress.test(line)));
     // The client waits for a stack's services in the order of a Go map.
