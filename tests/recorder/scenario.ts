@@ -61,7 +61,7 @@ const numberedHosts: readonly HostAddress[] = [
 const builder: HostAddress = { host: 'builder', addr: '192.168.99.106' };
 
 const machineActions: readonly MachineAction[] = ['powerdown', 'powerup', 'stop', 'start'];
-const convergenceLimit = 60;
+const convergenceLimit = { usual: 60, mesh: 300 };
 const longestWait = 86_400;
 
 export function parseScenario(text: string, file: string): Scenario {
@@ -96,7 +96,7 @@ export function parseScenario(text: string, file: string): Scenario {
         add({ kind: 'file', path: required(rest, 'a path').trim(), content });
         i = end;
       } else if (source.trim() !== '') {
-        add(parseAction(word, rest, settings.nodes));
+        add(parseAction(word, rest, settings));
       }
     } catch (error) {
       throw error instanceof Mistake ? new ScenarioError(file, line, error.message) : error;
@@ -143,7 +143,7 @@ function parseNode(word: string): HostAddress {
   throw new Mistake(`expected 1 to 6, a standard host or NAME=192.168.99.N (N from 2 to 254), found "${word}"`);
 }
 
-function parseAction(word: string, rest: string, nodes: readonly HostAddress[]): Action {
+function parseAction(word: string, rest: string, settings: Settings): Action {
   switch (word) {
     case '$':
     case '$tty':
@@ -156,7 +156,7 @@ function parseAction(word: string, rest: string, nodes: readonly HostAddress[]):
     case '~':
       return { kind: 'sleep', seconds: seconds(rest.trim()) };
     case '!':
-      return parseDirective(...firstWord(rest), nodes);
+      return parseDirective(...firstWord(rest), settings);
     default:
       throw new Mistake(
         `expected a line that starts with $, $tty, $int, $ttyint, ~, !, @, %file or #, found "${word}"`,
@@ -164,7 +164,7 @@ function parseAction(word: string, rest: string, nodes: readonly HostAddress[]):
   }
 }
 
-function parseDirective(word: string, rest: string, nodes: readonly HostAddress[]): Action {
+function parseDirective(word: string, rest: string, { nodes, mesh }: Settings): Action {
   const directive = oneOf(word, ['capture', 'until', 'conv', 'swarm', 'cut', 'mend', 'mtu', ...machineActions]);
   const [first, others] = firstWord(rest);
   const words = rest.trim().split(/\s+/);
@@ -178,7 +178,7 @@ function parseDirective(word: string, rest: string, nodes: readonly HostAddress[
       const row = `${first} ${others.trim()}`;
       if (!/^[\w.-]+ \d+\/\d+[\w ()/]*$/.test(row)) throw new Mistake('expected a service and replicas: web 2/2');
       const cmd = `docker service ls --format '{{.Name}} {{.Replicas}}' | grep -q '^${row}'`;
-      return { kind: 'until', limit: convergenceLimit, cmd };
+      return { kind: 'until', limit: convergenceLimit[mesh ? 'mesh' : 'usual'], cmd };
     }
     case 'swarm':
       return { kind: 'swarm', hosts: words.map((name) => knownHost(name, nodes)) };

@@ -43,6 +43,7 @@ test('conv waits for a row of docker service ls', () => {
     limit: 60,
     cmd: "docker service ls --format '{{.Name}} {{.Replicas}}' | grep -q '^web 2/2'",
   });
+  expect(parse('# mesh: yes', '! conv web 2/2').steps[0]).toMatchObject({ limit: 300 });
 });
 
 test.each([
