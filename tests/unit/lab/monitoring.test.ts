@@ -142,6 +142,73 @@ describe('a Prometheus', () => {
   });
 });
 
+describe('dockerswarm_sd_configs', () => {
+  interface Targets {
+    readonly activeTargets: readonly { scrapePool: string; health: string; labels: Record<string, string> }[];
+    readonly droppedTargetCounts: Record<string, number>;
+  }
+  const targets = async (): Promise<Targets> =>
+    (JSON.parse(await typed('curl -s node1:9091/api/v1/targets')) as { data: Targets }).data;
+  const socket = 'host: "unix:///var/run/docker.sock", refresh_interval: 5s';
+  const run = `docker run -d -v /var/run/docker.sock:/var/run/docker.sock -v /root/prom/swarm.yml:/prometheus/prometheus.yml`;
+
+  beforeAll(() => {
+    write(
+      'swarm.yml',
+      `scrape_configs:
+  - job_name: engines
+    dockerswarm_sd_configs: [{${socket}, role: nodes, port: 9323, filters: [{name: role, values: [manager]}]}]
+    relabel_configs: [{source_labels: [__meta_dockerswarm_node_hostname], target_label: instance}]
+    metric_relabel_configs: [{source_labels: [__name__], regex: swarm_manager_nodes, action: keep}]
+  - job_name: services
+    dockerswarm_sd_configs: [{${socket}, role: services, filters: [{name: name, values: [mon_prometheus]}]}]
+    relabel_configs: [{action: labelmap, regex: __meta_dockerswarm_(network_name|service_label_.*namespace)}]
+  - job_name: tasks
+    dockerswarm_sd_configs: [{${socket}, role: tasks, port: 9100, filters: [{name: desired-state, values: [running]}]}]
+    relabel_configs:
+      - {source_labels: [__meta_dockerswarm_service_mode], regex: global, action: keep}
+      - {source_labels: [__meta_dockerswarm_node_hostname], target_label: instance}
+`,
+    );
+  });
+
+  it('needs a user who may use the socket', async () => {
+    const log = await typed(
+      `${run} --name nobody prom/prometheus --log.level=error --agent; sleep 1; docker logs nobody`,
+    );
+    expect(log).toContain('err="error while listing swarm nodes: permission denied while trying to connect');
+    expect(log).toContain('level=WARN msg="Swarmbox does not emulate --agent"');
+    expect(log).not.toContain('level=INFO');
+    await typed('docker rm -f nobody');
+  });
+
+  it('finds nodes, services and tasks, and follows changes', async () => {
+    await typed(
+      'docker network create -d overlay --attachable sd; docker service update -q --network-add sd mon_exporter',
+    );
+    await typed(`${run} --user root --network sd -p 9091:9090 prom/prometheus --log.level=warn; sleep 12`);
+    const { activeTargets, droppedTargetCounts } = await targets();
+    const described = (pool: string): string[] =>
+      activeTargets
+        .filter(({ scrapePool }) => scrapePool === pool)
+        .map(({ labels, health }) => `${Object.values(labels).join(' ')} ${health}`)
+        .sort();
+    expect(described('engines')).toEqual(['node1 engines up']);
+    expect(
+      described('services')
+        .map((line) => line.replace(/^10\.[\d.]+| \w+$/g, ''))
+        .sort(),
+    ).toEqual([':9090 services ingress mon', ':9090 services mon_default mon']);
+    // Each exporter has an address on two networks, and Prometheus is on one of them.
+    expect(described('tasks')).toEqual(['node1 tasks down', 'node1 tasks up', 'node2 tasks down', 'node2 tasks up']);
+    expect(droppedTargetCounts).toEqual({ engines: 0, services: 0, tasks: 2 });
+    const names = `curl -sG node1:9091/api/v1/series --data-urlencode 'match[]={job="engines", __name__!~"up|scrape.*"}'`;
+    expect(await typed(`${names} | jq -c '[.data[].__name__] | unique'`)).toBe('["swarm_manager_nodes"]\n');
+    await typed('docker service rm mon_exporter; sleep 6');
+    expect((await targets()).activeTargets.filter(({ scrapePool }) => scrapePool === 'tasks')).toEqual([]);
+  });
+});
+
 it.each([
   ['httpd:2.4', 'httpd', /^Server version: Apache\/2\.4/],
   ['registry:2', 'registry', /^registry github.com\/docker\/distribution 2\./],

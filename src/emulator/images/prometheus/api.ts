@@ -1,9 +1,9 @@
 import { evaluate } from './promql/evaluate.ts';
 import { parse } from './promql/parse.ts';
-import { durationOf, QueryError } from './promql/tokens.ts';
+import { durationOf, durationText, QueryError } from './promql/tokens.ts';
 import { keyOf, numberText, type Labels, type Value } from './promql/values.ts';
 import type { LivingRule } from './rules.ts';
-import type { Target } from './scrape.ts';
+import type { ScrapePool } from './scrape-pool.ts';
 import type { Storage } from './storage.ts';
 import { rfc3339, second } from '../../sim/index.ts';
 
@@ -12,7 +12,7 @@ import { rfc3339, second } from '../../sim/index.ts';
 /** What the API reads. */
 export interface Monitor {
   readonly storage: Storage;
-  readonly targets: readonly Target[];
+  readonly pools: readonly ScrapePool[];
   readonly rules: readonly LivingRule[];
   readonly version: string;
   /** The text of the configuration file. */
@@ -114,30 +114,33 @@ function overRange({ storage, now }: Monitor, query: URLSearchParams): unknown {
   return { resultType: 'matrix', result: [...found.values()] };
 }
 
-const targetsOf = ({ targets }: Monitor): unknown => ({
-  activeTargets: targets.map(({ job, address, labels, health, error, at, took }) => ({
-    discoveredLabels: {
-      __address__: address,
-      __metrics_path__: job.path,
-      __scheme__: 'http',
-      __scrape_interval__: `${job.interval}s`,
-      __scrape_timeout__: `${job.timeout}s`,
-      job: job.name,
-    },
-    labels,
-    scrapePool: job.name,
-    scrapeUrl: `http://${address}${job.path}`,
-    globalUrl: `http://${address}${job.path}`,
-    lastError: error,
-    lastScrape: instantText(at),
-    lastScrapeDuration: took,
-    health,
-    scrapeInterval: `${job.interval}s`,
-    scrapeTimeout: `${job.timeout}s`,
-  })),
-  droppedTargets: [],
-  droppedTargetCounts: Object.fromEntries(targets.map(({ job }) => [job.name, 0])),
-});
+/** `state` and `scrapePool` select targets. */
+function targetsOf({ pools: all }: Monitor, query: URLSearchParams): unknown {
+  const pools = all.filter(({ job }) => job.name === (query.get('scrapePool') || job.name));
+  const inState = (state: string): readonly ScrapePool[] =>
+    ['', 'any', state].includes(needed(query, 'state')) ? pools : [];
+  return {
+    activeTargets: inState('active')
+      .flatMap(({ targets }) => targets)
+      .map(({ job, discovered, labels, url, health, error, at, took, interval, timeout }) => ({
+        discoveredLabels: discovered,
+        labels,
+        scrapePool: job.name,
+        scrapeUrl: url,
+        globalUrl: url,
+        lastError: error,
+        lastScrape: instantText(at),
+        lastScrapeDuration: took,
+        health,
+        scrapeInterval: durationText(interval),
+        scrapeTimeout: durationText(timeout),
+      })),
+    droppedTargets: inState('dropped').flatMap(({ job, dropped }) =>
+      dropped.map((discoveredLabels) => ({ discoveredLabels, scrapePool: job.name })),
+    ),
+    droppedTargetCounts: Object.fromEntries(all.map(({ job, dropped }) => [job.name, dropped.length])),
+  };
+}
 
 const alertsOf = (rules: readonly LivingRule[]): unknown[] =>
   rules.flatMap(({ alerts }) =>
@@ -220,7 +223,7 @@ export function dataOf(monitor: Monitor, path: string, query: URLSearchParams): 
     case 'labels':
       return [...new Set(storage.labels([]).flatMap((labels) => Object.keys(labels)))].sort();
     case 'targets':
-      return targetsOf(monitor);
+      return targetsOf(monitor, query);
     case 'rules':
       return groupsOf(monitor);
     case 'alerts':

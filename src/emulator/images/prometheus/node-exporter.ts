@@ -1,12 +1,18 @@
-import { NetError, type Process, type Program } from '../../host/index.ts';
-import { second } from '../../sim/index.ts';
+import { NetError, type HttpResponse, type Process, type Program } from '../../host/index.ts';
+import { second, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../daemon.ts';
 import { metric } from './exposition.ts';
+import { CommandLine, FlagError, type FlagTable } from './flags.ts';
+import { Log } from './log.ts';
 import type { Labels } from './promql/values.ts';
 
 /* The exporter of a machine's metrics: those that dashboards and alerts use most. */
 
-const PORT = 9100;
+const flags: FlagTable = {
+  emulated: 'log.format= log.level= path.rootfs= web.listen-address=... web.telemetry-path=',
+  notEmulated: `collector.* path.procfs= path.sysfs= path.udev.data= runtime.gomaxprocs= web.config= web.config.file=
+    web.disable-exporter-metrics web.max-requests= web.systemd-socket`,
+};
 
 type Rows = (readonly [labels: Labels, value: number])[];
 
@@ -77,36 +83,49 @@ function metricsOf(self: Process, version: string, root: string): string {
   );
 }
 
+const landingPage = (path: string): string =>
+  `<!DOCTYPE html>\n<html lang="en">\n<head><title>Node Exporter</title></head>\n<body><h1>Node Exporter</h1><p><a href="${path}">Metrics</a></p></body>\n</html>\n`;
+
+/** @throws FlagError */
+function* serve(self: Process, version: string): Co<number> {
+  const line = new CommandLine(flags, self.argv.slice(1));
+  if (line.operands[0] !== undefined) throw new FlagError(`unexpected ${line.operands[0]}`);
+  const [ports, log] = [line.ports(9100), new Log(self, line.logLevel())];
+  const root = (line.value('path.rootfs') ?? '/').replace(/(.)\/$/, '$1');
+  const path = line.value('web.telemetry-path') ?? '/metrics';
+  const answer = function* ({ target }: { readonly target: string }): Co<HttpResponse> {
+    return target.replace(/\?.*/, '') === path
+      ? { status: 200, headers: { 'content-type': 'text/plain; version=0.0.4' }, body: metricsOf(self, version, root) }
+      : { status: 200, headers: { 'content-type': 'text/html; charset=utf-8' }, body: landingPage(path) };
+  };
+  yield* log.write('INFO', 'Starting node_exporter', { version: `(version=${version}, branch=HEAD)` });
+  yield* log.notify(line.notices);
+  for (const port of ports) {
+    try {
+      self.serve(port, answer);
+    } catch (error) {
+      if (!(error instanceof NetError)) throw error;
+      yield* log.write('ERROR', `listen tcp :${port}: bind: ${error.fault}`);
+      return 1;
+    }
+    yield* log.write('INFO', 'Listening on', { address: `[::]:${port}` });
+  }
+  yield* untilSignal(self);
+  return 0;
+}
+
 /** The `node_exporter` program of a version. */
 export const nodeExporter = (version: string): Program =>
   function* (self) {
-    const value = (name: string): string | undefined =>
-      self.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
-    if (self.argv[1] === '--version') {
+    if (self.argv.includes('--version')) {
       yield* self.print(`node_exporter, version ${version} (branch: HEAD, revision: 0000000)\n`);
       return 0;
     }
-    const [, port = String(PORT)] = /:(\d+)$/.exec(value('web.listen-address') ?? '') ?? [];
-    const root = (value('path.rootfs') ?? '/').replace(/(.)\/$/, '$1');
-    yield* self.printError(`level=INFO msg="Starting node_exporter" version="(version=${version}, branch=HEAD)"\n`);
     try {
-      self.serve(Number(port), function* ({ target }) {
-        const page =
-          '<!DOCTYPE html>\n<html lang="en">\n<head><title>Node Exporter</title></head>\n<body><h1>Node Exporter</h1><p><a href="/metrics">Metrics</a></p></body>\n</html>\n';
-        return target === '/metrics'
-          ? {
-              status: 200,
-              headers: { 'content-type': 'text/plain; version=0.0.4' },
-              body: metricsOf(self, version, root),
-            }
-          : { status: 200, headers: { 'content-type': 'text/html; charset=utf-8' }, body: page };
-      });
+      return yield* serve(self, version);
     } catch (error) {
-      if (!(error instanceof NetError)) throw error;
-      yield* self.printError(`level=ERROR msg="listen tcp :${port}: bind: ${error.fault}"\n`);
+      if (!(error instanceof FlagError)) throw error;
+      yield* self.printError(`node_exporter: error: ${error.message}, try --help\n`);
       return 1;
     }
-    yield* self.printError(`level=INFO msg="Listening on" address=[::]:${port}\n`);
-    yield* untilSignal(self);
-    return 0;
   };

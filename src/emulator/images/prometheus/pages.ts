@@ -38,15 +38,12 @@ const contents: Readonly<Record<string, (monitor: Monitor, query: URLSearchParam
     const expression = query.get('g0.expr') ?? '';
     return `<form><input name="g0.expr" aria-label="Expression" value="${html(expression)}"> <button>Execute</button></form>\n${answerTo(monitor, expression)}`;
   },
-  targets: ({ targets }) =>
+  targets: ({ pools }) =>
     table(
       ['Job', 'Endpoint', 'State', 'Error'],
-      targets.map(({ job, address, health, error }) => [
-        job.name,
-        `http://${address}${job.path}`,
-        health.toUpperCase(),
-        error,
-      ]),
+      pools
+        .flatMap(({ targets }) => targets)
+        .map(({ job, url, health, error }) => [job.name, url, health.toUpperCase(), error]),
     ),
   alerts: ({ rules }) =>
     table(

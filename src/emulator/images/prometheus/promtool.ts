@@ -1,10 +1,23 @@
 import { Errno, NetError, type Process, type Program } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { numberText, seriesText, type Labels } from './promql/values.ts';
-import { load } from './server.ts';
-import { readRules, RulesError, SettingsError } from './settings.ts';
+import { SettingsError } from './config/decode.ts';
+import { loadConfiguration, noticesAbout, RulesError } from './config/load.ts';
+import { readRules } from './config/rule-file.ts';
+import { CommandLine, FlagError, type FlagTable } from './flags.ts';
+import { seriesText, type Labels } from './promql/values.ts';
 
 /* `promtool`: checks files, and asks a server. */
+
+/** The flags of the commands that are emulated. */
+const flags: FlagTable = {
+  emulated: '',
+  notEmulated: `agent enable-feature=... experimental format= header=... http.config.file= ignore-unknown-fields lint=
+    lint-fatal query.lookback-delta= syntax-only time=`,
+};
+
+function* warn(self: Process, notices: readonly string[]): Co<void> {
+  for (const notice of notices) yield* self.printError(`  WARNING: ${notice}\n`);
+}
 
 function* failed(self: Process, words: string): Co<number> {
   yield* self.printError(`  FAILED: ${words}\n`);
@@ -16,8 +29,9 @@ function* checkRules(self: Process, files: readonly string[]): Co<number> {
   for (const file of files) {
     yield* self.print(`Checking ${file}\n`);
     try {
-      const groups = readRules(file, self.space.files.readFile(self.resolve(file)));
-      yield* self.print(`  SUCCESS: ${groups.flatMap(({ rules }) => rules).length} rules found\n\n`);
+      const found = readRules(file, self.space.files.readFile(self.resolve(file)));
+      yield* warn(self, noticesAbout(file, found));
+      yield* self.print(`  SUCCESS: ${found.groups.flatMap(({ rules }) => rules).length} rules found\n\n`);
     } catch (error) {
       if (!(error instanceof SettingsError) && !(error instanceof Errno)) throw error;
       yield* self.printError(`  FAILED:\n${file}: ${error.message}\n\n`);
@@ -30,8 +44,9 @@ function* checkRules(self: Process, files: readonly string[]): Co<number> {
 function* checkConfig(self: Process, file: string): Co<number> {
   yield* self.print(`Checking ${file}\n`);
   try {
-    const { settings, groups } = load(self, self.resolve(file));
-    const found = [...new Set(groups.map((group) => group.file))];
+    const { settings, ruleFiles } = loadConfiguration(self, file);
+    const found = ruleFiles.map(({ path }) => path);
+    yield* warn(self, noticesAbout(file, settings));
     for (const name of settings.ruleFiles.filter((each) => !/[*?[]/.test(each)))
       if (!self.space.files.exists(name.startsWith('/') ? name : self.resolve(`${file.replace(/[^/]*$/, '')}${name}`)))
         return yield* failed(self, `${JSON.stringify(name)} does not point to an existing file`);
@@ -94,27 +109,57 @@ function* query(self: Process, server: string, expression: string): Co<number> {
   for (const { metric, value, values = value ? [value] : [] } of data.result)
     yield* self.print(
       value
-        ? `${seriesText(metric)} => ${numberText(Number(value[1]))} @[${value[0]}]\n`
+        ? `${seriesText(metric)} => ${value[1]} @[${value[0]}]\n`
         : `${seriesText(metric)} =>\n${values.map(([at, text]) => `${text} @[${at}]\n`).join('')}`,
     );
   return 0;
 }
 
+type Command = (self: Process, operands: readonly string[]) => Co<number>;
+
+/** The commands that are emulated, and the names of the operands that they require. */
+const commands = new Map<string, readonly [operands: readonly string[], run: Command]>([
+  ['check config', [['config-files'], checkConfigs]],
+  ['check rules', [['rule-files'], checkRules]],
+  ['query instant', [['server', 'expr'], (self, [server = '', expression = '']) => query(self, server, expression)]],
+]);
+
+function* checkConfigs(self: Process, files: readonly string[]): Co<number> {
+  let status = 0;
+  for (const file of files) status = Math.max(status, yield* checkConfig(self, file));
+  return status;
+}
+
 /** The `promtool` program of a version. */
 export const promtool = (version: string): Program =>
   function* (self) {
-    const words = self.argv.slice(1).filter((word) => !word.startsWith('--') || word === '--version');
-    const [first = '', second = '', ...rest] = words;
-    if (first === '--version') {
+    const args = self.argv.slice(1).map((word) => (word === '-o' ? '--format' : word));
+    if (args[0] === '--version') {
       yield* self.print(`promtool, version ${version} (branch: HEAD, revision: 0000000)\n`);
       return 0;
     }
-    if (first === 'check' && second === 'config' && rest[0] !== undefined) return yield* checkConfig(self, rest[0]);
-    if (first === 'check' && second === 'rules' && rest.length > 0) return yield* checkRules(self, rest);
-    if (first === 'query' && second === 'instant' && rest.length === 2)
-      return yield* query(self, rest[0] ?? '', rest[1] ?? '');
-    yield* self.printError(
-      `promtool ${first} ${second} is not emulated by Swarmbox; there are: check config FILE, check rules FILE, query instant SERVER EXPRESSION\n`,
-    );
-    return 1;
+    const name = args
+      .filter((word) => !word.startsWith('-'))
+      .slice(0, 2)
+      .join(' ');
+    const [required = [], run] = commands.get(name) ?? [];
+    if (!run) {
+      yield* self.printError(
+        `promtool ${name} is not emulated by Swarmbox; there are: check config FILE, check rules FILE, query instant SERVER EXPRESSION\n`,
+      );
+      return 1;
+    }
+    try {
+      const line = new CommandLine(flags, args);
+      const operands = line.operands.slice(2);
+      const missing = required[operands.length];
+      if (missing !== undefined) throw new FlagError(`required argument '${missing}' not provided`);
+      if (name === 'query instant' && operands[2] !== undefined) throw new FlagError(`unexpected ${operands[2]}`);
+      yield* warn(self, line.notices);
+      return yield* run(self, operands);
+    } catch (error) {
+      if (!(error instanceof FlagError)) throw error;
+      yield* self.printError(`promtool: error: ${error.message}, try --help\n`);
+      return 1;
+    }
   };

@@ -1,8 +1,9 @@
+import type { Group, Rule } from './config/rule-file.ts';
 import { evaluate } from './promql/evaluate.ts';
 import { QueryError } from './promql/tokens.ts';
-import { keyOf, numberText, picked, unnamed, type Labels, type Sample } from './promql/values.ts';
-import type { Group, Rule } from './settings.ts';
+import { keyOf, picked, unnamed, type Labels, type Sample } from './promql/values.ts';
 import type { Storage } from './storage.ts';
+import { expandTemplate } from './template.ts';
 
 /** An alert whose expression holds. It fires when it has held as long as the rule's `for`. */
 interface Alert {
@@ -22,8 +23,10 @@ export class LivingRule {
   error = '';
   at = 0;
   #series: ReadonlyMap<string, Labels> = new Map();
+  readonly #externalLabels: Labels;
 
-  constructor(group: Group, rule: Rule) {
+  constructor(group: Group, rule: Rule, externalLabels: Labels) {
+    this.#externalLabels = externalLabels;
     this.group = group;
     this.rule = rule;
   }
@@ -53,7 +56,12 @@ export class LivingRule {
     this.alerts = new Map(
       samples.map(({ labels: of, value }) => {
         const fill = (texts: Labels): Labels =>
-          Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, filled(text, unnamed(of), value)]));
+          Object.fromEntries(
+            Object.entries(texts).map(([key, text]) => [
+              key,
+              expandTemplate(text, unnamed(of), this.#externalLabels, value),
+            ]),
+          );
         const labels = { alertname: name, ...unnamed(of), ...fill(own) };
         const known = this.alerts.get(keyOf(labels));
         const since = known?.since ?? at;
@@ -67,9 +75,3 @@ export class LivingRule {
     }));
   }
 }
-
-/** Fills in `{{ $labels.instance }}` and `{{ $value }}`, the parts of Go's templates that rules use most. */
-const filled = (text: string, labels: Labels, value: number): string =>
-  text.replace(/\{\{\s*(?:\$labels\.(\w+)|\$value)\s*\}\}/g, (_, label?: string) =>
-    label === undefined ? numberText(value) : (labels[label] ?? ''),
-  );

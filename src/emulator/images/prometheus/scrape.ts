@@ -3,27 +3,9 @@ import { exchange, opening, type Exchange } from '../../net/index.ts';
 import { second, within, type Co } from '../../sim/index.ts';
 import { readMetrics } from './exposition.ts';
 import type { Labels, Sample } from './promql/values.ts';
-import type { Discovery, Job } from './settings.ts';
+import { relabeled } from './relabel.ts';
 import type { Storage } from './storage.ts';
-
-/** One address that a job asks for its metrics. */
-export interface Target {
-  readonly job: Job;
-  readonly address: string;
-  readonly labels: Labels;
-  health: 'unknown' | 'up' | 'down';
-  error: string;
-  /** Seconds since 1970; 0: never. */
-  at: number;
-  /** Seconds. */
-  took: number;
-  series: ReadonlyMap<string, Labels>;
-}
-
-const addressesOf = (self: Process, { targets, names, port }: Discovery): string[] => [
-  ...targets,
-  ...names.flatMap((name) => (self.space.lookup(name) ?? []).map((ip) => `${ip}:${port}`)),
-];
+import type { Target } from './target.ts';
 
 /** The name and the port of `web:9100`; HTTP's port when absent. */
 function placeOf(address: string): [name: string, port: number] {
@@ -33,48 +15,34 @@ function placeOf(address: string): [name: string, port: number] {
 
 const seconds = (self: Process): number => self.clock.now / second;
 
-/** The targets of one job: who they are is looked up before each round. */
+/** Scrapes one target at its interval. */
 export class Scraper {
-  readonly job: Job;
-  targets: readonly Target[] = [];
+  readonly target: Target;
   readonly #self: Process;
   readonly #storage: Storage;
+  readonly #stop: () => void;
+  #stopped = false;
 
-  constructor(self: Process, job: Job, storage: Storage) {
+  /** Starts at once. */
+  constructor(self: Process, target: Target, storage: Storage) {
     this.#self = self;
-    this.job = job;
+    this.target = target;
     this.#storage = storage;
+    this.#stop = self.thread(this.#run());
   }
 
-  /** Asks all targets at once, again and again. */
-  *run(): Co<never> {
+  /** Also marks the target's series as stale. */
+  stop(): void {
+    this.#stop();
+    this.#stopped = true;
+    this.#storage.update([], seconds(this.#self), this.target.series);
+  }
+
+  *#run(): Co<never> {
     for (;;) {
-      this.#discover();
-      for (const target of this.targets) this.#self.thread(this.#scrape(target));
-      yield* this.#self.sleep(this.job.interval * second);
+      this.#self.thread(this.#scrape(this.target));
+      yield* this.#self.sleep(this.target.interval * second);
     }
-  }
-
-  #discover(): void {
-    const { job } = this;
-    const before = new Map(this.targets.map((target) => [target.address, target]));
-    this.targets = job.discoveries.flatMap((discovery) =>
-      addressesOf(this.#self, discovery).map(
-        (address): Target =>
-          before.get(address) ?? {
-            job,
-            address,
-            labels: { instance: address, job: job.name, ...discovery.labels },
-            health: 'unknown',
-            error: '',
-            at: 0,
-            took: 0,
-            series: new Map(),
-          },
-      ),
-    );
-    const here = new Set(this.targets);
-    for (const gone of before.values()) if (!here.has(gone)) this.#storage.update([], seconds(this.#self), gone.series);
   }
 
   *#scrape(target: Target): Co<void> {
@@ -82,8 +50,7 @@ export class Scraper {
     let samples: readonly Sample[] = [];
     target.error = '';
     try {
-      const { timeout } = this.job;
-      const text = yield* within(this.#self.clock, this.#ask(target), timeout * second, () => {
+      const text = yield* within(this.#self.clock, this.#ask(target), target.timeout * second, () => {
         throw new NetError('connection timed out');
       });
       samples = readMetrics(text).map(({ labels, value }) => ({ labels: this.#joined(target, labels), value }));
@@ -96,13 +63,18 @@ export class Scraper {
     target.at = started;
     target.took = seconds(this.#self) - started;
     const own = (name: string, value: number): Sample => ({ labels: { __name__: name, ...target.labels }, value });
-    if (!this.targets.includes(target)) return;
+    if (this.#stopped) return;
+    const kept = samples.flatMap(({ labels, value }) => {
+      const changed = relabeled(labels, target.job.metricRelabeling);
+      return changed ? [{ labels: changed, value }] : [];
+    });
     target.series = this.#storage.update(
       [
-        ...samples,
+        ...kept,
         own('up', Number(up)),
         own('scrape_duration_seconds', target.took),
         own('scrape_samples_scraped', samples.length),
+        own('scrape_samples_post_metric_relabeling', kept.length),
       ],
       started,
       target.series,
@@ -112,7 +84,7 @@ export class Scraper {
   #failure(target: Target, { fault, path }: NetError): string {
     const { address, health } = target;
     if (health !== 'down') this.#note(target, { fault, path });
-    const url = `Get "http://${address}${this.job.path}"`;
+    const url = `Get "${target.url}"`;
     if (fault === 'connection timed out') return `${url}: context deadline exceeded`;
     if (fault === 'no such host') return `${url}: dial tcp: lookup ${address.replace(/:\d+$/, '')}: no such host`;
     return `${url}: dial tcp ${address}: connect: ${fault}`;
@@ -130,12 +102,14 @@ export class Scraper {
   }
 
   *#ask(target: Target): Co<string> {
-    const { address, health } = target;
+    const { address, health, scheme, url } = target;
+    if (scheme === 'https') throw new Error('scraping over https is not emulated by Swarmbox');
+    if (scheme !== 'http') throw new Error(`Get "${url}": unsupported protocol scheme "${scheme}"`);
     const [name, port] = placeOf(address);
     const [ip] = this.#self.space.lookup(name) ?? [];
     if (ip === undefined) throw new NetError('no such host');
     const connection = yield* this.#self.space.plug.dial(ip, port);
-    const request = { method: 'GET', target: this.job.path, headers: { host: address, accept: 'text/plain' } };
+    const request = { method: 'GET', target: target.path, headers: { host: address, accept: 'text/plain' } };
     const response = yield* exchange(this.#self.clock, connection, request, false);
     const { status, body } = response;
     const { path, server } = connection;
@@ -149,8 +123,8 @@ export class Scraper {
   }
 
   /** A target's labels win over those that it sends, which get another name. */
-  #joined({ labels: own }: Target, sent: Labels): Labels {
-    const { honorLabels } = this.job;
+  #joined({ labels: own, job }: Target, sent: Labels): Labels {
+    const { honorLabels } = job;
     const moved = Object.entries(sent).map(([name, value]) => [
       !honorLabels && Object.hasOwn(own, name) ? `exported_${name}` : name,
       value,

@@ -1,25 +1,21 @@
 import { Errno, NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
-import { rfc3339, second, type Co } from '../../sim/index.ts';
+import { second, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../daemon.ts';
 import { dataOf, type Monitor } from './api.ts';
+import { SettingsError } from './config/decode.ts';
+import { loadConfiguration, noticesAbout, RulesError, type Configuration } from './config/load.ts';
+import type { Group } from './config/rule-file.ts';
 import { metric } from './exposition.ts';
+import { FlagError } from './flags.ts';
+import { Log } from './log.ts';
 import { pageOf } from './pages.ts';
 import { QueryError } from './promql/tokens.ts';
 import { LivingRule } from './rules.ts';
-import { Scraper, type Target } from './scrape.ts';
-import { readRules, readSettings, RulesError, SettingsError, type Group, type Settings } from './settings.ts';
+import { ScrapePool } from './scrape-pool.ts';
+import { serverOptions, type ServerOptions } from './server-options.ts';
 import { Storage } from './storage.ts';
 
 /* The server of Prometheus: it asks its targets for metrics, evaluates rules, and answers queries. */
-
-const usualConfig = '/etc/prometheus/prometheus.yml';
-const PORT = 9090;
-
-/** The value of `--name=value` or `--name value`; old versions have one dash. */
-function option({ argv }: Process, name: string): string | undefined {
-  const at = argv.findIndex((word) => new RegExp(`^--?${name.replaceAll('.', '\\.')}(=|$)`).test(word));
-  return at < 0 ? undefined : (/=(.*)/s.exec(argv[at] ?? '')?.[1] ?? argv[at + 1]);
-}
 
 const text = (status: number, body: string, type = 'text/plain; charset=utf-8'): HttpResponse => ({
   status,
@@ -28,110 +24,73 @@ const text = (status: number, body: string, type = 'text/plain; charset=utf-8'):
 });
 const json = (status: number, body: unknown): HttpResponse => text(status, JSON.stringify(body), 'application/json');
 
-/** The files of a pattern such as `rules/*.yml`, which starts at the folder of the configuration. */
-function filesOf({ space }: Process, config: string, pattern: string): string[] {
-  const path = pattern.startsWith('/') ? pattern : `${config.replace(/\/[^/]*$/, '')}/${pattern.replace(/^\.\//, '')}`;
-  if (!/[*?[]/.test(path)) return [path];
-  const folder = path.replace(/\/[^/]*$/, '');
-  const name = path
-    .slice(folder.length + 1)
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.');
-  return space.files.exists(folder)
-    ? space.files
-        .list(folder)
-        .filter((each) => new RegExp(`^${name}$`).test(each))
-        .map((each) => `${folder}/${each}`)
-    : [];
-}
-
-function rulesIn(file: string, content: string): Group[] {
-  try {
-    return readRules(file, content);
-  } catch (error) {
-    if (error instanceof SettingsError) throw new RulesError(`${file}: ${error.message}`);
-    throw error;
-  }
-}
-
-/** Reads the configuration and its rules. Throws SettingsError and Errno. */
-export function load(self: Process, config: string): { settings: Settings; groups: Group[]; content: string } {
-  const content = self.space.files.readFile(config);
-  const settings = readSettings(content);
-  const groups = settings.ruleFiles.flatMap((pattern) =>
-    filesOf(self, config, pattern)
-      // A file that does not exist is no error: it may come later.
-      .filter((file) => self.space.files.exists(file))
-      .flatMap((file) => rulesIn(file, self.space.files.readFile(file))),
-  );
-  return { settings, groups, content };
-}
-
 class Server implements Monitor {
-  readonly storage = new Storage();
+  readonly storage: Storage;
   readonly version: string;
+  readonly log: Log;
   readonly #self: Process;
-  readonly #path: string;
+  readonly #options: ServerOptions;
   config = '';
   rules: readonly LivingRule[] = [];
-  #scrapers: readonly Scraper[] = [];
-  /** Ends the coroutines of the configuration before. */
+  pools: readonly ScrapePool[] = [];
+  /** Ends the rule evaluation of the configuration before. */
   #ends: (() => void)[] = [];
 
-  constructor(self: Process, path: string, version: string) {
+  constructor(self: Process, options: ServerOptions, version: string) {
     this.#self = self;
-    this.#path = path;
+    this.#options = options;
     this.version = version;
+    this.storage = new Storage(options.lookback);
+    this.log = new Log(self, options.logLevel);
   }
 
   get now(): number {
     return this.#self.clock.now / second;
   }
 
-  get targets(): readonly Target[] {
-    return this.#scrapers.flatMap(({ targets }) => targets);
-  }
-
-  *log(level: string, words: string): Co<void> {
-    yield* this.#self.printError(`time=${rfc3339(this.#self.clock.now)} level=${level} ${words}\n`);
-  }
-
   /** Reads the configuration and goes on with it. Returns what is wrong with it. */
   *reload(): Co<string | undefined> {
-    let found: ReturnType<typeof load>;
+    const { configFile } = this.#options;
+    let found: Configuration;
     try {
-      found = load(this.#self, this.#path);
+      found = loadConfiguration(this.#self, configFile);
     } catch (error) {
       if (!(error instanceof SettingsError) && !(error instanceof Errno)) throw error;
-      const option = `(--config.file=${JSON.stringify(this.#path)})`;
-      if (error instanceof RulesError) {
-        const why = 'error loading rules, previous rule set restored';
-        yield* this.log('ERROR', `msg="loading groups failed" err=${JSON.stringify(error.message)}`);
-        yield* this.log('ERROR', `msg="Failed to apply configuration" err="${why}"`);
-        return `one or more errors occurred while applying the new configuration ${option}`;
-      }
-      const why =
-        error instanceof Errno
-          ? `open ${this.#path}: ${error.message.toLowerCase()}`
-          : `parsing YAML file ${this.#path}: ${error.message}`;
-      const problem = `couldn't load configuration ${option}: ${why}`;
-      yield* this.log('ERROR', `msg="Error loading config" err=${JSON.stringify(problem)}`);
-      return problem;
+      return yield* this.#refuse(error);
     }
-    const { settings, groups, content } = found;
+    const { settings, ruleFiles, content } = found;
+    const groups = ruleFiles.flatMap((file) => file.groups);
     for (const end of this.#ends) end();
+    for (const pool of this.pools) pool.stop();
     this.config = content;
-    this.rules = groups.flatMap((group) => group.rules.map((rule) => new LivingRule(group, rule)));
-    this.#scrapers = settings.jobs.map((job) => new Scraper(this.#self, job, this.storage));
-    this.#ends = [
-      ...this.#scrapers.map((scraper) => this.#self.thread(scraper.run())),
-      ...groups.map((group) => this.#self.thread(this.#judge(group, group.interval ?? settings.evaluation))),
-    ];
-    for (const key of settings.unemulated)
-      yield* this.log('WARN', `msg="Swarmbox does not emulate ${key} in prometheus.yml"`);
-    yield* this.log('INFO', `msg="Completed loading of configuration file" filename=${this.#path}`);
+    this.rules = groups.flatMap((group) =>
+      group.rules.map((rule) => new LivingRule(group, rule, settings.externalLabels)),
+    );
+    this.pools = settings.jobs.map((job) => new ScrapePool(this.#self, job, this.storage, this.log));
+    this.#ends = groups.map((group) => this.#self.thread(this.#judge(group, group.interval ?? settings.evaluation)));
+    yield* this.log.notify(noticesAbout(configFile, settings));
+    for (const file of ruleFiles) yield* this.log.notify(noticesAbout(file.path, file));
+    yield* this.log.write('INFO', 'Completed loading of configuration file', { filename: configFile });
     return undefined;
+  }
+
+  /** Logs why the configuration cannot be loaded, and returns what `/-/reload` says about it. */
+  *#refuse(error: SettingsError | Errno): Co<string> {
+    const { configFile } = this.#options;
+    const option = `(--config.file=${JSON.stringify(configFile)})`;
+    if (error instanceof RulesError) {
+      yield* this.log.write('ERROR', 'loading groups failed', { err: error.message });
+      const err = 'error loading rules, previous rule set restored';
+      yield* this.log.write('ERROR', 'Failed to apply configuration', { err });
+      return `one or more errors occurred while applying the new configuration ${option}`;
+    }
+    const why =
+      error instanceof Errno
+        ? `open ${configFile}: ${error.message.toLowerCase()}`
+        : `parsing YAML file ${configFile}: ${error.message}`;
+    const err = `couldn't load configuration ${option}: ${why}`;
+    yield* this.log.write('ERROR', 'Error loading config', { err });
+    return err;
   }
 
   *#judge(group: Group, interval: number): Co<never> {
@@ -151,6 +110,7 @@ class Server implements Monitor {
     if (path === '/-/healthy') return text(200, 'Prometheus Server is Healthy.\n');
     if (path === '/-/ready') return text(200, 'Prometheus Server is Ready.\n');
     if (path === '/-/reload') return yield* this.#asked(method);
+    if (path === '/-/quit' || path === '/federate') return text(501, `${path} is not emulated by Swarmbox\n`);
     if (path === '/metrics') return text(200, this.#metrics());
     if (!path.startsWith('/api/v1/')) {
       const page = pageOf(this, path.slice(1), query);
@@ -171,8 +131,7 @@ class Server implements Monitor {
   }
 
   *#asked(method: string): Co<HttpResponse> {
-    if (!this.#self.argv.some((word) => /^--?web\.enable-lifecycle(=true)?$/.test(word)))
-      return text(403, 'Lifecycle API is not enabled.');
+    if (!this.#options.lifecycle) return text(403, 'Lifecycle API is not enabled.');
     if (!['POST', 'PUT'].includes(method)) return text(405, 'Only POST or PUT requests allowed');
     const problem = yield* this.reload();
     return problem === undefined ? text(200, '') : text(500, `failed to reload config: ${problem}\n`);
@@ -197,31 +156,40 @@ class Server implements Monitor {
 /** The `prometheus` program of a version. */
 export const prometheus = (version: string): Program =>
   function* (self) {
-    if (/^--?version$/.test(self.argv[1] ?? '')) {
+    if (self.argv.some((word) => /^--?version$/.test(word))) {
       yield* self.print(`prometheus, version ${version} (branch: HEAD, revision: 0000000)\n`);
       return 0;
     }
-    const server = new Server(self, option(self, 'config.file') ?? usualConfig, version);
-    yield* server.log(
-      'INFO',
-      `msg="Starting Prometheus Server" mode=server version="(version=${version}, branch=HEAD)"`,
-    );
-    const [, port = String(PORT)] = /:(\d+)$/.exec(option(self, 'web.listen-address') ?? '') ?? [];
-    if ((yield* server.reload()) !== undefined) return 2;
+    let options: ServerOptions;
     try {
-      self.serve(Number(port), (request) => server.answer(request));
+      options = serverOptions(self.argv.slice(1), version);
     } catch (error) {
-      if (!(error instanceof NetError)) throw error;
-      yield* server.log(
-        'ERROR',
-        `msg="Unable to start web listener" err="listen tcp 0.0.0.0:${port}: bind: ${error.fault}"`,
-      );
+      if (!(error instanceof FlagError)) throw error;
+      const why = error.message;
+      yield* self.printError(`Error parsing command line arguments: ${why}\nprometheus: error: ${why}\n`);
       return 1;
     }
-    yield* server.log('INFO', 'msg="Server is ready to receive web requests."');
+    const server = new Server(self, options, version);
+    const { log } = server;
+    yield* log.write('INFO', 'Starting Prometheus Server', {
+      mode: 'server',
+      version: `(version=${version}, branch=HEAD)`,
+    });
+    yield* log.notify(options.notices);
+    if ((yield* server.reload()) !== undefined) return 2;
+    for (const port of options.ports)
+      try {
+        self.serve(port, (request) => server.answer(request));
+      } catch (error) {
+        if (!(error instanceof NetError)) throw error;
+        const err = `listen tcp 0.0.0.0:${port}: bind: ${error.fault}`;
+        yield* log.write('ERROR', 'Unable to start web listener', { err });
+        return 1;
+      }
+    yield* log.write('INFO', 'Server is ready to receive web requests.');
     self.trap('SIGHUP', () => void self.thread(discard(server.reload())));
     yield* untilSignal(self);
-    yield* server.log('INFO', 'msg="See you next time!"');
+    yield* log.write('INFO', 'See you next time!');
     return 0;
   };
 

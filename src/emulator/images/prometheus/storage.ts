@@ -12,13 +12,17 @@ interface Stored {
 
 /** How many samples of a series are kept: four hours at one every 15 seconds. */
 const MOST = 1000;
-/** Seconds for which a sample counts as the present one. */
-const LOOKBACK = 300;
 
 /** The samples that a Prometheus has taken, in memory. */
 export class Storage implements Series {
   /** By name of the metric, then by all labels. */
   readonly #names = new Map<string, Map<string, Stored>>();
+  readonly lookback: number;
+
+  /** @param lookback seconds for which a sample counts as the current one */
+  constructor(lookback = 300) {
+    this.lookback = lookback;
+  }
 
   get size(): number {
     return [...this.#names.values()].reduce((sum, all) => sum + all.size, 0);
@@ -64,7 +68,7 @@ export class Storage implements Series {
     return this.#select(matchers).flatMap(({ labels, times, values }) => {
       const last = times.findLastIndex((time) => time <= at);
       const value = values[last];
-      return value === undefined || at - (times[last] ?? 0) >= LOOKBACK ? [] : [{ labels, value }];
+      return value === undefined || at - (times[last] ?? 0) >= this.lookback ? [] : [{ labels, value }];
     });
   }
 

@@ -1,12 +1,15 @@
+import { Pattern, PatternError } from '../re2.ts';
 import { aggregated, calculated, together, withNumber } from './operators.ts';
 import { ofRanges, predicted } from './ranges.ts';
 import { QueryError } from './tokens.ts';
-import { kindOf, patternOf } from './parse.ts';
+import { kindOf } from './parse.ts';
 import type { Matcher, Tree } from './tree.ts';
-import { keyOf, picked, unnamed, type Labels, type Run, type Sample, type Value } from './values.ts';
+import { byValue, keyOf, picked, unnamed, type Labels, type Run, type Sample, type Value } from './values.ts';
 
 /** Where the samples come from. */
 export interface Series {
+  /** Seconds for which a sample counts as the current one. */
+  readonly lookback: number;
   /** The samples of all matching series after `from` and up to `to`. */
   range: (matchers: readonly Matcher[], from: number, to: number) => Run[];
   /** The last sample of each matching series that still lives at an instant. */
@@ -18,7 +21,8 @@ const ofSamples: Readonly<Record<string, (value: number, a: number, b: number) =
   ceil: Math.ceil,
   floor: Math.floor,
   sgn: Math.sign,
-  round: (value, to) => Math.floor(value / (to || 1) + 0.5) * (to || 1),
+  // Prometheus multiplies by the inverse, which rounds 2.15 to 2.2 where a division gives 2.1.
+  round: (value, to) => Math.floor(value * (1 / to) + 0.5) / (1 / to),
   clamp: (value, low, high) => Math.min(high, Math.max(low, value)),
   clamp_min: (value, low) => Math.max(low, value),
   clamp_max: (value, high) => Math.min(high, value),
@@ -115,7 +119,8 @@ class Evaluation {
     if (name === 'vector') return vector([{ labels: {}, value: this.#number(first) }]);
     const change = ofSamples[name];
     if (change) {
-      const [a = 0, b = 0] = rest.map((tree) => this.#number(tree));
+      const [a = 1, b = 0] = rest.map((tree) => this.#number(tree));
+      if (name === 'clamp' && b < a) return vector([]);
       return this.#mapped(first, (value) => change(value, a, b));
     }
     if (kindOf(first) === 'range vector') return vector(this.#ofRange(name, first, rest[0]));
@@ -126,13 +131,13 @@ class Evaluation {
       case 'absent':
         return vector(samples.length > 0 ? [] : [{ labels: certain(first), value: 1 }]);
       case 'sort':
-        return vector(samples.toSorted((a, b) => a.value - b.value));
+        return vector(byValue(samples, 'ascending'));
       case 'sort_desc':
-        return vector(samples.toSorted((a, b) => b.value - a.value));
+        return vector(byValue(samples, 'descending'));
       case 'timestamp':
         return vector(this.#times(first, samples));
       default:
-        return vector(samples.map((sample) => ({ ...sample, labels: replaced(sample.labels, rest.map(textOf)) })));
+        return vector(withLabelReplaced(samples, rest.map(textOf)));
     }
   }
 
@@ -154,7 +159,9 @@ class Evaluation {
     if (tree.is !== 'selector') return samples.map(({ labels }) => ({ labels: unnamed(labels), value: this.#at }));
     const to = this.#at - tree.offset;
     const taken = new Map(
-      this.#series.range(tree.matchers, to - 300, to).map((run) => [keyOf(run.labels), run.times.at(-1) ?? to]),
+      this.#series
+        .range(tree.matchers, to - this.#series.lookback, to)
+        .map((run) => [keyOf(run.labels), run.times.at(-1) ?? to]),
     );
     return samples.map(({ labels }) => ({ labels: unnamed(labels), value: taken.get(keyOf(labels)) ?? to }));
   }
@@ -176,14 +183,24 @@ function certain(tree: Tree): Labels {
 }
 
 /** `label_replace`: sets a label to a text with parts of another one, if that fits a pattern. */
-function replaced(labels: Labels, [target = '', text = '', source = '', pattern = '']: readonly string[]): Labels {
-  const whole = patternOf(pattern);
-  if (!whole) throw new QueryError(`invalid regular expression in label_replace(): ${pattern}`);
-  const found = whole.exec(labels[source] ?? '');
-  if (!found) return labels;
-  const value = text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_, braced?: string, plain?: string) => {
-    const name = braced ?? plain ?? '';
-    return found.groups?.[name] ?? found[Number(name)] ?? '';
+function withLabelReplaced(
+  samples: readonly Sample[],
+  [target = '', text = '', source = '', regex = '']: readonly string[],
+): Sample[] {
+  let pattern: Pattern;
+  try {
+    pattern = new Pattern(regex);
+  } catch (error) {
+    throw error instanceof PatternError
+      ? new QueryError(`invalid regular expression in label_replace(): ${regex}`)
+      : error;
+  }
+  return samples.map((sample) => {
+    const value = pattern.expand(text, sample.labels[source] ?? '');
+    if (value === undefined) return sample;
+    return {
+      ...sample,
+      labels: picked({ ...sample.labels, [target]: value }, (name) => name !== target || value !== ''),
+    };
   });
-  return picked({ ...labels, [target]: value }, (name) => name !== target || value !== '');
 }

@@ -1,6 +1,6 @@
 import { QueryError } from './tokens.ts';
 import { compares, type Matching, type Tree } from './tree.ts';
-import { keyOf, picked, unnamed, type Labels, type Sample } from './values.ts';
+import { byValue, extreme, keyOf, picked, unnamed, type Labels, type Sample } from './values.ts';
 
 /* Operations with two values, and aggregations ("Operators" in the documentation of Prometheus). */
 
@@ -10,7 +10,9 @@ const calculations: Readonly<Record<string, (a: number, b: number) => number>> =
   '*': (a, b) => a * b,
   '/': (a, b) => a / b,
   '%': (a, b) => a % b,
-  '^': (a, b) => a ** b,
+  // Unlike JavaScript, Go has 1 for 1 ^ NaN and for ±1 ^ Inf.
+  '^': (a, b) => (a === 1 || (a === -1 && Math.abs(b) === Infinity) ? 1 : a ** b),
+  atan2: Math.atan2,
   '==': (a, b) => Number(a === b),
   '!=': (a, b) => Number(a !== b),
   '<': (a, b) => Number(a < b),
@@ -105,8 +107,8 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 const summaries: Readonly<Record<string, (values: readonly number[]) => number>> = {
   sum,
   avg: (values) => sum(values) / values.length,
-  min: (values) => Math.min(...values),
-  max: (values) => Math.max(...values),
+  min: (values) => extreme(Math.min, values),
+  max: (values) => extreme(Math.max, values),
   count: (values) => values.length,
   group: () => 1,
 };
@@ -129,7 +131,7 @@ export function aggregated(
   const summary = summaries[name];
   return [...groups.values()].flatMap((group) => {
     if (summary) return [{ labels: shared(group[0]?.labels ?? {}), value: summary(group.map(({ value }) => value)) }];
-    const sorted = group.sort((a, b) => (name === 'topk' ? b.value - a.value : a.value - b.value));
+    const sorted = byValue(group, name === 'topk' ? 'descending' : 'ascending');
     return sorted.slice(0, Math.max(0, Math.floor(count)));
   });
 }

@@ -1,3 +1,4 @@
+import { Pattern, PatternError } from '../re2.ts';
 import { signatures, unemulated } from './signatures.ts';
 import { mistake, QueryError, tokensOf, type Token } from './tokens.ts';
 import { compares, isSet, ranks, type Kind, type Matcher, type Matching, type Tree } from './tree.ts';
@@ -108,6 +109,8 @@ class Reader {
       const bool = this.#takes('bool');
       if (bool && !compares(op)) throw this.#error('bool modifier can only be used on comparison operators', token.at);
       const matching = this.#matching(op);
+      if (/^fill(_left|_right)?$/i.test(this.#token.text) && this.#tokens[this.#next + 1]?.text === '(')
+        throw this.#missing(`the modifier ${this.#token.text} is`);
       const right = this.#binary(op === '^' ? rank : rank + 1);
       left = this.#checked({ is: 'binary', op, bool, matching, left, right }, token.at);
     }
@@ -140,7 +143,7 @@ class Reader {
     this.#need('(', 'grouping opts');
     const labels: string[] = [];
     while (!this.#takes(')')) {
-      labels.push(this.#of('name', 'grouping opts').text);
+      labels.push(this.#label('grouping opts'));
       if (this.#token.text !== ')') this.#need(',', 'grouping opts');
     }
     return labels;
@@ -165,7 +168,7 @@ class Reader {
     for (;;) {
       const { at } = this.#token;
       if (this.#takes('[')) {
-        const range = this.#of('number', 'range').value;
+        const range = this.#duration('range');
         if (this.#token.text.startsWith(':')) throw this.#missing('subqueries such as [1h:5m] are');
         this.#need(']', 'range');
         if (found.is !== 'selector' || found.range !== undefined)
@@ -173,11 +176,12 @@ class Reader {
         if (range <= 0) throw this.#error('duration must be greater than 0', at);
         found = { ...found, range };
       } else if (this.#takes('offset')) {
-        const past = this.#takes('-') ? -1 : 1;
-        const offset = past * this.#of('number', 'offset').value;
+        const offset = this.#duration('offset');
         if (found.is !== 'selector') throw this.#error('offset modifier must be preceded by a selector', at);
         found = { ...found, offset };
       } else if (this.#token.text === '@' && this.#token.kind === 'sign') throw this.#missing('the modifier @ is');
+      else if (this.#token.kind === 'name' && /^(anchored|smoothed)$/i.test(this.#token.text))
+        throw this.#missing(`the modifier ${this.#token.text} is`);
       else return found;
     }
   }
@@ -209,22 +213,52 @@ class Reader {
     const { at } = this.#token;
     if (this.#takes('{'))
       while (!this.#takes('}')) {
-        const label = this.#of('name', 'label matching').text;
-        const sign = this.#token.text;
-        if (!['=', '!=', '=~', '!~'].includes(sign)) throw this.#unexpected('label matching');
-        this.#next++;
-        const { text: value, at: where } = this.#of('text', 'label matching');
-        if (sign.endsWith('~')) this.#checkPattern(value, where);
-        matchers.push({ label, op: sign as Matcher['op'], value });
+        matchers.push(this.#matcher());
         if (this.#token.text !== '}') this.#need(',', 'label matching');
       }
+    const second = name === undefined ? undefined : matchers.slice(1).find(({ label }) => label === '__name__');
+    if (second)
+      throw this.#error(
+        `metric name must not be set twice: "${name ?? ''}" or "${second.value}"`,
+        at - (name?.length ?? 0),
+      );
     if (matchers.every((matcher) => matches(matcher, '')))
       throw this.#error('vector selector must contain at least one non-empty matcher', at);
     return { is: 'selector', matchers, range: undefined, offset: 0 };
   }
 
-  #checkPattern(pattern: string, at: number): void {
-    if (!patternOf(pattern)) throw this.#error(`error parsing regexp: ${pattern}`, at);
+  /** `label="value"`, or a metric name in quotes. */
+  #matcher(): Matcher {
+    const { kind, at } = this.#token;
+    const label = this.#label('label matching');
+    const op = (['=', '!=', '=~', '!~'] as const).find((sign) => this.#takes(sign));
+    if (op === undefined) {
+      if (kind === 'text') return { label: '__name__', op: '=', value: label };
+      throw this.#unexpected('label matching');
+    }
+    const value = this.#of('text', 'label matching').text;
+    try {
+      return op.endsWith('~') ? { label, op, value, pattern: Pattern.asWritten(value) } : { label, op, value };
+    } catch (error) {
+      throw error instanceof PatternError ? this.#error(error.message, at) : error;
+    }
+  }
+
+  /** A label's name, which may be in quotes. */
+  #label(where: string): string {
+    const { kind, text } = this.#token;
+    return this.#of(kind === 'text' || /^(inf|nan)$/i.test(text) ? kind : 'name', where).text;
+  }
+
+  /** The seconds of a range or an offset. Prometheus also allows arithmetic here. */
+  #duration(where: string): number {
+    const sign = this.#takes('-') ? -1 : 1;
+    if (sign > 0) this.#takes('+');
+    const begins = /^(\(|step|range|m(in|ax)(_of)?)$/.test(this.#token.text);
+    const value = begins ? 0 : this.#of('number', where).value;
+    if (begins || (where === 'range' && /^[-+*/%^]$/.test(this.#token.text)))
+      throw this.#missing('duration expressions such as [5m * 2] are');
+    return sign * value;
   }
 
   #given(): Tree[] {
@@ -279,18 +313,8 @@ class Reader {
   }
 }
 
-/** A pattern for a whole value; undefined if it is none. */
-export function patternOf(pattern: string): RegExp | undefined {
-  try {
-    return new RegExp(`^(?:${pattern})$`, 's');
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
-}
-
 /** Whether a label's value fits; '' is that of a missing label. Patterns match the whole value. */
-export function matches({ op, value }: Matcher, label: string): boolean {
-  const fits = op.endsWith('~') ? patternOf(value)?.test(label) === true : label === value;
+export function matches({ op, value, pattern }: Matcher, label: string): boolean {
+  const fits = pattern ? pattern.test(label) : label === value;
   return fits === (op === '=' || op === '=~');
 }

@@ -1,4 +1,4 @@
-import type { Run } from './values.ts';
+import { extreme, type Run } from './values.ts';
 
 /* Functions of range vectors, as the documentation of Prometheus describes them ("Query functions"). */
 
@@ -62,11 +62,11 @@ export const ofRanges: Readonly<Record<string, OfRange>> = {
   },
   idelta: (run) => latest(run, false)?.by,
   deriv: (run, _, to) => line(run, to)?.slope,
-  changes: ({ values }) => steps(values, (before, value) => value !== before),
+  changes: ({ values }) => steps(values, (before, value) => value !== before && !Object.is(value, before)),
   resets: ({ values }) => steps(values, (before, value) => value < before),
   avg_over_time: ({ values }) => total(values) / values.length,
-  min_over_time: ({ values }) => Math.min(...values),
-  max_over_time: ({ values }) => Math.max(...values),
+  min_over_time: ({ values }) => extreme(Math.min, values),
+  max_over_time: ({ values }) => extreme(Math.max, values),
   sum_over_time: ({ values }) => total(values),
   count_over_time: ({ values }) => values.length,
   last_over_time: ({ values }) => values.at(-1),

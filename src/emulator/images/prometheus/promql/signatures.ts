@@ -31,6 +31,6 @@ export const signatures: Readonly<Record<string, Signature>> = Object.fromEntrie
 
 /** Other functions of the language. */
 export const unemulated =
-  'acos acosh asin asinh atan atanh cos cosh day_of_month day_of_week day_of_year days_in_month deg double_exponential_smoothing exp histogram_avg histogram_count histogram_fraction histogram_quantile histogram_stddev histogram_stdvar histogram_sum holt_winters hour info label_join ln log10 log2 mad_over_time minute month pi quantile_over_time rad sin sinh sort_by_label sort_by_label_desc sqrt stddev_over_time stdvar_over_time tan tanh year'.split(
+  'acos acosh asin asinh atan atanh cos cosh day_of_month day_of_week day_of_year days_in_month deg double_exponential_smoothing end exp first_over_time histogram_avg histogram_count histogram_fraction histogram_quantile histogram_quantiles histogram_stddev histogram_stdvar histogram_sum holt_winters hour info label_join ln log10 log2 mad_over_time max_of min_of minute month pi quantile_over_time rad range sin sinh sort_by_label sort_by_label_desc sqrt start start_timestamp stddev_over_time stdvar_over_time step tan tanh ts_of_first_over_time ts_of_last_over_time ts_of_max_over_time ts_of_min_over_time year'.split(
     ' ',
   );

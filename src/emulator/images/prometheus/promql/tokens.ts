@@ -28,28 +28,55 @@ export function durationOf(text: string): number | undefined {
   );
 }
 
+/** A duration as Prometheus writes it: `1m30s`. */
+export function durationText(seconds: number): string {
+  let rest = Math.round(seconds * 1000);
+  let text = '';
+  for (const [unit, size] of Object.entries(units).reverse()) {
+    const each = size * 1000;
+    // Years and weeks are only used where nothing is left over: 90d is easier to read than 12w6d.
+    if (rest < each || ('yw'.includes(unit) && rest % each !== 0)) continue;
+    text += `${Math.floor(rest / each)}${unit}`;
+    rest %= each;
+  }
+  return text || '0s';
+}
+
 const patterns = [
-  ['number', /(?:0x[\da-f]+|(?:\d+(?:ms|[smhdwy]))+|(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)(?![\w.])/iy],
+  // Whatever begins like a number must be one: `numberOf` checks it.
+  ['number', /0x\w+|\.?\d(?:e[+-]\d|[\w.])*/iy],
   ['name', /[a-z_:][\w:]*/iy],
   ['text', /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`/y],
   ['sign', /=~|!~|[=!<>]=|[-+*/%^<>=(){}[\],:@]/y],
 ] as const;
 
+const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
+
 /** The text in quotes, with Go's escapes. */
-function unquoted(text: string): string {
+function unquoted(text: string, fail: (words: string) => QueryError): string {
   const inner = text.slice(1, -1);
   if (text.startsWith('`')) return inner;
-  const known: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
-  return inner.replace(/\\(?:x([\da-f]{2})|u([\da-f]{4})|(.))/gi, (_, byte?: string, unit?: string, letter = '') => {
-    const code = byte ?? unit;
-    return code === undefined
-      ? (known[letter as string] ?? String(letter))
-      : String.fromCharCode(Number.parseInt(code, 16));
-  });
+  return inner.replace(
+    /\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|[0-3][0-7]{2}|.)/g,
+    (_, code: string) => {
+      if (code.length > 1)
+        return String.fromCodePoint(/^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16));
+      const character = code === '\\' || text.startsWith(code) ? code : escapes[code];
+      if (character !== undefined) return character;
+      throw fail(
+        `unknown escape sequence U+${code.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${code}'`,
+      );
+    },
+  );
 }
 
-function numberOf(text: string): number {
-  return durationOf(text) ?? Number(text);
+/** A duration, or a number as Go writes it: `1_000`, `0x1f`, `1e3`, and `010` for 8. */
+function numberOf(text: string, fail: (words: string) => QueryError): number {
+  const digits = text.replace(/^0x/i.test(text) ? /(?<=[\da-fx])_(?=[\da-f])/gi : /(?<=\d)_(?=\d)/g, '');
+  if (/^0[0-7]+$/.test(digits)) return Number.parseInt(digits, 8);
+  const value = durationOf(text) ?? (/^0[bo]/i.test(digits) ? NaN : Number(digits));
+  if (Number.isNaN(value)) throw fail(`bad number or duration syntax: ${JSON.stringify(text)}`);
+  return value;
 }
 
 /** `1:6: parse error: …`, as Prometheus words it. */
@@ -79,9 +106,10 @@ export function tokensOf(expression: string): Token[] {
       );
     }
     const { kind, text } = found;
+    const fail = (words: string): QueryError => mistake(expression, at, words);
     const special = kind === 'name' && /^(inf|nan)$/i.test(text);
-    const value = special ? (/^i/i.test(text) ? Infinity : NaN) : kind === 'number' ? numberOf(text) : 0;
-    tokens.push({ kind: special ? 'number' : kind, text: kind === 'text' ? unquoted(text) : text, value, at });
+    const value = special ? (/^i/i.test(text) ? Infinity : NaN) : kind === 'number' ? numberOf(text, fail) : 0;
+    tokens.push({ kind: special ? 'number' : kind, text: kind === 'text' ? unquoted(text, fail) : text, value, at });
     at += text.length;
   }
   return [...tokens, { kind: 'end', text: 'end of input', value: 0, at: expression.length }];

@@ -1,3 +1,5 @@
+import type { Pattern } from '../re2.ts';
+
 /** The kinds of values, as Prometheus names them in errors. */
 export type Kind = 'scalar' | 'string' | 'instant vector' | 'range vector';
 
@@ -5,6 +7,8 @@ export interface Matcher {
   readonly label: string;
   readonly op: '=' | '!=' | '=~' | '!~';
   readonly value: string;
+  /** The compiled value, for `=~` and `!~`. */
+  readonly pattern?: Pattern;
 }
 
 /** Which labels decide that samples of two vectors belong together. */
@@ -63,6 +67,7 @@ export const ranks: Readonly<Record<string, number>> = {
   '*': 5,
   '/': 5,
   '%': 5,
+  atan2: 5,
   '^': 6,
 };
 

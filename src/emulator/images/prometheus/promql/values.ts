@@ -20,9 +20,12 @@ export type Value =
   | { readonly is: 'vector'; readonly samples: readonly Sample[] }
   | { readonly is: 'matrix'; readonly runs: readonly Run[] };
 
+const byName = (labels: Labels): [string, string][] => Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1));
+
 /** The same text for the same labels. */
-export const keyOf = (labels: Labels): string =>
-  JSON.stringify(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
+export const keyOf = (labels: Labels): string => JSON.stringify(byName(labels));
+
+export const sorted = (labels: Labels): Labels => Object.fromEntries(byName(labels));
 
 /** The labels that a filter keeps. */
 export const picked = (labels: Labels, keep: (name: string) => boolean): Labels =>
@@ -31,14 +34,25 @@ export const picked = (labels: Labels, keep: (name: string) => boolean): Labels 
 /** Without the name of the metric, which calculations remove. */
 export const unnamed = (labels: Labels): Labels => picked(labels, (name) => name !== '__name__');
 
+/** The smallest or largest of some values. It is NaN only if all of them are. */
+export const extreme = (pick: (a: number, b: number) => number, values: readonly number[]): number =>
+  values.reduce((best, value) => (Number.isNaN(best) ? value : Number.isNaN(value) ? best : pick(best, value)), NaN);
+
+/** Sorts samples by value. In both directions, NaN comes last. */
+export const byValue = (samples: readonly Sample[], order: 'ascending' | 'descending'): Sample[] =>
+  samples.toSorted(
+    ({ value: a }, { value: b }) =>
+      Number(Number.isNaN(a)) - Number(Number.isNaN(b)) || (order === 'ascending' ? a - b : b - a) || 0,
+  );
+
 /** A value as Prometheus writes it. */
 export const numberText = (value: number): string =>
   value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : String(value).replace(/e([+-])(\d)$/, 'e$10$2');
 
 /** `up{instance="a:80", job="web"}`. */
 export function seriesText({ __name__: name = '', ...labels }: Labels): string {
-  const pairs = Object.entries(labels)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([label, value]) => `${label}=${JSON.stringify(value)}`);
+  const pairs = byName(labels).map(
+    ([label, value]) => `${/^[a-z_]\w*$/i.test(label) ? label : JSON.stringify(label)}=${JSON.stringify(value)}`,
+  );
   return pairs.length > 0 || name === '' ? `${name}{${pairs.join(', ')}}` : name;
 }

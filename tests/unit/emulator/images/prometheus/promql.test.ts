@@ -25,6 +25,13 @@ for (const [node, share] of [
 }
 series({ __name__: 'restarted_total' }, (time) => (time < 300 ? time : time - 300));
 series({ __name__: 'info', node: 'a', rack: 'r1' }, () => 1);
+for (const [node, value] of [
+  ['a', NaN],
+  ['b', 2],
+  ['c', 1],
+] as const)
+  series({ __name__: 'ratio', node, 'rack.name': 'R1' }, () => value);
+series({ __name__: 'gaps' }, (time) => (time === END - 30 ? 5 : NaN));
 
 /** The result as text: `{node="a"} 1`, or the error. */
 function answer(expression: string, at = END): string {
@@ -79,6 +86,25 @@ describe('expressions', () => {
     ['label_replace(free{node="a"}, "host", "n-$1", "node", "(.*)")', 'free{host="n-a", node="a"} 10'],
     ['clamp_max(free, 15) # a comment', '{node="a"} 10, {node="b"} 15, {node="c"} 15'],
     ['scalar(free{node="a"}) + time()', '610'],
+    ['max(ratio)', '{} 2'],
+    ['min(ratio)', '{} 1'],
+    ['max(ratio{node="a"})', '{} NaN'],
+    ['sum(bottomk(2, ratio)) + sum(topk(2, ratio))', '{} 6'],
+    ['sort(sum by (node) (ratio))', '{node="c"} 1, {node="b"} 2, {node="a"} NaN'],
+    ['sort_desc(sum by (node) (ratio))', '{node="b"} 2, {node="c"} 1, {node="a"} NaN'],
+    ['max_over_time(gaps[5m]) + min_over_time(gaps[5m])', '{} 10'],
+    ['changes(gaps[5m])', '{} 2'],
+    ['count(free{node=~"(?i)A|B"})', '{} 2'],
+    ['count(free{node=~"[[:alpha:]]"})', '{} 3'],
+    ['label_replace(info, "n", "${n}$$", "rack", `r(?P<n>\\d)`)', 'info{n="1$", node="a", rack="r1"} 1'],
+    ['{"free", node="a"}', 'free{node="a"} 10'],
+    ['count by ("rack.name") (ratio{"rack.name"="R1"})', '{"rack.name"="R1"} 3'],
+    ['1_000 + 0x_1f + 010 + 1e1_0 + .5', '10000001039.5'],
+    ['1 + 0 atan2 -1', String(1 + Math.PI)],
+    ['1 ^ NaN', '1'],
+    ['round(vector(2.15), 0.1)', '{} 2.2'],
+    ['round(vector(2.5))', '{} 3'],
+    ['clamp(free, 2, 1)', ''],
   ])('%s', (expression, wanted) => {
     expect(answer(expression)).toBe(wanted);
   });
@@ -100,6 +126,15 @@ describe('mistakes', () => {
     ['free free', '1:6: parse error: unexpected identifier "free"'],
     ['"free', '1:1: parse error: unterminated quoted string'],
     ['histogram_quantile(0.9, free)', 'the function histogram_quantile is not emulated by Swarmbox'],
+    ['free[5m * 2]', 'duration expressions such as [5m * 2] are not emulated by Swarmbox'],
+    ['free offset (5m)', 'duration expressions such as [5m * 2] are not emulated by Swarmbox'],
+    ['first_over_time(free[5m])', 'the function first_over_time is not emulated by Swarmbox'],
+    ['rate(free[5m] anchored)', 'the modifier anchored is not emulated by Swarmbox'],
+    ['free + fill(0) size', 'the modifier fill is not emulated by Swarmbox'],
+    ['1__0', '1:1: parse error: bad number or duration syntax: "1__0"'],
+    ['free{"size"}', '1:1: parse error: metric name must not be set twice: "free" or "size"'],
+    ['free{node=~"a\\.b"}', "1:12: parse error: unknown escape sequence U+002E '.'"],
+    ['free{node=~"(?=a)"}', '1:6: parse error: error parsing regexp: invalid or unsupported Perl syntax: `(?=`'],
     ['stddev(free)', 'the aggregation stddev is not emulated by Swarmbox'],
     ['max_over_time(free[5m:1m])', 'subqueries such as [1h:5m] are not emulated by Swarmbox'],
   ])('%s', (expression, wanted) => {
