@@ -55,12 +55,12 @@ function valueOf(asked: string, lookup: Lookup): { readonly value?: string; read
 
 type Convert = (text: string) => number | boolean;
 
-function toInteger(text: string): number {
+export function toInteger(text: string): number {
   if (!/^[-+]?\d+$/.test(text)) throw new Error(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
   return Number(text);
 }
 
-function toBoolean(text: string): boolean {
+export function toBoolean(text: string): boolean {
   const word = text.toLowerCase();
   if (['y', 'yes', 'true', 'on'].includes(word)) return true;
   if (['n', 'no', 'false', 'off'].includes(word)) return false;

@@ -3,7 +3,7 @@ import type { Compose } from './types.ts';
 import { printYaml } from '../../text/yaml/print.ts';
 import { isDict } from '../../text/yaml/value.ts';
 
-const byName = <T>(map: Readonly<Record<string, T>>): [string, T][] =>
+export const byName = <T>(map: Readonly<Record<string, T>>): [string, T][] =>
   Object.entries(map).sort(([a], [b]) => (a === b ? 0 : natural(a, b)));
 
 const isLetter = (c: string): boolean => /\p{L}/u.test(c);
@@ -42,7 +42,7 @@ function numberAt(text: readonly string[], at: number, inside: boolean): { value
 }
 
 /** Sorts maps with the user's own keys; all others keep the order of the format. */
-function sortedDeep(value: unknown): unknown {
+export function sortedDeep(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedDeep);
   if (!isDict(value)) return value;
   return Object.fromEntries(byName(value as Record<string, unknown>).map(([key, each]) => [key, sortedDeep(each)]));

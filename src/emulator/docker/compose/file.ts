@@ -1,14 +1,13 @@
-import { rfc3339, type Co } from '../../sim/index.ts';
+import type { Co } from '../../sim/index.ts';
 import { readText } from '../compose-file/files.ts';
 import { substitute, type Lookup } from '../compose-file/interpolate.ts';
 import { load } from '../compose-file/load.ts';
 import type { Compose } from '../compose-file/types.ts';
-import { parseYaml } from '../../text/yaml/decode.ts';
 import { isDict, type Dict, type Value } from '../../text/yaml/value.ts';
-import { readLines } from '../flags/environment.ts';
 import { Failure, messageOf } from '../failure.ts';
 import type { Call } from '../command.ts';
 import { asFiles, inlineFilesIn, kinds, type InlineFiles } from './inline-files.ts';
+import { activeProfiles, obsoleteVersion, parseFile, projectName, sourcesOf, warn } from './sources.ts';
 
 type ComposeService = Compose['services'][string];
 type Port = NonNullable<ComposeService['ports']>[number];
@@ -56,23 +55,6 @@ export interface Project {
   readonly asleep: readonly string[];
   readonly compose: Compose;
   readonly inline: InlineFiles;
-}
-
-const usual = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
-/** The first of these beside a file that was found is merged into it. */
-const overrides = ['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`]);
-
-/** The files of `-f`, or those found in this directory or one above it. */
-function filesOf({ self, flags }: Call): string[] {
-  const given = flags.all('file');
-  if (given.length > 0) return given.map((path) => self.resolve(path));
-  const { files } = self.space;
-  for (let directory = self.resolve('.'); ; directory = directory.replace(/\/[^/]*$/, '')) {
-    const found = usual.find((name) => files.exists(`${directory}/${name}`));
-    const override = overrides.find((name) => files.exists(`${directory}/${name}`)) ?? [];
-    if (found) return [found].concat(override).map((name) => `${directory}/${name}`);
-    if (directory === '' || directory === '/') throw new Failure('no configuration file provided: not found');
-  }
 }
 
 /** Keys that `docker compose` uses, but the format for swarms lacks. */
@@ -149,27 +131,14 @@ function plain(service: Dict): Dict {
   return { ...Object.fromEntries(kept), ...(needs ? { depends_on: isDict(needs) ? Object.keys(needs) : needs } : {}) };
 }
 
-/** A project's name as Compose makes it of a folder's, or of `name:` in a file (compose-go NormalizeProjectName). */
-const normalName = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[^-_a-z0-9]/g, '')
-    .replace(/^[-_]+/, '');
-
 /** Loads the project of a command line. Throws Failure. */
 export function* projectOf(call: Call): Co<Project> {
-  const { self, flags } = call;
-  const paths = filesOf(call);
-  const directory = self.resolve(flags.text('project-directory') || `${paths[0] ?? '.'}/..`);
-  yield* readEnvironment(call, directory);
+  const { self } = call;
+  const { paths, directory } = yield* sourcesOf(call);
   const raw: Dict[] = [];
-  for (const path of paths) raw.push(filledEarly(yield* contentOf(call, path), (name) => self.env.get(name)));
+  for (const path of paths) raw.push(filledEarly(parseFile(yield* readText(call, path)), (name) => self.env.get(name)));
   for (const [i, content] of raw.entries())
-    if ('version' in content)
-      yield* warn(
-        call,
-        `${paths[i] ?? ''}: the attribute \`version\` is obsolete, it will be ignored, please remove it to avoid potential confusion`,
-      );
+    if ('version' in content) yield* warn(call, obsoleteVersion(paths[i] ?? ''));
   for (const content of raw)
     for (const key of ['include', 'extends'])
       if (
@@ -199,13 +168,7 @@ export function* projectOf(call: Call): Co<Project> {
     if (error instanceof Failure) throw error;
     throw new Failure(messageOf(error));
   }
-  const given = flags.text('project-name') || self.env.get('COMPOSE_PROJECT_NAME');
-  const name = normalName(given || textIn(raw, 'name')) || normalName(directory.split('/').at(-1) ?? '');
-  if (given && given !== name)
-    throw new Failure(
-      `invalid project name ${JSON.stringify(given)}: must consist only of lowercase alphanumeric characters, hyphens, and underscores as well as start with a letter or number`,
-    );
-  if (name === '') throw new Failure('project name must not be empty');
+  const name = projectName(call, textIn(raw, 'name'), directory);
   const services = Object.entries(compose.services).map(([key, spec]) =>
     serviceOf(
       name,
@@ -221,42 +184,15 @@ export function* projectOf(call: Call): Co<Project> {
   return { name, directory, files: paths, compose, inline: inlineFilesIn(raw), services: inOrder(awake), asleep };
 }
 
-/** Adds variables from the files of `--env-file`, or from `.env`, unless the client's environment has them. */
-function* readEnvironment(call: Call, directory: string): Co<void> {
-  const { self, flags } = call;
-  const given = flags.all('env-file').map((path) => self.resolve(path));
-  const missing = given.find((path) => !self.space.files.exists(path));
-  if (missing) throw new Failure(`couldn't find env file: ${missing}`);
-  const own = new Set(self.env.keys());
-  const usualFile = `${directory}/.env`;
-  for (const path of given.length > 0 ? given : self.space.files.exists(usualFile) ? [usualFile] : [])
-    for (const pair of yield* readLines(call, path)) {
-      const [, name = '', value = ''] = /^([^=]+)=(.*)$/.exec(pair) ?? [];
-      if (name !== '' && !own.has(name)) self.env.set(name, value.replace(/^(["'])(.*)\1$/, '$2'));
-    }
-}
-
 /** Whether a service has no profile or an active one, or is named on the command line. */
-function isAwake({ self, flags, args }: Call, { name, profiles }: ProjectService): boolean {
-  const given = flags.all('profile');
-  const active = given.length > 0 ? given : (self.env.get('COMPOSE_PROFILES') ?? '').split(',');
+function isAwake(call: Call, { name, profiles }: ProjectService): boolean {
+  const active = activeProfiles(call);
   return (
     profiles.length === 0 ||
-    args.includes(name) ||
+    call.args.includes(name) ||
     active.includes('*') ||
     profiles.some((each) => active.includes(each))
   );
-}
-
-function* contentOf(call: Call, path: string): Co<Dict> {
-  const text = yield* readText(call, path);
-  try {
-    const content = parseYaml(text);
-    if (isDict(content)) return content;
-  } catch (error) {
-    throw new Failure(messageOf(error));
-  }
-  throw new Failure('top-level object must be a mapping');
 }
 
 /** The last value of a top-level key in the files. */
@@ -351,14 +287,4 @@ export function selected({ services }: Project, names: readonly string[], needs 
   };
   for (const name of names) want(name);
   return services.filter(({ name }) => wanted.has(name));
-}
-
-/** A warning in Compose's log format, which is shorter on a terminal. */
-export function* warn({ self }: Call, message: string): Co<void> {
-  const time = `${rfc3339(self.clock.now).slice(0, 19)}Z`;
-  yield* self.printError(
-    self.stderr.terminal
-      ? `\x1b[33mWARN\x1b[0m[0000] ${message.padEnd(44)} \n`
-      : `time="${time}" level=warning msg=${JSON.stringify(message)}\n`,
-  );
 }

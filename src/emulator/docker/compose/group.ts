@@ -1,3 +1,4 @@
+import { load } from '../../sim/index.ts';
 import { composeSpecs } from './usage.ts';
 import type { Group } from '../command.ts';
 import { version } from './create.ts';
@@ -15,6 +16,9 @@ export const group: Group = {
   specs: composeSpecs,
   commands: {
     build,
+    *config(call) {
+      return yield* (yield* load(() => import('./config.ts'))).config(call);
+    },
     create,
     down,
     exec,

@@ -7,7 +7,8 @@ import { containersOf, nameOf, numberOf, serviceName, type Listed } from './cont
 import { inject } from './inline-files.ts';
 import { containerOf, fullName, label, usedNetworks, version } from './create.ts';
 import { eventsOf, silent, type Events } from './events.ts';
-import { projectOf, selected, warn, type Project, type ProjectService } from './file.ts';
+import { projectOf, selected, type Project, type ProjectService } from './file.ts';
+import { warn } from './sources.ts';
 import { buildServices, hasImage, pullServices } from './images.ts';
 import { followLogs, shortName } from './list.ts';
 import { together } from './together.ts';

@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { withoutEffect, type FlagTable } from '../flags/declare.ts';
+import { refused, withoutEffect, type FlagTable } from '../flags/declare.ts';
 
 /** Flags of `docker compose` itself; they are moved behind the command, in their long form. */
 const common: FlagTable = {
@@ -51,11 +51,23 @@ export const composeSpecs: Specs = {
     use: '[OPTIONS] [SERVICE...]',
     args: [0],
     flags: {
-      '--format string': '',
-      '--images': '',
-      '-q, --quiet': '',
-      '--services': '',
-      '--volumes': '',
+      '--environment': 'Print environment used for interpolation.',
+      '--format string': 'Format the output. Values: [yaml | json]',
+      '--hash string': refused('Print the service config hash, one per line.'),
+      '--images': 'Print the image names, one per line.',
+      '--lock-image-digests': refused('Produces an override file with image digests'),
+      '--no-consistency': "Don't check model consistency - warning: may produce invalid Compose output",
+      '--no-env-resolution': refused("Don't resolve service env files"),
+      '--no-interpolate': refused("Don't interpolate environment variables"),
+      '--no-normalize': refused("Don't normalize compose model"),
+      '--no-path-resolution': "Don't resolve file paths",
+      '-o, --output string': 'Save to file (default to stdout)',
+      '--profiles': 'Print the profile names, one per line.',
+      '-q, --quiet': "Only validate the configuration, don't print anything",
+      '--resolve-image-digests': refused('Pin image tags to digests'),
+      '--services': 'Print the service names, one per line.',
+      '--variables': refused('Print model variables and default values.'),
+      '--volumes': 'Print the volume names, one per line.',
       ...common,
     },
   },

@@ -48,7 +48,7 @@ export function* readPairs(call: Call, path: string): Co<string[]> {
 }
 
 /** The lines of an env or label file, without leading white space, comments and empty lines. */
-export function* readLines({ self }: Call, path: string): Co<string[]> {
+function* readLines({ self }: Call, path: string): Co<string[]> {
   try {
     const file = yield* self.open(path, 'r');
     const text = yield* self.readAll(file);
