@@ -1,6 +1,7 @@
 import type { ImageConfig, ImageDefinition, ImageUse, TreeSource } from '../host/index.ts';
 import { alpine, busybox, debian } from '../programs/index.ts';
 import { parseRfc3339 } from '../sim/index.ts';
+import { withHelp } from './about.ts';
 
 const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -67,7 +68,7 @@ export function image(
       const tree = {
         ...(base === 'debian' ? startFiles : {}),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
-        ...(typeof files === 'function' ? files(use) : files),
+        ...withHelp(typeof files === 'function' ? files(use) : files),
       };
       const add = ([name, id]: NonNullable<ImageOptions['user']>): void => {
         const line = (path: string, text: string): void => {

@@ -11,6 +11,7 @@ import {
 import type { HttpHandler } from '../../net/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
+import { answerAbout, questionIn } from '../about.ts';
 import { execRest, untilSignal } from '../daemon.ts';
 import { clockTime, dateOf, millis } from '../dates.ts';
 import { answers } from './answers.ts';
@@ -237,13 +238,33 @@ function* ask(self: Process, app: App): Co<number> {
   return 0;
 }
 
+const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** The program that a command line is meant for, and its arguments. An entrypoint script passes them on. */
+function commandOf(self: Process, { name, usual, lead, isStandIn }: App): readonly string[] {
+  const entrypoint = usual.slice(0, lead);
+  const isEntrypoint = lead > 0 && entrypoint.every((word, i) => baseOf(word) === baseOf(self.argv[i] ?? ''));
+  if (!isEntrypoint && !(isStandIn && self.pid === 1)) return self.argv;
+  const args = self.argv.slice(lead);
+  const [first = ''] = args;
+  if (/^[\w/.]/.test(first) && args.length > 1 && (first === usual[lead] || isProgram(self, first))) return args;
+  const last = entrypoint.at(-1) ?? 'entrypoint';
+  if (!/entrypoint|\.sh$|^-/.test(last)) return [lead === 1 ? (self.argv[0] ?? last) : name, ...args];
+  const main = usual[lead];
+  return [main !== undefined && !main.startsWith('-') && isProgram(self, main) ? main : name, ...args];
+}
+
 /** Runs a program of such an image: its server, a step of its start, or a client of the server. */
 export function* run(self: Process, app: App): Co<number> {
-  const asked = /^(?:(\w[\w.-]*) )?(?:-V|--version)$|^version$/.exec(self.argv.slice(1).join(' '));
-  const name = asked?.[1] ?? self.argv[0]?.split('/').pop() ?? '';
-  if (asked && answerOf(name, asked[0]) === undefined) {
-    yield* self.print(`${name} version ${app.version || 'latest'}\n`);
-    return 0;
+  const [program = '', ...args] = commandOf(self, app);
+  const name = baseOf(program);
+  const question = questionIn(name, args);
+  if (question) {
+    // `docker run IMAGE ls --help` is meant for another program.
+    const isOther = program !== self.argv[0] && program !== app.usual[app.lead] && program !== app.name;
+    if (!isOther || !isProgram(self, program)) return yield* answerAbout(self, name, question, app.version);
+    self.argv = [self.argv[0] ?? name, program, ...args];
+    return yield* execRest(self);
   }
   if (!isOfFirst(self)) return yield* ask(self, app);
   const parent = self.space.processes.get(self.ppid);

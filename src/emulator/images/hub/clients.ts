@@ -18,7 +18,7 @@ const clients: readonly Client[] = [
     /\b(check_\w+|status|cluster_status|node_health_check|await_startup|await_online_nodes|is_booting|is_running|list_\w+|add_\w+|set_\w+|delete_\w+|eval|wait)\b/,
   ],
   ['mongosh mongo', /\.ok\b/, '1\n'],
-  ['mongosh mongo', /--eval|--version|^ *$|\w+\/?\w* +--quiet|--quiet/, '{ ok: 1 }\n'],
+  ['mongosh mongo', /--eval|^ *$|\w+\/?\w* +--quiet|--quiet/, '{ ok: 1 }\n'],
   [
     'cqlsh',
     /-e|-k|-f|--execute|describe|^ *$/i,
@@ -30,7 +30,7 @@ const clients: readonly Client[] = [
     'Datacenter: datacenter1\n=======================\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\nUN  {host}\n',
   ],
   ['clickhouse clickhouse-client', /select 1/i, '1\n'],
-  ['clickhouse clickhouse-client', /-q|--query|--version/],
+  ['clickhouse clickhouse-client', /-q|--query/],
   ['zkServer.sh', /status/, 'ZooKeeper JMX enabled by default\nMode: standalone\n'],
   [
     'etcdctl',
@@ -48,7 +48,7 @@ const clients: readonly Client[] = [
   ['grpc_health_probe', /addr/, 'status: SERVING\n'],
   ['sqlcmd', /select 1/i, '-----------\n          1\n\n(1 rows affected)\n'],
   ['supervisorctl', /status/, 'app                              RUNNING   pid 1\n'],
-  ['caddy nginx haproxy traefik', /validate|version|-t\b|-c\b|healthcheck/],
+  ['caddy nginx haproxy traefik', /validate|-t\b|-c\b|healthcheck/],
 ];
 
 /**
