@@ -1,4 +1,4 @@
-import type { Process, Program, TreeSource } from '../host/index.ts';
+import type { ImageConfig, Process, Program, TreeSource } from '../host/index.ts';
 import { load, type Co } from '../sim/index.ts';
 
 /* The flags with which a program prints its version or its help, and exits. */
@@ -27,13 +27,13 @@ export function* answerAbout(self: Process, program: string, question: Question,
 
 /** Emulated servers. Each prints its version by itself, in its own format. */
 const servers =
-  /^(nginx|httpd|redis-server|mysqld|mariadbd|postgres|registry|traefik|prometheus|promtool|node_exporter|whoami)$/;
+  /^(nginx|httpd(-foreground)?|redis-server|mysqld|mariadbd|postgres|registry|traefik|prometheus|promtool|node_exporter|whoami)$/;
 
-const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+export const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** Makes the emulated servers among an image's files, and the entrypoint that starts them, answer their help flags. */
-export function withHelp(files: TreeSource = {}): TreeSource {
-  const names = Object.keys(files)
+export function withHelp({ Cmd = [] }: ImageConfig, files: TreeSource = {}): TreeSource {
+  const names = [...Cmd.slice(0, 1), ...Object.keys(files)]
     .map(baseOf)
     .filter((name) => servers.test(name));
   const [main] = names;
@@ -56,5 +56,18 @@ export function withHelp(files: TreeSource = {}): TreeSource {
       const starts = names.includes(name) || name.endsWith('entrypoint.sh');
       return [path, starts && typeof file === 'function' ? helping(name, file) : file];
     }),
+  );
+}
+
+/** Makes the main program of a sample application answer both kinds of flags. */
+export function withAnswers({ Entrypoint, Cmd }: ImageConfig, files: TreeSource, version: string): TreeSource {
+  const main = baseOf((Entrypoint ?? Cmd)?.[0] ?? '');
+  const answering = (program: Program): Program =>
+    function* (self) {
+      const question = questionIn(main, self.argv.slice(1));
+      return yield* question ? answerAbout(self, main, question, version) : program(self);
+    };
+  return Object.fromEntries(
+    Object.entries(files).map(([path, file]) => [path, baseOf(path) === main && typeof file === 'function' ? answering(file) : file]),
   );
 }

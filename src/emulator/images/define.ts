@@ -68,7 +68,7 @@ export function image(
       const tree = {
         ...(base === 'debian' ? startFiles : {}),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
-        ...withHelp(typeof files === 'function' ? files(use) : files),
+        ...withHelp(config, typeof files === 'function' ? files(use) : files),
       };
       const add = ([name, id]: NonNullable<ImageOptions['user']>): void => {
         const line = (path: string, text: string): void => {

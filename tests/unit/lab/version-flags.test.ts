@@ -16,6 +16,8 @@ it.each([
   ['ghcr.io/somebody/app:1.2 --version', /^app version 1\.2\n$/],
   ['nginx nginx -v', /^nginx version: nginx\/1\./m],
   ['nginx nginx -h', /^Usage: nginx /],
+  ['mysql:8 --verbose --help', /^Usage: mysqld /],
+  ['dockersamples/examplevotingapp_vote gunicorn --help', /^Usage: gunicorn /],
   ['redis --help', /^Usage: redis-server /],
   ['traefik:v3.5 --help', /^Usage: traefik /],
   ['prom/prometheus -h', /^Usage: prometheus /],

@@ -11,7 +11,7 @@ import {
 import type { HttpHandler } from '../../net/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
-import { answerAbout, questionIn } from '../about.ts';
+import { answerAbout, baseOf, questionIn } from '../about.ts';
 import { execRest, untilSignal } from '../daemon.ts';
 import { clockTime, dateOf, millis } from '../dates.ts';
 import { answers } from './answers.ts';
@@ -237,8 +237,6 @@ function* ask(self: Process, app: App): Co<number> {
   yield* self.print(filled(self, said ?? ''));
   return 0;
 }
-
-const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /** The program that a command line is meant for, and its arguments. An entrypoint script passes them on. */
 function commandOf(self: Process, { name, usual, lead, isStandIn }: App): readonly string[] {

@@ -1,5 +1,6 @@
 import type { ImageConfig, Program, TreeSource } from '../../host/index.ts';
 import { debian } from '../../programs/index.ts';
+import { withAnswers } from '../about.ts';
 import { osRelease } from '../bases.ts';
 import type { ImageOptions } from '../define.ts';
 import { nginxOptions } from '../nginx.ts';
@@ -34,7 +35,7 @@ interface Sample {
 const sample = ({ base = 'debian', size, config, files, releases = 'latest', ...rest }: Sample): Repository => ({
   releases,
   ...rest,
-  make: () => ({ base, layers: [74_800_000, size], config, files }),
+  make: ({ version }) => ({ base, layers: [74_800_000, size], config, files: withAnswers(config, files, version) }),
 });
 
 const parts = [
