@@ -24,7 +24,8 @@ export function longPorts(ports: Value): Value {
 /** `./html:/html:ro`. Unlike in the long form, a missing host path is created. */
 export function longMount(spec: Value): Value {
   if (typeof spec !== 'string') return spec;
-  const { bind, volume, ...mount } = mountOf(spec);
+  const { type = '', source = '', target = '', read_only = false, bind, volume } = mountOf(spec);
+  const mount = { type, source, target, read_only };
   const selinux = /:.*:(?:.*,)?([zZ])(?:,|$)/.exec(spec)?.[1] ?? '';
   return mount.type === 'bind'
     ? { ...mount, bind: { ...bind, selinux, create_host_path: true } }
