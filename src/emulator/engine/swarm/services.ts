@@ -33,8 +33,8 @@ const completeUpdate = (config: UpdateConfig): UpdateConfig => ({ ...config, Ord
 
 /** The swarm stores these fields as enumerations, so a missing one comes back as the first value. */
 function completeEndpoint({ Mode = 'vip', Ports }: EndpointSpec): EndpointSpec {
-  const ports = Ports?.map((port) => ({ Protocol: 'tcp', PublishMode: 'ingress', ...port }) as const);
-  return { Mode, ...(ports && { Ports: ports }) };
+  const ports = Ports?.map((port) => ({ Protocol: 'tcp', PublishMode: 'ingress', ...port }));
+  return shaped({ Mode, Ports: ports }, 'swarm.EndpointSpec');
 }
 
 /** The spec with the user's credentials, with which nodes pull the image. */
