@@ -101,6 +101,24 @@ const inspectContexts: Command = function* (call) {
 
 const settings = ['host', 'from', 'ca', 'cert', 'key', 'skip-tls-verify'];
 
+/** Why the client refuses the host of a context; undefined if it is valid. Unlike `-H`, it needs its scheme. */
+function hostProblem(host: string): string | undefined {
+  const [, scheme, rest = ''] = /^(.*?):\/\/(.*)$/s.exec(host) ?? [];
+  const invalid = scheme === 'ssh' ? sshUrlProblem(host) : urlProblem(host, rest.replace(/[/?#].*/s, ''));
+  if (invalid) return `invalid docker endpoint options: ${invalid}`;
+  if (rest === '') return `unable to apply docker endpoint options: unable to parse docker host \`${host}\``;
+  return scheme === 'npipe' ? 'unable to apply docker endpoint options: protocol not available' : undefined;
+}
+
+/** The error of Go's url.Parse for the host and port of a URL. */
+function urlProblem(url: string, authority: string): string | undefined {
+  const address = authority.replace(/^.*@/s, '');
+  const [port = ''] = /:[^:\]]*$/.exec(address) ?? [];
+  if (!/^(:\d*)?$/.test(port)) return `parse ${JSON.stringify(url)}: invalid port ${JSON.stringify(port)} after host`;
+  const [odd] = /[ \\^`{|}]/.exec(address) ?? [];
+  return odd && `parse ${JSON.stringify(url)}: invalid character ${JSON.stringify(odd)} in host name`;
+}
+
 /** The endpoint that `--docker` describes; undefined without it. */
 function endpointOf(call: Call): Context['Endpoints'] | undefined {
   if (!call.flags.has('docker')) return undefined;
@@ -116,9 +134,8 @@ function endpointOf(call: Call): Context['Endpoints'] | undefined {
       if (!call.self.space.files.exists(given[name])) fail(`open ${given[name]}: no such file or directory`);
       throw new Failure(`docker: certificates of contexts are not emulated by Swarmbox: use host=ssh://USER@HOST`);
     }
-  const problem = given['host']?.startsWith('ssh://') && sshUrlProblem(given['host']);
-  if (problem)
-    throw new Failure(`unable to create docker endpoint config: invalid docker endpoint options: ${problem}`);
+  const problem = given['host'] && hostProblem(given['host']);
+  if (problem) fail(problem);
   return { docker: { Host: given['host'] ?? '', SkipTLSVerify: given['skip-tls-verify'] === 'true' } };
 }
 
