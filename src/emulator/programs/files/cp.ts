@@ -43,6 +43,8 @@ export const main = program(function* (self, name) {
         else copyFile(self, self.resolve(path), self.resolve(to));
       } catch (error) {
         if (!(error instanceof Errno)) throw error;
+        if (error.code === 'ENOSPC' && stat.kind !== 'directory')
+          throw new Failure(`${isBusybox(self) ? 'write error' : `error writing '${to}'`}: ${error.message}`);
         throw new Failure(
           `${isBusybox(self) ? `can't create '${to}'` : `cannot create regular file '${to}'`}: ${error.message}`,
         );
