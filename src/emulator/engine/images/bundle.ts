@@ -22,6 +22,7 @@ interface Item {
   Config: string;
   RepoTags: string[] | null;
   Layers: string[];
+  LayerSources?: Record<string, unknown>;
 }
 
 const blob = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
@@ -57,11 +58,19 @@ function wanted(daemon: Daemon, names: readonly string[]): Map<Image, string[]> 
   return found;
 }
 
+/** How index.json names an image: with its registry, as containerd does. */
+const annotationsOf = ({ domain, path, tag = '' }: Reference): Record<string, string> => ({
+  'io.containerd.image.name': `${domain}/${path}:${tag}`,
+  'org.opencontainers.image.ref.name': tag,
+});
+
 /** Creates an archive of images in OCI's layout, which also contains Docker's manifest.json. */
 export function saveImages(daemon: Daemon, names: readonly string[]): string {
   const blobs = new Map<string, string>();
   const items: Item[] = [];
   const index: unknown[] = [];
+  /** The top layer of each tag, by repository. */
+  const repositories = new Map<string, Record<string, string>>();
   for (const [image, tags] of wanted(daemon, names)) {
     const digests = image.remote.layers.map((layer) => {
       blobs.set(`sha256:${layer.id}`, layerText(layer.size));
@@ -70,31 +79,49 @@ export function saveImages(daemon: Daemon, names: readonly string[]): string {
     const config = configText(image);
     blobs.set(image.id, config);
     const mediaType = 'application/vnd.oci.image.manifest.v1+json';
+    const layers = image.remote.layers.map(({ id, size }) => ({
+      mediaType: 'application/vnd.oci.image.layer.v1.tar',
+      digest: `sha256:${id}`,
+      size,
+    }));
     const manifest = JSON.stringify({
       schemaVersion: 2,
       mediaType,
       config: { mediaType: 'application/vnd.oci.image.config.v1+json', digest: image.id, size: sizeOf(config) },
-      layers: image.remote.layers.map(({ id, size }) => ({
-        mediaType: 'application/vnd.oci.image.layer.v1.tar',
-        digest: `sha256:${id}`,
-        size,
-      })),
+      layers,
     });
     const digest = digestOf(manifest);
     blobs.set(digest, manifest);
-    index.push({ mediaType, digest, size: sizeOf(manifest) });
-    items.push({ Config: blob(image.id), RepoTags: tags.length > 0 ? tags : null, Layers: digests.map(blob) });
+    const described = { mediaType, digest, size: sizeOf(manifest) };
+    if (tags.length === 0) index.push(described);
+    for (const named of tags.toSorted()) {
+      const ref = requireReference(named);
+      const { name, tag = '' } = ref;
+      index.push({ ...described, annotations: annotationsOf(ref) });
+      repositories.set(name, { ...repositories.get(name), [tag]: image.remote.layers.at(-1)?.id ?? '' });
+    }
+    items.push({
+      Config: blob(image.id),
+      RepoTags: tags.length > 0 ? tags : null,
+      Layers: digests.map(blob),
+      LayerSources: Object.fromEntries(layers.map((layer) => [layer.digest, layer])),
+    });
     daemon.registry.contents.set(image.id, image.remote);
     daemon.events.emit('image', 'save', image.id, { name: image.id });
   }
   const directory = (name: string): ArchiveEntry => ({ ...entry(name, ''), kind: 'directory', mode: 0o755 });
+  const sorted = [...repositories].sort(([a], [b]) => (a < b ? -1 : 1));
   return packArchive([
     directory('blobs'),
     directory('blobs/sha256'),
     ...[...blobs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([digest, text]) => entry(blob(digest), text)),
-    entry('index.json', JSON.stringify({ schemaVersion: 2, manifests: index })),
+    entry(
+      'index.json',
+      JSON.stringify({ schemaVersion: 2, mediaType: 'application/vnd.oci.image.index.v1+json', manifests: index }),
+    ),
     entry('manifest.json', `${JSON.stringify(items)}\n`),
     entry('oci-layout', '{"imageLayoutVersion": "1.0.0"}'),
+    ...(sorted.length > 0 ? [entry('repositories', `${JSON.stringify(Object.fromEntries(sorted))}\n`)] : []),
   ]);
 }
 
