@@ -12,6 +12,8 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/"Index": ?\d+/g, '"Index": <n>'],
   [/"(?:time|timeNano)": ?\d+/g, '<time>'],
   [/tcp:\/\/127\.0\.0\.1:\d+|unix:\/\/\/var\/run\/docker\.sock/g, '<endpoint>'],
+  // On a bridge, the MAC address is as random as the container's ID.
+  [/(?<="MacAddress": ")(?!02:42:0a:)[\da-f:]{17}/g, '<mac>'],
   // The client lists a container's networks and the engine's runtimes in random order.
   [/\bingress,(\w+)/g, '$1,ingress'],
   [/\brunc (io\.containerd\.runc\.v2)/g, '$1 runc'],

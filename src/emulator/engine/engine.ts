@@ -79,7 +79,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     host,
     clock,
     chance,
-    id: engineId(chance.base36('engine', host.name, 25) + chance.base36('engine', host.name, 25)),
+    id: uuidOf(chance.hex('engine', host.name, 32)),
     registry,
     events,
     images: new ImageStore(registry, cached),
@@ -131,9 +131,10 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
   };
 }
 
-/** `F7DN:UPPC:…`, twelve groups of four. */
-function engineId(digits: string): string {
-  return (digits.toUpperCase().match(/.{4}/g) ?? []).slice(0, 12).join(':');
+/** Makes a random UUID (version 4) of 32 hexadecimal digits. */
+function uuidOf(digits: string): string {
+  const variant = (8 + (Number.parseInt(digits.charAt(16), 16) % 4)).toString(16);
+  return digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, `$1-$2-4$3-${variant}$4-`);
 }
 
 /** Reports changes in this manager's store as events. Each init or join creates another store. */
@@ -229,6 +230,11 @@ class DockerService implements Service {
     if (!files.exists(settingsFile)) return {};
     const { usable } = yield* load(daemonParts.settingsFile);
     return usable(settingsFile, files.readFile(settingsFile), swarm.member.state !== 'inactive');
+  }
+
+  *checkConfiguration(text: string): Co<string | undefined> {
+    const settings = (yield* load(daemonParts.settingsFile)).readSettings(text, {});
+    return typeof settings === 'string' ? settings : undefined;
   }
 
   /** Waits until the node is ready in the swarm again, but at most for SWARM_TIMEOUT. Requests wait too. */

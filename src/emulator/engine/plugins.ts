@@ -1,5 +1,6 @@
 import type { ContainerCreate } from '../api/index.ts';
 import { second, sleep, type Co } from '../sim/index.ts';
+import { isLogPlugin } from './containers/log-options.ts';
 import type { Daemon } from './daemon.ts';
 
 /*
@@ -14,11 +15,12 @@ export function* searchPlugin(daemon: Daemon): Co<void> {
   yield* sleep(daemon.clock, SEARCH);
 }
 
-/** Whether a container needs a volume driver that only a plugin can provide. */
+/** Whether a container needs a volume or log driver that only a plugin can provide. */
 export function needsPlugin({ HostConfig, Volumes }: ContainerCreate): boolean {
-  const { Mounts = [], Binds, VolumeDriver } = HostConfig ?? {};
+  const { Mounts = [], Binds, VolumeDriver, LogConfig } = HostConfig ?? {};
   const others = [...(Binds ?? []).filter((bind) => !bind.startsWith('/')), ...Object.keys(Volumes ?? {})];
   return (
+    isLogPlugin(LogConfig?.Type) ||
     Mounts.some(({ Type, VolumeOptions }) => Type === 'volume' && isForeign(VolumeOptions?.DriverConfig?.Name)) ||
     (isForeign(VolumeDriver) && others.length > 0)
   );

@@ -24,7 +24,7 @@ const known = new Set(
 );
 
 /** The flags with which the unit file starts dockerd. */
-const flags: Readonly<Record<string, string>> = {
+const unitFlags: Readonly<Record<string, string>> = {
   hosts: '[fd://]',
   containerd: '/run/containerd/containerd.sock',
 };
@@ -38,7 +38,9 @@ const goText = (value: unknown): string => (Array.isArray(value) ? `[${value.joi
 function complaint(text: string): string {
   let rest = text.trimStart();
   const refuse = (where: string): never => {
-    throw new SyntaxError(rest === '' ? 'unexpected EOF' : `invalid character '${rest.charAt(0)}' ${where}`);
+    throw new SyntaxError(
+      rest === '' ? 'unexpected end of JSON input' : `invalid character '${rest.charAt(0)}' ${where}`,
+    );
   };
   const take = (token: RegExp, where: string): string => {
     const [found] = token.exec(rest) ?? [];
@@ -77,7 +79,7 @@ function complaint(text: string): string {
 
 /** The settings in a file, or the reason why the daemon cannot start with them. */
 export function usable(path: string, text: string, inSwarm: boolean): Settings | string {
-  const settings = readSettings(text);
+  const settings = readSettings(text, unitFlags);
   if (typeof settings === 'string') return `unable to configure the Docker daemon with file ${path}: ${settings}`;
   try {
     logConfigOf(settings, undefined);
@@ -90,18 +92,23 @@ export function usable(path: string, text: string, inSwarm: boolean): Settings |
     : settings;
 }
 
-/** Reads the settings, or returns what is wrong with the text. */
-function readSettings(text: string): Settings | string {
+/** Reads the settings, or returns what is wrong with the text. @param flags those of dockerd's command line */
+export function readSettings(text: string, flags: Readonly<Record<string, string>>): Settings | string {
   if (text.trim() === '') return {};
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return complaint(text);
+    return `invalid JSON: ${complaint(text)}`;
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return `json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type map[string]interface {}`;
-  const strange = Object.keys(value).filter((name) => !known.has(name));
+    return `invalid JSON: json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type map[string]interface {}`;
+  // dockerd takes the keys of an unknown object for options, and reports those.
+  const strange = Object.entries(value)
+    .flatMap(([name, inner]) =>
+      !known.has(name) && kindOf(inner) === 'object' && inner ? Object.keys(inner as object) : name,
+    )
+    .filter((name) => !known.has(name));
   if (strange.length > 0)
     return `the following directives don't match any configuration option: ${strange.sort().join(', ')}`;
   const twice = Object.entries(value).filter(([name]) => Object.hasOwn(flags, name));
@@ -109,18 +116,30 @@ function readSettings(text: string): Settings | string {
     return `the following directives are specified both as a flag and in the configuration file: ${twice
       .map(([name, own]) => `${name}: (from flag: ${flags[name] ?? ''}, from file: ${goText(own)})`)
       .join(', ')}`;
-  const odd = oddOption((value as Settings)['log-opts']);
-  if (odd !== undefined) return `json: cannot unmarshal ${odd}`;
-  return value as Settings;
+  const [odd] = Object.entries(value).flatMap(([name, setting]) => typeProblems(name, setting, goTypeOf(name)));
+  return odd === undefined ? (value as Settings) : `invalid JSON: json: cannot unmarshal ${odd}`;
 }
 
 const kindOf = (value: unknown): string =>
   Array.isArray(value) ? 'array' : value === true || value === false ? 'bool' : typeof value;
 
-/** Options of a log driver are texts, numbers among them too. */
-function oddOption(options: unknown): string | undefined {
-  if (options === undefined || options === null) return undefined;
-  if (kindOf(options) !== 'object') return `${kindOf(options)} into Go value of type map[string]string`;
-  const odd = Object.values(options as Record<string, unknown>).find((value) => typeof value !== 'string');
-  return odd === undefined ? undefined : `${kindOf(odd)} into Go value of type string`;
+/** The options whose values are checked, by their type in Go. */
+const optionsByType: Readonly<Record<string, string>> = {
+  bool: 'debug experimental icc init ip-forward ip-masq ip6tables iptables ipv6 live-restore userland-proxy',
+  string: 'bip data-root log-driver log-level metrics-addr storage-driver',
+  '[]string': 'dns-opts dns-search exec-opts insecure-registries labels node-generic-resources registry-mirrors',
+  'map[string]string': 'log-opts',
+};
+
+const goTypeOf = (name: string): string | undefined =>
+  Object.keys(optionsByType).find((type) => optionsByType[type]?.split(' ').includes(name));
+
+/** How a value does not fit its type, in the words of Go's decoder. Numbers in `log-opts` must be strings too. */
+function typeProblems(field: string, value: unknown, type: string | undefined): string[] {
+  if (type === undefined || value === null) return [];
+  const kind = type === '[]string' ? 'array' : type === 'map[string]string' ? 'object' : type;
+  if (kindOf(value) !== kind) return [`${kindOf(value)} into Go struct field Config.${field} of type ${type}`];
+  return typeof value === 'object'
+    ? Object.entries(value as object).flatMap(([key, inner]) => typeProblems(`${field}.${key}`, inner, 'string'))
+    : [];
 }

@@ -399,6 +399,8 @@ export interface Service {
   readonly triggeredBy?: string;
   start: () => Co<void>;
   stop: () => Co<void>;
+  /** Checks the content of its configuration file without starting. Returns the error message, if there is one. */
+  checkConfiguration?: (text: string) => Co<string | undefined>;
   /** Called at a power loss: drops, at once, everything that was only in memory. */
   powerLost?: () => void;
 }

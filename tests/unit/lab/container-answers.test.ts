@@ -48,7 +48,7 @@ it.each<readonly [string, string]>([
   ['docker run --rm --add-host x:host-gateway alpine grep 172.17.0.1 /etc/hosts', '172.17.0.1\tx\n0'],
   ['docker run --rm --hostname foo.bar alpine tail -1 /etc/hosts', '172.17.0.2\tfoo.bar foo\n0'],
   ['docker run --rm --network host --add-host x:1.2.3.4 alpine tail -1 /etc/hosts', '1.2.3.4\tx\n0'],
-  ['docker run --log-driver foo alpine', refused("logger: no log driver named 'foo' is registered")],
+  ['docker run --log-driver foo alpine', refused('error looking up logging plugin foo: plugin "foo" not found')],
   ['docker run --link nope alpine', refused('could not get container for nope: No such container: nope')],
   ['docker run --health-interval=-1s nginx', 'docker: --health-interval cannot be negative\n125'],
   [

@@ -146,7 +146,10 @@ describe('rotation', () => {
   });
 
   it.each([
-    ['{"log-opts": {"max-file": 3}}', 'json: cannot unmarshal number into Go value of type string'],
+    [
+      '{"log-opts": {"max-file": 3}}',
+      'cannot unmarshal number into Go struct field Config.log-opts.max-file of type string',
+    ],
     [
       '{"log-opts": {"max-files": "3"}}',
       "failed to set log opts: unknown log opt 'max-files' for json-file log driver",

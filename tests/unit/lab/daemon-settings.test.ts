@@ -35,10 +35,10 @@ describe('daemon.json', () => {
   });
 
   it.each([
-    ['{bad', "invalid character 'b' looking for beginning of object key string"],
-    ['{"debug": true,}', "invalid character '}' looking for beginning of object key string"],
-    ['{"debug": true "ipv6": true}', "invalid character '\"' after object key:value pair"],
-    ['{"debug": true', 'unexpected EOF'],
+    ['{bad', "invalid JSON: invalid character 'b' looking for beginning of object key string"],
+    ['{"debug": true,}', "invalid JSON: invalid character '}' looking for beginning of object key string"],
+    ['{"debug": true "ipv6": true}', "invalid JSON: invalid character '\"' after object key:value pair"],
+    ['{"debug": true', 'invalid JSON: unexpected end of JSON input'],
     ['{"nope": 1}', "the following directives don't match any configuration option: nope"],
     [
       '{"hosts": ["tcp://0.0.0.0:2375"]}',

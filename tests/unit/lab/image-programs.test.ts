@@ -196,7 +196,7 @@ describe('commands in place of the image’s own', () => {
     ['nginx nosuch', '/docker-entrypoint.sh: 47: exec: nosuch: not found\n'],
     ['alicek106/book:hostname sh -c "hostname | wc -c"', '13\n'],
     ['alicek106/book:curl ping -c 1 127.0.0.1 | head -1', 'PING 127.0.0.1 (127.0.0.1) 56(84) bytes of data.\n'],
-    ['ubuntu:14.04 ifconfig eth0 | head -1', 'eth0      Link encap:Ethernet  HWaddr 02:42:ac:11:00:02  \n'],
+    ['ubuntu:14.04 ifconfig eth0 | head -1 | cut -c -38', 'eth0      Link encap:Ethernet  HWaddr \n'],
   ])('docker run %s', async (line, printed) => {
     const typed = desk();
     const [image = ''] = line.replace(/^(-e \S+ )*/, '').split(' ');

@@ -20,7 +20,7 @@ const answers: Readonly<Record<string, string>> = {
   'network.ServiceInfo': 'VIP Ports:[] LocalLBIndex:i Tasks:[]network.Task',
   'network.Task': 'Name EndpointID EndpointIP Info:map',
   'image.InspectResponse':
-    'ID=Id RepoTags:[] RepoDigests:[] Parent Comment Created DockerVersion Author Config:*container.Config Architecture Variant Os OsVersion Size:n VirtualSize:n GraphDriver:storage.DriverData RootFS:image.RootFS Metadata:image.Metadata',
+    'ID=Id RepoTags:[] RepoDigests:[] Parent Comment Created DockerVersion Author Config:*v1.DockerOCIImageConfig Architecture Variant Os OsVersion Size:n VirtualSize:n GraphDriver:storage.DriverData RootFS:image.RootFS Metadata:image.Metadata',
   'image.RootFS': 'Type Layers:[]',
   'image.Metadata': 'LastTagTime:t',
   'storage.DriverData': 'Data:map Name',
@@ -31,6 +31,8 @@ const answers: Readonly<Record<string, string>> = {
   'container.Health': 'Status FailingStreak:i Log:[]*container.HealthcheckResult',
   'container.HealthcheckResult': 'Start:t End:t ExitCode:i Output',
   'container.MountPoint': 'Type Name Source Destination Driver Mode RW:b Propagation',
+  'v1.DockerOCIImageConfig':
+    'User ExposedPorts:map:empty Env:[] Entrypoint:[] Cmd:[] Volumes:map:empty WorkingDir Labels:map StopSignal ArgsEscaped:b Healthcheck:*container.HealthConfig OnBuild:[] Shell:[]',
   'container.Config':
     'Hostname Domainname User AttachStdin:b AttachStdout:b AttachStderr:b ExposedPorts:ports:empty Tty:b OpenStdin:b StdinOnce:b Env:[] Cmd:[] Healthcheck:*container.HealthConfig ArgsEscaped:b Image Volumes:map:empty WorkingDir Entrypoint:[] NetworkDisabled:b MacAddress OnBuild:[] Labels:map StopSignal StopTimeout:*i Shell:[]',
   'container.HostConfig':

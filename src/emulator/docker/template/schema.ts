@@ -49,5 +49,8 @@ export function typedValue(json: unknown, type: string): unknown {
   const source = (json ?? {}) as Record<string, unknown>;
   const fields = new Map<string, unknown>();
   for (const { name, key, type: of } of fieldsOfAnswer(type)) fields.set(name, typedValue(source[key], of));
-  return new Struct(type, fields, json);
+  if (type !== 'v1.DockerOCIImageConfig') return new Struct(type, fields, json);
+  // The engine sends an image's configuration sorted and with empty keys, but `json` encodes the client's struct.
+  const encoded = fieldsOfAnswer(type).flatMap(({ key }) => (source[key] ? [[key, source[key]]] : []));
+  return new Struct(type, fields, Object.fromEntries(encoded));
 }

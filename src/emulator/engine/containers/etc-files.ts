@@ -1,5 +1,7 @@
 import type { HostConfig } from '../../api/index.ts';
 import type { ImageUse, Space, TreeSource } from '../../host/index.ts';
+import { sha256 } from '../../sim/digest.ts';
+import { encodeUtf8 } from '../../sim/utf8.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Image } from '../images/store.ts';
 import type { Endpoint } from '../networks/network.ts';
@@ -40,7 +42,7 @@ function etcFilesOf(daemon: Daemon, container: Container): Record<string, string
 }
 
 /**
- * Mounts /etc/hostname, /etc/hosts and /etc/resolv.conf over the image's own files.
+ * Mounts /etc/hostname, /etc/hosts and /etc/resolv.conf from the container's folder on the host over the image's own files.
  *
  * @param owner the container whose network this one uses, and whose files it then shares
  */
@@ -50,8 +52,15 @@ export function mountEtcFiles(daemon: Daemon, container: Container, space: Space
       space.files.mount({ target, ...diskDevice, readOnly: false, tree: owner.files.subtree(target) });
     return;
   }
-  for (const [target, content] of Object.entries(etcFilesOf(daemon, container)))
-    space.files.mount({ target, ...diskDevice, readOnly: false, tree: daemon.host.fileTree(content) });
+  const { files } = daemon.host.root;
+  const contents = etcFilesOf(daemon, container);
+  for (const [target, content] of Object.entries(contents)) {
+    const source = target.replace('/etc', container.folder);
+    files.writeFile(source, content, { parents: true });
+    space.files.mount({ target, ...diskDevice, readOnly: false, tree: files.subtree(source) });
+  }
+  const hash = (): string => `sha256:${sha256(encodeUtf8(contents['/etc/resolv.conf'] ?? ''))}`;
+  files.writeGenerated(`${container.folder}/resolv.conf.hash`, hash, 0o644, { size: () => hash().length });
 }
 
 /**

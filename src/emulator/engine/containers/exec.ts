@@ -11,9 +11,12 @@ import { environmentOf, userOf } from './environment.ts';
 import { unstartable } from './runc.ts';
 import { closedFile, fedFile, pump, sinkFile } from './streams.ts';
 
-function createExec(daemon: Daemon, container: Container, config: ExecConfig): Exec {
+/** @param named how the request names the container */
+function createExec(daemon: Daemon, container: Container, named: string, config: ExecConfig): Exec {
   if (container.status === 'paused')
-    throw new ApiError(409, `Container ${container.id} is paused, unpause the container before exec`);
+    throw new ApiError(409, `Container ${named} is paused, unpause the container before exec`);
+  if (container.status === 'restarting')
+    throw new ApiError(409, `Container ${container.id} is restarting, wait until the container is running`);
   if (!container.running) throw new ApiError(409, `container ${container.id} is not running`);
   if (!config.Cmd?.length) throw new ApiError(400, 'No exec command specified');
   if (config.DetachKeys && charactersOf(config.DetachKeys) === undefined)
@@ -151,7 +154,7 @@ export function execRoutes(daemon: Daemon): Route[] {
 
       function* (call) {
         const config = objectBody<ExecConfig>(call, 'container.ExecOptions');
-        return { status: 201, body: { Id: createExec(daemon, daemon.containers.get(call.id), config).id } };
+        return { status: 201, body: { Id: createExec(daemon, daemon.containers.get(call.id), call.id, config).id } };
       },
     ],
     [

@@ -11,6 +11,7 @@ import { limitProblems, mergeConfig, useOf } from './config.ts';
 import { Container, type ContainerTask } from './container.ts';
 import { environmentOf, userOf } from './environment.ts';
 import { filesOfImage, mountEtcFiles } from './etc-files.ts';
+import { createFolder } from './folder.ts';
 import { setKernel } from './kernel.ts';
 import { linkVariables } from './links.ts';
 import { Log } from './log.ts';
@@ -71,7 +72,7 @@ export function createContainer(
     root: daemon.host.makeTree(filesOfImage(image, useOf(config, body.HostConfig, task))),
   });
   planEndpoints(daemon, container, body);
-  daemon.host.root.files.mkdir(container.folder, { parents: true, mode: 0o710 });
+  createFolder(daemon, container);
   daemon.containers.add(container);
   daemon.events.emit('container', 'create', id, container.attributes());
   return container;
@@ -142,6 +143,7 @@ function launch(daemon: Daemon, container: Container): void {
   const { config, hostConfig } = container;
   const unlogged = hostConfig.LogConfig && logProblem(hostConfig.LogConfig);
   if (unlogged) throw new ApiError(500, `${notCreated}: failed to initialize logging driver: ${unlogged}`);
+  daemon.host.root.files.mkdir(`${container.folder}/mounts`, { parents: true, mode: 0o710 });
   openLog(daemon, container);
   const hostNetwork = container.endpoints.has('host');
   const unset = sysctlProblem(hostConfig.Sysctls, hostNetwork);
@@ -381,20 +383,21 @@ function scheduleRestart(daemon: Daemon, container: Container, ran: Micros): voi
 /**
  * Removes a container, and if requested its anonymous volumes.
  *
+ * @param options.named how the request names the container
  * @throws ApiError 409 when it runs and `force` is not set
  */
 export function* removeContainer(
   daemon: Daemon,
   container: Container,
-  options: { force: boolean; volumes: boolean },
+  options: { force: boolean; volumes: boolean; named?: string },
 ): Co<void> {
   if (container.status === 'removing' || container.status === 'dead') return;
   if (!options.force && (container.running || container.status === 'restarting')) {
-    const state = container.status;
-    throw new ApiError(
-      409,
-      `cannot remove container "/${container.name}": container is ${state}: ${state === 'paused' ? 'unpause' : 'stop'} the container before removing or force remove`,
-    );
+    const { status } = container;
+    const name = options.named ?? container.name;
+    const advice =
+      status === 'paused' ? ' and must be unpaused first' : ': stop the container before removing or force remove';
+    throw new ApiError(409, `cannot remove container "${name}": container is ${status}${advice}`);
   }
   container.manuallyStopped = true;
   container.cancelTimers();

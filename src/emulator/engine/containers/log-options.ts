@@ -18,6 +18,9 @@ const known: Readonly<Record<string, { options: string; words: string }>> = {
 /** The drivers that are built in. */
 const drivers = 'awslogs fluentd gcplogs gelf journald json-file local splunk syslog'.split(' ');
 
+/** Whether only a plugin could provide a log driver. */
+export const isLogPlugin = (driver = ''): boolean => !['', 'none', ...drivers].includes(driver);
+
 /** Throws 400 for an unknown log driver or unknown options (models moby daemon/logger ValidateLogOpts). */
 function checkLogOptions({ Type, Config }: LogConfig): void {
   if (Type === 'none') return;
@@ -26,8 +29,7 @@ function checkLogOptions({ Type, Config }: LogConfig): void {
     throw new ApiError(400, `logger: logging mode not supported: ${mode}`);
   if (buffer !== undefined && mode !== 'non-blocking')
     throw new ApiError(400, "logger: max-buffer-size option is only supported with 'mode=non-blocking'");
-  if (Type !== '' && !drivers.includes(Type))
-    throw new ApiError(400, `logger: no log driver named '${Type}' is registered`);
+  if (isLogPlugin(Type)) throw new ApiError(400, `error looking up logging plugin ${Type}: plugin "${Type}" not found`);
   const driver = known[Type || 'json-file'];
   const odd = driver && Object.keys(rest).find((name) => !driver.options.split(' ').includes(name));
   if (odd !== undefined) throw new ApiError(400, `unknown log opt '${odd}' for ${driver?.words}`);

@@ -1,6 +1,7 @@
 import type { ContainerSummary, EndpointSettings, HostConfig } from '../../api/index.ts';
 import { rfc3339, type Micros } from '../../sim/index.ts';
 import type { Daemon } from '../daemon.ts';
+import { networkMode } from '../networks/attach.ts';
 import { ownAliases, ownNames } from '../networks/names.ts';
 import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
@@ -56,7 +57,7 @@ export function summary(daemon: Daemon, container: Container): ContainerSummary 
     Labels: container.config.Labels,
     State: container.status,
     Status: statusText(container, daemon.clock.now),
-    HostConfig: { NetworkMode: container.hostConfig.NetworkMode || 'default' },
+    HostConfig: { NetworkMode: networkMode(container.hostConfig) },
     NetworkSettings: { Networks: networksOf(container, { Aliases: null, DNSNames: null }) },
     Mounts: container.mounts.map((mount) => mount.point),
   };
@@ -97,7 +98,7 @@ function endpointSettings(container: Container, endpoint: Endpoint): EndpointSet
 /** Answer of GET /containers/{id}/json; with `size` also the sizes of the container's files. */
 export function inspect(daemon: Daemon, container: Container, size = false): Record<string, unknown> {
   const { id } = container;
-  const directory = container.folder;
+  const path = (name: string): string => (container.startedAt === undefined ? '' : `${container.folder}/${name}`);
   const [Path = '', ...Args] = container.argv;
   const sandbox = container.running ? daemonSandbox(container) : '';
   const bridge = container.endpoints.get('bridge');
@@ -129,10 +130,10 @@ export function inspect(daemon: Daemon, container: Container, size = false): Rec
         : {}),
     },
     Image: container.image.id,
-    ResolvConfPath: `${directory}/resolv.conf`,
-    HostnamePath: `${directory}/hostname`,
-    HostsPath: `${directory}/hosts`,
-    LogPath: container.hostConfig.LogConfig?.Type === 'json-file' ? `${directory}/${id}-json.log` : '',
+    ResolvConfPath: path('resolv.conf'),
+    HostnamePath: path('hostname'),
+    HostsPath: path('hosts'),
+    LogPath: container.hostConfig.LogConfig?.Type === 'json-file' ? path(`${id}-json.log`) : '',
     Name: `/${container.name}`,
     RestartCount: container.restartCount,
     Driver: 'overlay2',
@@ -241,7 +242,7 @@ const emptyHostConfig = {
   Binds: null,
   ContainerIDFile: '',
   LogConfig: { Type: 'json-file', Config: {} },
-  NetworkMode: 'default',
+  NetworkMode: '',
   PortBindings: {},
   RestartPolicy: { Name: 'no', MaximumRetryCount: 0 },
   AutoRemove: false,
@@ -318,6 +319,7 @@ function hostConfigOf(given: HostConfig): Record<string, unknown> {
   return {
     ...known,
     LogConfig: { Type: given.LogConfig?.Type || 'json-file', Config: given.LogConfig?.Config ?? {} },
+    NetworkMode: networkMode(given),
     RestartPolicy: { ...given.RestartPolicy, Name: given.RestartPolicy?.Name || 'no' },
     MemorySwap: given.Memory && !given['MemorySwap'] ? given.Memory * 2 : known['MemorySwap'],
     ShmSize: given['ShmSize'] || emptyHostConfig.ShmSize,

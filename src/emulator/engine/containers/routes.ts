@@ -201,8 +201,8 @@ export function routes(daemon: Daemon): Route[] {
       );
       return { status: 200 };
     }),
-    on('DELETE', '', function* (container, { query }) {
-      yield* removeContainer(daemon, container, { force: flag(query, 'force'), volumes: flag(query, 'v') });
+    on('DELETE', '', function* (container, { id, query }) {
+      yield* removeContainer(daemon, container, { force: flag(query, 'force'), volumes: flag(query, 'v'), named: id });
       return done;
     }),
   ];

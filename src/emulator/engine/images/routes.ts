@@ -156,10 +156,38 @@ function inspect(image: Image): Record<string, unknown> {
     Architecture: 'amd64',
     Os: 'linux',
     Size: image.remote.size,
-    GraphDriver: { Data: null, Name: 'overlay2' },
+    GraphDriver: { Data: directoriesOf(image), Name: 'overlay2' },
     RootFS: { Type: 'layers', Layers: image.remote.layers.map(({ id }) => `sha256:${id}`) },
     Metadata: { LastTagTime: '0001-01-01T00:00:00Z' },
-    Config: configOf(image.remote.definition.config),
+    Config: Object.fromEntries(
+      Object.entries({ ...alwaysShown, ...configOf(image.remote.definition.config) }).sort(([a], [b]) =>
+        a < b ? -1 : 1,
+      ),
+    ),
+  };
+}
+
+/** The keys of an image's Config that an inspection has even if they are empty. */
+const alwaysShown = {
+  Cmd: null,
+  Entrypoint: null,
+  Env: null,
+  Labels: null,
+  OnBuild: null,
+  User: '',
+  Volumes: null,
+  WorkingDir: '',
+};
+
+/** The directories of an image's layers in overlay2; null if it has no layers. */
+function directoriesOf(image: Image): Record<string, string> | null {
+  const [top, ...below] = image.remote.layers.map(({ id }) => `/var/lib/docker/overlay2/${id}`).reverse();
+  if (top === undefined) return null;
+  return {
+    ...(below.length > 0 ? { LowerDir: below.map((layer) => `${layer}/diff`).join(':') } : {}),
+    MergedDir: `${top}/merged`,
+    UpperDir: `${top}/diff`,
+    WorkDir: `${top}/work`,
   };
 }
 

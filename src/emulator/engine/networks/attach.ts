@@ -29,10 +29,10 @@ export function planAsked(
  */
 export function* attachContainer(daemon: Daemon, container: Container, planned: Endpoint): Co<Endpoint> {
   const { networks, swarm } = daemon;
-  const { network: name, networkId, aliases, requested, driverOpts } = planned;
+  const { network: name, networkId, aliases, requested, requestedMac, driverOpts } = planned;
   const { network, address } = yield* swarm.attachments.attach(container.id, networkId || name, requested);
   const here = networks.adopt(network);
-  const endpoint = { ...planEndpoint(here, aliases, address), requested, driverOpts };
+  const endpoint = { ...planEndpoint(here, aliases, address), requested, requestedMac, driverOpts };
   const others = [...container.endpoints].filter(([, other]) => other !== planned);
   container.endpoints.clear();
   for (const [key, other] of others) container.endpoints.set(key, other);
@@ -67,12 +67,14 @@ export function planEndpoints(daemon: Daemon, container: Container, body: Contai
     const fixed = config?.IPAMConfig?.IPv4Address || undefined;
     const key = network?.name ?? name;
     const planned = planAsked(network, name, config?.Aliases ?? [], fixed);
+    planned.requestedMac = config?.MacAddress?.toLowerCase().replaceAll('-', ':') || undefined;
     planned.driverOpts = config?.DriverOpts ?? null;
     container.endpoints.set(key, planned);
   }
 }
 
-function networkMode(hostConfig: HostConfig): string {
+/** The network that a container was created on, or its mode such as `container:NAME`. */
+export function networkMode(hostConfig: HostConfig): string {
   const mode = hostConfig.NetworkMode ?? '';
   return mode === '' || mode === 'default' ? 'bridge' : mode;
 }

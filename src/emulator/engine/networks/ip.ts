@@ -1,6 +1,12 @@
 import { freeSubnet, parseSubnet, type Subnet } from '../../swarm/allocator/subnet.ts';
 
-/** The MAC address that libnetwork gives an interface: 02:42, then the bytes of the IP address. */
+/** The random MAC address of a bridge or an interface on one, made from its random ID: locally administered, unicast. */
+export function randomMac(id: string): string {
+  const first = ((Number.parseInt(id.slice(-12, -10), 16) & 0xfc) | 0x02).toString(16).padStart(2, '0');
+  return first + id.slice(-10).replace(/../g, ':$&');
+}
+
+/** The MAC address of an interface on an overlay network: 02:42, then the bytes of the IP address. */
 export function macOf(address: string): string {
   const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
   return ['02', '42', ...bytes].join(':');

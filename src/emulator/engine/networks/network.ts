@@ -12,6 +12,8 @@ export interface Endpoint {
   readonly fixed: string | undefined;
   /** The address that the user requested. The swarm may assign another one at each start. */
   readonly requested: string | undefined;
+  /** The MAC address that the user requested. */
+  requestedMac?: string | undefined;
   driverOpts: Readonly<Record<string, string>> | null;
   id: string;
   address: string;

@@ -65,7 +65,7 @@ export function presentRemote(network: SwarmNetwork): Network {
   return {
     ...shape({ id: network.id, name: spec.Name, scope: 'swarm', driver: '' }, spec),
     IPAM: { Driver: '', Options: null, Config: null },
-    EnableIPv4: false,
+    EnableIPv4: true,
     Created: rfc3339(network.meta.createdAt),
     ...allocated,
     Labels: spec.Labels && Object.keys(spec.Labels).length > 0 ? spec.Labels : null,

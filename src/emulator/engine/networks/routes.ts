@@ -119,8 +119,8 @@ export function routes(daemon: Daemon): Route[] {
       return { status: 204 };
     }
     if (local.endpoints.size > 0) {
-      const users = [...local.endpoints].map(
-        ([container, endpoint]) => `name:"${endpoint.name}" id:"${container.slice(0, 12)}"`,
+      const users = [...local.endpoints.values()].map(
+        (user) => `name:"${user.name}" id:"${user.endpoint.id.slice(0, 12)}"`,
       );
       throw new ApiError(
         403,

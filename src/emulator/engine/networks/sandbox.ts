@@ -3,7 +3,6 @@ import { NO_NEIGHBOUR, type Netns, type Route, type Station, type Step } from '.
 import { contains, parseIp, type Subnet } from '../../swarm/allocator/subnet.ts';
 import type { Container } from '../containers/container.ts';
 import type { Daemon } from '../daemon.ts';
-import { macOf } from './ip.ts';
 import { balancedOn, namesOn, resolverOf } from './names.ts';
 import type { Endpoint, NodeNetwork } from './network.ts';
 import { isShared } from './shared.ts';
@@ -31,6 +30,7 @@ interface Port {
   /** The endpoint's ID. */
   readonly id: string;
   readonly address: string;
+  readonly mac: string;
   readonly subnet: Subnet;
 }
 
@@ -48,14 +48,14 @@ export function plugIn(daemon: Daemon, container: Container, space: Space): void
   const { networks } = daemon;
   const places = placesOf(daemon, container);
   const way = places.find(({ network }) => network.driver === 'bridge' && !network.spec.Internal);
-  const before = new Map([...space.interfaces].map(([name, known]) => [known.mac, { name, index: known.index }]));
+  const before = new Map([...space.interfaces].map(([name, known]) => [known.address, { name, index: known.index }]));
   space.interfaces.clear();
-  const ports = places.map((place) => ({ ...place, known: before.get(macOf(place.address)) }));
+  const ports = places.map((place) => ({ ...place, known: before.get(`${place.address}/${place.subnet.prefix}`) }));
   const taken = ports.flatMap(({ known }) => known?.name ?? []);
-  for (const { network, address, subnet, known } of ports)
+  for (const { network, address, mac, subnet, known } of ports)
     space.interfaces.set(known?.name ?? freeName(taken), {
       address: `${address}/${subnet.prefix}`,
-      mac: macOf(address),
+      mac,
       mtu: mtuOf(network),
       index: known?.index ?? networks.nextPair(),
       ...(network === way?.network ? { gateway: network.gateway } : {}),
@@ -77,7 +77,7 @@ function placesOf(daemon: Daemon, container: Container): Port[] {
   const { networks } = daemon;
   const place = (network: NodeNetwork | undefined, endpoint: Endpoint | undefined): Port[] =>
     network?.subnet && endpoint?.address
-      ? [{ network, id: endpoint.id, address: endpoint.address, subnet: network.subnet }]
+      ? [{ network, id: endpoint.id, address: endpoint.address, mac: endpoint.mac, subnet: network.subnet }]
       : [];
   const own = [...container.endpoints.values()].flatMap((endpoint) =>
     place(networks.byId(endpoint.networkId), endpoint),

@@ -5,7 +5,7 @@ import type { Cancel } from '../../sim/index.ts';
 import { formatIp, formatSubnet, overlaps, parseSubnet, sizeOf, type Subnet } from '../../swarm/allocator/subnet.ts';
 import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
 import { withBridges } from './bridges.ts';
-import { freePool, macOf } from './ip.ts';
+import { freePool, macOf, randomMac } from './ip.ts';
 import type { Endpoint, NodeNetwork } from './network.ts';
 
 /** The first of the kernel marks that identify a node's load balancers (libnetwork fwMarkCtr). */
@@ -93,7 +93,7 @@ export class NetworkStore {
     if (driver === 'bridge' && subnet)
       this.#host.root.interfaces.set(bridge, {
         address: `${gateway}/${subnet.prefix}`,
-        mac: macOf(gateway),
+        mac: randomMac(id),
         mtu: 1500,
       });
     return this.#add({
@@ -232,7 +232,8 @@ export class NetworkStore {
     endpoint.address = endpoint.fixed ?? this.#free(network, containerId);
     endpoint.prefix = network.subnet.prefix;
     endpoint.gateway = network.scope === 'local' && network.name !== 'docker_gwbridge' ? network.gateway : '';
-    endpoint.mac = macOf(endpoint.address);
+    endpoint.mac =
+      endpoint.requestedMac ?? (network.driver === 'overlay' ? macOf(endpoint.address) : randomMac(endpoint.id));
   }
 
   /** The addresses of a network that are in use or reserved, without those of one container. */

@@ -7,11 +7,11 @@ export const main = program(function* (self) {
     address: address.replace(/\/.*/, ''),
     gateway,
   }));
+  // A container's gateway is a bridge of its host.
+  const bridges = [...self.host.root.interfaces.values()];
   const macOf = (ip: string): string =>
-    [
-      self.space === self.host.root ? '52:54' : '02:42',
-      ...ip.split('.').map((octet) => Number(octet).toString(16).padStart(2, '0')),
-    ].join(':');
+    bridges.find(({ address }) => address.startsWith(`${ip}/`))?.mac ??
+    ['52:54', ...ip.split('.').map((octet) => Number(octet).toString(16).padStart(2, '0'))].join(':');
   const known = entries.flatMap(({ name, gateway }) => (gateway ? [{ name, ip: gateway }] : []));
   if (known.length > 0)
     yield* self.print('Address                  HWtype  HWaddress           Flags Mask            Iface\n');

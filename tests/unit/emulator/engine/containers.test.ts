@@ -181,7 +181,7 @@ describe('a container is refused for', async () => {
       '/containers/one',
       undefined,
       409,
-      'cannot remove container "/one": container is running: stop the container before removing or force remove',
+      'cannot remove container "one": container is running: stop the container before removing or force remove',
     ],
     ['POST', '/containers/nosuch/kill', undefined, 404, 'cannot kill container: nosuch: No such container: nosuch'],
     ['POST', '/containers/one/kill?signal=NOPE', undefined, 400, 'cannot kill container: one: invalid signal: NOPE'],
@@ -336,7 +336,7 @@ it.each([
   ['update', { Memory: 1024 ** 2 }, 'Minimum memory limit allowed is 6MB'],
   ['pause', {}, undefined],
   ['pause', {}, 'Container ID is already paused'],
-  ['exec', { Cmd: ['true'] }, 'Container ID is paused, unpause the container before exec'],
+  ['exec', { Cmd: ['true'] }, 'Container one is paused, unpause the container before exec'],
 ])('%s %j: %s', async (what, body, message) => {
   const bench = await Bench.open();
   const id = bench.start('one', 'tool');
