@@ -16,6 +16,8 @@ const masks: readonly [pattern: RegExp, replacement: string][] = [
   [/\bgcplogs,? |\{\s*"Type": ?"Log",\s*"Name": ?"gcplogs"\s*\},\s*/g, ''],
   // Docker's package comes with containerd 1.7, which adds this word to runc's errors. Debian's containerd 2 does not.
   [/(\bOCI runtime \w+ failed: .*): unknown(?=[:"\r]|$)/gm, '$1'],
+  // Debian's runc 1.3 opens a sysctl through its own mount of /proc. The runc 1.2 of Docker's package uses the plain path.
+  [/\bopen sysctl \S+ file: unsafe procfs detected: openat2 fsmount:fscontext:proc\/\.(?=\/sys\/)/g, 'open /proc'],
   // The cgroup version determines the driver, the default cgroup namespace, and whether the OOM killer can be disabled.
   [/^ Cgroup Driver: (cgroupfs|systemd)\n Cgroup Version: [12]$/gm, ' Cgroup: <of the kernel>'],
   [/^ {2}cgroupns\n/gm, ''],
