@@ -36,6 +36,6 @@ export default {
     'scorm-again', // served to the browser by tests/e2e/scorm.test.ts
     'pretendard', // imported by src/site/styles/fonts.css
   ],
-  ignoreBinaries: ['apt-get', 'script'],
+  ignoreBinaries: ['apt-get', 'docker-registry', 'dpkg-deb', 'ldd', 'script', 'setpriv', 'unshare'],
   ignoreExportsUsedInFile: true,
 } satisfies KnipConfig;
