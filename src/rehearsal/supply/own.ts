@@ -30,7 +30,7 @@ const values: readonly (readonly [name: RegExp, value: string])[] = [
   [/REPLICAS|COUNT|SCALE|WORKERS|NUMBER|SIZE/, '1'],
   [/MEM/, '256M'],
   [/CPU/, '0.25'],
-  [/SUBNET|CIDR/, '10.77.0.0/16'],
+  [/SUBNET|CIDR|(^|_)IPS$/, '10.77.0.0/16'],
   [/(^|_)IP$|ADDR/, '10.77.0.9'],
   [/PATH|DIR|FOLDER|ROOT|VOLUME|STORAGE/, '/srv/own'],
   [/URL/, 'http://example.org'],
@@ -38,7 +38,7 @@ const values: readonly (readonly [name: RegExp, value: string])[] = [
   [/EMAIL|MAIL/, 'own@example.org'],
   [/INTERVAL|TIMEOUT|DELAY|PERIOD/, '10s'],
   [/NODE|ROLE/, 'manager'],
-  [/DEBUG|ENABLE/, 'false'],
+  [/DEBUG|ENABLE|INSECURE|DASHBOARD$|BY_?DEFAULT/, 'false'],
 ];
 
 /** Values for all variables of a stack file that have neither a value nor a default. All ports are different. */

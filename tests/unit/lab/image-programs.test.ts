@@ -240,7 +240,7 @@ describe('start scripts and configuration that people mount', () => {
     await typed(`${run}.other.address=:53/udp; sleep 2`);
     expect(await typed("docker inspect -f '{{.State.Status}}' one; docker rm -f one")).toBe('running\none\n');
     await typed(`${run}.other.address=:53; sleep 2`);
-    expect(await typed('docker logs one')).toContain('listen tcp :53: bind: address already in use\n');
+    expect(await typed('docker logs one')).toContain('listen tcp :53: bind: address already in use"\n');
   });
 
   it('node gets pnpm from npm or corepack', async () => {

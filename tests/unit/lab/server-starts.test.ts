@@ -24,7 +24,7 @@ describe('a server whose port is taken', () => {
       'docker-entrypoint.sh mysqld',
       'Bind on TCP/IP port: Address already in use\n',
     ],
-    ['traefik', '', 'traefik', 'listen tcp :80: bind: address already in use\n'],
+    ['traefik', '', 'traefik', 'listen tcp :80: bind: address already in use"\n'],
     [
       'registry',
       '',

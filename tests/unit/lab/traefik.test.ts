@@ -64,7 +64,7 @@ describe('version 2 and later', () => {
       );
       expect(await ask('a.test')).toContain('\nX-Forwarded-Host: a.test\n');
       expect(await ask('a.test', '/private')).toBe('404 page not found\n');
-      expect(await typed('curl -s localhost:8080/api/http/routers | jq -r .[0].rule')).toBe(
+      expect(await typed('curl -s localhost:8080/api/http/routers | jq -r .[-1].rule')).toBe(
         'Host(`a.test`) && !PathPrefix(`/private`)\n',
       );
     },

@@ -2,24 +2,34 @@ import type { Process } from '../../host/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
 import { isFor, isPair, nameFor, readCertificates } from '../../text/certificate.ts';
 import type { Problem } from './log.ts';
+import type { Options } from './options.ts';
+
+/** The self-signed certificate that Traefik generates when it starts. */
+export function generatedCertificate(self: Process): string {
+  const digits = (): string => self.chance.hex('traefik', 'certificate', 32);
+  return selfSigned(self, 'TRAEFIK DEFAULT CERT', [`${digits()}.${digits()}.traefik.default`]);
+}
 
 /** The certificates of Traefik's default store (models pkg/tls). */
 export class Certificates {
   /** What is wrong with those that it cannot use. */
   readonly problems: Problem[] = [];
-  readonly #all: string[] = [];
+  readonly #all: readonly string[];
   readonly #usual: string;
 
-  /** @param settings of the dynamic configuration: `tls.certificates.0.certfile` */
-  constructor(self: Process, settings: ReadonlyMap<string, string>) {
+  /**
+   * @param sections the `tls` sections of the dynamic configuration
+   * @param fallback the certificate that Traefik has generated, for when there is no default one
+   */
+  constructor(self: Process, sections: readonly Options[], fallback: string) {
     const { files } = self.space;
-    // A setting may contain the certificate itself instead of a path.
-    const textAt = (name: string): string => {
-      const value = settings.get(name) ?? '';
-      return value.startsWith('/') && files.exists(value) ? files.readFile(value) : value;
+    // An option may contain the certificate itself instead of a path.
+    const textOf = (value: string): string => {
+      const path = self.resolve(value);
+      return files.exists(path) && files.stat(path).kind === 'file' ? files.readFile(path) : value;
     };
-    const load = (at: string): string | undefined => {
-      const [certificate, key] = [textAt(`${at}.certfile`), textAt(`${at}.keyfile`)];
+    const load = (pair: Options): string[] => {
+      const [certificate, key] = [textOf(pair.text('certFile')), textOf(pair.text('keyFile'))];
       const why =
         readCertificates(certificate).length === 0
           ? 'failed to find any PEM data in certificate input'
@@ -28,23 +38,17 @@ export class Certificates {
             : isPair(certificate, key)
               ? undefined
               : 'private key does not match public key';
-      if (why === undefined) return certificate;
+      if (why === undefined) return [certificate];
       this.problems.push({
-        message: `Unable to append certificate ${settings.get(`${at}.certfile`) ?? ''} to store`,
+        message: `Unable to append certificate ${pair.text('certFile')} to store`,
         error: `unable to generate TLS certificate : tls: ${why}`,
         fields: { tlsStoreName: 'default' },
       });
-      return undefined;
+      return [];
     };
-    for (let i = 0; settings.has(`tls.certificates.${i}.certfile`); i++) {
-      const own = load(`tls.certificates.${i}`);
-      if (own !== undefined) this.#all.push(own);
-    }
-    const usual = 'tls.stores.default.defaultcertificate';
-    const digits = (): string => self.chance.hex('traefik', 'certificate', 32);
-    this.#usual =
-      (settings.has(`${usual}.certfile`) ? load(usual) : undefined) ??
-      selfSigned(self, 'TRAEFIK DEFAULT CERT', [`${digits()}.${digits()}.traefik.default`]);
+    this.#all = sections.flatMap((tls) => tls.sections('certificates')).flatMap(([, pair]) => load(pair));
+    const usual = 'stores.default.defaultCertificate';
+    this.#usual = sections.flatMap((tls) => (tls.has(usual) ? load(tls.section(usual)) : []))[0] ?? fallback;
   }
 
   /** The certificate for the server's name that a client asks for. */

@@ -1,36 +1,47 @@
-import { Errno, type Process } from '../../host/index.ts';
+import { Errno, NetError, type HttpResponse, type Process } from '../../host/index.ts';
 import type { Co, Source } from '../../sim/index.ts';
-import type { Settings } from './settings.ts';
 
-/** A service of the swarm, or a container, with labels. */
-export interface Target {
-  readonly name: string;
-  readonly labels: ReadonlyMap<string, string>;
-  /** Of its running tasks; of the service itself, if the swarm balances the load; or of the container. */
-  readonly ids: readonly string[];
-  /** Addresses of these on the network that Traefik uses. */
-  readonly addresses: readonly string[];
-  /** The lowest port that the container exposes; undefined for a service. */
-  readonly port: number | undefined;
+/* Asks the Docker Engine for services and containers. */
+
+/** A task, a container, or a service's virtual IPs. */
+export interface Instance {
+  readonly id: string;
+  readonly addresses: readonly (readonly [network: string, address: string])[];
 }
 
-const socket = 'unix:///var/run/docker.sock';
+/** A service of the swarm, or a container. */
+export interface Target {
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Its running tasks, or the container. */
+  readonly instances: readonly Instance[];
+  /** Undefined for a container. */
+  readonly virtual: Instance | undefined;
+  /** The lowest port that the container exposes; undefined for a service. */
+  readonly port: number | undefined;
+  /** False for a container whose health check has not passed. */
+  readonly healthy: boolean;
+}
 
 /** The engine cannot answer; with the words of Docker's Go client. */
 export class NoAnswer extends Error {}
 
-function* list<T>(self: Process, path: string): Co<T[]> {
+function* get(self: Process, endpoint: string, target: string): Co<HttpResponse> {
   try {
-    const { status, body } = yield* self.request(socket, { method: 'GET', target: path, headers: {} });
-    if (status >= 400)
-      throw new NoAnswer(`Error response from daemon: ${(body as { message?: string }).message ?? ''}`);
-    return Array.isArray(body) ? (body as T[]) : [];
+    const response = yield* self.request(endpoint, { method: 'GET', target, headers: {} });
+    if (response.status < 400) return response;
+    const { message = '' } = (response.body ?? {}) as { message?: string };
+    throw new NoAnswer(`Error response from daemon: ${message}`);
   } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new NoAnswer(
-      'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?',
-    );
+    if (!(error instanceof Errno || error instanceof NetError)) throw error;
+    throw new NoAnswer(`Cannot connect to the Docker daemon at ${endpoint}. Is the docker daemon running?`);
   }
+}
+
+function* list<T>(self: Process, endpoint: string, path: string): Co<T[]> {
+  const { body } = yield* get(self, endpoint, path);
+  if (Array.isArray(body)) return body as T[];
+  throw new NoAnswer(`${endpoint} is no Docker Engine; socket proxies are not emulated by Swarmbox`);
 }
 
 interface Service {
@@ -49,110 +60,61 @@ interface Task {
 interface Container {
   Id: string;
   Names: string[];
+  Status: string;
   Labels?: Record<string, string>;
   Ports?: { PrivatePort: number }[];
   NetworkSettings: { Networks: Record<string, { IPAddress: string }> };
 }
 
-const labelsOf = (labels: Record<string, string> = {}): Map<string, string> =>
-  new Map(Object.entries(labels).map(([key, value]) => [/^traefik\./i.test(key) ? key.toLowerCase() : key, value]));
-
-/** Whether an address is in one of this process's networks. */
-function near({ space }: Process, address: string): boolean {
-  const bits = (text: string): string =>
-    text
-      .split('.')
-      .map((octet) => Number(octet).toString(2).padStart(8, '0'))
-      .join('');
-  return [...space.interfaces.values()].some((own) => {
-    const [place = '', prefix = '32'] = own.address.split('/');
-    return bits(place).slice(0, Number(prefix)) === bits(address.replace(/\/.*/, '')).slice(0, Number(prefix));
-  });
-}
-
-const networkOptions = ['providers.docker.network', 'providers.swarm.network'];
-
-/** The address on the network that a label or the settings name, or else on a network that Traefik shares. */
-function chosen(
-  self: Process,
-  settings: Settings,
-  labels: ReadonlyMap<string, string>,
-  all: readonly (readonly [network: string, address: string])[],
-): string[] {
-  const wish =
-    labels.get('traefik.docker.network') ??
-    labels.get('traefik.swarm.network') ??
-    networkOptions.map((name) => settings.get(name)).find(Boolean);
-  const [, address] =
-    all.find(([name]) => name === wish) ?? all.find(([, each]) => each !== '' && near(self, each)) ?? all[0] ?? [];
-  return address ? [address.replace(/\/.*/, '')] : [];
-}
-
-/** Services with their running tasks. Those without any are left out, but for version 1. */
-function* services(self: Process, settings: Settings): Co<Target[]> {
-  const tasks = yield* list<Task>(self, '/tasks');
-  const attached = tasks.flatMap(({ NetworksAttachments = [] }) => NetworksAttachments);
+/** The services of a swarm with their running tasks. Throws NoAnswer. */
+export function* services(self: Process, endpoint: string): Co<Target[]> {
+  const tasks = yield* list<Task>(self, endpoint, '/tasks');
   const networks = new Map(
-    attached
+    tasks
+      .flatMap(({ NetworksAttachments = [] }) => NetworksAttachments)
       .filter(({ Network }) => Network.Spec.Ingress !== true)
       .map(({ Network }) => [Network.ID, Network.Spec.Name]),
   );
-  const keepsAll = settings.old || settings.has(`providers.${settings.provider}.allowemptyservices`);
-  return (yield* list<Service>(self, '/services')).flatMap(({ ID, Spec, Endpoint }): Target[] => {
-    const labels = labelsOf(Spec.Labels);
-    const at = (all: readonly (readonly [id: string, address: string | undefined])[]): string[] =>
-      chosen(
-        self,
-        settings,
-        labels,
-        all.flatMap(([id, address = '']) => {
-          const name = networks.get(id);
-          return name === undefined ? [] : [[name, address] as const];
-        }),
-      );
-    const running = tasks.filter((task) => task.ServiceID === ID && task.Status.State === 'running');
-    const target = { name: Spec.Name, labels, port: undefined };
-    if (['docker', 'swarm'].some((kind) => labels.get(`traefik.${kind}.lbswarm`) === 'true'))
-      return [
-        {
-          ...target,
-          ids: [ID],
-          addresses: at((Endpoint?.VirtualIPs ?? []).map((each) => [each.NetworkID, each.Addr])),
-        },
-      ];
-    if (running.length === 0 && !keepsAll) return [];
-    const addresses = running.flatMap(({ NetworksAttachments = [] }) =>
-      at(NetworksAttachments.map(({ Network, Addresses }) => [Network.ID, Addresses?.[0]])),
-    );
-    return [{ ...target, ids: running.map((task) => task.ID), addresses }];
+  const on = (id: string, address: string | undefined): Instance['addresses'] => {
+    const name = networks.get(id);
+    return name === undefined || !address ? [] : [[name, address.replace(/\/.*/, '')]];
+  };
+  return (yield* list<Service>(self, endpoint, '/services')).map(({ ID, Spec, Endpoint }) => ({
+    name: Spec.Name,
+    labels: Spec.Labels ?? {},
+    instances: tasks
+      .filter((task) => task.ServiceID === ID && task.Status.State === 'running')
+      .map(({ ID: id, NetworksAttachments = [] }) => ({
+        id,
+        addresses: NetworksAttachments.flatMap(({ Network, Addresses }) => on(Network.ID, Addresses?.[0])),
+      })),
+    virtual: { id: ID, addresses: (Endpoint?.VirtualIPs ?? []).flatMap(({ NetworkID, Addr }) => on(NetworkID, Addr)) },
+    port: undefined,
+    healthy: true,
+  }));
+}
+
+/** The running containers. The replicas of a Compose service share a name. Throws NoAnswer. */
+export function* containers(self: Process, endpoint: string): Co<Target[]> {
+  const all = yield* list<Container>(self, endpoint, '/containers/json');
+  return all.map(({ Id, Names, Status, Labels = {}, Ports = [], NetworkSettings }) => {
+    const [service, project] = ['service', 'project'].map((name) => Labels[`com.docker.compose.${name}`]);
+    const addresses = Object.entries(NetworkSettings.Networks)
+      .map(([name, { IPAddress }]) => [name, IPAddress] as const)
+      .filter(([, address]) => address !== '');
+    return {
+      name: service && project ? `${service}_${project}` : (Names[0]?.replace(/^\//, '') ?? ''),
+      labels: Labels,
+      instances: [{ id: Id, addresses }],
+      virtual: undefined,
+      port: Ports.map(({ PrivatePort }) => PrivatePort).sort((a, b) => a - b)[0],
+      healthy: !/\((unhealthy|health: starting)\)/.test(Status),
+    };
   });
 }
 
-function* containers(self: Process, settings: Settings): Co<Target[]> {
-  return (yield* list<Container>(self, '/containers/json')).map(
-    ({ Id, Names, Labels, Ports = [], NetworkSettings }) => {
-      const labels = labelsOf(Labels);
-      const networks = Object.entries(NetworkSettings.Networks).map(
-        ([name, { IPAddress }]) => [name, IPAddress] as const,
-      );
-      const ports = Ports.map(({ PrivatePort }) => PrivatePort).sort((a, b) => a - b);
-      return {
-        name: Names[0]?.replace(/^\//, '') ?? '',
-        labels,
-        ids: [Id],
-        addresses: chosen(self, settings, labels, networks),
-        port: ports[0],
-      };
-    },
-  );
-}
-
-/** Services or containers, from the engine's mounted socket. Throws NoAnswer. */
-export const discover = (self: Process, settings: Settings): Co<Target[]> =>
-  (settings.swarm ? services : containers)(self, settings);
-
-/** The starts and ends of containers, as they happen. */
-export function* events(self: Process): Co<Source<unknown> | undefined> {
+/** The starts and ends of containers, as they happen. Throws NoAnswer. */
+export function* events(self: Process, endpoint: string): Co<Source<unknown> | undefined> {
   const filters = encodeURIComponent(JSON.stringify({ type: ['container'], event: ['start', 'die', 'health_status'] }));
-  return (yield* self.request(socket, { method: 'GET', target: `/events?filters=${filters}`, headers: {} })).stream;
+  return (yield* get(self, endpoint, `/events?filters=${filters}`)).stream;
 }

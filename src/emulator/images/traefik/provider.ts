@@ -1,7 +1,9 @@
 import type { Process } from '../../host/index.ts';
 import { second, type Co, type Micros } from '../../sim/index.ts';
-import { discover, events, NoAnswer, type Target } from './discovery.ts';
-import type { Problem } from './log.ts';
+import type { Definitions } from './definitions.ts';
+import { containers, events, NoAnswer, services } from './discovery.ts';
+import { LabelReader, type Provider } from './labels.ts';
+import type { Log } from './log.ts';
 import type { Settings } from './settings.ts';
 
 /** The longest pause between two attempts to reach the engine. */
@@ -11,6 +13,15 @@ const LONGEST = 60 * second;
 const goTime = (span: Micros): string =>
   span < second ? `${(span / 1000).toFixed(3).replace(/\.?0+$/, '')}ms` : `${String(span / second)}s`;
 
+/** The providers for Docker that are turned on. */
+export const dockerProviders = ({ options }: Settings): Provider[] =>
+  (['docker', 'swarm'] as const)
+    .filter((name) => options.has(`providers.${name}`))
+    .map((name) => {
+      const own = options.section(`providers.${name}`);
+      return { name, swarm: name === 'swarm' || own.flag('swarmMode'), options: own };
+    });
+
 /**
  * Reads the labels when Traefik starts, and whenever they may have changed: every 15 s in a swarm, else after a container
  * has started or ended (models Traefik's providers `swarm` and `docker`).
@@ -18,29 +29,35 @@ const goTime = (span: Micros): string =>
 export function* follow(
   self: Process,
   settings: Settings,
-  apply: (targets: readonly Target[]) => Co<void>,
-  log: (problem: Problem) => Co<void>,
+  provider: Provider,
+  log: Log,
+  apply: (definitions: Definitions) => Co<void>,
 ): Co<void> {
-  const fields = { providerName: settings.provider };
+  const { name, swarm, options } = provider;
+  const endpoint = options.text('endpoint');
+  const configured = options.number(name === 'swarm' ? 'refreshSeconds' : 'swarmModeRefreshSeconds');
+  const refresh = configured > 0 ? configured : 15 * second;
+  const reader = new LabelReader(self, settings, provider);
+  const fields = { providerName: name };
   for (let pause = second / 2; ; pause = Math.min(pause * 1.5, LONGEST))
     try {
-      const changes = settings.swarm ? undefined : yield* events(self);
+      const changes = swarm ? undefined : yield* events(self, endpoint);
       for (;;) {
-        yield* apply(yield* discover(self, settings));
+        yield* apply(reader.read(yield* (swarm ? services : containers)(self, endpoint)));
+        if (!options.flag('watch')) return;
         if (changes) {
           if ((yield* changes.receive()) === undefined) break;
-        } else yield* self.sleep(settings.refresh);
+        } else yield* self.sleep(refresh);
       }
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
       const why = error.message;
-      const isSilent = why.startsWith('Cannot connect');
-      const task = isSilent
+      const task = why.startsWith('Cannot connect')
         ? 'Failed to retrieve information of the docker client and server host'
-        : `Failed to list ${settings.swarm ? 'services for docker swarm mode' : 'containers for docker'}`;
-      yield* log({ message: task, error: why, fields });
+        : `Failed to list ${swarm ? 'services for docker swarm mode' : 'containers for docker'}`;
+      yield* log.write({ message: task, error: why, fields });
       const left = Math.round(pause * (0.5 + self.chance.integer('traefik', 'retry', 1_000_000) / 1_000_000));
-      yield* log({ message: `Provider error, retrying in ${goTime(left)}`, error: why, fields });
+      yield* log.write({ message: `Provider error, retrying in ${goTime(left)}`, error: why, fields });
       yield* self.sleep(left);
     }
 }

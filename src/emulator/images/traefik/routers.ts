@@ -1,214 +1,242 @@
-import type { Target } from './discovery.ts';
+import type { HttpResponse, Process } from '../../host/index.ts';
+import { dashboard, type Overview, type RouterStatus } from './dashboard.ts';
+import type { Definitions, RouterDefinition } from './definitions.ts';
+import type { EntryPoint } from './entry-points.ts';
+import { refusal, text, type Call, type Handler, type Middleware } from './handler.ts';
+import { loadBalancer } from './load-balancer.ts';
 import type { Problem } from './log.ts';
-import { BadRule, readOldRule, readRule, type Match } from './rules.ts';
+import { middlewareTypes } from './middlewares/index.ts';
+import { BadOption, type Options, type Unsupported } from './options.ts';
+import { parseRule, type Match } from './rules.ts';
 import type { Settings } from './settings.ts';
 
-/** A middleware's options, with its kind: `stripprefix.prefixes`. */
-export type Middleware = ReadonlyMap<string, string>;
-
-/** Connects entry points to servers. */
-export interface Router {
+/** A router on one entry point. */
+export interface Route {
   /** With its provider: `shop@swarm`. */
   readonly name: string;
-  readonly rule: string;
-  readonly match: Match;
-  /** Names of its entry points; empty for all. */
-  readonly entryPoints: readonly string[];
+  readonly entryPoint: string;
   readonly tls: boolean;
-  readonly middlewares: readonly Middleware[];
-  /** `http://10.0.1.5:80`; undefined for Traefik's own dashboard. */
-  readonly servers: readonly string[] | undefined;
+  readonly priority: number;
+  readonly match: Match;
+  readonly handler: Handler;
 }
 
-/** The routers, and what is wrong with the others. */
-export interface Configuration {
-  readonly routers: readonly Router[];
-  /** Logged whenever the provider reads the labels. */
-  readonly faults: readonly Problem[];
-  /** Logged when a configuration is new. */
-  readonly problems: readonly Problem[];
+const qualified = (name: string, provider: string): string => (name.includes('@') ? name : `${name}@${provider}`);
+const split = (name: string): [name: string, provider: string] => name.split('@') as [string, string];
+
+const answering = (respond: (call: Call) => HttpResponse): Handler =>
+  function* (call) {
+    return respond(call);
+  };
+
+/** A handler that refuses all requests, if one of these options must not be skipped. */
+function blocking(unsupported: readonly (Unsupported | undefined)[]): Handler | undefined {
+  const option = unsupported.find((each) => each?.blocks);
+  return option && answering(() => refusal(option));
 }
 
-type Options = ReadonlyMap<string, string>;
+/** Links routers with their entry points, middlewares and services (models Traefik's pkg/server/router). */
+export class Routing implements Overview {
+  readonly routers: RouterStatus[] = [];
+  readonly servers = new Map<string, readonly string[]>();
+  /** Why routers were left out. */
+  readonly problems: Problem[] = [];
+  readonly #routes: Route[] = [];
+  readonly #balancers = new Map<string, Handler>();
+  readonly #chains = new Map<string, Middleware[]>();
+  readonly #self: Process;
+  readonly #settings: Settings;
+  readonly #providers: ReadonlyMap<string, Definitions>;
 
-const words = (text = ''): string[] =>
-  text
-    .split(',')
-    .map((word) => word.trim())
-    .filter(Boolean);
-
-/** The options of each router, service or middleware by its name: `web` of `traefik.http.routers.web.rule`. */
-function named(labels: Options, kind: 'routers' | 'services' | 'middlewares'): Map<string, Map<string, string>> {
-  const found = new Map<string, Map<string, string>>();
-  for (const [key, value] of labels) {
-    const [, name, option] = new RegExp(`^traefik\\.http\\.${kind}\\.([^.]+)\\.(.+)$`).exec(key) ?? [];
-    if (name !== undefined && option !== undefined)
-      found.set(name, (found.get(name) ?? new Map<string, string>()).set(option, value));
-  }
-  return found;
-}
-
-/** Models Traefik's `normalize`: only letters and digits are kept. */
-const plain = (name: string): string =>
-  name
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter(Boolean)
-    .join('-');
-
-/** `Label(`a`, `b`)`, several with `&&`: whether this Traefik serves a target. */
-function allowed(settings: Settings, { labels }: Target): boolean {
-  const byDefault = [
-    'providers.swarm.exposedbydefault',
-    'providers.docker.exposedbydefault',
-    'docker.exposedbydefault',
-  ].every((name) => (settings.get(name) ?? 'true') !== 'false');
-  if ((labels.get('traefik.enable') ?? String(byDefault)) !== 'true') return false;
-  const constraint = settings.get('providers.docker.constraints') ?? settings.get('providers.swarm.constraints') ?? '';
-  return [...constraint.matchAll(/Label\(\s*[`"']([^`"']*)[`"']\s*,\s*[`"']([^`"']*)[`"']\s*\)/g)].every(
-    ([, key = '', value]) => labels.get(key) === value,
-  );
-}
-
-function oldRouter(settings: Settings, { name, labels, addresses, port }: Target): Router[] {
-  const at = labels.get('traefik.port') ?? port;
-  if (at === undefined) return [];
-  const domain = labels.get('traefik.domain') ?? settings.get('docker.domain');
-  const own = plain(name).toLowerCase();
-  const rule = labels.get('traefik.frontend.rule') ?? `Host:${own}${domain === undefined ? '' : `.${domain}`}`;
-  const { match, strip } = readOldRule(rule);
-  const users = labels.get('traefik.frontend.auth.basic') ?? labels.get('traefik.frontend.auth.basic.users');
-  return [
-    {
-      name: own,
-      rule,
-      match,
-      entryPoints: words(labels.get('traefik.frontend.entrypoints')?.toLowerCase()),
-      tls: false,
-      middlewares: [
-        ...(strip.length > 0 ? [new Map([['stripprefix.prefixes', strip.join(',')]])] : []),
-        ...(users === undefined ? [] : [new Map([['basicauth.users', users]])]),
-      ],
-      servers: addresses.map((address) => `http://${address}:${String(at)}`),
-    },
-  ];
-}
-
-/** Everything that is defined, by names with their providers. */
-class Definitions {
-  readonly services = new Map<string, readonly string[]>();
-  readonly middlewares = new Map<string, Middleware>();
-  readonly routers = new Map<string, Options>();
-  readonly faults: Problem[] = [];
-
-  /** Models BuildRouterConfiguration and buildServiceConfiguration of Traefik's providers. */
-  addTarget(settings: Settings, target: Target): void {
-    const { labels, addresses, ids } = target;
-    const { provider } = settings;
-    const own = plain(target.name);
-    const services = named(labels, 'services');
-    if (services.size === 0) services.set(own, new Map());
-    for (const [name, options] of services) {
-      const port = options.get('loadbalancer.server.port') ?? target.port;
-      if (port === undefined) {
-        for (const id of ids)
-          this.faults.push({
-            error: `service "${name}" error: port is missing`,
-            fields: { container: `${own}-${id}`, providerName: provider },
-          });
-        return;
-      }
-      const scheme = options.get('loadbalancer.server.scheme') ?? 'http';
-      const servers = addresses.map((address) => `${scheme}://${address}:${String(port)}`);
-      const qualified = `${name}@${provider}`;
-      this.services.set(qualified, [...(this.services.get(qualified) ?? []), ...servers]);
+  constructor(
+    self: Process,
+    settings: Settings,
+    points: readonly EntryPoint[],
+    providers: ReadonlyMap<string, Definitions>,
+  ) {
+    this.#self = self;
+    this.#settings = settings;
+    this.#providers = providers;
+    for (const [provider, { routers, services }] of providers) {
+      for (const [name, { servers }] of services) this.servers.set(`${name}@${provider}`, servers);
+      for (const [name, router] of routers) this.#addRouter(`${name}@${provider}`, router, points);
     }
-    const routers = named(labels, 'routers');
-    if (routers.size === 0) routers.set(own, new Map());
-    const byDefault = settings.get(`providers.${provider}.defaultrule`) ?? 'Host(`{{ .Name }}`)';
-    for (const [name, options] of routers) {
-      const service = options.get('service') ?? (services.size === 1 ? [...services.keys()][0] : undefined);
-      if (service === undefined) {
-        this.faults.push({
-          message: `Router ${name} cannot be linked automatically with multiple Services: ${JSON.stringify([...services.keys()].sort()).replaceAll(',', ' ')}`,
-          fields: { providerName: provider, routerName: name },
-        });
+    this.routers.sort((a, b) => (a.name < b.name ? -1 : 1));
+    this.#routes.sort((a, b) => b.priority - a.priority);
+  }
+
+  /** The matching route with the highest priority. */
+  find(entryPoint: string, call: Call): Route | undefined {
+    const tls = call.request.tls !== undefined;
+    return this.#routes.find((route) => route.entryPoint === entryPoint && route.tls === tls && route.match(call));
+  }
+
+  #addRouter(name: string, router: RouterDefinition, points: readonly EntryPoint[]): void {
+    const { options, rule, service } = router;
+    const [, provider] = split(name);
+    const isNew = this.#settings.release >= 300;
+    const named = options.list('entryPoints');
+    const entryPoints = named.length > 0 ? named : points.filter((each) => each.isDefault).map((each) => each.name);
+    const priority = options.number('priority') || rule.length;
+    const errors = new Set<string>();
+    let enabled = false;
+    for (const entryPointName of entryPoints) {
+      const point = points.find((each) => each.name === entryPointName);
+      const fields = { entryPointName, routerName: name };
+      if (!point) {
+        const error = `entryPoint "${entryPointName}" doesn't exist`;
+        errors.add(error);
+        this.problems.push({ message: isNew ? "EntryPoint doesn't exist" : error, fields });
         continue;
       }
-      const rule = options.get('rule') ?? byDefault.replace(/\{\{.*?\}\}/g, own);
-      this.routers.set(`${name}@${provider}`, new Map([...options, ['rule', rule], ['service', service]]));
+      try {
+        this.#routes.push({ name, entryPoint: point.name, priority, ...this.#link(name, router, point) });
+        enabled = true;
+      } catch (error) {
+        if (!(error instanceof BadOption)) throw error;
+        errors.add(error.message);
+        this.problems.push({ error: error.message, fields });
+      }
     }
-    this.addMiddlewares(labels, provider);
+    if (!points.some((point) => entryPoints.includes(point.name))) {
+      errors.add('no valid entryPoint for this router');
+      const message = `${isNew ? 'No' : 'no'} valid entryPoint for this router`;
+      this.problems.push({ message, fields: { routerName: name } });
+    }
+    const middlewares = options.list('middlewares').map((each) => qualified(each, provider));
+    this.routers.push({
+      entryPoints,
+      ...(middlewares.length > 0 ? { middlewares } : {}),
+      service,
+      rule,
+      priority,
+      ...(errors.size > 0 ? { error: [...errors] } : {}),
+      status: enabled ? 'enabled' : 'disabled',
+      name,
+      provider,
+    });
   }
 
-  /** Adds what a dynamic configuration file defines, its settings written as labels. */
-  addFile(labels: Options): void {
-    for (const [name, options] of named(labels, 'services')) {
-      const urls = [...options].filter(([key]) => /^loadbalancer\.servers\.\d+\.url$/.test(key)).map(([, url]) => url);
-      this.services.set(`${name}@file`, urls);
-    }
-    for (const [name, options] of named(labels, 'routers')) this.routers.set(`${name}@file`, options);
-    this.addMiddlewares(labels, 'file');
-  }
-
-  addMiddlewares(labels: Options, provider: string): void {
-    for (const [name, options] of named(labels, 'middlewares')) this.middlewares.set(`${name}@${provider}`, options);
-  }
-}
-
-/** Links the routers with what they name, and leaves out those that name something else (models server/router). */
-function link(settings: Settings, found: Definitions): Configuration {
-  const problems: Problem[] = [];
-  const points = settings.entryPoints.map(({ name }) => name);
-  const routers = [...found.routers].flatMap(([name, options]): Router[] => {
-    const provider = name.replace(/^.*@/, '');
-    const full = (each: string): string => (each.includes('@') ? each : `${each}@${provider}`);
-    const wanted = words(options.get('entrypoints'));
-    const entryPoints = wanted.filter((each) => points.includes(each.toLowerCase())).map((each) => each.toLowerCase());
-    for (const entryPointName of wanted.filter((each) => !points.includes(each.toLowerCase())))
-      problems.push({ message: "EntryPoint doesn't exist", fields: { entryPointName, routerName: name } });
-    if (wanted.length > 0 && entryPoints.length === 0) {
-      problems.push({ message: 'No valid entryPoint for this router', fields: { routerName: name } });
-      return [];
-    }
-    const failed = (error: string): [] => {
-      for (const entryPointName of entryPoints.length > 0 ? entryPoints : points)
-        problems.push({ error, fields: { entryPointName, routerName: name } });
-      return [];
+  /** Throws BadOption. */
+  #link(name: string, router: RouterDefinition, point: EntryPoint): Pick<Route, 'tls' | 'match' | 'handler'> {
+    const { options, rule, service, blockedBy } = router;
+    const [, provider] = split(name);
+    // The entry point's TLS settings apply to routers without their own.
+    const tls = options.has('tls')
+      ? options.section('tls')
+      : point.options.has('http.tls')
+        ? point.options.section('http.tls')
+        : undefined;
+    const blocked = blocking([
+      blockedBy,
+      ...this.#settings.unsupported,
+      ...options.unsupported,
+      ...(tls ? this.#checkTls(name, tls) : []),
+    ]);
+    if (service === '') throw new BadOption('the service is missing on the router');
+    const last = this.#service(qualified(service, provider));
+    const names = [...point.options.list('http.middlewares'), ...options.list('middlewares')];
+    // Entry points share a router's middlewares, and with them the counts of its limits.
+    const key = [name, ...names].join();
+    const chain = this.#chains.get(key) ?? names.flatMap((each) => this.#middlewares(qualified(each, provider), []));
+    this.#chains.set(key, chain);
+    const handler = chain.reduceRight<Handler>((next, middleware) => (call) => middleware(call, next), last);
+    return {
+      tls: tls !== undefined,
+      match: parseRule(rule, this.#syntaxOf(options, provider)),
+      handler: blocked ?? handler,
     };
-    const rule = options.get('rule') ?? '';
-    let match: Match;
-    try {
-      match = readRule(rule, settings.version.startsWith('3.'));
-    } catch (error) {
-      if (!(error instanceof BadRule)) throw error;
-      return failed(error.message);
-    }
-    const names = words(options.get('middlewares')).map(full);
-    const middlewares = names.flatMap((each) => found.middlewares.get(each.toLowerCase()) ?? []);
-    const missing = names.find((each) => !found.middlewares.has(each.toLowerCase()));
-    if (missing !== undefined) return failed(`middleware "${missing}" does not exist`);
-    const service = full(options.get('service') ?? '');
-    const servers = found.services.get(service) ?? found.services.get(service.toLowerCase());
-    if (!servers && !service.endsWith('@internal')) return failed(`the service "${service}" does not exist`);
-    const tls = [...options.keys()].some((key) => /^tls\b/.test(key)) && options.get('tls') !== 'false';
-    return [{ name, rule, match, entryPoints, tls, middlewares, servers }];
-  });
-  return { routers, problems, faults: found.faults };
-}
-
-/**
- * The routers that labels and a dynamic configuration file define. The longest rule comes first, as that is their priority.
- *
- * @param file settings of the dynamic configuration, written as labels
- */
-export function configure(settings: Settings, targets: readonly Target[], file: Options): Configuration {
-  const own = targets.filter((target) => allowed(settings, target));
-  let all: Configuration = { routers: own.flatMap((each) => oldRouter(settings, each)), faults: [], problems: [] };
-  if (!settings.old) {
-    const found = new Definitions();
-    for (const target of own) found.addTarget(settings, target);
-    found.addFile(file);
-    all = link(settings, found);
   }
-  return { ...all, routers: all.routers.toSorted((a, b) => b.rule.length - a.rule.length) };
+
+  #syntaxOf(router: Options, provider: string): string {
+    const { release, options } = this.#settings;
+    if (provider === 'internal') return 'v3';
+    if (release < 300) return release < 200 ? 'v1' : 'v2';
+    return router.text('ruleSyntax') || options.text('core.defaultRuleSyntax');
+  }
+
+  /** Checks a router's `tls` section, and returns what is not emulated of its TLS options. Throws BadOption. */
+  #checkTls(routerName: string, tls: Options): Unsupported[] {
+    const resolver = tls.text('certResolver');
+    const resolvers = this.#settings.options.sections('certificatesResolvers');
+    if (resolver !== '' && resolvers.every(([name]) => name !== resolver))
+      this.problems.push(
+        this.#settings.release < 300
+          ? { message: `the router ${routerName} uses a non-existent resolver: ${resolver}`, fields: {} }
+          : {
+              message: 'Router uses a nonexistent certificate resolver',
+              fields: { certificateResolver: resolver, routerName },
+            },
+      );
+    const wanted = qualified(tls.text('options') || 'default', split(routerName)[1]);
+    const [name, provider] = split(wanted);
+    const found = [...this.#providers]
+      .filter(([own]) => own === provider || name === 'default')
+      .flatMap(([, definitions]) => definitions.tls.flatMap((section) => section.sections('options')))
+      .filter(([own]) => own === name);
+    if (found.length === 0 && name !== 'default') throw new BadOption(`unknown TLS options: ${wanted}`);
+    return found.flatMap(([, options]) => options.unsupported);
+  }
+
+  /** A middleware, or the members of a chain. Throws BadOption. @param outer the chains that it is part of */
+  #middlewares(full: string, outer: readonly string[]): Middleware[] {
+    const [name, provider] = split(full);
+    const options = this.#providers.get(provider)?.middlewares.get(name);
+    if (!options) throw new BadOption(`middleware "${full}" does not exist`);
+    const stack = [...outer, full];
+    if (outer.includes(full))
+      throw new BadOption(`could not instantiate middleware ${full}: recursion detected in ${stack.join('->')}`);
+    const [type, other] = options.names;
+    if (type === undefined)
+      throw new BadOption(
+        `invalid middleware "${full}" configuration: invalid middleware type or middleware does not exist`,
+      );
+    if (other !== undefined)
+      throw new BadOption(
+        'cannot create middleware: multi-types middleware not supported, consider declaring two different pieces of middleware instead',
+      );
+    const blocked = blocking(options.unsupported);
+    if (blocked) return [blocked];
+    if (type === 'chain')
+      return options.list('chain.middlewares').flatMap((each) => this.#middlewares(qualified(each, provider), stack));
+    // The other types have been reported as not emulated.
+    const create = middlewareTypes[type];
+    return create ? [create(options.section(type), this.#self)] : [];
+  }
+
+  /** Throws BadOption. */
+  #service(full: string): Handler {
+    const [name, provider] = split(full);
+    if (provider === 'internal') return this.#internalService(name);
+    const service = this.#providers.get(provider)?.services.get(name);
+    if (!service) throw new BadOption(`the service "${full}" does not exist`);
+    const options = service.options.section('loadBalancer');
+    const skipVerify = this.#transport(options.text('serversTransport'), provider).flag('insecureSkipVerify');
+    const handler =
+      blocking(service.options.unsupported) ??
+      this.#balancers.get(full) ??
+      loadBalancer(this.#self, this.#settings.release, { name: full, options, servers: service.servers, skipVerify });
+    this.#balancers.set(full, handler);
+    return handler;
+  }
+
+  #transport(given: string, serviceProvider: string): Options {
+    const full = qualified(given || 'default@internal', serviceProvider);
+    if (full === 'default@internal') return this.#settings.options.section('serversTransport');
+    const [name, provider] = split(full);
+    const transport = this.#providers.get(provider)?.transports.get(name);
+    if (!transport) throw new BadOption(`servers transport not found ${full}`);
+    return transport;
+  }
+
+  #internalService(name: string): Handler {
+    const { options } = this.#settings;
+    if (name === 'noop') return answering(() => ({ status: 418, headers: {} }));
+    if (name === 'prometheus' || name === 'rest' || name === 'acme-http')
+      return answering(() => refusal({ name: `the service ${name}@internal`, blocks: true }));
+    if (name !== 'api' && name !== 'dashboard' && name !== 'ping')
+      throw new BadOption(`unknown internal service ${name}@internal`);
+    if (!options.has(name === 'ping' ? 'ping' : 'api')) throw new BadOption(`${name} is not enabled`);
+    return answering(({ request }) => (name === 'ping' ? text(200, 'OK') : dashboard(request, this.#settings, this)));
+  }
 }

@@ -1,164 +1,167 @@
-import type { HttpRequest } from '../../host/index.ts';
+import type { ServerPattern } from '../server-pattern.ts';
+import { BadSyntax, parseExpression, type Functions, type Predicate } from './expression.ts';
+import { hostOf, inContext, pathOf, patternOf, rangeOf, type Call } from './handler.ts';
+import { BadOption } from './options.ts';
 
-export type Match = (request: HttpRequest, from: string) => boolean;
+/* The matchers in the rules of routers, which differ between Traefik's major versions. */
 
-/** A rule that cannot be read, with Traefik's message. */
-export class BadRule extends Error {}
+export type Match = Predicate<Call>;
+type Matcher = Functions<Call>[string];
 
-const hostOf = ({ headers }: HttpRequest): string => (headers['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
-const pathOf = ({ target }: HttpRequest): string => target.replace(/\?.*$/, '');
-const queryOf = ({ target }: HttpRequest): string[] => (target.split('?')[1] ?? '').split('&');
+const queryValues = ({ request }: Call, name: string): string[] =>
+  (request.target.split('?')[1] ?? '')
+    .split('&')
+    .flatMap((pair) => (pair.split('=')[0] === name ? [pair.slice(name.length + 1)] : []));
 
-/** `{name:regexp}` of version 2, or the regular expression itself. */
-const pattern = (text: string): RegExp =>
-  new RegExp(
-    `^${text.replace(/\.(?=[\w-]+(?:\.|$))/g, '\\.').replace(/\{[^:}]*:?((?:[^{}]|\{[^}]*\})*)\}/g, (_, inner: string) => `(?:${inner || '.+'})`)}$`,
-    'i',
+const headerOf = ({ request }: Call, name: string): string | undefined => request.headers[name.toLowerCase()];
+
+const host: Matcher = (names) => (call) => names.some((name) => name.toLowerCase() === hostOf(call.request));
+const method: Matcher = (names) => (call) => names.some((name) => name.toUpperCase() === call.request.method);
+
+const header: Matcher =
+  ([name = '', value]) =>
+  (call) =>
+    headerOf(call, name) === value;
+
+const headerRegexp: Matcher = ([name = '', source = '']) => {
+  const pattern = patternOf(source);
+  return (call) => headerOf(call, name) !== undefined && pattern.test(headerOf(call, name) ?? '');
+};
+
+const clientIp =
+  (context: string): Matcher =>
+  (ranges) => {
+    const range = inContext(context, () => rangeOf(ranges));
+    return ({ from }) => range(from);
+  };
+
+/** Compiles a template of Traefik 1 and 2: literal text with `{name}` or `{name:regexp}` in it. */
+function template(text: string, variable: string, end: string, ignoreCase = false): ServerPattern {
+  const source = text.replace(/\{[^:}]*:?((?:[^{}]|\{[^}]*\})*)\}|[^\w/]/g, (token, inner?: string) =>
+    inner === undefined ? `\\${token}` : `(?:${inner || variable})`,
   );
+  return patternOf(`^${source}${end}`, ignoreCase);
+}
 
-/** By the name in version 3's rules. */
-const matchers: Readonly<Record<string, (values: readonly string[]) => Match>> = {
-  Host: (names) => (request) => names.some((name) => name.toLowerCase() === hostOf(request)),
-  HostRegexp: (names) => (request) => names.some((name) => pattern(name).test(hostOf(request))),
-  Path: (paths) => (request) => paths.includes(pathOf(request)),
-  PathPrefix: (paths) => (request) => paths.some((path) => pathOf(request).startsWith(path)),
-  PathRegexp: (paths) => (request) => paths.some((path) => new RegExp(path).test(pathOf(request))),
-  Method: (methods) => (request) => methods.includes(request.method),
-  ClientIP: (addresses) => (_, from) => addresses.some((address) => address.replace(/\/32$/, '') === from),
-  Header:
-    ([name = '', value]) =>
-    ({ headers }) =>
-      headers[name.toLowerCase()] === value,
-  HeaderRegexp:
+const pathTemplates =
+  (end: string): Matcher =>
+  (paths) => {
+    const relative = paths.find((path) => !path.startsWith('/'));
+    if (relative !== undefined) throw new BadOption(`mux: path must start with a slash, got "${relative}"`);
+    const patterns = paths.map((path) => template(path, '[^/]+', end));
+    return ({ request }) => patterns.some((pattern) => pattern.test(pathOf(request)));
+  };
+
+const version2: Functions<Call> = {
+  Host: host,
+  HostHeader: host,
+  HostRegexp: (names) => {
+    const patterns = names.map((name) => template(name, '[^.]+', '$', true));
+    return ({ request }) => patterns.some((pattern) => pattern.test(hostOf(request)));
+  },
+  Path: pathTemplates('$'),
+  PathPrefix: pathTemplates(''),
+  Method: method,
+  ClientIP: clientIp('could not initialize IP Checker for "ClientIP" matcher'),
+  Headers: header,
+  HeadersRegexp: headerRegexp,
+  Query: (pairs) => (call) =>
+    pairs.every((pair) => {
+      const [name = '', value = ''] = pair.split('=');
+      return queryValues(call, name).some((each) => value === '' || each === value);
+    }),
+};
+
+const version1: Functions<Call> = { ...version2, PathStrip: pathTemplates('$'), PathPrefixStrip: pathTemplates('') };
+
+function absolute(path = ''): string {
+  if (!path.startsWith('/')) throw new BadOption(`path "${path}" does not start with a '/'`);
+  return path;
+}
+
+const regexpOver =
+  (name: string, part: typeof hostOf): Matcher =>
+  ([source = '']) => {
+    const pattern = inContext(`compiling ${name} matcher`, () => patternOf(source));
+    return ({ request }) => pattern.test(part(request));
+  };
+
+/** The matchers of Traefik 3, with the numbers of arguments that they take. */
+const counted: Readonly<Record<string, readonly [Matcher, ...counts: number[]]>> = {
+  Host: [host, 1],
+  HostRegexp: [regexpOver('HostRegexp', hostOf), 1],
+  Path: [
+    ([path]) => {
+      const whole = absolute(path);
+      return ({ request }) => pathOf(request) === whole;
+    },
+    1,
+  ],
+  PathPrefix: [
+    ([path]) => {
+      const prefix = absolute(path);
+      return ({ request }) => pathOf(request).startsWith(prefix);
+    },
+    1,
+  ],
+  PathRegexp: [regexpOver('PathRegexp', pathOf), 1],
+  Method: [method, 1],
+  ClientIP: [clientIp('initializing IP checker for ClientIP matcher'), 1],
+  Header: [header, 2],
+  HeaderRegexp: [headerRegexp, 2],
+  Query: [
     ([name = '', value = '']) =>
-    ({ headers }) =>
-      new RegExp(value).test(headers[name.toLowerCase()] ?? ''),
-  Query:
-    ([name = '', value]) =>
-    (request) =>
-      queryOf(request).includes(value === undefined ? name : `${name}=${value}`),
+      (call) =>
+        queryValues(call, name).includes(value),
+    1,
+    2,
+  ],
+  QueryRegexp: [
+    ([name = '', source = '^$']) => {
+      const pattern = patternOf(source);
+      return (call) => queryValues(call, name).some((value) => pattern.test(value));
+    },
+    1,
+    2,
+  ],
 };
 
-/** How many values the matchers of version 3 take, where it is not one. */
-const counts: Readonly<Record<string, readonly number[]>> = { Header: [2], HeaderRegexp: [2], Query: [1, 2] };
+const version3: Functions<Call> = Object.fromEntries(
+  Object.entries(counted).map(([name, [matcher, ...counts]]): [string, Matcher] => [
+    name,
+    (values) =>
+      inContext(`error while adding rule ${name}`, () => {
+        if (counts.includes(values.length)) return matcher(values);
+        throw new BadOption(
+          `unexpected number of parameters; got ${values.length}, expected one of [${counts.join(' ')}]`,
+        );
+      }),
+  ]),
+);
 
-/** Names of versions 1 and 2. */
-const earlier: Readonly<Record<string, string>> = {
-  HostHeader: 'Host',
-  Headers: 'Header',
-  HeadersRegexp: 'HeaderRegexp',
-  PathPrefixStrip: 'PathPrefix',
-  PathStrip: 'Path',
-};
-
-/** A name may be written in capitals or small letters too. */
-const named = (known: readonly string[], name: string): string | undefined =>
-  known.find((each) => each === name || each.toLowerCase() === name || each.toUpperCase() === name);
-
-interface Token {
-  readonly text: string;
-  /** Its first column, from 1. */
-  readonly at: number;
+/** `Host:a.example,b.example;PathPrefixStrip:/api`. */
+function parseVersion1(rule: string): Match {
+  const all = rule
+    .split(';')
+    .filter((part) => part.trim() !== '')
+    .map((part) => {
+      const [, name = '', values = ''] = /^\s*(\w*)\s*:?(.*)$/s.exec(part) ?? [];
+      const [, matcher] = Object.entries(version1).find(([own]) => own.toLowerCase() === name.toLowerCase()) ?? [];
+      if (!matcher) throw new BadOption(`the rule ${part.trim()} is not emulated by Swarmbox`);
+      return matcher(values.split(',').map((value) => value.trim()));
+    });
+  return (call) => all.every((match) => match(call));
 }
 
-/**
- * Parses a router's rule: Host(`a.example`) && PathPrefix(`/api`). Throws BadRule. Rules are Go expressions, hence the
- * messages (models vulcand/predicate and go/parser).
- *
- * @param isNew whether the matchers are those of version 3
- */
-export function readRule(rule: string, isNew: boolean): Match {
-  const tokens: Token[] = [...rule.matchAll(/`[^`]*`|"[^"]*"|'[^']*'|&&|\|\||[!(),]|[\w.]+|\S/g)].map((found) => ({
-    text: found[0],
-    at: found.index + 1,
-  }));
-  const failed = (why: string): BadRule => new BadRule(`error while parsing rule ${rule}: ${why}`);
-  let previous = '';
-  const take = (): Token | undefined => {
-    const token = tokens.shift();
-    previous = token?.text ?? previous;
-    return token;
-  };
-  const expected = (what: string): BadRule => {
-    const next = tokens[0];
-    // Go ends a line after an operand by itself.
-    const end = /[\w`"')]$/.test(previous) ? 'newline' : "'EOF'";
-    const found = next ? (/^\W+$/.test(next.text) ? `'${next.text}'` : next.text) : end;
-    return failed(`1:${next?.at ?? rule.length + 1}: expected ${what}, found ${found}`);
-  };
-  const call = (name: string): Match => {
-    const known = isNew ? Object.keys(matchers) : [...Object.keys(matchers), ...Object.keys(earlier)];
-    const own = named(known, name);
-    if (own === undefined) throw failed(`unsupported function: ${name}`);
-    take();
-    const values: string[] = [];
-    while (tokens[0] && tokens[0].text !== ')') {
-      const { text } = take() as Token;
-      if (!/^[`"']/.test(text))
-        throw failed(`expected literal, got *ast.${text.includes('.') ? 'SelectorExpr' : 'Ident'}`);
-      values.push(text.slice(1, -1));
-      if (tokens[0]?.text === ',') take();
-      else if (tokens[0] && tokens[0].text !== ')') throw expected("')'");
-    }
-    if (!take()) throw expected("')'");
-    const wanted = counts[own] ?? [1];
-    if (isNew && !wanted.includes(values.length))
-      throw new BadRule(
-        `error while adding rule ${rule}: error while adding rule ${own}: unexpected number of parameters; got ${values.length}, expected one of [${wanted.join(' ')}]`,
-      );
-    return (matchers[earlier[own] ?? own] as (typeof matchers)[string])(values);
-  };
-  const unary = (): Match => {
-    const { text = '' } = tokens[0] ?? {};
-    if (text === '!' || text === '(' || /^[a-z]/i.test(text)) take();
-    else throw expected('operand');
-    if (text === '!') {
-      const inner = unary();
-      return (...request) => !inner(...request);
-    }
-    if (text !== '(') return call(text);
-    const inner = either();
-    if (tokens[0]?.text !== ')') throw expected("')'");
-    take();
-    return inner;
-  };
-  const chain = (word: string, next: () => Match, join: (all: readonly Match[]) => Match) => (): Match => {
-    const all = [next()];
-    while (tokens[0]?.text === word) {
-      take();
-      all.push(next());
-    }
-    return join(all);
-  };
-  const both = chain(
-    '&&',
-    unary,
-    (all) =>
-      (...request) =>
-        all.every((match) => match(...request)),
-  );
-  const either = chain(
-    '||',
-    both,
-    (all) =>
-      (...request) =>
-        all.some((match) => match(...request)),
-  );
-  const match = either();
-  if (tokens.length > 0) throw expected("'EOF'");
-  return match;
-}
-
-/** Version 1's rules: `Host:a.example,b.example;PathPrefixStrip:/api`, with the prefix to strip from the path. */
-export function readOldRule(text: string): { readonly match: Match; readonly strip: readonly string[] } {
-  const parts = text.split(';').map((part) => /^\s*(\w+)\s*:\s*(.*?)\s*$/.exec(part)?.slice(1) ?? []);
-  const valuesOf = (values = ''): string[] => values.split(',').map((value) => value.trim());
-  const all = parts.map(([name = '', values]): Match => {
-    const known = named([...Object.keys(matchers), ...Object.keys(earlier)], name) ?? '';
-    return matchers[earlier[known] ?? known]?.(valuesOf(values)) ?? (() => false);
-  });
-  return {
-    match: (...request) => all.every((match) => match(...request)),
-    strip: parts.flatMap(([name = '', values]) => (/^path(prefix)?strip$/i.test(name) ? valuesOf(values) : [])),
-  };
+/** Parses a router's rule. Throws BadOption. @param syntax `v1`, `v2` or `v3` */
+export function parseRule(rule: string, syntax: string): Match {
+  if (syntax === 'v1') return parseVersion1(rule);
+  try {
+    return parseExpression(rule, syntax === 'v2' ? version2 : version3);
+  } catch (error) {
+    if (error instanceof BadSyntax) throw new BadOption(`error while parsing rule ${rule}: ${error.message}`);
+    if (error instanceof BadOption && syntax !== 'v2')
+      throw new BadOption(`error while adding rule ${rule}: ${error.message}`);
+    throw error;
+  }
 }

@@ -1,195 +1,136 @@
-import {
-  NetError,
-  utf8Length,
-  type HttpRequest,
-  type HttpResponse,
-  type Process,
-  type Program,
-} from '../../host/index.ts';
+import { NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { flatYaml } from '../flat-yaml.ts';
 import { execRest, untilSignal } from '../daemon.ts';
-import { accessTime, clockTime, dateOf } from '../dates.ts';
-import { Certificates } from './certificates.ts';
-import { dashboard } from './dashboard.ts';
-import type { Target } from './discovery.ts';
-import { logLine, type Problem } from './log.ts';
-import { moved, pass, text } from './middlewares.ts';
-import { follow } from './provider.ts';
-import { configure, type Configuration, type Router } from './routers.ts';
-import { Settings, type EntryPoint } from './settings.ts';
+import { clockTime, dateOf } from '../dates.ts';
+import { entryPointsOf, isUdp, type EntryPoint } from './entry-points.ts';
+import { inContext, rangeOf, refusal } from './handler.ts';
+import { internalDefinitions } from './internal.ts';
+import { Log, logLine, notEmulated } from './log.ts';
+import { BadOption } from './options.ts';
+import { dockerProviders, follow } from './provider.ts';
+import { ReverseProxy } from './proxy.ts';
+import { releaseOf } from './schema.ts';
+import { readSettings, RemovedOptions, type Settings } from './settings.ts';
 
 /*
  * Traefik in front of a swarm: it reads the labels of services (or containers) from the engine's socket and forwards
  * requests to their targets.
  */
 
-const DASHBOARD = 8080;
-
-/** The settings of the dynamic configuration, from a file or all files of a folder. */
-function dynamicSettings({ space: { files } }: Process, settings: Settings): Map<string, string> {
-  const [file, folder] = ['filename', 'directory'].map((name) => settings.get(`providers.file.${name}`));
-  const paths = [
-    ...(file === undefined ? [] : [file]),
-    ...(folder !== undefined && files.exists(folder) ? files.list(folder).map((name) => `${folder}/${name}`) : []),
-  ];
-  const texts = paths
-    .filter((path) => files.exists(path) && !path.endsWith('.toml'))
-    .map((path) => files.readFile(path));
-  return new Map(texts.flatMap((each) => [...flatYaml(each, true)]));
+/** Opens the port of an entry point. Throws BadOption. */
+function listen(self: Process, proxy: ReverseProxy, point: EntryPoint): void {
+  const { address, port, options } = point;
+  const context = 'building listener: error opening listener: listen tcp';
+  // Without an address, Traefik listens on a random port, which no client finds.
+  if (address === '') return;
+  if (port === undefined) throw new BadOption(`${context}: address ${address}: missing port in address`);
+  const trusts = options.flag('forwardedHeaders.insecure')
+    ? (): boolean => true
+    : rangeOf(options.list('forwardedHeaders.trustedIPs'));
+  const handler = (request: HttpRequest, from: string): Co<HttpResponse> => proxy.answer(point, trusts, request, from);
+  // An entry point on the loopback address is closed to other hosts, which the lab's ports cannot be.
+  const isLocal = /^(127\.|localhost:)/.test(address);
+  const guarded: typeof handler = function* (request, from) {
+    if (!isLocal || from.startsWith('127.')) return yield* handler(request, from);
+    return refusal({ name: `listening on ${address} alone`, blocks: true });
+  };
+  try {
+    self.serve(port, guarded, (name) => proxy.certificateFor(name), guarded);
+  } catch (error) {
+    throw error instanceof NetError ? new BadOption(`${context} :${port}: bind: ${error.fault}`) : error;
+  }
 }
 
-class Traefik {
-  readonly #self: Process;
-  readonly #settings: Settings;
-  /** The dynamic configuration, as labels. */
-  readonly #labels: ReadonlyMap<string, string>;
-  #configuration: Configuration;
-  /** The last problems that were logged, since they are only logged once. */
-  #known = '';
-  #turn = 0;
-  #count = 0;
+/** Runs the proxy until it is stopped. Throws BadOption. */
+function* serve(self: Process, settings: Settings): Co<number> {
+  const { version, release, source } = settings;
+  const log = new Log(self, settings);
+  const points = entryPointsOf(settings);
+  const proxy = new ReverseProxy(self, settings, points, log);
+  for (const point of points.filter((each) => !isUdp(each)))
+    inContext(`error while building entryPoint ${point.name}`, () => listen(self, proxy, point));
+  yield* proxy.apply({ internal: internalDefinitions(settings, points), ...proxy.changedFiles() });
 
-  constructor(self: Process, settings: Settings, dynamic: ReadonlyMap<string, string>) {
-    this.#self = self;
-    this.#settings = settings;
-    this.#labels = new Map([...dynamic].map(([name, value]) => [`traefik.${name}`, value]));
-    this.#configuration = configure(settings, [], this.#labels);
-  }
-
-  *log(problem: Problem): Co<void> {
-    const { version, old } = this.#settings;
-    if (!old) yield* this.#self.printError(logLine(version, this.#self.clock.now, problem));
-  }
-
-  /** Takes over what the labels say. */
-  *apply(targets: readonly Target[]): Co<void> {
-    const next = configure(this.#settings, targets, this.#labels);
-    this.#configuration = next;
-    for (const fault of next.faults) yield* this.log(fault);
-    const known = JSON.stringify(next.problems);
-    if (known !== this.#known) for (const problem of next.problems) yield* this.log(problem);
-    this.#known = known;
-  }
-
-  *answer(point: EntryPoint, request: HttpRequest, from: string): Co<HttpResponse> {
-    const started = this.#self.clock.now;
-    const router = this.#routerFor(point, request, from);
-    const { response, server } = yield* this.#routed(point, router, request, from);
-    if (this.#settings.has('accesslog')) {
-      const spent = Math.round((this.#self.clock.now - started) / 1000);
-      const size = typeof response.body === 'string' ? utf8Length(response.body) : 0;
-      yield* this.#self.print(
-        `${from} - - [${accessTime(this.#self.clock.now)}] "${request.method} ${request.target} HTTP/1.1" ${response.status} ${size} "-" "-" ${++this.#count} "${router?.name ?? '-'}" "${server ?? '-'}" ${spent}ms\n`,
-      );
-    }
-    return response;
-  }
-
-  #routerFor(point: EntryPoint, request: HttpRequest, from: string): Router | undefined {
-    return this.#configuration.routers.find(
-      ({ entryPoints, tls, match }) =>
-        (entryPoints.length === 0 || entryPoints.includes(point.name)) &&
-        (tls || point.tls) === (request.tls !== undefined) &&
-        match(request, from),
+  if (release < 300 && source !== undefined)
+    yield* self.print(
+      logLine(release, self.clock.now, { level: 'info', message: `Configuration loaded from ${source}`, fields: {} }),
     );
-  }
+  const built = release < 300 ? '2022-03-29T16:38:41Z' : '2025-09-26T09:12:41Z';
+  const message = `Traefik version ${version} built on ${built}`;
+  yield* log.write({ level: 'info', message, fields: release < 300 ? {} : { version } });
+  const udp = points.filter(isUdp).map(({ name }) => ({ name: `the UDP entry point ${name}`, blocks: false }));
+  for (const option of [...settings.unsupported, ...udp]) yield* log.notice(notEmulated(option));
+  for (const notice of settings.notices) yield* log.notice(`traefik: ${notice}\n`);
 
-  *#routed(
-    point: EntryPoint,
-    router: Router | undefined,
-    request: HttpRequest,
-    from: string,
-  ): Co<{ response: HttpResponse; server?: string }> {
-    const { redirect } = point;
-    if (redirect !== undefined) return { response: moved('https', request, redirect, true) };
-    if (!router) return { response: text(404, '404 page not found\n', { 'x-content-type-options': 'nosniff' }) };
-    let passing = request;
-    for (const middleware of router.middlewares) {
-      const next = pass(passing, middleware);
-      if ('status' in next) return { response: next };
-      passing = next;
-    }
-    if (!router.servers) return { response: this.dashboard(passing) };
-    const server = router.servers[this.#turn++ % router.servers.length];
-    if (server === undefined)
-      return { response: text(503, this.#settings.old ? 'Service Unavailable' : 'no available server\n') };
-    return { response: yield* this.#forward(server, passing, from), server };
-  }
+  for (const provider of dockerProviders(settings))
+    self.thread(follow(self, settings, provider, log, (found) => proxy.apply({ [provider.name]: found })));
+  yield* untilSignal(self);
+  return 0;
+}
 
-  *#forward(server: string, request: HttpRequest, from: string): Co<HttpResponse> {
-    const { tls, ...plain } = request;
-    const headers = {
-      ...request.headers,
-      'x-forwarded-for': from,
-      'x-forwarded-host': request.headers['host'] ?? '',
-      'x-forwarded-port': tls === undefined ? '80' : '443',
-      'x-forwarded-proto': tls === undefined ? 'http' : 'https',
-      'x-forwarded-server': this.#self.space.hostname,
-      'x-real-ip': from,
-    };
-    try {
-      return yield* this.#self.request(server.replace(/^\w+:/, 'tcp:'), { ...plain, headers });
-    } catch (error) {
-      if (!(error instanceof NetError)) throw error;
-      return error.fault === 'connection timed out' ? text(504, 'Gateway Timeout') : text(502, 'Bad Gateway');
-    }
+/** `traefik healthcheck`: asks the running Traefik for `/ping`. */
+function* healthcheck(self: Process, settings: Settings): Co<number> {
+  const { options } = settings;
+  const failed = function* (why: string): Co<number> {
+    yield* self.print(`Error calling healthcheck: ${why}\n`);
+    return 1;
+  };
+  if (!options.has('ping')) return yield* failed('please enable `ping` to use health check');
+  const name = options.text('ping.entryPoint');
+  const point = entryPointsOf(settings).find((each) => each.name === name);
+  if (point?.port === undefined) return yield* failed(`ping: missing ${name} entry point`);
+  const url = `http://${point.address}/ping`;
+  try {
+    const request = { method: 'HEAD', target: '/ping', headers: { host: point.address } };
+    const { status } = yield* self.request(`tcp://127.0.0.1:${point.port}`, request);
+    yield* self.print(status === 200 ? `OK: ${url}\n` : `Bad healthcheck status: ${status}\n`);
+    return status === 200 ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof NetError)) throw error;
+    return yield* failed(`Head "${url}": dial tcp ${point.address}: connect: ${error.fault}`);
   }
+}
 
-  dashboard(request: HttpRequest): HttpResponse {
-    return dashboard(request, this.#settings, this.#configuration.routers);
-  }
+/** What Traefik prints before it exits on an error. Version 3 writes JSON until it has read its configuration. */
+function lastWords(self: Process, release: number, error: BadOption, isConfigured: boolean): string {
+  const { now } = self.clock;
+  const text = `command traefik error: ${error.message}`;
+  if (release < 300) return `${dateOf(now, '/')} ${clockTime(now)} ${text}\n`;
+  const reasons =
+    error instanceof RemovedOptions
+      ? error.reasons.map((message) => ({ message, fields: { loader: error.loader } }))
+      : [];
+  return [...reasons, { message: 'Command error', error: text, fields: {} }]
+    .map((problem) => logLine(release, now, problem, !isConfigured))
+    .join('');
 }
 
 /** The `traefik` program of a version. */
 export const traefik = (version: string): Program =>
   function* (self) {
-    if (/^(version|--version)$/.test(self.argv[1] ?? '')) {
+    const words = self.argv.slice(1);
+    const [first = '-'] = words;
+    if (/^(version|--version)$/.test(first)) {
       yield* self.print(`Version:      ${version}\nOS/Arch:      linux/amd64\n`);
       return 0;
     }
-    const settings = new Settings(self, version);
-    const dynamic = dynamicSettings(self, settings);
-    const server = new Traefik(self, settings, dynamic);
-    const certificates = new Certificates(self, dynamic);
-    for (const point of settings.entryPoints)
-      try {
-        const handler = (request: HttpRequest, from: string): Co<HttpResponse> => server.answer(point, request, from);
-        self.serve(point.port, handler, (name) => certificates.for(name), handler);
-      } catch (error) {
-        if (!(error instanceof NetError)) throw error;
-        yield* self.printError(
-          `command traefik error: error while building entryPoint ${point.name}: building listener: error opening listener: listen tcp :${point.port}: bind: ${error.fault}\n`,
-        );
-        return 1;
-      }
-    const open = settings.old
-      ? settings.has('api') || settings.has('web')
-      : settings.has('api.insecure') || settings.has('ping');
-    if (open && settings.entryPoints.every(({ port }) => port !== DASHBOARD))
-      self.serve(DASHBOARD, function* (request) {
-        return server.dashboard(request);
-      });
-    if (/^(info|debug)$/i.test(settings.get('log.level') ?? settings.get('loglevel') ?? '')) {
-      const { now } = self.clock;
+    if (words.includes('--help') || words.includes('-h')) {
       yield* self.print(
-        version.startsWith('3.')
-          ? `${dateOf(now)}T${clockTime(now)}Z INF Traefik version ${version} built on 2025-09-26T09:12:41Z version=${version}\n`
-          : `time="${dateOf(now)}T${clockTime(now)}Z" level=info msg="Traefik version ${version} built on 2022-03-29T16:38:41Z"\n`,
+        'Usage: traefik [command] [flags] [arguments]\n\nThe list of flags is not emulated by Swarmbox.\n',
       );
+      return 0;
     }
-    for (const problem of certificates.problems) yield* server.log(problem);
-    if (settings.old || settings.has('providers.swarm') || settings.has('providers.docker'))
-      self.thread(
-        follow(
-          self,
-          settings,
-          (targets) => server.apply(targets),
-          (problem) => server.log(problem),
-        ),
-      );
-    yield* untilSignal(self);
-    return 0;
+    let settings: Settings | undefined;
+    try {
+      if (first === 'healthcheck') return yield* healthcheck(self, readSettings(self, version, words.slice(1)));
+      if (!first.startsWith('-')) throw new BadOption(`command not found: ${first}`);
+      settings = readSettings(self, version, words);
+      return yield* serve(self, settings);
+    } catch (error) {
+      if (!(error instanceof BadOption)) throw error;
+      yield* self.printError(lastWords(self, releaseOf(version), error, settings !== undefined));
+      return 1;
+    }
   };
 
 /** The image's entrypoint: passes options and subcommands to Traefik, and runs any other command. */

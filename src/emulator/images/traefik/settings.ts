@@ -1,103 +1,123 @@
-import type { Process } from '../../host/index.ts';
-import { minute, second, type Micros } from '../../sim/index.ts';
-import { flatYaml } from '../flat-yaml.ts';
+import { Errno, type Process } from '../../host/index.ts';
+import { decode, entry, fileEntries, flagEntries, withKnownRoot, type Entry } from './decode.ts';
+import { staticOptions } from './known-options.ts';
+import { BadOption, type Options, type Unsupported } from './options.ts';
+import { removedOptions } from './removed-options.ts';
+import { releaseOf } from './schema.ts';
+import { restrictsAccess, TRANSLATED_TO, translateFlags } from './version-1.ts';
 
-/** A port that Traefik listens on. */
-export interface EntryPoint {
-  readonly name: string;
-  readonly port: number;
-  /** Whether its routers use TLS, even if they do not say so themselves. */
-  readonly tls: boolean;
-  /** The port for TLS that all requests are redirected to, if any. */
-  readonly redirect: number | undefined;
-}
-
-/** Traefik's static configuration, from its command line, environment and file; keys in lower case. */
-export class Settings {
-  /** Whether labels have version 1's names: `traefik.port`, `traefik.frontend.rule`. */
-  readonly old: boolean;
+/** Traefik's static configuration. */
+export interface Settings {
   readonly version: string;
-  /** Whether it reads the labels of services instead of containers. */
-  readonly swarm: boolean;
-  /** The provider's name, which follows those of its routers. */
-  readonly provider: 'swarm' | 'docker';
-  readonly entryPoints: readonly EntryPoint[];
-  readonly #values: ReadonlyMap<string, string>;
+  /** The minor release, as `releaseOf` numbers it. */
+  readonly release: number;
+  readonly options: Options;
+  /** Where the options came from, as Traefik 2 logs it. */
+  readonly source: string | undefined;
+  readonly unsupported: readonly Unsupported[];
+  /** Where the emulator starts although Traefik would not. */
+  readonly notices: readonly string[];
+  /** The domain in the default rules of Traefik 1. */
+  readonly domain: string;
+}
 
-  constructor(self: Process, version: string) {
-    const { files } = self.space;
-    const file = '/etc/traefik/traefik.yml';
-    const values = flatYaml(files.exists(file) ? files.readFile(file) : '');
-    const points: string[] = [];
-    for (const [name, value] of self.env)
-      if (name.startsWith('TRAEFIK_')) values.set(name.slice(8).toLowerCase().replaceAll('_', '.'), value);
-    for (const word of self.argv.slice(1)) {
-      const [, key, value = 'true'] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
-      if (key === undefined) continue;
-      if (key.toLowerCase() === 'entrypoints') points.push(value);
-      else values.set(key.toLowerCase(), value.replace(/^(["'])(.*)\1$/s, '$2'));
-    }
-    this.#values = values;
-    // A newer version with options of version 1 behaves like version 1.
-    this.version = version;
-    this.provider = this.has('providers.swarm') ? 'swarm' : 'docker';
-    this.swarm = this.provider === 'swarm' || this.has('providers.docker.swarmmode') || this.has('docker.swarmmode');
-    this.old = version.startsWith('1.') || this.has('docker');
-    this.entryPoints = this.old ? oldPoints(points) : this.#points();
-  }
+/** Traefik 3 found options that it no longer has. */
+export class RemovedOptions extends BadOption {
+  readonly reasons: readonly string[];
+  /** Where it found them, as it logs it. */
+  readonly loader: string;
 
-  /** Whether an option, or one below it, is set to anything but false. */
-  has(name: string): boolean {
-    const value = this.#values.get(name);
-    if (value !== undefined && value !== '') return value !== 'false';
-    return [...this.#values.keys()].some((key) => key.startsWith(`${name}.`));
-  }
-
-  get(name: string): string | undefined {
-    return this.#values.get(name) || undefined;
-  }
-
-  /** How often the services of a swarm are read: every 15 s, unless the configuration says otherwise. */
-  get refresh(): Micros {
-    const given = [`providers.${this.provider}.refreshseconds`, 'providers.docker.swarmmoderefreshseconds']
-      .map((name) => this.get(name))
-      .find(Boolean);
-    const [, count, unit = 's'] = /^(\d+)(s|m)?$/.exec(given ?? '') ?? [];
-    return Number(count ?? 15) * (unit === 'm' ? minute : second);
-  }
-
-  #points(): EntryPoint[] {
-    const named = [...this.#values].flatMap(([key, address]) => {
-      const [, name] = /^entrypoints\.([^.]+)\.address$/.exec(key) ?? [];
-      // UDP is not emulated.
-      return name === undefined || address.endsWith('/udp') ? [] : [{ name, port: portOf(address) }];
-    });
-    const all = named.length > 0 ? named : [{ name: 'http', port: 80 }];
-    return all.map(({ name, port }) => ({
-      name,
-      port,
-      tls: this.has(`entrypoints.${name}.http.tls`),
-      redirect: portAt(all, this.get(`entrypoints.${name}.http.redirections.entrypoint.to`)),
-    }));
+  constructor(reasons: readonly string[], loader: string, release: number) {
+    super(`incompatible deprecated ${release < 305 ? 'static' : 'install configuration'} option found`);
+    this.reasons = reasons;
+    this.loader = loader;
   }
 }
 
-const portOf = (address: string): number => Number(/:(\d+)/.exec(address)?.[1] ?? 80);
+/** What replaces the values of variables in a copy of someone's swarm, and in a shared rehearsal. */
+const PLACEHOLDER = /^left-out(-\d+)?$/;
 
-/** The port of another entry point, given by its name or as `:443`. */
-const portAt = (all: readonly Pick<EntryPoint, 'name' | 'port'>[], to: string | undefined): number | undefined =>
-  to?.startsWith(':') ? portOf(to) : all.find(({ name }) => name === to?.toLowerCase())?.port;
+/** The first static configuration file that exists. */
+function findFile(self: Process, given: string | undefined): string | undefined {
+  const bases = ['/etc/traefik', `${self.env.get('HOME') ?? ''}/.config`, '.'];
+  const usual = bases.flatMap((base) => ['toml', 'yaml', 'yml'].map((extension) => `${base}/traefik.${extension}`));
+  return [...(given ? [given] : []), ...usual]
+    .map((path) => self.resolve(path))
+    .find((path) => self.space.files.exists(path));
+}
 
-/** `Name:http Address::80 Redirect.EntryPoint:https`. */
-function oldPoints(texts: readonly string[]): EntryPoint[] {
-  const all = (texts.length > 0 ? texts : ['Name:http Address::80']).map((text) => {
-    const field = (name: string): string | undefined => new RegExp(`\\b${name}:(\\S*)`, 'i').exec(text)?.[1];
-    return {
-      name: field('Name')?.toLowerCase() ?? 'http',
-      port: portOf(field('Address') ?? ':80'),
-      tls: /\bTLS\b/i.test(text),
-      to: field('Redirect\\.EntryPoint'),
-    };
+/** Reads a file that an option names. Throws BadOption with Go's message. */
+export function readNamedFile(self: Process, path: string): string {
+  try {
+    return self.space.files.readFile(self.resolve(path));
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    throw new BadOption(`${error.code === 'EISDIR' ? 'read' : 'open'} ${path}: ${error.message.toLowerCase()}`);
+  }
+}
+
+function version1(self: Process, version: string, words: readonly string[]): Settings {
+  const { entries, unsupported, domain } = translateFlags(words);
+  const file = findFile(self, /^--configfile=(.*)$/im.exec(words.join('\n'))?.[1]);
+  const text = file !== undefined && self.space.files.stat(file).kind === 'file' ? readNamedFile(self, file) : '';
+  const blocks = restrictsAccess.test(text.replace(/#.*/g, ''));
+  return {
+    version,
+    release: releaseOf(version),
+    options: decode(entries, staticOptions, TRANSLATED_TO),
+    source: undefined,
+    unsupported: [...unsupported, ...(file === undefined ? [] : [{ name: `the file ${file} of Traefik 1`, blocks }])],
+    notices: [],
+    domain,
+  };
+}
+
+/**
+ * Reads the static configuration from a file, or else from flags, or else from variables: Traefik uses only the first
+ * source that it finds. Throws BadOption.
+ *
+ * @param words the command line after the program and its subcommand
+ */
+export function readSettings(self: Process, version: string, words: readonly string[]): Settings {
+  const release = releaseOf(version);
+  if (release < 200) return version1(self, version, words);
+  const notices: string[] = [];
+  const refuseRemoved = (entries: readonly Entry[], early: string, late: string): void => {
+    const reasons = removedOptions(entries, release);
+    if (reasons.length > 0) throw new RemovedOptions(reasons, release < 305 ? early : late, release);
+  };
+  const from = (source: string | undefined, entries: readonly Entry[], context: string): Settings => {
+    try {
+      const options = decode(entries, staticOptions, release);
+      return { version, release, options, source, unsupported: options.unsupported, notices, domain: '' };
+    } catch (error) {
+      throw error instanceof BadOption ? new BadOption(context + error.message) : error;
+    }
+  };
+
+  const flagNames = words.map((word) => entry(word.replace(/^--?|=.*/gs, ''), ''));
+  refuseRemoved(flagNames, 'FLAG', 'args');
+  const flags = flagEntries(words, release);
+  const file = findFile(self, flags.find(([path]) => /^configfile$/i.test(path.join('.')))?.[1] as string | undefined);
+  const inFile = file === undefined ? [] : fileEntries(file, readNamedFile(self, file));
+  refuseRemoved(inFile, 'FILE', 'file');
+  const variables = [...self.env].flatMap(([name, value]): Entry[] => {
+    if (!name.startsWith('TRAEFIK_')) return [];
+    if (!PLACEHOLDER.test(value)) return [[name.toLowerCase().split('_').slice(1), value]];
+    notices.push(`the value of ${name} was left out of this lab, so Swarmbox goes on without it`);
+    return [];
   });
-  return all.map(({ to, ...point }) => ({ ...point, redirect: portAt(all, to) }));
+  refuseRemoved(variables, 'ENV', 'env');
+
+  if (file !== undefined && inFile.length > 0) {
+    const known = withKnownRoot(inFile, staticOptions, release);
+    if (known.length === 0) throw new BadOption(`no valid configuration found in file: ${file}`);
+    return from(`file: ${file}`, known, '');
+  }
+  // Rehearsals and copies of swarms put an empty file in place of one that they were not given.
+  if (file !== undefined) notices.push(`${file} is empty: Traefik would not start, but Swarmbox goes on without it`);
+  if (flags.length > 0) return from('flags.', flags, 'failed to decode configuration from flags: ');
+  const known = withKnownRoot(variables, staticOptions, release);
+  const source = known.length > 0 ? 'environment variables.' : undefined;
+  return from(source, known, 'failed to decode configuration from environment variables: ');
 }
