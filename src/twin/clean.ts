@@ -56,7 +56,8 @@ export const cleanMap = (map: Readonly<Record<string, string>>): Record<string, 
 
 /** The smallest file with which a program starts, by the end of the path where a container expects it. */
 const smallest: readonly (readonly [path: RegExp, content: string])[] = [
-  [/nginx\.conf$/, 'events {}\nhttp { server { listen 80; } }\n'],
+  // Files in these folders are included in the `http` block, where a comment is enough.
+  [/(?<!(conf\.d|sites-enabled)\/[^/]*)nginx\.conf$/, 'events {}\nhttp { server { listen 80; } }\n'],
   [/\.json$/, '{}\n'],
   [/haproxy\.cfg$/, 'defaults\n  mode http\nfrontend all\n  bind :80\n'],
   [/\.sh$/, '#!/bin/sh\n'],

@@ -1,4 +1,5 @@
 import type { FileSystem } from '../host/index.ts';
+import { emulatedNames } from './nginx-directives.ts';
 
 /* Reads nginx's configuration: directives in blocks, from several files. */
 
@@ -9,6 +10,8 @@ export interface Directive {
   /** `/etc/nginx/conf.d/default.conf:3`. */
   readonly place: string;
 }
+
+export type Block = readonly Directive[];
 
 /** A configuration error, with nginx's message. */
 export class BadConfiguration extends Error {}
@@ -25,7 +28,7 @@ function tokensOf(text: string): Token[] {
   const found: Token[] = [];
   let line = 1;
   for (const [whole, double, single, mark, bare] of text.matchAll(
-    /\s+|#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|((?:\\.|\$\{[^}]*\}|[^\s;{}"'\\])+)/g,
+    /\s+|#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|((?:\\.|\$\{[^}]*\}|[^\s;{}\\])+)/g,
   )) {
     const word = double ?? single ?? mark ?? bare;
     const quoted = double !== undefined || single !== undefined;
@@ -43,22 +46,28 @@ function tokensOf(text: string): Token[] {
 /** Reads a file and all files that it includes. Throws BadConfiguration. */
 export function readConfiguration(files: FileSystem, path: string): Directive[] {
   if (!files.exists(path)) throw new BadConfiguration(`open() "${path}" failed (2: No such file or directory)`);
-  const tokens = tokensOf(files.readFile(path));
+  if (files.stat(path).kind === 'directory')
+    throw new BadConfiguration(`pread() "${path}" failed (21: Is a directory)`);
+  return parseConfiguration(files, files.readFile(path), (line) => `${path}:${line}`);
+}
+
+/** Parses directives, and reads the files that they include. Throws BadConfiguration. */
+export function parseConfiguration(files: FileSystem, text: string, placeOf: (line: number) => string): Directive[] {
+  const tokens = tokensOf(text);
   let at = 0;
   const block = (inside: boolean): Directive[] => {
     const found: Directive[] = [];
     for (;;) {
       const words: string[] = [];
-      const first = tokens[at];
-      for (let token = first; ; token = tokens[++at]) {
-        const line = token?.line ?? tokens.at(-1)?.line ?? 1;
+      for (let token = tokens[at]; ; token = tokens[++at]) {
+        // nginx names the line on which a directive ends.
+        const place = placeOf(token?.line ?? tokens.at(-1)?.line ?? 1);
         if (!token) {
           if (words.length === 0 && !inside) return found;
           throw new BadConfiguration(
-            `unexpected end of file, expecting ${words.length > 0 ? '";" or "}"' : '"}"'} in ${path}:${line}`,
+            `unexpected end of file, expecting ${words.length > 0 ? '";" or "}"' : '"}"'} in ${place}`,
           );
         }
-        const place = `${path}:${first?.line ?? line}`;
         if (token.quoted || !/^[{};]$/.test(token.text)) {
           words.push(token.text);
           continue;
@@ -66,11 +75,11 @@ export function readConfiguration(files: FileSystem, path: string): Directive[] 
         const [name = '', ...args] = words;
         at++;
         if (token.text === '}') {
-          if (words.length > 0) throw new BadConfiguration(`unexpected "}" in ${path}:${line}`);
-          if (!inside) throw new BadConfiguration(`unexpected "}" in ${path}:${line}`);
+          if (words.length > 0) throw new BadConfiguration(`unexpected "}" in ${place}`);
+          if (!inside) throw new BadConfiguration(`unexpected "}" in ${place}`);
           return found;
         }
-        if (words.length === 0) throw new BadConfiguration(`unexpected "${token.text}" in ${path}:${line}`);
+        if (words.length === 0) throw new BadConfiguration(`unexpected "${token.text}" in ${place}`);
         if (token.text === '{') found.push({ name, args, block: block(true), place });
         else if (name === 'include') found.push(...included(files, args[0] ?? '', place));
         else found.push({ name, args, place });
@@ -96,6 +105,18 @@ function included(files: FileSystem, pattern: string, place: string): Directive[
   return names.sort().flatMap((each) => readConfiguration(files, `${folder}/${each}`));
 }
 
-/** The last directive with a name in the first of these blocks that has one. Pass the innermost block first. */
-export const find = (name: string, ...blocks: readonly (readonly Directive[])[]): Directive | undefined =>
-  blocks.map((block) => block.findLast((each) => each.name === name)).find((found) => found !== undefined);
+/**
+ * The directives with a name in the first of these blocks that has any, which is how nginx inherits them. Pass the
+ * innermost block first.
+ */
+export function all(name: string, ...blocks: readonly Block[]): Directive[] {
+  if (!emulatedNames.has(name)) throw new Error(`nginx-directives.ts does not list ${name} as emulated`);
+  return blocks.map((block) => block.filter((each) => each.name === name)).find((found) => found.length > 0) ?? [];
+}
+
+/** The last one of `all`. */
+export const find = (name: string, ...blocks: readonly Block[]): Directive | undefined => all(name, ...blocks).at(-1);
+
+/** The directives of a block and of all blocks in it. */
+export const descendants = (block: Block): Directive[] =>
+  block.flatMap((each) => [each, ...descendants(each.block ?? [])]);

@@ -1,11 +1,15 @@
-import type { Process, Program, Signal } from '../host/index.ts';
+import type { Process, Program } from '../host/index.ts';
 import type { HttpRequest, HttpResponse } from '../net/index.ts';
 import { second, type Co, type Micros } from '../sim/index.ts';
 import { entrypoint, untilSignal } from './daemon.ts';
-import { accessTime, clockTime, dateOf } from './dates.ts';
-import { answer, plainRequest } from './nginx-answer.ts';
+import { clockTime, dateOf } from './dates.ts';
+import { answer } from './nginx-answer.ts';
+import { check, notEmulated } from './nginx-check.ts';
 import { packaged } from './nginx-files.ts';
-import { BadConfiguration, readConfiguration } from './nginx-config.ts';
+import { all, BadConfiguration, find, parseConfiguration, readConfiguration, type Block } from './nginx-config.ts';
+import { parseOptions, USAGE, type Options } from './nginx-options.ts';
+import { page, plainRequest } from './nginx-pages.ts';
+import { Visit } from './nginx-variables.ts';
 import { checkWrites } from './nginx-writes.ts';
 import { isReadOnly } from './read-only.ts';
 import { byVersion, filesIn, isExecutable, runScript } from './start-files.ts';
@@ -13,7 +17,10 @@ import { configurationOf, siteFor, type Configuration } from './nginx-sites.ts';
 
 /* The programs of the nginx images; loaded when the first one runs. */
 
-const main = '/etc/nginx/nginx.conf';
+const COMBINED =
+  '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
+/** The format `main` in the real image's nginx.conf. */
+const MAIN = `${COMBINED} "$http_x_forwarded_for"`;
 
 /** `2026/11/02 09:00:00`, the time of the error log. */
 const errorTime = (at: Micros): string => `${dateOf(at, '/')} ${clockTime(at)}`;
@@ -24,46 +31,51 @@ const worker: Program = function* (self) {
   return 0;
 };
 
-const read = (self: Process): Configuration => configurationOf(self, readConfiguration(self.space.files, main));
+/** Reads and checks the configuration, and says what is not emulated in it. Throws BadConfiguration. */
+function* read(self: Process, options: Options, version: string): Co<Configuration & { readonly directives: Block }> {
+  const { files } = self.space;
+  const inFile = readConfiguration(files, options.file);
+  const directives = [...parseConfiguration(files, options.globals, () => 'command line'), ...inFile];
+  const unsupported = check(directives, version);
+  // Rehearsals and copies of swarms put an empty file in place of one that they were not given.
+  if (inFile.length === 0)
+    yield* self.printError(`nginx: ${options.file} is empty: nginx would not start, but Swarmbox goes on without it\n`);
+  else if (!find('events', inFile)) throw new BadConfiguration('no "events" section in configuration');
+  const configuration = configurationOf(self, directives, unsupported);
+  for (const each of [...options.unsupported, ...[...unsupported.values()].flat()])
+    yield* self.printError(notEmulated(each));
+  return { ...configuration, directives };
+}
 
-/** `nginx -t`, `-v`, `-s reload`: options that do not start a server. Returns the exit status, if it was one of them. */
-function* asked(self: Process, version: string): Co<number | undefined> {
-  const words = self.argv.slice(1);
-  if (/^-[vV]$/.test(words[0] ?? '')) {
-    yield* self.printError(`nginx version: nginx/${version}\n`);
-    return 0;
-  }
-  if (words[0]?.startsWith('--')) {
-    yield* self.printError('nginx: invalid option: "-"\n');
-    return 1;
-  }
-  const signal = words[words.indexOf('-s') + 1] ?? '';
-  if (!words.includes('-t') && !words.includes('-s')) return undefined;
+/** A request's line in the access log; '' if that is turned off. */
+function accessLine(visit: Visit): string {
+  const [path, name = path === undefined ? 'main' : 'combined'] = find('access_log', ...visit.blocks)?.args ?? [];
+  const own = all('log_format', ...visit.blocks).find(({ args }) => args[0] === name);
+  const parts = own?.args.slice(1).filter((part) => !part.startsWith('escape='));
+  return path === 'off' ? '' : `${visit.expand(parts?.join('') ?? (name === 'main' ? MAIN : COMBINED), '-')}\n`;
+}
+
+/** `nginx -t` and `-s reload`, which do not start a server. */
+function* testOrSignal(self: Process, options: Options, version: string): Co<number> {
+  const { file, isTest, isQuiet, signal } = options;
   try {
-    read(self);
+    yield* read(self, options, version);
   } catch (error) {
     if (!(error instanceof BadConfiguration)) throw error;
-    const end = words.includes('-t') ? `nginx: configuration file ${main} test failed\n` : '';
+    const end = isTest ? `nginx: configuration file ${file} test failed\n` : '';
     yield* self.printError(
       `${errorTime(self.clock.now)} [emerg] ${self.pid}#${self.pid}: ${error.message}\nnginx: [emerg] ${error.message}\n${end}`,
     );
     return 1;
   }
-  if (words.includes('-t'))
+  if (isTest && !isQuiet)
     yield* self.printError(
-      `nginx: the configuration file ${main} syntax is ok\nnginx: configuration file ${main} test is successful\n`,
+      `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful\n`,
     );
-  else {
-    const time = errorTime(self.clock.now);
-    yield* self.printError(`${time} [notice] ${self.pid}#${self.pid}: signal process started\n`);
-    const signals: Readonly<Record<string, Signal>> = {
-      reload: 'SIGHUP',
-      quit: 'SIGQUIT',
-      stop: 'SIGTERM',
-      reopen: 'SIGUSR1',
-    };
+  if (!isTest && signal !== undefined) {
+    yield* self.printError(`${errorTime(self.clock.now)} [notice] ${self.pid}#${self.pid}: signal process started\n`);
     const master = [...self.space.processes.values()].find(({ argv }) => argv[0]?.startsWith('nginx: master'));
-    if (master) self.kill(master.pid, signals[signal] ?? 'SIGHUP');
+    if (master) self.kill(master.pid, signal);
   }
   return 0;
 }
@@ -98,16 +110,25 @@ function* giveUp(self: Process, ports: ReadonlySet<number>): Co<number> {
 /** nginx in the foreground. @param talks whether it logs notices when it starts */
 export function nginx(version: string, talks = false): Program {
   return function* (self) {
-    const answered = yield* asked(self, version);
-    if (answered !== undefined) return answered;
-    let configuration: Configuration;
+    const options = parseOptions(self.argv.slice(1));
+    if (typeof options === 'string') {
+      yield* self.printError(`nginx: ${options}\n`);
+      return 1;
+    }
+    if (options.showsVersion) {
+      yield* self.printError(`nginx version: nginx/${version}\n`);
+      if (options.showsHelp) yield* self.printError(USAGE);
+      return 0;
+    }
+    if (options.isTest || options.signal !== undefined) return yield* testOrSignal(self, options, version);
+    let configuration: Configuration & { readonly directives: Block };
     const refused = (error: unknown): string => {
       if (!(error instanceof BadConfiguration)) throw error;
       return `${errorTime(self.clock.now)} [emerg] 1#1: ${error.message}\n`;
     };
     try {
-      configuration = read(self);
-      checkWrites(self, readConfiguration(self.space.files, main), version);
+      configuration = yield* read(self, options, version);
+      checkWrites(self, configuration.directives, version);
     } catch (error) {
       yield* self.printError(`${refused(error)}nginx: [emerg] ${(error as Error).message}\n`);
       return 1;
@@ -116,6 +137,10 @@ export function nginx(version: string, talks = false): Program {
       .flatMap(({ ports }) => ports)
       .filter((port) => self.space.plug.listening.includes(port));
     if (taken.length > 0) return yield* giveUp(self, new Set(taken));
+    if (find('daemon', configuration.directives)?.args[0] !== 'off')
+      yield* self.printError(
+        'nginx: running in the background is not emulated by Swarmbox: it acts as with "daemon off;"\n',
+      );
     if (talks) yield* self.printError(started(self, version));
     let count = 0;
     const ports = new Set<number>();
@@ -138,18 +163,18 @@ export function nginx(version: string, talks = false): Program {
         }
     };
     function* serve(port: number, request: HttpRequest, from: string): Co<HttpResponse> {
-      const { response, error } = yield* answer(self, configuration, version, { request, from, port });
-      const size = typeof response.body === 'string' ? response.body.length : 0;
-      const agent = request.headers['user-agent'] ?? '-';
-      const line = `${request.method} ${request.target} HTTP/1.1`;
+      const host = request.headers['host'] ?? '';
+      const site = siteFor(configuration, port, host.replace(/:\d+$/, ''));
+      if (!site) return page(404).response;
+      const visit = new Visit(self, version, { request, from, port }, site.blocks);
+      const { response, error } = yield* answer(visit, configuration, site);
       count++;
       if (error !== undefined)
         yield* self.printError(
-          `${errorTime(self.clock.now)} [error] 29#29: *${count} ${error.text}, client: ${from}, server: ${error.server}, request: "${line}"${error.upstream ?? ''}, host: "${request.headers['host'] ?? ''}"\n`,
+          `${errorTime(self.clock.now)} [error] 29#29: *${count} ${error.text}, client: ${from}, server: ${site.names[0] ?? ''}, request: "${request.method} ${request.target} HTTP/1.1"${error.upstream ?? ''}, host: "${host}"\n`,
         );
-      yield* self.print(
-        `${from} - - [${accessTime(self.clock.now)}] "${line}" ${response.status} ${size} "-" "${agent}" "-"\n`,
-      );
+      const line = accessLine(visit);
+      if (line !== '') yield* self.print(line);
       return response;
     }
     listen();
@@ -158,7 +183,7 @@ export function nginx(version: string, talks = false): Program {
       self.spawn({ argv: ['nginx: worker process'], program: worker, user: { name: 'nginx', uid: 101, gid: 101 } });
     while ((yield* untilSignal(self, ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'])) === 'SIGHUP')
       try {
-        configuration = read(self);
+        configuration = yield* read(self, options, version);
         listen();
       } catch (error) {
         yield* self.printError(refused(error));

@@ -27,7 +27,6 @@ export function checkWrites(self: Process, directives: readonly Directive[], ver
     const path = absolute(find(name, http ?? [])?.args[0] ?? `/var/cache/nginx/${folder}`);
     if (!self.space.files.exists(path) && isReadOnly(self, path)) throw refused('mkdir', path);
   }
-  const inArguments = /(?:^|[\s;])pid\s+([^\s;]+)/.exec(self.argv.join(' '))?.[1];
-  const pid = absolute(inArguments ?? find('pid', directives)?.args[0] ?? usualPidFile(version));
+  const pid = absolute(find('pid', directives)?.args[0] ?? usualPidFile(version));
   if (isReadOnly(self, pid)) throw refused('open', pid);
 }

@@ -71,7 +71,7 @@ describe('a site with passwords', () => {
     await start(`server {
   auth_basic "Private";
   auth_basic_user_file /run/users;
-  location / { return 200 "in\\n"; }
+  root /usr/share/nginx/html;
 }`);
     await typed(
       "echo 'joe:$apr1$qHDFfhPC$nITSVHgYbDAK1Y0acGRnY0' > users; docker config create users users; docker service update -q --config-add source=users,target=/run/users lb",
@@ -79,7 +79,7 @@ describe('a site with passwords', () => {
     expect(await typed('curl -si localhost')).toMatch(
       /^HTTP\/1.1 401 [^]*\r\nWww-Authenticate: Basic realm="Private"\r\n/,
     );
-    expect(await typed('curl -s -u joe:myPassword localhost')).toBe('in\n');
+    expect(await typed('curl -s -u joe:myPassword localhost')).toContain('Welcome to nginx!');
   });
 });
 

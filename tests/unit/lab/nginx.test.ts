@@ -69,7 +69,7 @@ describe('nginx follows its configuration', () => {
       'nginx: [emerg] unexpected \\"}\\" in /etc/nginx/conf.d/default.conf:1\n'.replaceAll('\\', ''),
     );
     await change(
-      'server { listen 80; root /srv; location / { try_files /none /page.html; } }',
+      'server { listen 80; root /srv; location / { try_files /none /page.html =404; } }',
       'echo new > /srv/page.html',
     );
     expect(await type('curl -s localhost:8080')).toContain('Welcome to nginx!');
