@@ -167,7 +167,7 @@ export default defineLesson({
       ],
       expects: [
         { at: 'start', run: ask('blog'), stdout: '404 page not found' },
-        { at: 'start', run: log, stderr: 'port is missing' },
+        { at: 'start', run: log, stdout: 'port is missing' },
       ],
       outputs: {
         log: { at: 'start', run: `${log} 2>&1 | tail -1`, mark: /port is missing/ },
