@@ -166,7 +166,7 @@ function rowsOf(table: string, support: Support): [name: string, known: KnownDir
     });
 }
 
-export const knownDirectives: readonly (readonly [name: string, known: KnownDirective])[] = [
+const knownDirectives: readonly (readonly [name: string, known: KnownDirective])[] = [
   ...rowsOf(emulated, 'emulated'),
   ...rowsOf(noEffect, 'no effect'),
   ...rowsOf(notEmulated, 'not emulated'),

@@ -1,7 +1,7 @@
 import { TypedRegExp } from '../text/regex.ts';
 
 /** The groups of a match, by number and by name. */
-export type Captures = ReadonlyMap<string, string>;
+type Captures = ReadonlyMap<string, string>;
 
 const classes: Readonly<Record<string, string>> = {
   alnum: 'A-Za-z0-9',

@@ -10,7 +10,7 @@ export interface RouterDefinition {
   readonly blockedBy?: Unsupported | undefined;
 }
 
-export interface ServiceDefinition {
+interface ServiceDefinition {
   readonly options: Options;
   /** `http://10.0.1.5:80`. */
   readonly servers: readonly string[];

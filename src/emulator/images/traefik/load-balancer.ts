@@ -39,7 +39,7 @@ class StickyCookie {
   }
 }
 
-export interface Balanced {
+interface Balanced {
   readonly name: string;
   /** The service's `loadBalancer` section. */
   readonly options: Options;

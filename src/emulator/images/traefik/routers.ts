@@ -11,7 +11,7 @@ import { parseRule, type Match } from './rules.ts';
 import type { Settings } from './settings.ts';
 
 /** A router on one entry point. */
-export interface Route {
+interface Route {
   /** With its provider: `shop@swarm`. */
   readonly name: string;
   readonly entryPoint: string;

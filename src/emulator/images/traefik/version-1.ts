@@ -9,7 +9,7 @@ import type { Unsupported } from './options.ts';
 /** The release whose options the translations use. */
 export const TRANSLATED_TO = 305;
 
-export interface Translation {
+interface Translation {
   readonly entries: readonly Entry[];
   readonly unsupported: readonly Unsupported[];
 }
