@@ -175,10 +175,19 @@ async function until(lab: Lab, step: Step, text: string): Promise<boolean> {
  */
 async function machine(lab: Lab, action: string, target: string): Promise<void> {
   const host = lab.cluster.machines.get(target)?.host;
+  // The target of an action on a link is two hosts, and for `mtu` the size.
+  const [first = '', other = '', mtu] = target.split(' ');
   switch (action) {
     case 'powerdown':
     case 'powerup':
       lab.input({ type: 'power', host: target, on: action === 'powerup' });
+      break;
+    case 'cut':
+    case 'mend':
+      lab.input({ type: 'link', between: [first, other], cut: action === 'cut' });
+      break;
+    case 'mtu':
+      lab.input({ type: 'link.quality', between: [first, other], latency: 0, loss: 0, mtu: Number(mtu) });
       break;
     case 'stop':
     case 'start': {
