@@ -1,4 +1,5 @@
 import { defineChallenge, enough, open } from '../../src/lessons/challenge.ts';
+import { running } from '../../src/lessons/index.ts';
 
 const hostPort = 'mode=host,published=8080,target=80';
 
@@ -17,7 +18,11 @@ export default defineChallenge({
     en: 'Get every replica of `edge` running, with port 8080 open on every node.',
   },
   start: 'S3+1',
-  setup: [`docker service create -d --name edge --replicas 4 --publish ${hostPort} demo/web:1.0`, 'sleep 10'],
+  setup: [
+    `docker service create -d --name edge --replicas 4 --publish ${hostPort} demo/web:1.0`,
+    { until: running('edge', '=', 3) },
+    'sleep 10',
+  ],
   shows: [{ run: `docker service ls --format '{{.Name}} {{.Replicas}}'`, stdout: 'edge 3/4\n' }],
   healthy: [
     {
