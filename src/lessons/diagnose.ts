@@ -283,8 +283,8 @@ const rules: readonly Rule[] = [
       return image === undefined ? undefined : { image };
     },
     message: text(
-      '`{image}` 이미지는 레지스트리에 있지만 노드가 내려받지 못했어요. 로그인이 필요하면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
-      'The registry has `{image}`, but the nodes could not pull it. If it asks for a login, send yours with `--with-registry-auth`.',
+      '노드가 `{image}` 이미지를 내려받지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
+      'The nodes could not pull `{image}`. If the name and the tag are right, send your login with `--with-registry-auth`.',
     ),
   },
   {
@@ -294,6 +294,15 @@ const rules: readonly Rule[] = [
     message: text(
       '`{image}` 이미지가 레지스트리에 없어요. 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
       'The registry has no image `{image}`. Check the tag. The service still exists, so you only need to update its image.',
+    ),
+  },
+  {
+    rule: 'image-needs-login',
+    command: /\bservice (?:create|update)\b(?!.*--with-registry-auth)/,
+    output: /image (?<image>[\w.-]+:\d+\/\S+) could not be accessed on a registry(?![^]*converged)/,
+    message: text(
+      '레지스트리에서 `{image}` 이미지를 조회하지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
+      'Docker could not look up `{image}` in the registry. If the name and the tag are right, send your login with `--with-registry-auth`.',
     ),
   },
   {

@@ -1,8 +1,8 @@
 import type { TaskView } from '../lab/index.ts';
 
-/**
- * The image of a task that its node could not pull although the registry has it: the manager found its digest when the
- * service was created. In most cases the node lacks a login.
- */
+/** An image with a digest is in its registry. A private registry (`host:port/`) hides its images without a login. */
+const mayNeedLogin = /^No such image: ([^@]+(?=@sha256:)|[\w.-]+:\d+\/[^@\s]+)/;
+
+/** The image of a task that its node could not pull, if the likely cause is a missing login rather than a wrong name. */
 export const unpulledImage = ({ state, error }: TaskView): string | undefined =>
-  state === 'rejected' ? /^No such image: ([^@]+)@sha256:/.exec(error)?.[1] : undefined;
+  state === 'rejected' ? mayNeedLogin.exec(error)?.[1] : undefined;

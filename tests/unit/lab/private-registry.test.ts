@@ -89,9 +89,9 @@ describe('a registry with passwords', () => {
     await trust('node2');
     await typed(`docker login -u joe -p secret ${place}; docker tag alpine ${image}; docker push ${image}`);
     const create = 'docker service create -d --constraint node.hostname==node2';
-    await typed(`${create} --name out ${image} sleep 1d; sleep 3`);
+    expect(await typed(`${create} --name out ${image} sleep 1d; sleep 3`)).toContain('could not be accessed');
     expect(await typed('docker service ps out --format "{{.Error}}" | head -1')).toContain('No such image');
-    await typed(`${create} --name in --with-registry-auth ${image} sleep 1d; sleep 3`);
+    expect(await typed(`${create} --name in --with-registry-auth ${image} sleep 1d; sleep 3`)).toMatch(/^\w{25}\n$/);
     expect(await typed('docker service ls -f name=in --format "{{.Replicas}}"')).toBe('1/1\n');
     expect(await typed('docker service inspect in')).not.toContain('RegistryAuth');
   });

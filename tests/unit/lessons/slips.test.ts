@@ -107,6 +107,7 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['docker service ps typo', undefined],
   ['docker service create -d --name gone nginx:1.99; sleep 5', 'image-not-found', 'nginx:1.99'],
   ['docker service ps gone', 'no-such-image', 'nginx:1.99'],
+  ['docker service create -d --name own swarm-manager:5000/shop; sleep 5', 'image-needs-login', '--with-registry-auth'],
   ["docker service create -d --name far --constraint 'node.role == manger' -p 8091:80 nginx; sleep 3", undefined],
   ['docker service ps --no-trunc far', 'constraints-unmet'],
   ['docker service create -d --name other -p 8091:80 nginx', 'idle-before', 'far'],

@@ -1,6 +1,5 @@
 import type { DistributionInspect, ServiceSpec } from '../../api/index.ts';
 import type { Co } from '../../sim/index.ts';
-import type { Api } from '../api.ts';
 import type { Call, Command } from '../command.ts';
 import { DaemonError, Failure } from '../failure.ts';
 import { environment, overridden } from '../flags/environment.ts';
@@ -26,7 +25,7 @@ export { createFlags as flags };
 export const create: Command = function* (call) {
   const { self, api, flags } = call;
   const wanted = yield* specOf(call);
-  const { spec, warning } = yield* pinImage(api, wanted, !flags.is('no-resolve-image'));
+  const { spec, warning } = yield* pinImage(call, wanted, !flags.is('no-resolve-image'));
   const auth = flags.is('with-registry-auth') ? yield* api.authFor(spec.TaskTemplate.ContainerSpec?.Image ?? '') : {};
   const answer = yield* api.post<{ ID: string; Warnings?: string[] | null }>('/services/create', spec, {}, auth);
   for (const line of [warning, ...(answer.Warnings ?? [])]) if (line) yield* self.printError(`${line}\n`);
@@ -76,7 +75,11 @@ function* specOf(call: Call): Co<ServiceSpec> {
  * The spec with its image pinned to its present digest at the registry. When the registry does not answer, the image
  * stays as it is and there is a warning. Models the client's resolveContainerSpecImage.
  */
-export function* pinImage(api: Api, spec: ServiceSpec, query: boolean): Co<{ spec: ServiceSpec; warning: string }> {
+export function* pinImage(
+  { api, flags }: Call,
+  spec: ServiceSpec,
+  query: boolean,
+): Co<{ spec: ServiceSpec; warning: string }> {
   const task = spec.TaskTemplate;
   const image = withTag(task.ContainerSpec?.Image ?? '');
   const pinned = (to: string): ServiceSpec => ({
@@ -85,7 +88,9 @@ export function* pinImage(api: Api, spec: ServiceSpec, query: boolean): Co<{ spe
   });
   if (!query) return { spec: pinned(image), warning: '' };
   try {
-    const found = yield* api.get<DistributionInspect>(`/distribution/${image}/json`, {}, yield* api.authFor(image));
+    // Even this look-up uses the client's login only with --with-registry-auth (recording of the lesson delivery).
+    const auth = flags.is('with-registry-auth') ? yield* api.authFor(image) : {};
+    const found = yield* api.get<DistributionInspect>(`/distribution/${image}/json`, {}, auth);
     const { TaskTemplate, ...rest } = pinned(withDigest(image, found.Descriptor.digest));
     const platforms = found.Platforms.map(({ architecture, os }) => ({ Architecture: architecture, OS: os }));
     const placement = { ...TaskTemplate.Placement, ...(platforms.length > 0 ? { Platforms: platforms } : {}) };

@@ -30,7 +30,7 @@ export const update: Command = function* (call) {
     throw new Failure('other flags may not be combined with --rollback');
   const changed = yield* changedSpec(call, service.Spec);
   const { spec, warning } = flags.has('image')
-    ? yield* pinImage(api, changed, !flags.is('no-resolve-image'))
+    ? yield* pinImage(call, changed, !flags.is('no-resolve-image'))
     : { spec: changed, warning: '' };
   const query = {
     ...(flags.is('with-registry-auth') ? {} : { registryAuthFrom: 'spec' }),

@@ -111,7 +111,7 @@ function* sendService(target: Target, wanted: ServiceSpec, old: Service | undefi
   yield* self.print(old ? `Updating ${object} (id: ${old.ID})\n` : `Creating ${object}\n`);
   const keeps = old !== undefined && keepsImage(target, wanted, old);
   const next = old ? successor(wanted, old, keeps) : wanted;
-  const { spec, warning } = yield* pinImage(api, next, target.resolve !== 'never' && !keeps);
+  const { spec, warning } = yield* pinImage(target.call, next, target.resolve !== 'never' && !keeps);
   // The nodes pull the image with the client's login.
   const login = flags.is('with-registry-auth') ? yield* api.authFor(spec.TaskTemplate.ContainerSpec?.Image ?? '') : {};
   const warnings = [warning];
