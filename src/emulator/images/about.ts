@@ -33,9 +33,7 @@ export const baseOf = (path: string): string => path.slice(path.lastIndexOf('/')
 
 /** Makes the emulated servers among an image's files, and the entrypoint that starts them, answer their help flags. */
 export function withHelp({ Cmd = [] }: ImageConfig, files: TreeSource = {}): TreeSource {
-  const names = [...Cmd.slice(0, 1), ...Object.keys(files)]
-    .map(baseOf)
-    .filter((name) => servers.test(name));
+  const names = [...Cmd.slice(0, 1), ...Object.keys(files)].map(baseOf).filter((name) => servers.test(name));
   const [main] = names;
   if (main === undefined) return files;
   const helping = (name: string, program: Program): Program =>
@@ -68,6 +66,9 @@ export function withAnswers({ Entrypoint, Cmd }: ImageConfig, files: TreeSource,
       return yield* question ? answerAbout(self, main, question, version) : program(self);
     };
   return Object.fromEntries(
-    Object.entries(files).map(([path, file]) => [path, baseOf(path) === main && typeof file === 'function' ? answering(file) : file]),
+    Object.entries(files).map(([path, file]) => [
+      path,
+      baseOf(path) === main && typeof file === 'function' ? answering(file) : file,
+    ]),
   );
 }

@@ -27,7 +27,7 @@ export const listOf = (value: Value | undefined): readonly Value[] => (isList(va
 export const mapValues = (dict: Dict, change: (value: Value, key: string) => Value): Dict =>
   Object.fromEntries(Object.entries(dict).map(([key, value]) => [key, change(value, key)]));
 
-export function mustBe(what: string, path: string): never {
+function mustBe(what: string, path: string): never {
   throw new InvalidValue(`${path} must be a ${what}`);
 }
 

@@ -1,3 +1,4 @@
+import { atan2 } from './atan2.ts';
 import { QueryError } from './tokens.ts';
 import { compares, type Matching, type Tree } from './tree.ts';
 import { byValue, extreme, keyOf, picked, unnamed, type Labels, type Sample } from './values.ts';
@@ -12,7 +13,7 @@ const calculations: Readonly<Record<string, (a: number, b: number) => number>> =
   '%': (a, b) => a % b,
   // Unlike JavaScript, Go has 1 for 1 ^ NaN and for ±1 ^ Inf.
   '^': (a, b) => (a === 1 || (a === -1 && Math.abs(b) === Infinity) ? 1 : a ** b),
-  atan2: Math.atan2,
+  atan2,
   '==': (a, b) => Number(a === b),
   '!=': (a, b) => Number(a !== b),
   '<': (a, b) => Number(a < b),

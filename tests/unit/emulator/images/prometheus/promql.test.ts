@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { atan2 } from '../../../../../src/emulator/images/prometheus/promql/atan2.ts';
 import { evaluate } from '../../../../../src/emulator/images/prometheus/promql/evaluate.ts';
 import { parse } from '../../../../../src/emulator/images/prometheus/promql/parse.ts';
 import { QueryError } from '../../../../../src/emulator/images/prometheus/promql/tokens.ts';
@@ -171,4 +172,15 @@ it('sums of groups add up to the whole', () => {
     ),
     { seed: 28, numRuns: 9 },
   );
+});
+
+it('atan2 agrees with that of JavaScript, apart from rounding', () => {
+  const number = fc.oneof(fc.double({ noNaN: true }), fc.integer({ min: -9, max: 9 }));
+  fc.assert(
+    fc.property(number, number, (y, x) => {
+      expect(atan2(y, x)).toBeCloseTo(Math.atan2(y, x), 14);
+    }),
+    { seed: 31, numRuns: 300 },
+  );
+  expect(atan2(NaN, 1)).toBeNaN();
 });
