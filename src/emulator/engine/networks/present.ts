@@ -30,9 +30,7 @@ export function presentLocal(network: NodeNetwork, peers: readonly Peer[]): Netw
   const given = spec.IPAM?.Options ?? null;
   // For objects from the swarm's store, an empty map is shown as null.
   const ipamOptions = swarm && Object.keys(given ?? {}).length === 0 ? null : given;
-  const options = swarm
-    ? overlayOptions(swarm.vxlanId, spec)
-    : network.options;
+  const options = swarm ? overlayOptions(swarm.vxlanId, spec) : network.options;
   return {
     ...shape(network, spec),
     Created: rfc3339(network.created),
