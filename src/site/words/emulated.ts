@@ -7,7 +7,7 @@ const ko = {
     ['{score} %', '실제 스웜과 출력이 같은 명령의 비율'],
   ],
   meaning:
-    '마지막 숫자는 실제 3노드 스웜에서 실행한 명령을 에뮬레이터에서도 실행해 비교한 결과예요. ID와 시각처럼 매번 달라지는 값을 빼고, 출력과 종료 코드가 완전히 같아야 같은 것으로 세요. 비교한 기록은 Docker Engine 20.10.24에서 만들어서, 28.2.2에서 바뀐 출력은 다를 수밖에 없어요.',
+    '마지막 숫자는 Docker Engine 28로 만든 실제 스웜에서 기록한 명령을 에뮬레이터에서도 실행해 비교한 결과예요. ID와 시각처럼 매번 달라지는 값을 빼고 출력과 종료 코드가 같아야 하고, 걸린 시간도 비슷해야 해요. 태스크가 어느 노드에 배치되는지처럼 우연에 따라 달라지는 결과는 여러 번 실행해서 한 번이라도 같으면 일치한 것으로 세요.',
   images:
     '이미지는 약 860개 저장소의 태그, 포트, 설정을 알고 있어요. 모르는 이미지라도 있을 법한 이름이면 대역이 대신 실행돼요. 대역은 로그 첫 줄과 페이지에서 스스로 대역이라고 밝히고, 서비스의 포트에서 응답하고, 흔히 쓰는 헬스 체크를 통과해요. 잘못 적은 이름이나 없는 태그는 실제처럼 실패해요.',
   filter: '명령이나 플래그 검색',
@@ -33,7 +33,7 @@ const en: typeof ko = {
     ['{score} %', 'of the commands recorded on a real swarm print the same here'],
   ],
   meaning:
-    'For the last figure, commands recorded on a real three-node swarm are run in the emulator. Apart from values that change every time, such as IDs and times, output and exit status must be identical. The recordings are of Docker Engine 20.10.24, so output that changed by 28.2.2 cannot match.',
+    'For the last figure, commands recorded on a real swarm with Docker Engine 28 are run in the emulator. Apart from values that change every time, such as IDs and times, the output and exit status must be the same, and the command must take about as long. Where chance decides the result, such as which node gets a task, a match in one of several runs counts.',
   images:
     'Of about 860 image repositories, tags, ports and configuration are known. For any other name that could exist, a stand-in runs in its place: it says so in its first log line and on its page, answers on its service’s ports and passes the usual health checks. Mistyped names and tags that do not exist fail as in life.',
   filter: 'Find a command or flag',

@@ -1,0 +1,150 @@
+/** Why recorded steps differ from the emulator. docs/conformance.md has a heading for each cause. */
+export type Cause = 'chance' | 'timing' | 'version' | 'installation' | 'not emulated';
+
+export interface KnownDifference {
+  cause: Cause;
+  /** Step numbers by recording number, as `run.ts -v` prints them. */
+  steps: Readonly<Record<string, readonly number[]>>;
+  /** In Markdown, for docs/conformance.md. */
+  reason: string;
+}
+
+/** Every recorded step that need not match. After a change, run `node tests/conformance/run.ts --update`. */
+export const knownDifferences: readonly KnownDifference[] = [
+  {
+    cause: 'not emulated',
+    steps: { '41': [4, 20, 22, 23, 49, 50] },
+    reason: 'Nodes cannot advertise generic resources such as GPUs. `docker info` says so.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '09': [24] },
+    reason:
+      '`docker service logs` waits about 18 seconds for a node that has just lost power, and then says that it disconnected. Swarmbox says at once that the node is not available.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '20': [35, 38, 40, 41] },
+    reason:
+      '`docker swarm init --force-new-cluster` takes 12 seconds or more on a running manager that has lost its quorum. Swarmbox takes less than one, so the following steps see the recovery further along.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '15': [56] },
+    reason: 'After `docker network connect` without `--alias`, `Aliases` is `[]`. Swarmbox shows `null`.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '36': [37] },
+    reason:
+      'Timestamps in a log file have nine decimal places. Swarmbox writes six, so more lines fit into a file before it is rotated.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '39': [25] },
+    reason:
+      '`docker stack rm --detach=false` hung, which is a [bug in the client](#bugs-of-docker-28-that-are-not-emulated).',
+  },
+  {
+    cause: 'version',
+    steps: { '15': [15], '35': [9] },
+    reason:
+      'A manager shows `"EnableIPv4": false` for an overlay network in 28.2.2. This was [fixed afterwards](https://github.com/moby/moby/pull/50147).',
+  },
+  {
+    cause: 'installation',
+    steps: { '42': [43] },
+    reason: 'The recording machine has no buildx plugin, so `docker builder prune` uses the legacy builder.',
+  },
+  {
+    cause: 'installation',
+    steps: { '46': [18] },
+    reason:
+      'The recorded hosts already forward packets when Docker starts, so it leaves the policy of the `FORWARD` chain alone.',
+  },
+  {
+    cause: 'chance',
+    steps: { '01': [66, 69] },
+    reason:
+      'After a manager is unlocked, each worker reconnects after a random delay. Until then it is `Unknown`, and `docker node rm` removes it.',
+  },
+  {
+    cause: 'chance',
+    steps: { '06': [16, 17, 19, 21, 46, 50] },
+    reason:
+      'Three services are updated at once to an image that fails after 2 seconds. How far each update gets before the first failure differs in every recording.',
+  },
+  {
+    cause: 'chance',
+    steps: { '07': [37] },
+    reason: 'The only task happened to run on the node that was then drained.',
+  },
+  {
+    cause: 'chance',
+    steps: { '09': [52] },
+    reason: 'A node is marked `Down` 10 to 16 seconds after it stops, depending on when it sent its last heartbeat.',
+  },
+  {
+    cause: 'chance',
+    steps: { '20': [20, 25, 62] },
+    reason:
+      'Election timeouts are random. They decide who leads, how long a command waits for a leader, and which of two deadlines ends it.',
+  },
+  {
+    cause: 'chance',
+    steps: { '25': [17] },
+    reason: '`docker ps` shows whichever services happened to get a task on this node.',
+  },
+  {
+    cause: 'chance',
+    steps: { '26': [11, 40, 47, 50], '23': [29] },
+    reason: 'A rollback takes the slots in the order of a Go map, which decides which tasks fail before their turn.',
+  },
+  {
+    cause: 'chance',
+    steps: { '29': [6, 22] },
+    reason:
+      'Start-first updates of several services compete with tasks that fail or are killed. Which tasks are hit, and how many extra ones a paused update leaves, differs between recordings.',
+  },
+  {
+    cause: 'chance',
+    steps: { '42': [50] },
+    reason:
+      'After a restart, a manager may report some of its earlier service events again: none in two recordings, ten in this one. Swarmbox reports none.',
+  },
+  {
+    cause: 'chance',
+    steps: { '62': [10] },
+    reason:
+      'Once its port is open again, a manager rejoins at its next attempt to connect, after a randomized backoff.',
+  },
+  {
+    cause: 'timing',
+    steps: { '33': [17] },
+    reason:
+      '`docker swarm leave --force` took 7 seconds on a manager that had just lost its quorum. It was quick in another recording.',
+  },
+  {
+    cause: 'timing',
+    steps: { '39': [8, 15] },
+    reason:
+      "`docker stack deploy` waits for a failing update until it sees the rollback end. That took between 12 and 26 seconds in two recordings, and the client doesn't always see it in time to print it.",
+  },
+  {
+    cause: 'timing',
+    steps: { '04': [39], '10': [29], '25': [27], '40': [38] },
+    reason:
+      'The result depends on exactly how long containers take to start and stop, which varies with the load on a real machine.',
+  },
+  {
+    cause: 'timing',
+    steps: { '23': [21, 23] },
+    reason: 'After Ctrl-C, the real client sometimes exits before it has printed its last line.',
+  },
+  {
+    cause: 'timing',
+    steps: { '24': [24, 26], '42': [16, 17, 18, 22] },
+    reason:
+      '`docker events --until` rounds down to a whole second, which cuts off the latest events at a different point in every run.',
+  },
+];

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { seedCount } from './gate.ts';
+import { knownDifferences, type Cause } from './known-differences.ts';
+
+/* Writes the results into docs/conformance.md, and the score that the site shows into score.json. */
+
+/** The share of all steps, in percent, that must match with the first seed alone. */
+export const singleSeedMinimum = 95;
+
+export interface Totals {
+  recordings: number;
+  steps: number;
+  /** The steps that are not known differences. */
+  matching: number;
+}
+
+const score = ({ steps, matching }: Totals): number => Math.floor((1000 * matching) / steps) / 10;
+const count = (n: number): string => n.toLocaleString('en');
+
+export const summary = (totals: Totals): string =>
+  `${count(totals.matching)} of the ${count(totals.steps)} steps in ${totals.recordings} recordings (${score(totals).toFixed(1)} %) match loosely with at least one of ${seedCount} seeds.`;
+
+const headings: Readonly<Record<Cause, string>> = {
+  'not emulated': 'Not emulated',
+  version: 'Changed between 28.2.2 and 28.5.2',
+  installation: 'Specific to the recording machine',
+  chance: 'Chance',
+  timing: 'Timing',
+};
+
+function differences(): string {
+  const sections = Object.entries(headings).flatMap(([cause, heading]) => {
+    const items = knownDifferences
+      .filter((entry) => entry.cause === cause)
+      .map(({ steps, reason }) => {
+        const places = Object.entries(steps).map(([recording, numbers]) => `${recording}: ${numbers.join(', ')}`);
+        return `- ${reason} (${places.sort().join('; ')})`;
+      });
+    return items.length > 0 ? [`### ${heading}\n\n${items.join('\n')}`] : [];
+  });
+  return sections.join('\n\n');
+}
+
+/** Replaces the text between a pair of marker comments. */
+function fill(page: string, name: string, text: string): string {
+  const [start, end] = [`<!-- generated: ${name} -->`, `<!-- end of ${name} -->`];
+  const [from, to] = [page.indexOf(start), page.indexOf(end)];
+  if (from < 0 || to < from) throw new Error(`docs/conformance.md needs the markers ${start} and ${end}`);
+  return `${page.slice(0, from)}${start}\n\n${text}\n\n${page.slice(to)}`;
+}
+
+/** The files that don't show these results yet, with the content that they should have. */
+export function outdatedFiles(totals: Totals): { path: string; content: string }[] {
+  const pagePath = join(import.meta.dirname, '../../docs/conformance.md');
+  const figures = `**${summary(totals)}** The other ${totals.steps - totals.matching} are [known differences](#known-differences). With the first seed alone, at least ${singleSeedMinimum} % match.`;
+  const page = fill(fill(readFileSync(pagePath, 'utf8'), 'figures', figures), 'differences', differences());
+  return [
+    { path: pagePath, content: page },
+    { path: join(import.meta.dirname, 'score.json'), content: `{ "loose": ${score(totals)} }\n` },
+  ].filter(({ path, content }) => readFileSync(path, 'utf8') !== content);
+}
