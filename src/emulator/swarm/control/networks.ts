@@ -37,7 +37,8 @@ export function createNetwork({ chance }: Leader, tx: Transaction, spec: Network
 export function removeNetwork(tx: Transaction, id: string): void {
   const network = need(tx, 'network', id);
   const { Name, Ingress } = network.spec;
-  for (const service of tx.all('service')) {
+  // Of several services that use the network, the error names the one with the lowest ID.
+  for (const service of [...tx.all('service')].sort((a, b) => (a.id < b.id ? -1 : 1))) {
     if (Ingress && publishes(service))
       fail('FailedPrecondition', `ingress network cannot be removed because service ${service.id} depends on it`);
     if (networksOf(service).some(({ Target }) => Target === id || Target === Name))
