@@ -40,7 +40,7 @@ function splitName(name: string): [name: string, prefix: string] {
   return [name, ''];
 }
 
-function header(entry: ArchiveEntry, size: number): string {
+function header(entry: ArchiveEntry, size: number, ownerNames: boolean): string {
   const [name, prefix] = splitName(entry.name + (entry.kind === 'directory' ? '/' : ''));
   const lead =
     field(name, 100) +
@@ -50,18 +50,18 @@ function header(entry: ArchiveEntry, size: number): string {
     types[entry.kind] +
     field(entry.target, 100) +
     'ustar\x0000' +
-    field(entry.uid === 0 ? 'root' : '', 32) +
-    field(entry.gid === 0 ? 'root' : '', 32) +
+    field(ownerNames && entry.uid === 0 ? 'root' : '', 32) +
+    field(ownerNames && entry.gid === 0 ? 'root' : '', 32) +
     `${octal(0, 7)}\0${octal(0, 7)}\0${field(prefix, 155)}`;
   const sum = [...encodeUtf8(`${lead}        ${tail}`)].reduce((total, byte) => total + byte, 0);
   return field(`${lead}${octal(sum, 6)}\0 ${tail}`, block);
 }
 
-/** An archive as the text that represents its bytes. */
-export function packArchive(entries: readonly ArchiveEntry[]): string {
+/** An archive as the text that represents its bytes. Without `ownerNames`, it has only the numeric IDs of owners. */
+export function packArchive(entries: readonly ArchiveEntry[], { ownerNames = true } = {}): string {
   const parts = entries.map((entry) => {
     const size = entry.kind === 'file' ? utf8Length(entry.content) : 0;
-    return header(entry, size) + (entry.kind === 'file' ? entry.content + padding(size) : '');
+    return header(entry, size, ownerNames) + (entry.kind === 'file' ? entry.content + padding(size) : '');
   });
   return `${parts.join('')}${'\0'.repeat(2 * block)}`;
 }

@@ -74,7 +74,8 @@ function readArchive(daemon: Daemon, container: Container, { id, query }: Call, 
       report(daemon, container, 'archive-path');
       const name = /(^|\/)\.$/.test(asked) || path === '/' ? '' : baseOf(path);
       const real = files.realpath(path);
-      return { status: 200, headers, body: packArchive(entriesOf(files, name === '' ? real : path, name)) };
+      const body = packArchive(entriesOf(files, name === '' ? real : path, name), { ownerNames: false });
+      return { status: 200, headers, body };
     } catch (error) {
       if (!(error instanceof Errno)) throw error;
       throw notFound(asked, id);
