@@ -1,5 +1,5 @@
 /** Why recorded steps differ from the emulator. docs/conformance.md has a heading for each cause. */
-export type Cause = 'chance' | 'timing' | 'version' | 'installation' | 'not emulated';
+export type Cause = 'chance' | 'timing' | 'installation' | 'not emulated';
 
 export interface KnownDifference {
   cause: Cause;
@@ -44,12 +44,6 @@ export const knownDifferences: readonly KnownDifference[] = [
     steps: { '39': [25] },
     reason:
       '`docker stack rm --detach=false` hung, which is a [bug in the client](#bugs-of-docker-28-that-are-not-emulated).',
-  },
-  {
-    cause: 'version',
-    steps: { '15': [15], '35': [9] },
-    reason:
-      'A manager shows `"EnableIPv4": false` for an overlay network in 28.2.2. This was [fixed afterwards](https://github.com/moby/moby/pull/50147).',
   },
   {
     cause: 'installation',
@@ -117,6 +111,12 @@ export const knownDifferences: readonly KnownDifference[] = [
     steps: { '62': [10] },
     reason:
       'Once its port is open again, a manager rejoins at its next attempt to connect, after a randomized backoff.',
+  },
+  {
+    cause: 'timing',
+    steps: { '46': [43] },
+    reason:
+      'Once port 7946 is open again, nodes find each other at their next attempt, after 1 second in one recording and 31 in this one. In Swarmbox they do so at once.',
   },
   {
     cause: 'timing',

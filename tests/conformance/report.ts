@@ -23,7 +23,6 @@ export const summary = (totals: Totals): string =>
 
 const headings: Readonly<Record<Cause, string>> = {
   'not emulated': 'Not emulated',
-  version: 'Changed between 28.2.2 and 28.5.2',
   installation: 'Specific to the recording machine',
   chance: 'Chance',
   timing: 'Timing',
