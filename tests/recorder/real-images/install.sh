@@ -1,8 +1,8 @@
 #!/bin/bash
-# Unpacks the programs that the real images are made of into $ENGINE/programs (default /opt/engine28/programs).
+# Unpacks the programs that the real images are made of into a folder beside the recorder's engine.
 # Needs Debian 12, binutils and micromamba. Nothing is installed on the machine, and no service is started.
 set -euo pipefail
-programs=${ENGINE:-/opt/engine28}/programs
+programs=$(realpath -m "${SWARMBOX_RECORDER:-/var/lib/swarmbox-recorder}")/programs
 traefik=3.6.12
 work=$(mktemp -d); trap 'rm -rf "$work"' EXIT; cd "$work"; chmod 755 .
 

@@ -1,13 +1,14 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { recorderFolders } from '../folders.ts';
 import type { ImageFile } from '../image.ts';
 
 const libraryFolders = ['usr/lib/x86_64-linux-gnu', 'lib/x86_64-linux-gnu'];
 
 /** The programs that `install.sh` has unpacked, as files of images. */
 export class Programs {
-  readonly #root = join(process.env['ENGINE'] ?? '/opt/engine28', 'programs');
+  readonly #root = join(dirname(recorderFolders().engine), 'programs');
 
   /** @throws Error if the programs have not been unpacked */
   constructor() {
