@@ -22,6 +22,7 @@ export default {
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
+        'tests/conformance/course/{run,write-coverage}.ts',
         'tests/every-page/playwright.config.ts',
         'tests/generators/playwright.config.ts',
         'tests/package/{program.ts,page.tsx}', // checked against the installed types

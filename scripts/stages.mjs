@@ -9,7 +9,10 @@ export const stages = {
   lint: ['npm run -s lint', 'layers, circles of imports, banned parts of the language, style'],
   check: ['npm run -s check', 'types'],
   build: ['npm run -s build', 'the site builds'],
-  conformance: ['node tests/conformance/run.ts', 'recordings of a real swarm'],
+  conformance: [
+    'node tests/conformance/run.ts && node tests/conformance/course/run.ts',
+    'recordings of a real swarm, and of the course on it',
+  ],
   recorded: ['node src/bin/differential.ts --recorded', 'our client says what Docker’s said'],
   format: ['prettier --check --log-level warn .', 'format'],
   unused: ['knip --no-progress', 'no unused files, exports and packages'],

@@ -35,7 +35,24 @@ declare module 'virtual:emulated' {
     readonly name: string;
     readonly rows: readonly CommandRow[];
   }
+
+  export interface StepCoverage {
+    readonly id: string;
+    /** `unchecked`: the recorder cannot run the step. `pending`: it has not been recorded yet. */
+    readonly status: 'checked' | 'partly' | 'unchecked' | 'pending';
+    /** Why the step was not checked, or only in part. */
+    readonly reasons: readonly Readonly<Record<'ko' | 'en', string>>[];
+  }
+
+  /** Which steps of a lesson or challenge were checked on a real swarm. */
+  export interface LessonCoverage {
+    readonly id: string;
+    readonly steps: readonly StepCoverage[];
+  }
+
   export const families: readonly Family[];
+  /** A lesson that is missing here has not been recorded yet. */
+  export const coverage: readonly LessonCoverage[];
   /** Percent of the recorded commands that get the same answer. */
   export const score: number;
 }

@@ -1,0 +1,75 @@
+import type { Text } from '../../../src/lessons/index.ts';
+
+/** Commands of a lesson whose recording is known to differ from the emulator. Any other difference fails the tests. */
+export interface Difference {
+  /** The IDs of the steps; `''` is the lesson's set-up. */
+  steps: readonly string[];
+  /** Matches the commands, as lines of the scenario. */
+  matching: RegExp;
+  /** More than the text differs: how the command ends, or something that the lesson claims. */
+  outcome?: true;
+  reason: Text;
+}
+
+/** By lesson or challenge. */
+export const differences: Readonly<Record<string, readonly Difference[]>> = {
+  nodes: [
+    {
+      steps: ['pause', 'drain', 'return'],
+      matching: /uniq -c \| sed|^\$ docker node ps swarm-worker1$/,
+      reason: {
+        en: 'Two equally loaded nodes share seven tasks. The real swarm gave the extra one to swarm-worker1, and the emulator gives it to swarm-manager.',
+        ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 남는 하나를 실제 스웜은 swarm-worker1에, 에뮬레이터는 swarm-manager에 배치했어요.',
+      },
+    },
+  ],
+  operations: [
+    {
+      steps: ['events'],
+      matching: /--since 1m/,
+      outcome: true,
+      reason: {
+        en: "Without the set-up's nine seconds of requests, the last event was only just a minute old, so --since 1m still listed it.",
+        ko: '준비 과정에서 9초 동안 보내는 요청을 빼고 기록해서, 막 1분이 지난 마지막 이벤트가 --since 1m에 잡혔어요.',
+      },
+    },
+    {
+      steps: ['history'],
+      matching: /^\$ docker info$/,
+      reason: {
+        en: "docker info counts the host's images, and the recorder's hosts have fewer than the lab's.",
+        ko: 'docker info에 나오는 이미지 수가 달라요. 기록용 호스트에는 이미지가 더 적거든요.',
+      },
+    },
+  ],
+  delivery: [
+    {
+      steps: ['push', 'verdict', 'same-tag', 'on-your-own'],
+      matching: /docker build/,
+      reason: {
+        en: "The recorder's hosts have no buildx, so builds print the output of the legacy builder rather than BuildKit's.",
+        ko: '기록용 호스트에는 buildx가 없어서, 빌드할 때 BuildKit이 아닌 이전 빌더의 출력이 나와요.',
+      },
+    },
+  ],
+  'impatient-check': [
+    {
+      steps: ['repair'],
+      matching: /^\$ docker service update --health-cmd/,
+      reason: {
+        en: 'The real client saw the update complete just before it counted the last task, so it skipped the last lines of progress. This depends on timing.',
+        ko: '실제 클라이언트는 마지막 태스크를 세기 직전에 업데이트가 끝난 것을 보고, 마지막 진행 메시지를 건너뛰었어요. 타이밍에 따라 달라지는 차이예요.',
+      },
+    },
+  ],
+  'no-way-back': [
+    {
+      steps: ['repair'],
+      matching: /^\$ docker service ps web$/,
+      reason: {
+        en: 'The tasks crash and restart all the time, so the list of tasks depends on the moment at which it is printed.',
+        ko: '태스크가 계속 죽고 다시 시작하기 때문에, 태스크 목록은 조회한 순간에 따라 달라요.',
+      },
+    },
+  ],
+};

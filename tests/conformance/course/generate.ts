@@ -1,0 +1,158 @@
+import { asCommand } from '../../../src/lessons/actions.ts';
+import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
+import { startOf } from '../../../src/lessons/starts.ts';
+import { conditionFor, updatesOver } from './conditions.ts';
+import { omissionOf, type Plan } from './plan.ts';
+import type { Script } from './script.ts';
+import { ScriptWriter } from './writer.ts';
+
+/* Generates the scenarios of a lesson from its loaded definition, so that they cannot drift from it. */
+
+type Moment = 'start' | 'end';
+
+/** The commands that show the state in which a step leaves the swarm. The last one counts tasks by service and state. */
+const stateCommands = [
+  'docker node ls',
+  'docker service ls',
+  `for s in $(docker service ls --format '{{.Name}}'); do docker service ps -f desired-state=running --format "$s {{.Image}} {{.CurrentState}}" $s | cut -d' ' -f1-3 | sort | uniq -c; done`,
+];
+
+const changing =
+  /\bdocker (--context \S+ )?(run|rm|kill|stop|restart|build|push|login|\w+ (create|update|scale|rm|deploy|rollback|init|join|leave|promote|demote))\b|\b(systemctl|scp|rm|touch|iptables -[ADI]) /;
+
+const listing = /\bdocker (\w+ )?(ps|ls)\b/;
+
+/**
+ * The pause between a change and a command that lists its result. A learner needs some seconds too, and without them the
+ * list would show whichever moment of the change it happened to catch.
+ */
+const typingSeconds = 8;
+
+const lineOf = (command: string | Command): string => (typeof command === 'string' ? command : command.line);
+
+/** The text of an action that the patterns of a plan are matched against. */
+function textOf(action: Action): string {
+  if (typeof action === 'string' || 'line' in action) return lineOf(action);
+  return 'until' in action ? action.until.name : JSON.stringify(action);
+}
+
+/** Whether a claim's command leaves the swarm as it is, because it only reads, or because Docker refuses it. */
+const isHarmless = ({ run, exit = 0 }: Expectation): boolean =>
+  !changing.test(lineOf(run)) || (exit !== 0 && !/[;&]/.test(lineOf(run)));
+
+class Generator {
+  readonly #lesson: Lesson;
+  readonly #plan: Plan;
+  readonly #hosts: string[];
+  readonly #writer: ScriptWriter;
+
+  constructor(lesson: Lesson, plan: Plan) {
+    const { hosts, swarm } = startOf(lesson.start);
+    this.#lesson = lesson;
+    this.#plan = plan;
+    this.#hosts = hosts.map(({ name }) => name);
+    this.#writer = new ScriptWriter(lesson, this.#hosts);
+    if (swarm) this.#writer.formSwarm(swarm);
+    this.perform(lesson.setup);
+  }
+
+  script(name: string): Script {
+    const { entries } = this.#writer;
+    return { name, title: this.#lesson.title.en, hosts: this.#hosts, mesh: this.#plan.mesh === true, entries };
+  }
+
+  perform(actions: readonly Action[] = []): void {
+    let previous = '';
+    for (const action of actions) {
+      const text = textOf(action);
+      if (!this.#keeps(text)) continue;
+      if (changing.test(previous) && listing.test(text) && !changing.test(text)) this.#writer.sleep(typingSeconds);
+      this.#writer.perform(action);
+      previous = text;
+    }
+  }
+
+  begin(step: Step): void {
+    this.#writer.step = step.id;
+    this.perform(step.setup);
+  }
+
+  /** Performs the step's solution, and waits for those of its checks that a command can evaluate. */
+  solve(step: Step): void {
+    this.perform(step.solution);
+    const names = step.checks.map(({ name }) => name).filter((name) => this.#keeps(name));
+    const conditions = names.flatMap((name) => conditionFor(name) ?? []);
+    if (!endsWithoutLeader(step)) conditions.push({ command: updatesOver });
+    for (const condition of conditions) this.#writer.wait(condition);
+    // A challenge is only solved when the swarm stays healthy.
+    const steady = names.map((name) => /^steady=(\d+)s$/.exec(name)?.[1]).find(Boolean);
+    if (!steady) return;
+    this.#writer.sleep(Number(steady));
+    for (const { command } of conditions) this.#writer.wait({ command }, 1);
+  }
+
+  /** Runs the commands whose output the lesson shows or makes claims about, each of them once. */
+  inspect(step: Step, moment: Moment): void {
+    const isDue = ({ at = 'end', run }: Pick<Expectation, 'at' | 'run'>): boolean =>
+      at === moment && this.#keeps(lineOf(run));
+    const claims = (step.expects ?? []).filter(isDue).filter(isHarmless);
+    const shown = Object.values(step.outputs ?? {}).filter((output) => isDue(output) && isHarmless(output));
+    const keyOf = ({ run }: Pick<Expectation, 'run'>): string => JSON.stringify(asCommand(this.#lesson, run));
+    for (const [key, { run }] of new Map([...shown, ...claims].map((source) => [keyOf(source), source]))) {
+      const own = claims.filter((claim) => keyOf(claim) === key);
+      this.#writer.run(run, own);
+    }
+  }
+
+  showState(step: Step): void {
+    this.#writer.showBackground();
+    // Without a leader, all of these commands fail in the same way.
+    for (const command of stateCommands.slice(0, endsWithoutLeader(step) ? 1 : undefined))
+      this.#writer.observe(command);
+  }
+
+  #keeps(text: string): boolean {
+    return !omissionOf(this.#plan, this.#writer.step, text);
+  }
+}
+
+const endsWithoutLeader = ({ checks }: Step): boolean => checks.some(({ name }) => name === '!leader');
+
+/** Everything that a step may run or wait for, as the patterns of a plan see it. */
+export const textsOf = (step: Step): string[] => [
+  ...[...(step.setup ?? []), ...step.solution].map(textOf),
+  ...step.checks.map(({ name }) => name),
+  ...[...(step.expects ?? []).filter(isHarmless), ...Object.values(step.outputs ?? {})].map(({ run }) => lineOf(run)),
+];
+
+/**
+ * The scripts of a lesson. The first one goes through all steps. An output whose command changes the swarm would spoil
+ * the rest of the lesson, so it gets a script of its own, which ends with that command.
+ *
+ * @throws Error if the lesson has an action that cannot be recorded, and that the plan does not leave out
+ */
+export function scriptsOf(lesson: Lesson, plan: Plan): Script[] {
+  const steps = lesson.steps.filter(({ id }) => !omissionOf(plan, id));
+  const main = new Generator(lesson, plan);
+  const branches: Script[] = [];
+  for (const [i, step] of steps.entries()) {
+    main.begin(step);
+    main.inspect(step, 'start');
+    main.solve(step);
+    main.inspect(step, 'end');
+    main.showState(step);
+    for (const [name, output] of Object.entries(step.outputs ?? {})) {
+      if (isHarmless(output) || omissionOf(plan, step.id, lineOf(output.run))) continue;
+      const branch = new Generator(lesson, plan);
+      for (const earlier of steps.slice(0, i)) {
+        branch.begin(earlier);
+        branch.solve(earlier);
+      }
+      branch.begin(step);
+      if (output.at !== 'start') branch.solve(step);
+      branch.perform([output.run]);
+      branches.push(branch.script(`${lesson.id}.${step.id}.${name}`));
+    }
+  }
+  return [main.script(lesson.id), ...branches];
+}

@@ -1,0 +1,127 @@
+import type { Text } from '../../../src/lessons/index.ts';
+
+/*
+ * Which lessons and challenges are recorded on a real swarm, what their recordings leave out, and why. The reasons are
+ * shown in docs/conformance.md and on the site. A lesson without a plan counts as not recorded yet.
+ */
+
+export interface Omission {
+  /** The steps that it applies to; by default all, and the lesson's set-up. */
+  steps?: readonly string[];
+  /** The commands, and the names of waits and checks, to leave out; by default the whole step. */
+  matching?: RegExp;
+  /** The recorder could do it, but the recording has not been made. */
+  pending?: true;
+  reason: Text;
+}
+
+export interface Plan {
+  /** The lesson needs virtual IPs or the routing mesh, which makes its recording slow. */
+  mesh?: true;
+  omit?: readonly Omission[];
+  /** By step: how the recorded swarm differs from the one that the lesson describes. */
+  caveats?: Readonly<Record<string, Text>>;
+}
+
+const requests: Omission = {
+  matching: /\bcurl\b/,
+  pending: true,
+  reason: {
+    en: 'Requests through the routing mesh are not recorded yet.',
+    ko: '라우팅 메시를 거치는 요청은 아직 기록하지 않았어요.',
+  },
+};
+
+const fullDisk: Text = {
+  en: "The step fills a host's disk with logs, but the recorder's hosts share the disk of the machine they run on.",
+  ko: '로그로 호스트의 디스크를 가득 채우는 단계인데, 기록용 호스트는 한 머신의 디스크를 함께 써요.',
+};
+
+const olderEngine: Text = {
+  en: 'The hosts ran Engine 28, while the lesson starts with 27.5.1.',
+  ko: '레슨은 엔진 27.5.1로 시작하지만, 기록은 엔진 28에서 했어요.',
+};
+
+const standIn = (program: string): Text => ({
+  en: `A small script stood in for ${program}, which Debian does not package.`,
+  ko: `${program} 패키지가 Debian에 없어서 작은 스크립트로 대신했어요.`,
+});
+
+export const plans: Readonly<Record<string, Plan>> = {
+  nodes: {},
+  placement: { caveats: { role: standIn('Portainer') } },
+  'stack-data': { omit: [requests] },
+  jobs: {},
+  quorum: { omit: [requests] },
+  operations: {
+    omit: [
+      requests,
+      { ...requests, steps: ['logs'], matching: /service logs/ },
+      {
+        steps: ['autolock'],
+        matching: /autolock=true .*docker node ls/,
+        pending: true,
+        reason: {
+          en: 'The error message of the locked manager is not recorded yet.',
+          ko: '잠긴 매니저가 내는 오류 메시지는 아직 기록하지 않았어요.',
+        },
+      },
+    ],
+  },
+  'front-door': { mesh: true },
+  delivery: { omit: [requests] },
+  upgrades: {
+    omit: [
+      requests,
+      {
+        steps: ['roll', 'on-your-own'],
+        reason: {
+          en: "The step upgrades Docker's own packages with apt-get, but the recorder has only one version of the engine.",
+          ko: 'apt-get으로 Docker 패키지를 업그레이드하는 단계인데, 기록 환경에는 엔진 버전이 하나뿐이에요.',
+        },
+      },
+    ],
+    caveats: { backup: olderEngine, disaster: olderEngine },
+  },
+  watching: {
+    mesh: true,
+    omit: [
+      { steps: ['full', 'on-your-own'], reason: fullDisk },
+      { matching: /demo\/chatty|^conv\(api,|^sleep 480$/, reason: fullDisk },
+    ],
+  },
+  'network-faults': {
+    mesh: true,
+    omit: [
+      {
+        steps: ['idle'],
+        pending: true,
+        reason: {
+          en: 'The step leaves a connection idle for 20 minutes, twice.',
+          ko: '연결을 20분씩 두 번 유휴 상태로 둬야 하는 단계예요.',
+        },
+      },
+    ],
+  },
+  amnesia: { mesh: true },
+  'bad-address': { mesh: true },
+  ghosts: {},
+  'half-and-half': {},
+  'impatient-check': {},
+  'last-manager': { mesh: true },
+  'lazy-node': {},
+  'no-way-back': {},
+  'one-port-three-hosts': { mesh: true },
+  sometimes: { mesh: true },
+  'stuck-at-zero': {},
+  'wrong-drawer': { caveats: { repair: standIn('MySQL') } },
+};
+
+/** The omission that leaves out one command of a step or, without `text`, the whole step. */
+export function omissionOf(plan: Plan, step: string | undefined, text?: string): Omission | undefined {
+  return plan.omit?.find(
+    ({ steps, matching }) =>
+      (!steps || (step !== undefined && steps.includes(step))) &&
+      (!matching || (text !== undefined && matching.test(text))),
+  );
+}

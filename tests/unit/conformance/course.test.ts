@@ -1,0 +1,134 @@
+import { describe, expect, it } from 'vitest';
+import { replay } from '../../../src/bin/transcript.ts';
+import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
+import { drift, findings } from '../../conformance/course/check.ts';
+import { conditionFor } from '../../conformance/course/conditions.ts';
+import { coverageOf } from '../../conformance/course/coverage.ts';
+import { scriptsOf } from '../../conformance/course/generate.ts';
+import type { Plan } from '../../conformance/course/plan.ts';
+import { lineOf, type Script } from '../../conformance/course/script.ts';
+import type { Recording } from '../../conformance/recordings.ts';
+
+const text = { ko: '글', en: 'text' };
+const nodes = [{ host: 'swarm-manager', addr: '192.168.99.101' }];
+const create = 'docker service create -d --name web nginx';
+const replicas = "docker service ls --format '{{.Replicas}}'";
+
+const lessonWith = (...steps: Partial<Step>[]): Lesson =>
+  defineLesson({
+    id: 'sample',
+    number: 1,
+    title: text,
+    minutes: 1,
+    start: { hosts: nodes.map(({ host, addr }) => ({ name: host, address: addr })), swarm: ['swarm-manager'] },
+    steps: steps.map((step, i) => ({
+      id: `step${i + 1}`,
+      title: text,
+      goal: text,
+      hint: text,
+      checks: [conv('web', 1)],
+      solution: [create],
+      ...step,
+    })),
+  });
+
+const scriptOf = (lesson: Lesson, plan: Plan = {}): Script => scriptsOf(lesson, plan)[0]!;
+const linesOf = ({ entries }: Script): string[] => entries.map(lineOf);
+
+/** A recording in which the emulator has taken the place of the real swarm. */
+async function recordingOf({ name, entries }: Script): Promise<Recording> {
+  const steps = entries.map((entry, i) => ({ ...entry, i }));
+  const answers = await replay({ scenario: name, nodes, steps }, {});
+  const answered = steps.map((step) => ({ ...step, ...answers.find(({ i }) => i === step.i) }));
+  return { scenario: name, number: '', nodes, steps: answered };
+}
+
+describe('a script generated from a lesson', () => {
+  it('runs the solution, waits for the goal, runs the shown commands, and shows the state', () => {
+    const lines = linesOf(scriptOf(lessonWith({ outputs: { shown: { run: replicas } } })));
+    const expected = [`$ ${create}`, `! until 180 ${conditionFor('conv(web,1)')?.command}`, `$ ${replicas}`];
+    expect(lines.filter((line) => expected.includes(line))).toEqual(expected);
+    expect(lines.slice(-3, -1)).toEqual(['$ docker node ls', '$ docker service ls']);
+  });
+
+  it('branches off for a shown command that changes the swarm', () => {
+    const run = 'docker service rm web; docker service ls';
+    const [main, branch] = scriptsOf(lessonWith({}, { solution: [], outputs: { gone: { at: 'start', run } } }), {});
+    expect(linesOf(main!)).not.toContain(`$ ${run}`);
+    expect(branch?.name).toBe('sample.step2.gone');
+    expect(linesOf(branch!).filter((line) => line.startsWith('$'))).toEqual([`$ ${create}`, `$ ${run}`]);
+  });
+
+  it('looks up tokens and hosts on the swarm that runs it', () => {
+    const solution = [{ host: '@web', line: "echo '{worker-token}'" }];
+    const lines = linesOf(scriptOf(lessonWith({ solution })));
+    expect(lines).toContain('! capture WORKER_TOKEN docker swarm join-token -q worker');
+    expect(lines).toContain(String.raw`$ ssh $NODE 'echo '\''$WORKER_TOKEN'\'''`);
+  });
+
+  it('refuses what the recorder cannot do, unless the plan leaves it out', () => {
+    const lesson = lessonWith({ solution: [{ type: 'disk', host: 'swarm-manager', full: true }] });
+    expect(() => scriptOf(lesson)).toThrow('sample, step step1: cannot record the action');
+    expect(linesOf(scriptOf(lesson, { omit: [{ steps: ['step1'], reason: text }] }))).toEqual([
+      '! swarm swarm-manager',
+    ]);
+    const waiting = lessonWith({ solution: [{ until: never(noLeader, text) }] });
+    expect(() => scriptOf(waiting)).toThrow('cannot record the wait for never(!leader)');
+  });
+});
+
+it('translates predicates into conditions that hold only when they do', async () => {
+  const holding = [
+    'conv(web,1)',
+    'ready=1&leader',
+    'on(web,swarm-manager)>=1',
+    'img(web,nginx)',
+    '!svc(api)',
+    'mgrs=1',
+  ];
+  const failing = ['conv(web,2)', 'conv(api)', 'ready=1&!leader', 'pending(web)', 'img(web,redis)', '!svc(web)'];
+  const script = scriptOf(lessonWith({}));
+  for (const name of [...holding, ...failing])
+    script.entries.push({ kind: 'cmd', host: 'swarm-manager', cmd: conditionFor(name)!.command });
+  const { steps } = await recordingOf(script);
+  expect(steps.slice(-holding.length - failing.length).map(({ exit }) => exit === 0)).toEqual([
+    ...holding.map(() => true),
+    ...failing.map(() => false),
+  ]);
+  expect(conditionFor('seen(pending(web)&running(web)=3)')).toBeUndefined();
+});
+
+describe('a recording', () => {
+  const lesson = lessonWith({ expects: [{ run: replicas, stdout: '1/1' }] });
+  const script = scriptOf(lesson);
+
+  it('is out of date when a command changes, or is added', async () => {
+    const recording = await recordingOf(script);
+    expect(drift(script, recording)).toBeUndefined();
+    const changed = scriptOf(lessonWith({ ...lesson.steps[0], solution: [`${create}:1.25`] }));
+    expect(drift(changed, recording)).toContain(`now:      @swarm-manager $ ${create}:1.25`);
+    expect(drift(scriptOf(lessonWith(lesson.steps[0]!, {})), recording)).toContain('recorded: (nothing)');
+  });
+
+  it('has findings where it contradicts the lesson, which a difference in text does not excuse', async () => {
+    const recording = await recordingOf(script);
+    expect(await findings(script, recording, [])).toEqual([]);
+    recording.steps.find(({ cmd }) => cmd === replicas)!.stdout = '0/1\n';
+    const inText = { steps: ['step1'], matching: /service ls/, reason: text };
+    expect(await findings(script, recording, [inText])).toMatchObject([
+      { details: ['the lesson expects "1/1" in "0/1\\n"', '- 0/1', '+ 1/1'], known: undefined },
+    ]);
+  });
+});
+
+it('counts a step as checked only if it was recorded with nothing left out', () => {
+  const lesson = lessonWith({}, { solution: ['curl localhost'] }, {});
+  const omit = [
+    { matching: /curl/, reason: text },
+    { steps: ['step3'], reason: text },
+  ];
+  const statuses = (recorded: boolean): string[] =>
+    coverageOf(lesson, { omit }, [], recorded).steps.map(({ status }) => status);
+  expect(statuses(true)).toEqual(['checked', 'partly', 'unchecked']);
+  expect(statuses(false)).toEqual(['pending', 'pending', 'unchecked']);
+});
