@@ -4,6 +4,7 @@ import { dockerCommands } from '../src/bin/docker-commands.ts';
 import type { Flag } from '../src/emulator/docker/flags/declare.ts';
 import { refused } from '../src/emulator/docker/groups.ts';
 import { shortcuts } from '../src/emulator/docker/shortcuts.ts';
+import coverage from '../tests/conformance/course/coverage.json' with { type: 'json' };
 import score from '../tests/conformance/score.json' with { type: 'json' };
 
 /* The commands and flags of the emulated `docker`, read from its own descriptions when the site is built. */
@@ -39,11 +40,12 @@ export async function families(): Promise<Family[]> {
 const name = 'virtual:emulated';
 
 /**
- * Provides the module `virtual:emulated` to pages: the groups of commands, and the stored conformance score (percent).
- * It reads everything at once, because the loader of the configuration no longer exists when the first page is built.
+ * Provides the module `virtual:emulated` to pages: the groups of commands, the steps of the course that were checked on a
+ * real swarm, and the stored conformance score (percent). It reads everything at once, because the loader of the
+ * configuration no longer exists when the first page is built.
  */
 export async function emulated(): Promise<Plugin> {
-  const data = { families: await families(), score: score.loose };
+  const data = { families: await families(), coverage, score: score.loose };
   const code = Object.entries(data).map(([key, value]) => `export const ${key} = ${JSON.stringify(value)};\n`);
   return {
     name: 'swarmbox:emulated',

@@ -1,4 +1,5 @@
 import CheatSheet from '../commands/CheatSheet.astro';
+import CheckedSteps from '../emulated/CheckedSteps.astro';
 import Emulated from '../emulated/Emulated.astro';
 import Glossary from '../glossary/Glossary.astro';
 import Home from '../home/Home.astro';
@@ -15,6 +16,7 @@ import Term from './Term.astro';
 /** The components that the texts in content/ use. */
 export const components = {
   CheatSheet,
+  CheckedSteps,
   code: Code,
   Emulated,
   Glossary,
