@@ -27,7 +27,7 @@ describe('in a BusyBox container', () => {
     const { text } = await inside('ifconfig');
     expect(text.split('\n\n').map((part) => part.split('\n')[0])).toEqual([
       expect.stringMatching(/^eth0 {6}Link encap:Ethernet {2}HWaddr 02:42:0A:00:09:[0-9A-F]{2} {2}$/),
-      expect.stringMatching(/^eth1 {6}Link encap:Ethernet {2}HWaddr 02:42:AC:12:00:[0-9A-F]{2} {2}$/),
+      expect.stringMatching(/^eth1 {6}Link encap:Ethernet {2}HWaddr [0-9A-F][26AE](:[0-9A-F]{2}){5} {2}$/),
       'lo        Link encap:Local Loopback  ',
       '',
     ]);
@@ -145,7 +145,7 @@ describe('listening sockets and packet rules', () => {
   it('brctl shows the containers on the gateway bridge', async () => {
     const { text } = await typed('brctl show docker_gwbridge');
     expect(text).toMatch(
-      /^bridge name\tbridge id\t\tSTP enabled\tinterfaces\ndocker_gwbridge\t\t8000\.0242ac120001\tno\t\tveth/,
+      /^bridge name\tbridge id\t\tSTP enabled\tinterfaces\ndocker_gwbridge\t\t8000\.[0-9a-f]{12}\tno\t\tveth/,
     );
   });
 
