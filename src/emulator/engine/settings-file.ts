@@ -140,6 +140,6 @@ function typeProblems(field: string, value: unknown, type: string | undefined): 
   const kind = type === '[]string' ? 'array' : type === 'map[string]string' ? 'object' : type;
   if (kindOf(value) !== kind) return [`${kindOf(value)} into Go struct field Config.${field} of type ${type}`];
   return typeof value === 'object'
-    ? Object.entries(value as object).flatMap(([key, inner]) => typeProblems(`${field}.${key}`, inner, 'string'))
+    ? Object.entries(value).flatMap(([key, inner]) => typeProblems(`${field}.${key}`, inner, 'string'))
     : [];
 }
