@@ -5,6 +5,7 @@ import { recorderFolders } from '../folders.ts';
 import type { ImageFile } from '../image.ts';
 
 const libraryFolders = ['usr/lib/x86_64-linux-gnu', 'lib/x86_64-linux-gnu'];
+const loader = '/lib64/ld-linux-x86-64.so.2';
 
 /** The programs that `install.sh` has unpacked, as files of images. */
 export class Programs {
@@ -33,12 +34,12 @@ export class Programs {
     const { stdout } = spawnSync('ldd', [source], { encoding: 'utf8', env: { ...process.env, LD_LIBRARY_PATH } });
     const missing = /(\S+) => not found/.exec(stdout)?.[1];
     if (missing) throw new Error(`${source} needs ${missing}. Add its package to install.sh.`);
-    const libraries = [...stdout.matchAll(/^\s*(?:(\S+) => )?(\/\S+) \(/gm)].map(([, name, copy = '']) => ({
-      // The loader has no name of its own: programs refer to it by its path.
-      path: name ? `/${libraryFolders[0]}/${name}` : copy,
+    const libraries = [...stdout.matchAll(/^\s*(\S+) => (\/\S+) \(/gm)].map(([, name, copy = '']) => ({
+      path: `/${libraryFolders[0]}/${name}`,
       copy,
     }));
-    return [{ path, copy: source }, ...libraries];
+    // Traefik needs the loader although it uses no library, and then ldd does not list it.
+    return [{ path, copy: source }, { path: loader, copy: loader }, ...libraries];
   }
 }
 
