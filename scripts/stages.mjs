@@ -44,7 +44,7 @@ export const stages = {
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],
   seeds: ['node tests/conformance/seeds.ts', 'recordings of a real swarm, on other seeds'],
-  faults: ['node tests/conformance/faults.ts', 'each broken rule of the emulator lowers the score'],
+  faults: ['node tests/conformance/faults.ts', 'each broken rule of the emulator makes a recorded step differ'],
   'every-page': ['playwright test --config tests/every-page', 'axe on every page of the built site, at all widths'],
   'half-day': ['playwright test --project=half-day', 'half a day of a class, and its record'],
   offline: ['playwright test --project=offline', 'offline downloads that go wrong, and what lives beside the site'],

@@ -4,13 +4,15 @@ import { fileURLToPath } from 'node:url';
 import type * as transcripts from '../../src/bin/transcript.ts';
 import { compareTranscript, type Verdict } from './compare.ts';
 import { faults, type Fault } from './faults/list.ts';
+import { differencesOf } from './gate.ts';
 import type * as images from './images.ts';
+import { knownDifferences } from './known-differences.ts';
 import { readRecordings, type Recording } from './recordings.ts';
 
 /*
  * conformance:faults [WORD]: breaks one rule of the emulator at a time (those that contain WORD), replays a recording
- * in which the rule shows, and fails unless each fault lowers the loose score. This proves that no rule of the comparer
- * hides them.
+ * in which the rule shows, and fails unless each fault makes a matching step differ. This shows that neither the
+ * comparer's rules nor the known differences hide them.
  */
 
 /**
@@ -56,15 +58,12 @@ for (const [i, fault] of chosen.entries()) {
   sound.set(fault.recording, before);
   numbered.set(String(i), fault);
   const after = await judge(recording, `?fault=${i}`);
-  const [had, has] = [before, after].map((verdicts) => verdicts.filter(({ loose }) => loose).length) as [
-    number,
-    number,
-  ];
-  const first = after.find(({ loose }, n) => !loose && before[n]!.loose);
-  seen += Number(has < had);
-  console.log(
-    `${has < had ? 'seen  ' : 'HIDDEN'} ${fault.rule}: ${fault.recording} ${had} → ${has}  ${first ? `[${first.step.i}]` : ''}`,
-  );
+  // Other steps may start to match by chance, so the number of matching steps would prove nothing.
+  const listed = differencesOf(knownDifferences, fault.recording);
+  const broken = after.filter(({ step, loose }, n) => !loose && before[n]!.loose && !listed.has(step.i));
+  seen += Number(broken.length > 0);
+  const steps = broken.map(({ step }) => step.i).join(', ');
+  console.log(`${broken.length > 0 ? 'seen  ' : 'HIDDEN'} ${fault.rule}: ${fault.recording} [${steps}]`);
 }
-console.log(`${seen} of ${chosen.length} faults lower the score`);
+console.log(`${seen} of ${chosen.length} faults make a step differ`);
 if (seen < chosen.length) process.exitCode = 1;
