@@ -59,7 +59,7 @@ describe('a server asked for its version', () => {
     ['postgres:16', 'postgres --version', /^postgres \(PostgreSQL\) 16\.\d+\n$/],
     ['postgres:16', 'psql --version', /^psql \(PostgreSQL\) 16\.\d+/],
     ['mysql:8.4', 'mysqld --version', /Ver 8\.4\.\d+ for Linux/],
-    ['memcached:1.6', 'memcached --version', /^memcached version 1\.6/],
+    ['memcached:1.6', 'memcached --version', /^memcached 1\.6\.\d+\n$/],
   ])('%s: %s', async (image, command, version) => {
     const { text, exit } = await run(`docker pull -q ${image} > /dev/null; docker run --rm ${image} ${command}`);
     expect(text).toMatch(version);
