@@ -53,7 +53,7 @@ export async function runInSandbox(run: Run, { engine, images, task, uml }: Sand
     const running = child.pid !== undefined && child.exitCode === null && child.signalCode === null;
     const exited = running ? once(child, 'exit') : undefined;
     // unshare exits only when every process below its child is gone.
-    if (running) signalIfRunning(firstChildOf(child.pid) ?? child.pid!, 'SIGKILL');
+    if (running) signalIfRunning(firstChildOf(child.pid) ?? child.pid, 'SIGKILL');
     await Promise.all([removeCgroups(run.cgroups), exited]);
   }
 

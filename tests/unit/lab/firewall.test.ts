@@ -106,7 +106,9 @@ describe('iptables', () => {
       '-A INPUT -p tcp --syn -j DROP',
       '-N mine',
     ])
-      expect(await typed(`iptables ${rule} 2>&1; echo $?`)).toMatch(/^iptables: .* is not emulated by Swarmbox\.\n1\n$/);
+      expect(await typed(`iptables ${rule} 2>&1; echo $?`)).toMatch(
+        /^iptables: .* is not emulated by Swarmbox\.\n1\n$/,
+      );
     expect(await typed('iptables -A INPUT --dport 7946 -j DROP 2>&1; echo $?; iptables -S INPUT; ufw status')).toBe(
       'iptables v1.8.9 (nf_tables): unknown option "--dport"\n' +
         "Try `iptables -h' or 'iptables --help' for more information.\n2\n-P INPUT ACCEPT\nStatus: inactive\n",

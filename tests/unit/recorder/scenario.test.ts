@@ -77,7 +77,7 @@ test('every committed scenario parses', () => {
   for (const file of files) expect(parseScenario(readFileSync(file, 'utf8'), file).steps, file).not.toEqual([]);
 });
 
-const text = fc.string({ unit: fc.constantFrom(...'ab $#@!~%\'"\\\t한\u2028'), maxLength: 12 });
+const text = fc.string({ unit: fc.constantFrom(...Array.from('ab $#@!~%\'"\\\t한\u2028')), maxLength: 12 });
 const command = text.map((rest) => `x${rest}`);
 const seconds = fc.nat(999).map((tenths) => tenths / 10);
 const host = fc.constantFrom('swarm-manager', 'swarm-worker1', 'swarm-worker2');

@@ -79,7 +79,8 @@ const options: readonly Option[] = [
 ];
 
 /** Options of the real program that have no counterpart here. */
-const unsupported = /^(-[cfg46]|--(syn|tcp-flags|tcp-option|ports|fragment|goto|set-counters|ipv[46]|ct(?!state$)\w+))$/;
+const unsupported =
+  /^(-[cfg46]|--(syn|tcp-flags|tcp-option|ports|fragment|goto|set-counters|ipv[46]|ct(?!state$)\w+))$/;
 
 const matchesEverything = ({ field, value, negated }: Condition): boolean =>
   !negated && (field === 'protocol' ? value === 'all' : /^(source|destination)$/.test(field) && value === '0.0.0.0/0');
