@@ -58,7 +58,12 @@ async function firstVisit({ origin }: Site, slowdown: number): Promise<number> {
 
 async function compareFirstVisits(slowdown: number): Promise<void> {
   const times = new Map([own, ...others.values()].map((site) => [site, [] as number[]]));
-  for (let run = 0; run < runs; run++) for (const [site, all] of times) all.push(await firstVisit(site, slowdown));
+  const sites = [...times.keys()];
+  for (let run = 0; run < runs; run++) {
+    for (const site of sites) times.get(site)!.push(await firstVisit(site, slowdown));
+    // No variant is always the first of a round.
+    sites.push(sites.shift()!);
+  }
   const time = median(times.get(own)!);
   console.log(`first visit, CPU ${slowdown}× slower: ${time.toFixed(0)} ms`);
   for (const [name, site] of others) {
