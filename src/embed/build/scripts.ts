@@ -23,7 +23,10 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     external,
     cwd: root,
     platform: 'browser',
-    transform: { define: { 'import.meta.env.SSR': 'false', 'process.env.NODE_ENV': '"production"' } },
+    transform: {
+      // A classic script has no `import.meta`.
+      define: { 'import.meta.env.SSR': 'false', 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
+    },
     checks: { missingNameOptionForIifeExport: false },
   });
   const { output: files } = await built.generate({ format: 'iife', codeSplitting: false, minify: true, ...output });
