@@ -26,7 +26,6 @@ export default function Undo({ t }: { t: Messages }): JSX.Element {
   return (
     <>
       <Timeline t={t} />
-      {lab.hasDiverged.value && <small class="mute hide-m">{t.diverged}</small>}
       <button
         type="button"
         class="btn quiet s"

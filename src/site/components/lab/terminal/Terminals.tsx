@@ -11,6 +11,7 @@ import { Transcript } from './Transcript.tsx';
 import { Troubles } from './Troubles.tsx';
 import { typedText } from './typed-text.ts';
 import { Unanswered } from './Unanswered.tsx';
+import { VersionNotice } from './VersionNotice.tsx';
 
 const sizes = { min: 9, max: 24 };
 
@@ -83,6 +84,7 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
         <Troubles t={t} />
       </div>
       <Unanswered host={active} t={t} />
+      <VersionNotice t={t} />
       {children}
     </section>
   );

@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { lastMoment } from '../../../../client/moments.ts';
-import { isOfOtherVersion } from '../../../../lab/header.ts';
 import type { LabPage } from '../../../state/lab-page.ts';
 import { reloadPage } from '../../../state/reload-page.ts';
 import { fill, type Messages } from '../../../words/index.ts';
@@ -23,7 +22,7 @@ interface Trouble {
 export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const [closed, setClosed] = useState<string>();
-  const trouble = troubleWithRunning(page, t) ?? troubleWithSaving(page, t) ?? troubleWithVersion(page, t);
+  const trouble = troubleWithRunning(page, t) ?? troubleWithSaving(page, t);
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (!trouble || trouble.text === closed) return null;
@@ -78,10 +77,4 @@ function troubleWithSaving({ lab, lesson }: LabPage, t: Messages): Trouble | und
   if (autosave.problem.value && !lesson?.progress.store.problem.value) return { text: t.progressLost, ...retry };
   if (!autosave.isOpenElsewhere.value) return undefined;
   return { text: t.openElsewhere, action: t.continueHere, act: () => autosave.takeOver() };
-}
-
-/** Starting over helps only in a lab of the learner's own: a shared one would begin with the same old script. */
-function troubleWithVersion({ lab }: LabPage, t: Messages): Trouble | undefined {
-  if (!lab.hasDiverged.value || lab.isReadOnly || isOfOtherVersion(lab.header)) return undefined;
-  return { text: t.savedByOtherVersion, action: t.restart, act: () => lab.restart() };
 }
