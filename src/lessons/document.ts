@@ -1,0 +1,98 @@
+/*
+ * The text of a lesson in one language, as plain data. `src/course` parses it from MDX, and the site, embeds and SCORM
+ * packages draw it. Goals, hints and questions aren't here: they belong to the `Lesson`.
+ */
+
+export const noteKinds = ['note', 'careful', 'belief', 'production'] as const;
+export type NoteKind = (typeof noteKinds)[number];
+
+/** An HTML element that Markdown produces, such as `p`, `ul`, `table`, `a`, `img` or inline `code`. */
+export interface ElementNode {
+  readonly type: 'element';
+  readonly tag: string;
+  /** Only `href`, `src`, `alt`, `title`, `start` and `align`. A picture's `src` is a `data:` URL. */
+  readonly attributes?: Readonly<Record<string, string>>;
+  readonly children: readonly DocumentNode[];
+}
+
+/** A command that the learner can run. Without `host`, it runs on the lesson's first host. */
+export interface CommandNode {
+  readonly type: 'command';
+  readonly line: string;
+  readonly host?: string;
+}
+
+/** A code block that is only shown. With `file`, it is the content of that file on the lesson's first host. */
+export interface ListingNode {
+  readonly type: 'listing';
+  readonly text: string;
+  readonly file?: string;
+}
+
+/** One of the step's `outputs`, which are recorded from a lab. With `file`, it shows a part of that file. */
+export interface OutputNode {
+  readonly type: 'output';
+  readonly of: string;
+  readonly file?: string;
+}
+
+/** One of the step's `predictions`. */
+export interface PredictionNode {
+  readonly type: 'prediction';
+  readonly id: string;
+}
+
+export interface NoteNode {
+  readonly type: 'note';
+  readonly kind: NoteKind;
+  readonly children: readonly DocumentNode[];
+}
+
+/** The first use of a term of the glossary. */
+export interface TermNode {
+  readonly type: 'term';
+  readonly id: string;
+  readonly children: readonly DocumentNode[];
+}
+
+/** Text that stays folded until the learner opens it. */
+export interface FoldedNode {
+  readonly type: 'folded';
+  readonly kind: 'hint' | 'solution';
+  readonly children: readonly DocumentNode[];
+}
+
+export type DocumentNode =
+  string | ElementNode | CommandNode | ListingNode | OutputNode | PredictionNode | NoteNode | TermNode | FoldedNode;
+
+export interface StepDocument {
+  readonly id: string;
+  /** Other words by which the search finds the step. */
+  readonly keywords: readonly string[];
+  readonly body: readonly DocumentNode[];
+  /** The explanation that appears once the step is solved. */
+  readonly afterwards: readonly DocumentNode[];
+}
+
+export interface LessonDocument {
+  readonly description: string;
+  /** Other words by which the search finds the lesson. */
+  readonly keywords: readonly string[];
+  readonly introduction: readonly DocumentNode[];
+  readonly steps: readonly StepDocument[];
+  /** What follows the last step. */
+  readonly recap: readonly DocumentNode[];
+  /** A question on this lesson, asked when the learner starts the next one on another day. Code is between backticks. */
+  readonly review?: { readonly question: string; readonly answer: string };
+}
+
+/** The nodes and everything inside them, in reading order. */
+export function allNodes(nodes: readonly DocumentNode[]): Exclude<DocumentNode, string>[] {
+  return nodes.flatMap((node) =>
+    typeof node === 'string' ? [] : [node, ...('children' in node ? allNodes(node.children) : [])],
+  );
+}
+
+/** The commands that a step's text shows, in reading order. */
+export const commandsOfStep = ({ body, afterwards }: StepDocument): CommandNode[] =>
+  allNodes([...body, ...afterwards]).filter((node) => node.type === 'command');
