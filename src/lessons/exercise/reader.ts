@@ -8,6 +8,10 @@ export { quoted } from '../../lab/schema.ts';
 export class Reader {
   readonly #found: Mistake[] = [];
 
+  get found(): readonly Mistake[] {
+    return this.#found;
+  }
+
   get mistakes(): string[] {
     return this.#found.map(({ place, what }) => `${place || 'exercise'}: ${what}`);
   }

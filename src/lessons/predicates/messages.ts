@@ -233,6 +233,10 @@ export const messages = {
   shut: text('비밀번호 {want|으로/로} {S}에 접속할 수 없어요.', '{S} does not accept the password {want}.'),
   brief: text('잠깐 그대로 두고 기다리세요.', 'Leave it like this for a moment.'),
   unseen: text('아직 확인하지 못했어요: {P}.', 'Not seen yet: {P}.'),
+  forbidden: text(
+    '피해야 할 상황이 생겼어요. 실행 취소를 누르고 다시 해 보세요.',
+    "This happened, and it shouldn't have. Undo and try again.",
+  ),
   happened: text(
     '피해야 할 일이 생겼어요: {P}. 실행 취소를 누르고 다시 해 보세요.',
     'This should not have happened: {P}. Undo and try again.',

@@ -6,6 +6,8 @@ import { watchRequests } from './requests.ts';
 import { conv } from './services.ts';
 import type { Text } from '../text.ts';
 
+export { worded } from './worded.ts';
+
 /* Checks on a swarm that the learner repairs: their messages tell what is still wrong, and never why. */
 
 const text = (ko: string, en: string): Text => ({ ko, en });
@@ -41,21 +43,6 @@ export const repairMessages = {
 } as const satisfies Readonly<Record<string, Text>>;
 
 const second = 1_000_000;
-
-/** Gives a predicate other words, where its usual ones would reveal too much. */
-export function worded(predicate: Predicate, words: Text, message?: Text): Predicate {
-  return {
-    ...predicate,
-    words,
-    begin: (start) => {
-      const judge = predicate.begin(start);
-      return (moment) => {
-        const verdict = judge(moment);
-        return verdict.met || !message ? verdict : { met: false, message };
-      };
-    },
-  };
-}
 
 /** All the predicates have held together for so many virtual seconds without interruption. */
 export function steady(predicates: readonly Predicate[], seconds: number): Predicate {

@@ -11,18 +11,20 @@ const second = 1_000_000;
 
 /**
  * The predicate has held at some time since the step began.
- * @param what describes it to the learner
+ * @param what describes it to the learner; by default, the predicate's own words do
  */
-export function seen(predicate: Predicate, what: Text): Predicate {
+export function seen(predicate: Predicate, what?: Text): Predicate {
   return {
     name: `seen(${predicate.name})`,
-    what,
+    ...(what && { what }),
     begin: (start) => {
       const judge = predicate.begin(start);
       let happened = false;
       return (moment) => {
-        happened ||= judge(moment).met;
-        return happened ? met : unmet(messages.unseen, { P: what });
+        if (happened) return met;
+        const verdict = judge(moment);
+        happened = verdict.met;
+        return happened || !what ? verdict : unmet(messages.unseen, { P: what });
       };
     },
   };
@@ -30,18 +32,19 @@ export function seen(predicate: Predicate, what: Text): Predicate {
 
 /**
  * The predicate has not held at any time since the step began.
- * @param what describes it to the learner
+ * @param what describes it to the learner; by default, the predicate's own words do
  */
-export function never(predicate: Predicate, what: Text): Predicate {
+export function never(predicate: Predicate, what?: Text): Predicate {
   return {
     name: `never(${predicate.name})`,
-    what,
+    ...(what && { what }),
     begin: (start) => {
       const judge = predicate.begin(start);
       let happened = false;
       return (moment) => {
         happened ||= judge(moment).met;
-        return happened ? unmet(messages.happened, { P: what }) : met;
+        if (!happened) return met;
+        return what ? unmet(messages.happened, { P: what }) : unmet(messages.forbidden);
       };
     },
   };

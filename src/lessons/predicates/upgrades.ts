@@ -1,0 +1,74 @@
+import type { View } from '../../lab/index.ts';
+import { say, type Text } from '../text.ts';
+import { isReady, runningTasks } from './lookup.ts';
+import { met, stateless, unmet, type Predicate } from './predicate.ts';
+
+/* Checks on upgrading and restoring a swarm. Their messages are here because every lesson loads `messages.ts`. */
+
+const text = (ko: string, en: string): Text => ({ ko, en });
+
+const texts = {
+  oneEngine: text('`{H}`의 엔진은 {want}', 'The engine of `{H}` is {want}'),
+  allEngines: text('모든 엔진이 {want}', 'All engines are {want}'),
+  otherEngines: text('나머지 엔진도 모두 {want}', 'All other engines are {want}'),
+  oldEngine: text('{H}의 엔진이 아직 {have|이에요/예요}.', 'The engine of {H} is still {have}.'),
+  majority: text('매니저의 과반이 실행 중이에요.', 'A majority of the managers is running.'),
+  stopped: text('멈춘 매니저가 {have}대예요. {n}대여야 해요.', 'Stopped managers: {have} of {n}.'),
+  alive: text('Ready 노드에서 `{S}`의 태스크 {n}개가 실행 중', '{n} tasks of `{S}` are running on Ready nodes'),
+  oneAlive: text('Ready 노드에서 `{S}`의 태스크 1개가 실행 중', '1 task of `{S}` is running on a Ready node'),
+  notAlive: text(
+    'Ready 노드에서 {S}의 태스크 {have}개가 실행 중이에요. {n}개여야 해요.',
+    'Tasks of {S} that run on Ready nodes: {have} of {n}.',
+  ),
+};
+
+/** The view gives a node's engine version only if it is not this one. */
+export const latestEngine = '28.2.2';
+
+/**
+ * The Ready nodes of these hosts have this engine version.
+ * @param others whether these are the remaining hosts of the lab rather than all of them, which changes the words
+ */
+export function upgraded(want: string, others: boolean, ...hosts: readonly string[]): Predicate {
+  const words = hosts.length === 1 ? texts.oneEngine : others ? texts.otherEngines : texts.allEngines;
+  const check = stateless(`engine(${hosts.join()})=${want}`, (now) => {
+    const nodes = Object.values(now.swarm?.nodes ?? {}).filter(({ state }) => state === 'ready');
+    for (const H of hosts) {
+      const node = nodes.find(({ hostname }) => hostname === H);
+      const have = node?.engineVersion ?? latestEngine;
+      if (node && have !== want) return unmet(texts.oldEngine, { H, have });
+    }
+    return met;
+  });
+  return { ...check, words: say(words, { H: hosts.join(), want }) };
+}
+
+const managerHosts = (view: View): string[] =>
+  Object.values(view.swarm?.nodes ?? {}).flatMap(({ role, hostname }) => (role === 'manager' ? [hostname] : []));
+
+/**
+ * The engines of at least `n` managers are not running.
+ * @param hosts the managers' hosts; by default those that are managers as the step begins
+ */
+export function stoppedManagers(n: number, ...hosts: readonly string[]): Predicate {
+  return {
+    name: `stopped(managers)>=${n}`,
+    begin: (start) => {
+      const managers = hosts.length > 0 ? hosts : managerHosts(start);
+      return ({ now }) => {
+        const have = managers.filter((name) => now.hosts[name]?.engine !== 'running').length;
+        if (have >= n) return met;
+        return n === Math.ceil(managers.length / 2) ? unmet(texts.majority) : unmet(texts.stopped, { have, n });
+      };
+    },
+  };
+}
+
+/** Exactly `n` tasks of the service run on Ready nodes. For a while, a restored swarm lists tasks of lost nodes as running. */
+export function alive(S: string, n: number): Predicate {
+  const check = stateless(`alive(${S},${n})`, (now) => {
+    const have = runningTasks(now, S).filter(({ nodeId }) => isReady(now, nodeId)).length;
+    return have === n ? met : unmet(texts.notAlive, { S, have, n });
+  });
+  return { ...check, words: say(n === 1 ? texts.oneAlive : texts.alive, { S, n }) };
+}

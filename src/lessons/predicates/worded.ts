@@ -1,0 +1,17 @@
+import type { Text } from '../text.ts';
+import type { Predicate } from './predicate.ts';
+
+/** Gives a predicate other words, and optionally another message, where its usual ones say too much or too little. */
+export function worded(predicate: Predicate, words: Text, message?: Text): Predicate {
+  return {
+    ...predicate,
+    words,
+    begin: (start) => {
+      const judge = predicate.begin(start);
+      return (moment) => {
+        const verdict = judge(moment);
+        return verdict.met || !message ? verdict : { met: false, message };
+      };
+    },
+  };
+}
