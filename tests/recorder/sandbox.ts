@@ -83,5 +83,11 @@ function inUml(argv: readonly string[], folder: string): string[] {
   const init = join(folder, 'init');
   fs.writeFileSync(init, `#!/bin/sh\nexec /bin/bash ${command}\n`, { mode: 0o755 });
   const kernel = ['mem=8G', 'rootfstype=hostfs', 'rootflags=/', 'ro', `init=${init}`, `uml_dir=${folder}`];
-  return ['linux.uml', ...kernel, 'con=null', 'con0=null,fd:1', 'quiet'];
+  // Each system call switches between a process and the kernel. That is much faster on one processor than across two.
+  const uml = ['taskset', '--cpu-list', lastProcessor(), 'linux.uml'];
+  return [...uml, ...kernel, 'con=null', 'con0=null,fd:1', 'quiet'];
 }
+
+/** The last of the processors that this process may use. */
+const lastProcessor = (): string =>
+  /^Cpus_allowed_list:.*\b(\d+)$/m.exec(fs.readFileSync('/proc/self/status', 'utf8'))![1]!;

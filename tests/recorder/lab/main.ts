@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { Job, JobResult } from './job.ts';
@@ -6,7 +6,10 @@ import { Lab } from './lab.ts';
 import { perform } from './perform.ts';
 import { system } from './system.ts';
 
-/* The program inside the sandbox: reads job.json from the given folder, and writes result.json there. */
+/*
+ * The program inside the sandbox: reads job.json from the given folder, and writes result.json there. Meanwhile,
+ * steps.jsonl shows how far a recording has come.
+ */
 
 if (Object.keys(networkInterfaces()).length > 0) throw new Error('The lab runs only in the sandbox of npm run record.');
 
@@ -20,8 +23,10 @@ process.exit(0);
 
 async function carryOut(job: Job): Promise<JobResult> {
   const { task } = job;
-  if ('scenario' in task)
-    return { transcript: await perform(task.scenario, await Lab.start(job, task.scenario.nodes)) };
+  if ('scenario' in task) {
+    const report = (step: object): void => appendFileSync(join(folder, 'steps.jsonl'), `${JSON.stringify(step)}\n`);
+    return { transcript: await perform(task.scenario, await Lab.start(job, task.scenario.nodes), report) };
+  }
 
   const lab = await Lab.start(job, [{ host: 'preload', addr: '192.168.99.2' }]);
   const host = lab.host('preload');

@@ -26,7 +26,11 @@ const limitAfterInterrupt = 20;
 const settleAfterJoin = 1.5;
 
 /** Performs the steps of a scenario on running hosts, and returns what happened. */
-export async function perform(scenario: Scenario, hosts: Hosts): Promise<RecordedTranscript> {
+export async function perform(
+  scenario: Scenario,
+  hosts: Hosts,
+  onStep?: (step: RecordedStep) => void,
+): Promise<RecordedTranscript> {
   const { name, title, nodes, mesh, images } = scenario;
   const versions = await hosts
     .host(nodes[0]!.host)
@@ -41,6 +45,7 @@ export async function perform(scenario: Scenario, hosts: Hosts): Promise<Recorde
       throw new ScenarioError(scenario.file, step.line, (error as Error).message);
     });
     steps.push({ i: steps.length, t, host: step.host, kind: step.kind === 'link' ? 'machine' : step.kind, ...outcome });
+    onStep?.(steps.at(-1)!);
   }
   return {
     scenario: name,
