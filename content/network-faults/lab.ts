@@ -11,6 +11,9 @@ import {
 } from '../../src/lessons/index.ts';
 
 const page = '(echo catalogue; seq 2000) | docker config create catalogue -';
+/** By default nginx itself closes a connection after about a minute, long before the load balancer forgets it. */
+const site =
+  "echo 'server { root /usr/share/nginx/html; keepalive_timeout 1d; keepalive_time 1d; }' | docker config create site -";
 const at = (host: string, line: string): Command => ({ host, line });
 const inClient = (line: string): Command => at('@client', `docker exec $(docker ps -q -f name=client) ${line}`);
 const ask = inClient('wget -qO- -T 3 api');
@@ -41,7 +44,8 @@ export default defineLesson({
   setup: [
     'docker network create -d overlay app',
     page,
-    'docker service create -d --name api --network app --constraint node.hostname==swarm-worker2 --config source=catalogue,target=/usr/share/nginx/html/list.txt nginx',
+    site,
+    'docker service create -d --name api --network app --constraint node.hostname==swarm-worker2 --config source=catalogue,target=/usr/share/nginx/html/list.txt --config source=site,target=/etc/nginx/conf.d/default.conf nginx',
     'docker service create -d --name client --network app --constraint node.hostname==swarm-worker1 alpine sleep 1d',
     { until: conv('api', 1) },
     { until: conv('client', 1) },
@@ -247,8 +251,8 @@ export default defineLesson({
         ko: '이름이 나오지 않아요. 노드끼리 이름을 알리는 포트는 무엇이었나요?',
         en: 'The name is unknown. Over which port do nodes tell each other names?',
       },
-      solution: [at('swarm-worker2', `${firewall('D', 7946)}; ${firewall('D', 7946, 'tcp')}`), 'sleep 5', ask],
-      alternatives: [[at('swarm-worker2', 'iptables -F INPUT'), 'sleep 5', ask]],
+      solution: [at('swarm-worker2', `${firewall('D', 7946)}; ${firewall('D', 7946, 'tcp')}`), 'sleep 15', ask],
+      alternatives: [[at('swarm-worker2', 'iptables -F INPUT'), 'sleep 15', ask]],
       nearMisses: [{ actions: ['docker service update -q --force api', ask], unmet: 'knows(client,api)' }],
       expects: [{ at: 'start', run: ask, stderr: "wget: bad address 'api'", exit: 1 }],
     },

@@ -35,6 +35,39 @@ const apiAnswer = script(
   'fi',
 );
 
+/** Behaves like the emulator's `demo/pool`. It needs none of Perl's modules, so the socket constants are numbers. */
+const pool = String.raw`#!/usr/bin/perl
+my ($AF_INET, $SOCK_STREAM, $SOL_SOCKET, $SO_KEEPALIVE) = (2, 1, 1, 9);
+my ($name, $port) = split /:/, $ENV{SERVER} // 'api:80';
+my $server;
+$| = 1;
+$SIG{TERM} = sub { exit 0 };
+
+sub open_connection {
+  my $address = gethostbyname $name or die "bad address '$name'\n";
+  socket $server, $AF_INET, $SOCK_STREAM, 0;
+  setsockopt $server, $SOL_SOCKET, $SO_KEEPALIVE, 1;
+  connect $server, pack('S n a4 x8', $AF_INET, $port, $address) or die "$!\n";
+  print "connected to $name\n";
+}
+
+sub ask {
+  syswrite $server, "GET / HTTP/1.1\r\nHost: $name\r\n\r\n" or die "$!\n";
+  my $response = '';
+  until ($response =~ /^Content-Length: (\d+).*?\r\n\r\n(.*)/ms && length($2) >= $1) {
+    (sysread($server, $response, 4096, length $response) // die "$!\n") or die "connection closed\n";
+  }
+  $response =~ /\r\n\r\n(.*)/;
+  print "answer: $1\n";
+}
+
+for (; ; sleep($ENV{EVERY} // 60)) {
+  next if eval { $server or open_connection; ask };
+  print 'error: ', lcfirst $@;
+  undef $server;
+}
+`;
+
 function sharedFiles(programs: Programs): ImageFile[] {
   const site = 'access_log /dev/stdout;\ntypes { text/html html; text/plain txt; }\ninclude /etc/nginx/conf.d/*.conf;';
   return [
@@ -80,5 +113,10 @@ export function webImages(programs: Programs): Image[] {
     demo('web', '2.0-crash', 'crash'),
     demo('slow', '1'),
     demo('api', '1'),
+    {
+      name: 'demo/pool:1',
+      files: [...programs.installed('perl'), { path: '/usr/local/bin/pool', content: pool, mode: 0o755 }],
+      config: { Cmd: ['pool'], Env: [defaultPath] },
+    },
   ];
 }
