@@ -70,6 +70,16 @@ describe('version 2 and later', () => {
     },
   );
 
+  it.each([
+    ['v2.11', 'Content-Type: text/plain; charset=utf-8\r\n'],
+    ['v3.5', ''],
+  ])('%s dates a redirect, and gives it a content type only before version 3', async (version, contentType) => {
+    await start(`traefik:${version} ${options} --entrypoints.web.http.redirections.entrypoint.to=websecure`);
+    expect((await ask('a.test', '/', '-i')).replace(/Date: .* GMT/, 'Date')).toBe(
+      `HTTP/1.1 301 Moved Permanently\r\nLocation: https://a.test/\r\n${contentType}Date\r\nContent-Length: 17\r\n\r\nMoved Permanently`,
+    );
+  });
+
   it('supports passwords and redirects to TLS', async () => {
     await start(`traefik:v2.11 --providers.docker.swarmmode --providers.docker.exposedbydefault=false ${options}`);
     await web(

@@ -1,7 +1,7 @@
 import { utf8Length, type HttpRequest, type HttpResponse, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import type { AddressRange } from '../address-ranges.ts';
-import { accessTime } from '../dates.ts';
+import { accessTime, httpDate } from '../dates.ts';
 import { Certificates, generatedCertificate } from './certificates.ts';
 import type { Definitions } from './definitions.ts';
 import type { EntryPoint } from './entry-points.ts';
@@ -82,7 +82,15 @@ export class ReverseProxy {
         `${from} - - [${accessTime(clock.now)}] "${request.method} ${request.target} HTTP/1.1" ${response.status} ${size} "-" "-" ${++this.#count} "${route?.name ?? '-'}" "${call.outcome.server ?? '-'}" ${spent}ms\n`,
       );
     }
-    return response;
+    return this.#withDefaultHeaders(response);
+  }
+
+  /** Go's server adds the date. Before version 3, Traefik also let it add a missing content type. */
+  #withDefaultHeaders(response: HttpResponse): HttpResponse {
+    const headers = { ...response.headers };
+    if (this.#settings.release < 300 && response.body) headers['content-type'] ??= 'text/plain; charset=utf-8';
+    headers['date'] ??= httpDate(this.#self.clock.now);
+    return { ...response, headers };
   }
 
   /** Adds Traefik's headers, except for `X-Forwarded-For`, to which the load balancer adds the client. */

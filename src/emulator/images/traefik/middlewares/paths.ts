@@ -1,5 +1,5 @@
 import type { HttpResponse } from '../../../host/index.ts';
-import { changeHeaders, hostOf, pathOf, patternOf, text, type Call, type Middleware } from '../handler.ts';
+import { changeHeaders, hostOf, pathOf, patternOf, type Call, type Middleware } from '../handler.ts';
 import { BadOption, type Options } from '../options.ts';
 
 /* Middlewares that change a request's path, or redirect it. */
@@ -59,9 +59,9 @@ export function replacePathRegex(options: Options): Middleware {
 
 /** Redirects keep any method but GET. */
 function redirect({ request }: Call, location: string, permanent: boolean): HttpResponse {
-  if (request.method === 'GET')
-    return permanent ? text(301, 'Moved Permanently', { location }) : text(302, 'Found', { location });
-  return permanent ? text(308, 'Permanent Redirect', { location }) : text(307, 'Temporary Redirect', { location });
+  const answer = (status: number, body: string): HttpResponse => ({ status, headers: { location }, body });
+  if (request.method === 'GET') return permanent ? answer(301, 'Moved Permanently') : answer(302, 'Found');
+  return permanent ? answer(308, 'Permanent Redirect') : answer(307, 'Temporary Redirect');
 }
 
 export function redirectRegex(options: Options): Middleware {
