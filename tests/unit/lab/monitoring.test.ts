@@ -79,7 +79,7 @@ describe('a Prometheus', () => {
     ]);
     expect(data.activeTargets[3]?.['lastError']).toContain('192.168.99.102:9323: connect: connection refused');
     expect(await ask('up{team="ops"}')).toMatch(
-      /^up{instance="192.168.99.101:9323", job="engine", team="ops"} => 1 @\[[\d.]+\]\nup{.*} => 0 @/,
+      /^up{instance="192.168.99.101:9323", job="engine", team="ops"} => 1 @\[\d+(\.\d{1,3})?\]\nup{.*} => 0 @/,
     );
   });
 
@@ -115,6 +115,7 @@ describe('a Prometheus', () => {
     expect(await typed(line)).toContain(
       '{"labels":{"alertname":"NodeDown"},"annotations":{"summary":"1 down"},"state":"firing"',
     );
+    expect(await typed(line)).toContain('"value":"1e+00"');
     lab.input({ type: 'power', host: 'node2', on: true });
     await advanceTo(lab, lab.now + 60 * second);
     expect(await alerts()).toEqual([]);

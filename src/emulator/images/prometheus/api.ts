@@ -142,6 +142,10 @@ function targetsOf({ pools: all }: Monitor, query: URLSearchParams): unknown {
   };
 }
 
+/** The value of an alert always has an exponent: `1e+00`. */
+const exponentText = (value: number): string =>
+  Number.isFinite(value) ? value.toExponential().replace(/(?<=e[+-])\d$/, '0$&') : numberText(value);
+
 const alertsOf = (rules: readonly LivingRule[]): unknown[] =>
   rules.flatMap(({ alerts }) =>
     [...alerts.values()].map(({ labels, annotations, state, since, value }) => ({
@@ -149,7 +153,7 @@ const alertsOf = (rules: readonly LivingRule[]): unknown[] =>
       annotations,
       state,
       activeAt: instantText(since),
-      value: numberText(value),
+      value: exponentText(value),
     })),
   );
 

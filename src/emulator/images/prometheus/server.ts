@@ -1,5 +1,5 @@
 import { Errno, NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
-import { second, type Co } from '../../sim/index.ts';
+import { millisecond, second, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../daemon.ts';
 import { dataOf, type Monitor } from './api.ts';
 import { SettingsError } from './config/decode.ts';
@@ -44,8 +44,9 @@ class Server implements Monitor {
     this.log = new Log(self, options.logLevel);
   }
 
+  /** In seconds, with Prometheus' precision of a millisecond. */
   get now(): number {
-    return this.#self.clock.now / second;
+    return Math.ceil(this.#self.clock.now / millisecond) / 1000;
   }
 
   /** Reads the configuration and goes on with it. Returns what is wrong with it. */
