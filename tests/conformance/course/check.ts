@@ -59,9 +59,13 @@ const starting = /\b(?:Assigned|Accepted|Preparing|Starting)(?: <age>|$)/gm;
 /** The progress that openssl prints while it searches for the primes of a key. */
 const keySearch = /^[.+*]{20,}$/gm;
 
+/** The headings of curl's progress meter, and each state of its line. */
+const transferMeter =
+  /^ {2}% Total .*\n|^ +Dload .*\n|\r *\d+(?: +[\d.]+[kM]?){7}(?: +[-\d]+:[-\d]+:[-\d]+){3} +[\d.]+[kM]?\n?/gm;
+
 /**
  * Hides what depends on how long something took: ages such as `5 seconds ago`, how far a starting task has come, and
- * openssl's progress. The cells of a table keep their widths, because columns are found by position.
+ * the progress of openssl and curl. The cells of a table keep their widths, because columns are found by position.
  */
 function untimed<T extends { stdout?: string; stderr?: string }>(answer: T): T {
   const { stdout = '', stderr = '' } = answer;
@@ -70,8 +74,8 @@ function untimed<T extends { stdout?: string; stderr?: string }>(answer: T): T {
     text.replace(pattern, (words) => kind.padEnd(isTable ? words.length : 0));
   return {
     ...answer,
-    stdout: hide(hide(stdout, age, '<age>'), starting, '<start>'),
-    stderr: stderr.replace(keySearch, '<progress>'),
+    stdout: hide(hide(stdout, age, '<age>'), starting, '<start>').replace(transferMeter, ''),
+    stderr: stderr.replace(keySearch, '<progress>').replace(transferMeter, ''),
   };
 }
 

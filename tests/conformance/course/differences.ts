@@ -42,6 +42,16 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  'front-door': [
+    {
+      steps: ['tls'],
+      matching: /^\$ curl -iL /,
+      reason: {
+        en: 'The real curl and Traefik use HTTP/2 over TLS, so the headers look different. The emulator always uses HTTP/1.1.',
+        ko: '실제 curl과 Traefik은 TLS 연결에서 HTTP/2를 쓰기 때문에 헤더 모양이 달라요. 에뮬레이터는 항상 HTTP/1.1을 써요.',
+      },
+    },
+  ],
   delivery: [
     {
       steps: ['push', 'verdict', 'same-tag', 'on-your-own'],
@@ -52,13 +62,31 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  watching: [
+    {
+      steps: ['metrics'],
+      matching: /promtool query/,
+      reason: {
+        en: 'The real Prometheus waits up to 20 seconds before it first scrapes a target, so one target was still missing. The emulator scrapes at once.',
+        ko: '실제 Prometheus는 첫 수집까지 최대 20초를 기다려서 대상 하나가 아직 나오지 않았어요. 에뮬레이터는 바로 수집해요.',
+      },
+    },
+    {
+      steps: ['clean'],
+      matching: /grep reclaimed$/,
+      reason: {
+        en: "The recorder's images are smaller than the lab's, so less space was reclaimed.",
+        ko: '기록용 이미지가 더 작아서 확보한 공간도 더 적어요.',
+      },
+    },
+  ],
   'impatient-check': [
     {
       steps: ['repair'],
       matching: /^\$ docker service update --health-cmd/,
       reason: {
-        en: 'The real client saw the update complete just before it counted the last task, so it skipped the last lines of progress. This depends on timing.',
-        ko: '실제 클라이언트는 마지막 태스크를 세기 직전에 업데이트가 끝난 것을 보고, 마지막 진행 메시지를 건너뛰었어요. 타이밍에 따라 달라지는 차이예요.',
+        en: 'The tasks keep restarting during the update, so it can complete before all new ones are healthy. The real swarm and the emulator both do this, but how many tasks the client has counted by then depends on timing.',
+        ko: '업데이트 중에도 태스크가 계속 재시작돼서, 새 태스크가 모두 준비되기 전에 업데이트가 끝나기도 해요. 실제 스웜과 에뮬레이터 모두 그렇지만, 그때까지 클라이언트가 센 태스크 수는 타이밍에 따라 달라요.',
       },
     },
   ],

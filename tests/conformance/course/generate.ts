@@ -2,7 +2,7 @@ import { asCommand } from '../../../src/lessons/actions.ts';
 import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
 import { startOf } from '../../../src/lessons/starts.ts';
 import { conditionFor, updatesOver } from './conditions.ts';
-import { omissionOf, type Plan } from './plan.ts';
+import { omissionOf, type Plan, type Scope } from './plan.ts';
 import type { Script } from './script.ts';
 import { ScriptWriter } from './writer.ts';
 
@@ -19,6 +19,8 @@ const stateCommands = [
 
 const changing =
   /\bdocker (--context \S+ )?(run|rm|kill|stop|restart|build|push|login|\w+ (create|update|scale|rm|deploy|rollback|init|join|leave|promote|demote))\b|\b(systemctl|scp|rm|touch|iptables -[ADI]) /;
+
+const request = /\bcurl\b/;
 
 const listing = /\bdocker (\w+ )?(ps|ls)\b/;
 
@@ -42,11 +44,11 @@ const isHarmless = ({ run, exit = 0 }: Expectation): boolean =>
 
 class Generator {
   readonly #lesson: Lesson;
-  readonly #plan: Plan;
+  readonly #plan: Scope;
   readonly #hosts: string[];
   readonly #writer: ScriptWriter;
 
-  constructor(lesson: Lesson, plan: Plan) {
+  constructor(lesson: Lesson, plan: Scope) {
     const { hosts, swarm } = startOf(lesson.start);
     this.#lesson = lesson;
     this.#plan = plan;
@@ -125,6 +127,10 @@ export const textsOf = (step: Step): string[] => [
   ...[...(step.expects ?? []).filter(isHarmless), ...Object.values(step.outputs ?? {})].map(({ run }) => lineOf(run)),
 ];
 
+/** Requests don't change the swarm, so a branch that doesn't end with one needs neither them nor the slow mesh. */
+const planOfBranch = (plan: Plan, last: string): Scope =>
+  request.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: request }] };
+
 /**
  * The scripts of a lesson. The first one goes through all steps. An output whose command changes the swarm would spoil
  * the rest of the lesson, so it gets a script of its own, which ends with that command.
@@ -143,7 +149,7 @@ export function scriptsOf(lesson: Lesson, plan: Plan): Script[] {
     main.showState(step);
     for (const [name, output] of Object.entries(step.outputs ?? {})) {
       if (isHarmless(output) || omissionOf(plan, step.id, lineOf(output.run))) continue;
-      const branch = new Generator(lesson, plan);
+      const branch = new Generator(lesson, planOfBranch(plan, lineOf(output.run)));
       for (const earlier of steps.slice(0, i)) {
         branch.begin(earlier);
         branch.solve(earlier);

@@ -23,6 +23,12 @@ export interface Plan {
   caveats?: Readonly<Record<string, Text>>;
 }
 
+/** The part of a plan that decides what a scenario contains. */
+export interface Scope<O = Pick<Omission, 'steps' | 'matching'>> {
+  mesh?: true;
+  omit?: readonly O[];
+}
+
 const requests: Omission = {
   matching: /\bcurl\b/,
   pending: true,
@@ -118,7 +124,11 @@ export const plans: Readonly<Record<string, Plan>> = {
 };
 
 /** The omission that leaves out one command of a step or, without `text`, the whole step. */
-export function omissionOf(plan: Plan, step: string | undefined, text?: string): Omission | undefined {
+export function omissionOf<O extends Pick<Omission, 'steps' | 'matching'>>(
+  plan: Scope<O>,
+  step: string | undefined,
+  text?: string,
+): O | undefined {
   return plan.omit?.find(
     ({ steps, matching }) =>
       (!steps || (step !== undefined && steps.includes(step))) &&

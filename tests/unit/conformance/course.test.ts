@@ -59,6 +59,14 @@ describe('a script generated from a lesson', () => {
     expect(linesOf(branch!).filter((line) => line.startsWith('$'))).toEqual([`$ ${create}`, `$ ${run}`]);
   });
 
+  it('records a branch without the mesh, unless it ends with a request', () => {
+    const branchFor = (run: string): Script =>
+      scriptsOf(lessonWith({ solution: [create, 'curl localhost'], outputs: { shown: { run } } }), { mesh: true })[1]!;
+    const [plain, asking] = [branchFor('docker service rm web'), branchFor('docker service rm web; curl web')];
+    expect([plain.mesh, linesOf(plain).includes('$ curl localhost')]).toEqual([false, false]);
+    expect([asking.mesh, linesOf(asking).includes('$ curl localhost')]).toEqual([true, true]);
+  });
+
   it('looks up tokens and hosts on the swarm that runs it', () => {
     const solution = [{ host: '@web', line: "echo '{worker-token}'" }];
     const lines = linesOf(scriptOf(lessonWith({ solution })));
