@@ -314,6 +314,7 @@ volumes:
 `,
         ),
         'docker stack deploy -c notes.yml notes',
+        { until: conv('notes_redis', 1) },
       ],
       nearMisses: [
         {
