@@ -18,8 +18,8 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       steps: ['pause', 'drain', 'return'],
       matching: /uniq -c \| sed|^\$ docker node ps swarm-worker1$/,
       reason: {
-        en: 'Two equally loaded nodes share seven tasks. The real swarm gave the extra one to swarm-worker1, and the emulator gives it to swarm-manager.',
-        ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 남는 하나를 실제 스웜은 swarm-worker1에, 에뮬레이터는 swarm-manager에 배치했어요.',
+        en: 'Two equally loaded nodes share seven tasks. The real swarm gives the extra one to either, usually swarm-worker1. The emulator always gives it to the node that joined first.',
+        ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 실제 스웜은 남는 하나를 어느 쪽에든 배치하지만 대개 swarm-worker1을 골라요. 에뮬레이터는 항상 먼저 합류한 노드를 골라요.',
       },
     },
   ],
