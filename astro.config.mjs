@@ -5,11 +5,11 @@ import { defineConfig } from 'astro/config';
 import { emulated } from './scripts/emulated.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
 import { workerChunks } from './scripts/worker-chunks.ts';
+import { coursePlugin } from './src/course/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { finishPages } from './src/site/build/finish-pages.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
-import { lessonComponents } from './src/site/build/lesson-components.ts';
 import { offline } from './src/site/build/offline.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
@@ -37,7 +37,7 @@ export default defineConfig({
     ...(site ? [siteMap()] : []),
   ],
   vite: {
-    plugins: [lessonComponents(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), await emulated()],
+    plugins: [coursePlugin(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), await emulated()],
     worker: {
       format: 'es',
       plugins: () => [retryImports()],

@@ -6,18 +6,15 @@ export default {
       entry: [
         'src/{lab,lessons,rehearsal,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
-        'content/challenges/*.ts',
-        'content/guide/*/lab.ts',
         'src/bin/*.ts',
-        'src/site/components/lesson/index.ts', // imported into every text by src/site/build/lesson-components.ts
-        'content/**/*.mdx',
+        'content/pages/**/*.mdx',
         'src/lab/worker.ts',
         'src/rehearsal/worker.ts',
         'src/embed/{element/index.ts,frame/{exercise,frame,missing}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/frame/Frame.astro',
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'scripts/{start,test,astro,node-version}.mjs',
-        'scripts/{size,coverage,image-table,emulated-doc,stacks,way}.ts',
+        'scripts/{size,coverage,image-table,emulated-doc,schemas,stacks,way}.ts',
         'bench/{index,page,map,class,emulator,offline}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { lessons } from '../content/lessons.ts';
+import { lessons } from '../src/course/loaders.ts';
 import { findBrowser } from '../scripts/browser.ts';
 import { serveDist } from '../scripts/dist-server.ts';
 import { lessonPath, timeToPrompt } from '../scripts/first-load.ts';

@@ -8,9 +8,13 @@ import path from 'node:path';
  */
 export const layers = {
   content: { may: ['lessons'] },
-  embed: { may: ['site', 'client', 'lessons', 'lab', 'sharing'], packages: 'any' },
-  site: { may: ['client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'], packages: 'any' },
+  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing'], packages: 'any' },
+  site: {
+    may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'],
+    packages: 'any',
+  },
   client: { may: ['lessons', 'lab', 'sharing'], packages: ['@preact/signals-core', 'idb'] },
+  course: { may: ['lessons', 'lab'], packages: 'any' },
   lessons: { may: ['lab'] },
   library: { may: ['lab', 'twin', 'sim'], packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'] },
   rehearsal: { may: ['lessons', 'lab', 'twin', 'api', 'sim'], packages: ['yaml'] },
@@ -22,7 +26,7 @@ export const layers = {
   },
   bin: {
     may: [
-      'content',
+      'course',
       'classroom',
       'library',
       'embed',

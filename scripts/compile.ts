@@ -5,12 +5,14 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
+import { coursePlugin } from '../src/course/plugin.ts';
 import { licenses } from './licenses.ts';
 
 rmSync('lib', { recursive: true, force: true });
 
 await build({
   input: { swarmbox: 'src/bin/swarmbox.ts', library: 'src/library/index.ts' },
+  plugins: [coursePlugin()],
   platform: 'node',
   transform: { target: 'node20' },
   output: {

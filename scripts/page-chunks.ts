@@ -22,7 +22,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
     '../client/storage/progress-store.ts',
   ],
   /** All that the prompt needs. */
-  first: ['components/lab/boot.ts'],
+  first: ['components/lab/boot.ts', '../lessons/data.ts'],
   /** The components around the terminal. */
   components: ['components/lab/UpperPanes.tsx', 'components/lab/terminal/Terminals.tsx'],
 };

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { lessons } from '../content/lessons.ts';
+import { lessons } from '../src/course/loaders.ts';
 import { makePackage } from '../src/embed/scorm/package.ts';
 
 const embed = 'dist/embed/v1/';

@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { lessons } from '../../content/lessons.ts';
+import { lessons } from '../course/loaders.ts';
 import { renderUnicodeCompact } from 'uqr';
 import { createClassServer } from '../classroom/server/http.ts';
 import { Classes } from '../classroom/server/classes.ts';

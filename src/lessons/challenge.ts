@@ -1,3 +1,4 @@
+import type { Topology } from '../lab/index.ts';
 import { sameServices, steady } from './predicates/repairs.ts';
 import type { Predicate } from './predicates/predicate.ts';
 import type { Action, Expectation, Lesson, NearMiss } from './schema.ts';
@@ -16,7 +17,7 @@ export interface ChallengeSolution {
 /** A broken swarm with one symptom. There are no steps to follow: any way to a healthy swarm counts. */
 export interface Challenge {
   /**
-   * The name of its file in `content/challenges/`, and the last part of its page's address. Never change it: stored
+   * The name of its folder in `content/challenges/`, and the last part of its page's address. Never change it: stored
    * progress refers to it.
    */
   readonly id: string;
@@ -28,7 +29,7 @@ export interface Challenge {
   /** A colleague's report about it. */
   readonly symptom: Text;
   readonly goal: Text;
-  readonly start: StartName;
+  readonly start: StartName | Topology;
   /** Breaks the swarm. */
   readonly setup: readonly Action[];
   /** Commands that show the symptom. */

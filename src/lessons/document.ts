@@ -82,8 +82,8 @@ export interface LessonDocument {
   readonly steps: readonly StepDocument[];
   /** What follows the last step. */
   readonly recap: readonly DocumentNode[];
-  /** A question on this lesson, asked when the learner starts the next one on another day. Code is between backticks. */
-  readonly review?: { readonly question: string; readonly answer: string };
+  /** The commands that the lesson teaches, with placeholders in capitals. In `meaning`, code is between backticks. */
+  readonly usages: readonly { readonly command: string; readonly meaning: string }[];
 }
 
 /** The nodes and everything inside them, in reading order. */

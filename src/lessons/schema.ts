@@ -92,7 +92,7 @@ export interface Lesson {
   readonly id: string;
   /**
    * Names the lesson in hand-in codes, so it never changes: a new lesson takes the next free one. Its place in the course is its
-   * line in `content/lessons.ts`.
+   * line in `course.yaml`.
    */
   readonly number: number;
   readonly title: Text;
@@ -107,6 +107,12 @@ export interface Lesson {
   /** Performed once, before the first step. */
   readonly setup?: readonly Action[];
   readonly steps: readonly Step[];
+  /** A few of its commands, shown beside its title in the list of lessons. */
+  readonly highlights?: readonly string[];
+  /** What a teacher can say about it. An empty line separates paragraphs. */
+  readonly teacherNotes?: Text;
+  /** A question about it, asked when the learner starts the next lesson on another day. */
+  readonly review?: { readonly question: Text; readonly answer: Text };
 }
 
 /** Returns the lesson unchanged; the parameter's type checks it. */

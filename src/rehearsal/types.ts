@@ -194,7 +194,7 @@ export interface Finding {
   readonly excerpt?: string;
   readonly what: Text;
   readonly cure?: Cure;
-  /** The lesson that treats it: a key of `content/lessons.ts`. */
+  /** The lesson that treats it: the name of its folder in `content/`. */
   readonly lesson?: string;
   /** The trial and its moment at which this can be seen, in microseconds since the Unix epoch. */
   readonly moment?: { readonly trial: TrialName; readonly at: number };

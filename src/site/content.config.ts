@@ -2,25 +2,19 @@ import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
 import { z } from 'astro/zod';
 
-/**
- * The page of `content/<lesson>/ko.mdx` is `/ko/<lesson>/`, that of `content/guide/<name>/ko.mdx` is
- * `/ko/guide/<name>/`.
- * `content/pages/` contains the pages without a lesson, from `/ko/` down.
- */
+/** The pages without a lesson: `content/pages/real/ko.mdx` is `/ko/real/`. Lessons are read by `src/course`. */
 const pages = defineCollection({
   loader: glob({
-    base: './content',
-    pattern: '{*,guide/*,pages/*}/{ko,en}.mdx',
+    base: './content/pages',
+    pattern: '{,*/}{ko,en}.mdx',
     generateId: ({ entry }) =>
-      entry
-        .replace(/^pages\//, '')
-        .replace(/^(.*?)\/?(ko|en)\.mdx$/, (_, folder, language) => [language, folder].filter(Boolean).join('/')),
+      entry.replace(/^(.*?)\/?(ko|en)\.mdx$/, (_, folder, language) => [language, folder].filter(Boolean).join('/')),
   }),
   schema: z.strictObject({
     title: z.string(),
     description: z.string(),
-    /** The lab of the page: a lesson's name, `home`, or `own` for one that the visitor chooses. */
-    lab: z.string().optional(),
+    /** The lab of the page: `home`, or `own` for one that the visitor chooses. */
+    lab: z.enum(['home', 'own']).optional(),
   }),
 });
 

@@ -1,5 +1,4 @@
 import { expect } from '@playwright/test';
-import jobs from '../../content/jobs/lab.ts';
 import { violations } from '../axe.ts';
 import { classWords } from '../../src/site/words/class.ts';
 import { en } from '../../src/site/words/en.ts';
@@ -8,6 +7,9 @@ import { planWords } from '../../src/site/words/plans.ts';
 import { sharingWords } from '../../src/site/words/sharing.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
+import { readLesson } from '../content.ts';
+
+const jobs = await readLesson('jobs');
 
 const w = classWords.en;
 const plan = (word: keyof typeof planWords): string => planWords[word].en;

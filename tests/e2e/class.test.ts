@@ -1,6 +1,5 @@
 import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import modes from '../../content/service-modes/lab.ts';
 import { findBrowser } from '../../scripts/browser.ts';
 import type { BoardNews, SentLab } from '../../src/classroom/protocol.ts';
 import { advanceTo, createLab } from '../../src/lab/index.ts';
@@ -11,6 +10,9 @@ import { fill } from '../../src/site/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
+import { readLesson } from '../content.ts';
+
+const modes = await readLesson('service-modes');
 
 const w = classWords.en;
 const [create, scale] = modes.steps.map(({ solution }) => solution[0] as string) as [string, string];

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { lessons } from '../../content/lessons.ts';
+import { lessons } from '../../src/course/loaders.ts';
 import { challengeWords } from '../../src/site/words/challenges.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
 import { en } from '../../src/site/words/en.ts';

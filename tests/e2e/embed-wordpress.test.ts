@@ -1,8 +1,10 @@
 import { expect } from '@playwright/test';
-import nodes from '../../content/nodes/lab.ts';
 import { oembed } from '../../src/site/build/oembed.ts';
 import { EmbeddedLab, openHost } from './embed-host.ts';
 import { test } from './fixtures.ts';
+import { readLesson } from '../content.ts';
+
+const nodes = await readLesson('nodes');
 
 /*
  * WordPress replaces the address of a lesson by a frame, through oEmbed. From unknown sites it accepts only a quotation

@@ -1,15 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, type BrowserContext, type Page } from '@playwright/test';
-import broken from '../../content/challenges/no-way-back.ts';
-import ingress from '../../content/ingress/lab.ts';
-import jobs from '../../content/jobs/lab.ts';
-import modes from '../../content/service-modes/lab.ts';
 import { classWords } from '../../src/site/words/class.ts';
 import { en } from '../../src/site/words/en.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
+import { readChallenge, readLesson } from '../content.ts';
+
+const broken = await readChallenge('no-way-back');
+const ingress = await readLesson('ingress');
+const jobs = await readLesson('jobs');
+const modes = await readLesson('service-modes');
 
 /* Half a day of a class in quick motion: what the record says at the end is right to the step. */
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { whys } from '../../src/site/words/look-back.ts';
+import { readLesson } from '../content.ts';
 import { recallWords } from '../../src/site/words/recall.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
@@ -25,7 +25,7 @@ test('a lesson that is begun on another day opens with a reason and commands of 
   await page.goto('/ko/node-failure/');
   await expect(lookBack).toContainText(recallWords.lookBack.ko);
   await lookBack.getByText(recallWords.showAnswer.ko).click();
-  await expect(lookBack.getByText(whys['self-healing']!.answer.ko)).toBeVisible();
+  await expect(lookBack.getByText((await readLesson('self-healing')).review!.answer.ko)).toBeVisible();
   await lookBack.getByText(recallWords.show.ko).first().click();
   await expect(lookBack.locator('pre').first()).toBeVisible();
 });

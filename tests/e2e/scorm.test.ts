@@ -4,13 +4,15 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import jobs from '../../content/jobs/lab.ts';
 import { storageLimit } from '../../src/embed/scorm/progress.ts';
 import { asCommand } from '../../src/lessons/index.ts';
 import { en } from '../../src/site/words/en.ts';
 import { sharingWords } from '../../src/site/words/sharing.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { test } from './fixtures.ts';
+import { readLesson } from '../content.ts';
+
+const jobs = await readLesson('jobs');
 
 /* Tests a course package in a learning system, which `scorm-again` simulates. */
 

@@ -1,13 +1,15 @@
 import { expect } from '@playwright/test';
-import ingress from '../../content/ingress/lab.ts';
-import rollingUpdates from '../../content/rolling-updates/lab.ts';
-import secrets from '../../content/secrets/lab.ts';
 import { en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
 import { ko } from '../../src/site/words/ko.ts';
 import { asCommand } from '../../src/lessons/actions.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
+import { readLesson } from '../content.ts';
+
+const ingress = await readLesson('ingress');
+const rollingUpdates = await readLesson('rolling-updates');
+const secrets = await readLesson('secrets');
 
 /* Whole lessons on their pages: the commands of each step's solution are typed into the terminals. */
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { lessons as allLessons } from '../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
 import { en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
@@ -11,7 +11,7 @@ import { HostTerminal, openLesson } from './host-terminal.ts';
 /** Skipping is the same code in every lesson, so only `npm run test:more` tries all of them. */
 const lessons =
   process.env['LESSONS'] === 'all'
-    ? readdirSync('content').filter((name) => existsSync(`content/${name}/lab.ts`))
+    ? Object.keys(allLessons)
     : ['first-swarm', 'node-failure', 'front-door', 'upgrades'];
 
 /** The states of a lesson's steps, as the browser has stored them. */

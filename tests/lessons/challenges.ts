@@ -1,8 +1,4 @@
-import type { Challenge } from '../../src/lessons/challenge.ts';
-
-const modules = import.meta.glob<{ default: Challenge }>('../../content/challenges/*.ts', { eager: true });
+import { course } from '../../src/course/built-in.ts';
 
 /** All challenges, in their order. */
-export const challenges: readonly Challenge[] = Object.values(modules)
-  .map((module) => module.default)
-  .sort((a, b) => a.number - b.number);
+export const { challenges } = course;

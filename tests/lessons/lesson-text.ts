@@ -1,89 +1,43 @@
-/* Parses the parts of a lesson's MDX that the tests check. */
+import { allNodes, commandsOfStep, type DocumentNode, type StepDocument } from '../../src/lessons/document.ts';
 
-export interface StepText {
-  readonly id: string;
-  /** Attributes of each `<Run>`, in order. */
-  readonly runs: readonly Readonly<Record<string, string>>[];
-  readonly outputs: readonly ShownOutput[];
-  readonly predictions: readonly string[];
-  readonly notes: readonly string[];
-  /** The paragraphs of text, without components. */
-  readonly text: readonly string[];
-  /** The paragraphs before the first command. */
-  readonly opening: readonly string[];
-}
+/* The parts of a lesson's text that the tests check. */
 
-interface ShownOutput {
-  readonly of: string;
-  /** Whether the output is the content of a file. */
-  readonly file: boolean;
-  /** The commands before it in the step's text. */
-  readonly shown: readonly string[];
-}
-
-export interface LessonText {
-  readonly source: string;
-  readonly frontmatter: Readonly<Record<string, string>>;
-  readonly intro: readonly string[];
-  readonly steps: readonly StepText[];
-}
-
-/** The attributes of a tag. Quoted values may contain a `>`. */
-const attributes = `(?:"[^"]*"|'[^']*'|[^>"'])*?`;
-
-export function parseLessonText(source: string): LessonText {
-  const [, head = '', body = ''] = /^---\n(.*?)\n---\n(.*)$/s.exec(source) ?? [];
-  const frontmatter = Object.fromEntries(
-    head.split('\n').map((line) => {
-      const [key = '', ...value] = line.split(': ');
-      return [key, value.join(': ').replace(/^'(.*)'$/, '$1')];
-    }),
-  );
-  const steps = [...body.matchAll(/^<Step id="([^"]*)">\n(.*?)\n<\/Step>$/gms)].map(([, id = '', inside = '']) =>
-    parseStep(id, inside),
-  );
-  return { source, frontmatter, intro: paragraphs(body.split('<Step')[0] ?? ''), steps };
-}
-
-function parseStep(id: string, inside: string): StepText {
-  const all = (tag: string): Record<string, string>[] =>
-    [...inside.matchAll(new RegExp(`<${tag}\\b(${attributes})\\s*/?>`, 'g'))].map(([, given = '']) =>
-      parseAttributes(given),
-    );
+export function summaryOf(step: StepDocument) {
+  const content = [...step.body, ...step.afterwards];
+  const nodes = allNodes(content);
+  const firstCommand = content.findIndex((node) => typeof node !== 'string' && node.type === 'command');
   return {
-    id,
-    runs: all('Run'),
-    outputs: [...inside.matchAll(/<Output of="([^"]*)"( file=)?/g)].map(({ 1: of = '', 2: file, index }) => ({
-      of,
-      file: file !== undefined,
-      shown: commandsIn(inside.slice(0, index)),
-    })),
-    predictions: all('Predict').map((each) => each['id'] ?? ''),
-    notes: all('Note').map((each) => each['kind'] ?? ''),
-    text: paragraphs(inside),
-    opening: paragraphs(inside.split('<Run')[0] ?? ''),
+    id: step.id,
+    runs: commandsOfStep(step),
+    /** Each output with the commands before it. */
+    outputs: nodes.flatMap((node, i) =>
+      node.type === 'output' ? { ...node, shown: commandsIn(nodes.slice(0, i)) } : [],
+    ),
+    predictions: nodes.flatMap((node) => (node.type === 'prediction' ? node.id : [])),
+    notes: nodes.flatMap((node) => (node.type === 'note' ? node.kind : [])),
+    text: paragraphs(content),
+    /** The paragraphs before the first command. */
+    opening: paragraphs(firstCommand < 0 ? content : content.slice(0, firstCommand)),
   };
 }
 
 /** The commands that a text offers to run, or mentions in its sentences. */
-const commandsIn = (text: string): string[] =>
-  [...text.matchAll(/line=(?:"([^"]*)"|'([^']*)')|`([^`]+)`/g)].flatMap(([, double, single, code]) =>
-    (double ?? single ?? code ?? '').split(/; | && /),
-  );
+const commandsIn = (nodes: ReturnType<typeof allNodes>): string[] =>
+  nodes
+    .flatMap((node) => {
+      if (node.type === 'command') return node.line;
+      return node.type === 'element' && node.tag === 'code' ? node.children.map(textOf).join('') : [];
+    })
+    .flatMap((line) => line.split(/; | && /));
 
-function parseAttributes(attributes: string): Record<string, string> {
-  const pairs = attributes.matchAll(/(\w+)=(?:"([^"]*)"|'([^']*)')/g);
-  return Object.fromEntries([...pairs].map(([, name = '', double, single]) => [name, double ?? single ?? '']));
-}
+export const paragraphs = (nodes: readonly DocumentNode[]): string[] =>
+  allNodes(nodes).flatMap((node) => (node.type === 'element' && node.tag === 'p' ? textOf(node) : []));
 
-function paragraphs(mdx: string): string[] {
-  return mdx
-    .replace(new RegExp(`<(Run|Output|Predict)\\b${attributes}/>`, 'g'), '\n\n')
-    .replace(/<\/?Note\b[^>]*>/g, '\n\n')
-    .replace(/<\/?Term\b[^>]*>/g, '')
-    .split(/\n\s*\n/)
-    .map((paragraph) => paragraph.replace(/\s+/g, ' ').trim())
-    .filter((paragraph) => paragraph !== '');
+/** The text of a node, with code between backticks. */
+function textOf(node: DocumentNode): string {
+  if (typeof node === 'string') return node.replace(/\s+/g, ' ');
+  const text = 'children' in node ? node.children.map(textOf).join('') : '';
+  return node.type === 'element' && node.tag === 'code' ? `\`${text}\`` : text;
 }
 
 /** Replaces each piece of code with a single character: it counts as one word. */

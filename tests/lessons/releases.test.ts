@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { site } from '../../content/front-door/files.ts';
 import { asCommand, type Action, type Lesson, type Step } from '../../src/lessons/index.ts';
 import { attempt } from './attempt.ts';
 import { labAt } from './lesson-lab.ts';
@@ -41,8 +40,8 @@ describe('front-door', () => {
 
   it('does not take the way back to 1.0 for the release', async () => {
     const lab = await labAt(lesson, step);
-    const content = site({ shop: 'service', blogPort: true, balanced: true });
-    const write: Action = { type: 'file.write', host: 'swarm-manager', path: '/root/site.yml', content };
+    // The solution's file, which has the label and names version 1.0.
+    const write = step.solution.find((action) => typeof action === 'object' && 'content' in action)!;
     const back = [write, requests, 'docker stack deploy -c site.yml site'];
     expect((await attempt(lab, lesson, [requests, release, label, 'sleep 30', ...back], 40)).solved).toBe(false);
   });

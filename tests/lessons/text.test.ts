@@ -14,12 +14,12 @@ import {
 } from '../../src/lessons/index.ts';
 import { repairMessages } from '../../src/lessons/challenge.ts';
 import { lessons } from './lessons.ts';
-import { sentences, withoutCode } from './lesson-text.ts';
+import { paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
-/* Checks that a lesson's texts match its lab.ts and each other, and follow the style rules. */
+/* Checks that a lesson's texts match its lab and each other, and follow the style rules. */
 
-/** All texts of a step that are defined in lab.ts. */
+/** All texts of a step besides its prose. */
 function textsOf(step: Step): Text[] {
   const questions = Object.values(step.predictions ?? {});
   return [
@@ -54,15 +54,14 @@ it('finds names that are not marked as code', () => {
   expect(unmarkedNames('Move `shop_web` to `swarm-worker1` at 10:30, by Node.js.')).toEqual([]);
 });
 
-describe.each(lessons)('$lesson.id', ({ lesson, texts }) => {
+describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
+  const texts = { ko: { steps: documents.ko.steps.map(summaryOf) }, en: { steps: documents.en.steps.map(summaryOf) } };
+
   it('has a valid definition', () => expect(validateLesson(lesson)).toEqual([]));
 
-  it.each(languages)('%s: has the title and ID of lab.ts', (language) => {
-    expect(texts[language].frontmatter).toMatchObject({ title: lesson.title[language], lab: lesson.id });
-    expect(texts[language].frontmatter['description']).toBeTruthy();
-  });
+  it.each(languages)('%s: has a description', (language) => expect(documents[language].description).not.toBe(''));
 
-  it.each(languages)('%s: has the steps of lab.ts in the same order', (language) => {
+  it.each(languages)('%s: has the steps of its lab in the same order', (language) => {
     expect(texts[language].steps.map((step) => step.id)).toEqual(lesson.steps.map((step) => step.id));
   });
 
@@ -76,14 +75,17 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts }) => {
         notes,
       }));
     expect(components(texts.en)).toEqual(components(texts.ko));
+    expect(documents.en.usages.map(({ command }) => command)).toEqual(
+      documents.ko.usages.map(({ command }) => command),
+    );
   });
 
   it.each(languages)('%s: has an introduction of one paragraph', (language) =>
-    expect(texts[language].intro).toHaveLength(1),
+    expect(paragraphs(documents[language].introduction)).toHaveLength(1),
   );
 
   it.each(languages)('%s: is below 30 KiB compressed', (language) => {
-    expect(gzipSync(texts[language].source).length).toBeLessThan(30 * 1024);
+    expect(gzipSync(JSON.stringify(documents[language])).length).toBeLessThan(30 * 1024);
   });
 
   describe.each(lesson.steps)('$id', (step) => {
@@ -91,8 +93,8 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts }) => {
 
     it('has the commands of its solution, and all its predictions and outputs', () => {
       const lines = written?.runs.map((run) => ({
-        host: run['host'] ?? startOf(lesson.start).hosts[0]?.name,
-        line: run['line'],
+        host: run.host ?? startOf(lesson.start).hosts[0]?.name,
+        line: run.line,
       }));
       if (step.own) expect(lines).toEqual([]);
       else

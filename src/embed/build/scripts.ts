@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { globSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown, type OutputOptions } from 'rolldown';
 import { build, type Rolldown } from 'vite';
+import { contentFolder } from '../../course/index.ts';
+import { coursePlugin, moduleName } from '../../course/plugin.ts';
 
 /*
  * Builds the scripts of embedded labs: classic ones, in one file each. Sandboxed frames and pages from files cannot
@@ -21,6 +21,7 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
   const built = await rolldown({
     input,
     external,
+    plugins: [coursePlugin()],
     cwd: root,
     platform: 'browser',
     transform: {
@@ -52,8 +53,9 @@ async function styles(name: string): Promise<(readonly [string, string | Uint8Ar
   return output.flatMap((file) => (file.type === 'asset' ? [[file.fileName, file.source] as const] : []));
 }
 
-/** A lesson's script uses the copy of `src/lessons` in the lab's script. */
-const lessonParts = /\/src\/lessons\/index\.ts$/;
+/** A lesson's script uses the copies of these modules in the lab's script, which provides them as global variables. */
+const lessonParts = /\/src\/lessons\/(index|checks\/library)\.ts$/;
+const globalOf = (path: string): string => (path.endsWith('library.ts') ? 'swarmboxChecks' : 'swarmboxLessons');
 
 export async function buildScripts(): Promise<BuiltFiles> {
   const files = new Map<string, string | Uint8Array>();
@@ -69,13 +71,9 @@ export async function buildScripts(): Promise<BuiltFiles> {
   // The code is wrapped in a function, because a function's source can be read: a sandboxed frame makes a worker of it
   // (frame/worker.ts).
   files.set('emulator.js', `self.swarmboxEmulator=function(){${await script(`${root}src/lab/worker.ts`)}}`);
-  for (const lesson of globSync(`${root}content/*/lab.ts`))
-    files.set(
-      `lessons/${basename(dirname(lesson))}.js`,
-      await script(lesson, { name: 'swarmboxLesson', exports: 'default', globals: () => 'swarmboxLessons' }, [
-        lessonParts,
-      ]),
-    );
+  const asLesson = { name: 'swarmboxLesson', exports: 'default', globals: globalOf } as const;
+  for (const id of contentFolder.outline().lessons)
+    files.set(`lessons/${id}.js`, await script(moduleName('lesson', id), asLesson, [lessonParts]));
   for (const name of ['frame', 'lab', 'fonts'])
     for (const [file, content] of await styles(name)) files.set(file, content);
   return files;

@@ -1,3 +1,4 @@
+import * as checks from '../../lessons/checks/library.ts';
 import { readExercise, type Exercise } from '../../lessons/exercise/index.ts';
 import * as parts from '../../lessons/index.ts';
 import { SharingError } from '../../sharing/index.ts';
@@ -8,8 +9,8 @@ import { run } from './run.tsx';
 
 /* The entry of a running lab's script. */
 
-// A lesson's script reads the exports of `src/lessons` from this variable.
-Object.assign(self, { swarmboxLessons: parts });
+// A lesson's script reads the exports of `src/lessons` from these variables.
+Object.assign(self, { swarmboxLessons: parts, swarmboxChecks: checks });
 
 /** Replaces the poster of a frame with a running lab, or returns the reason why that is impossible. */
 export default async function start(options: LabOptions): Promise<RunningLab | Refusal> {

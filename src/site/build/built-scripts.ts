@@ -1,9 +1,8 @@
 import type { Plugin, Rolldown } from 'vite';
+import { modulePattern } from '../../course/plugin.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
   Object.values(bundle).filter((file) => file.type === 'chunk');
-
-const lessonModule = /\/content\/(?:(?:guide\/)?([\w-]+)\/lab|challenges\/([\w-]+))\.ts$/;
 
 /** The scripts that the bundler makes, by their paths within the site: `_astro/first.BM7baY_M.js`. */
 export class BuiltScripts {
@@ -24,8 +23,8 @@ export class BuiltScripts {
       generateBundle: (_, bundle) => {
         for (const { fileName, facadeModuleId, imports } of chunksOf(bundle)) {
           this.imports.set(fileName, imports);
-          const [, lesson, challenge] = lessonModule.exec(facadeModuleId ?? '') ?? [];
-          if (lesson ?? challenge) this.lessons.set((lesson ?? challenge)!, fileName);
+          const [, , lesson] = modulePattern.exec(facadeModuleId ?? '') ?? [];
+          if (lesson !== undefined) this.lessons.set(lesson, fileName);
         }
       },
     };

@@ -1,22 +1,14 @@
-import { lessons as course } from '../../../content/lessons.ts';
+import { course } from '../../course/built-in.ts';
+import type { LessonDocument } from '../../lessons/document.ts';
 import type { Lesson } from '../../lessons/schema.ts';
+import type { Locale } from '../words/index.ts';
 
 /* All lessons, for the build of the site. In the browser, a page loads only its own. */
 
-const modules = import.meta.glob<{ default: Lesson }>('../../../content/*/lab.ts', { eager: true });
+export const { lessons, guides, parts } = course;
 
-const order = Object.keys(course);
-/** A new lesson that the list lacks comes last. */
-const orderOf = ({ id, number }: Lesson): number => (order.includes(id) ? order.indexOf(id) : order.length + number);
-
-/** Every lesson that exists, in the order of the course. */
-export const lessons: readonly Lesson[] = Object.values(modules)
-  .map((module) => module.default)
-  .sort((a, b) => orderOf(a) - orderOf(b));
-
-const guides = Object.values(
-  import.meta.glob<{ default: Lesson }>('../../../content/guide/*/lab.ts', { eager: true }),
-).map((module) => module.default);
+/** The text of a lesson or guide in each language. */
+export const documentsOf = ({ id }: Lesson): Readonly<Record<Locale, LessonDocument>> => course.documents.get(id)!;
 
 /**
  * A lesson or a guide.

@@ -1,6 +1,5 @@
 import { createLab, headerOf, runCommand, type LabHeader, type View } from '../../lab/index.ts';
 import { headerFor, starts } from '../../lessons/starts.ts';
-import { lessonNamed } from './lessons.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 
 /** The lab that a page names in its front matter. */
@@ -17,17 +16,13 @@ export interface PageLab {
 const frontService = 'docker service create --name web --replicas 6 -p 80:80 nginx:1.25';
 
 /**
- * The lab by that name: `home` and `own` are three hosts that form a swarm, any other is a lesson's. `own` is what the page
- * proposes; it starts when the visitor has chosen one.
- * @throws Error where no lesson has that name
+ * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` is only a
+ * proposal, and starts when the visitor has chosen a lab.
  */
-export function pageLab(name: string | undefined): PageLab | undefined {
+export function pageLab(name: 'home' | 'own' | undefined): PageLab | undefined {
   if (name === undefined) return undefined;
-  if (name === 'home' || name === 'own') {
-    const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
-    return name === 'home' ? { ...lab, starts: true, setup: frontService } : { ...lab, starts: false };
-  }
-  return lessonLab(lessonNamed(name));
+  const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
+  return name === 'home' ? { ...lab, starts: true, setup: frontService } : { ...lab, starts: false };
 }
 
 /** The lab of a lesson's page. */

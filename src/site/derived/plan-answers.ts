@@ -1,7 +1,6 @@
 import type { Question } from '../../lessons/question.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../words/index.ts';
-import { whys } from '../words/look-back.ts';
 
 /** A question with its answer, in one language. */
 export interface Answered {
@@ -18,9 +17,8 @@ export function answered({ question, answer, options, reason }: Question, locale
 }
 
 /** The question that looks back at a whole lesson; undefined where it has none. */
-export function lookBackAt(lesson: Lesson, locale: Locale): Answered | undefined {
-  const why = whys[lesson.id];
-  return why && { asks: why.asks[locale], answer: why.answer[locale] };
+export function lookBackAt({ review }: Lesson, locale: Locale): Answered | undefined {
+  return review && { asks: review.question[locale], answer: review.answer[locale] };
 }
 
 /** What a learner should still know some days after a lesson: the first question of each step, then the look back. */

@@ -1,5 +1,5 @@
-import type { Usage } from '../words/commands.ts';
-import { commandsOf, isUse, linesIn, nameOf, type LessonText } from './taught-commands.ts';
+import { commandsOfStep, type LessonDocument } from '../../lessons/document.ts';
+import { commandsOf, isUse, nameOf, type Usage } from './taught-commands.ts';
 
 /* Chooses the commands that a lesson does not print, so that learners recall them. */
 
@@ -11,12 +11,8 @@ export interface StepCommands {
 }
 
 /** The commands of each step of a lesson's text. */
-export const stepsOf = ({ id, text }: LessonText): StepCommands[] =>
-  [...text.matchAll(/<Step id="([^"]+)">(.*?)<\/Step>/gs)].map(([, step = '', inside = '']) => ({
-    lesson: id,
-    step,
-    lines: linesIn(inside),
-  }));
+export const stepsOf = (lesson: string, { steps }: Pick<LessonDocument, 'steps'>): StepCommands[] =>
+  steps.map((step) => ({ lesson, step: step.id, lines: commandsOfStep(step).map(({ line }) => line) }));
 
 /** The number of steps that print a command before later ones ask for it. */
 const printed = 2;

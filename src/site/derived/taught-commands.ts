@@ -1,15 +1,14 @@
-import { usages, type Usage } from '../words/commands.ts';
+import { commandsOfStep, type LessonDocument } from '../../lessons/document.ts';
+import type { Language, Text } from '../../lessons/text.ts';
 
-/* Finds out which commands each lesson teaches, from the commands in its text. */
+/* Matches the commands in a lesson's text with the usages that describe them. */
 
-/** The text of a lesson, as MDX. */
-export interface LessonText {
-  readonly id: string;
-  readonly text: string;
+/** A way to use a command, with placeholders in capitals, and what it does. */
+export interface Usage {
+  readonly usage: string;
+  readonly means: Text;
 }
 
-/** The value of `line` in a `<Run>`, which may have other attributes before it. */
-const run = /<Run\b(?:"[^"]*"|'[^']*'|[^>"'])*?\bline=(?:"([^"]*)"|'([^']*)')/g;
 /** `$(…)` without another one inside. */
 const substitution = /\$\(([^()]*)\)/;
 
@@ -39,12 +38,9 @@ export function commandsOf(line: string): string[][] {
     .map(contextLast);
 }
 
-/** The command lines in a lesson's text. */
-export const linesIn = (text: string): string[] =>
-  [...text.matchAll(run)].map(([, double, single]) => double ?? single ?? '');
-
 /** The commands that a lesson's text runs. */
-export const commandsIn = (text: string): string[][] => linesIn(text).flatMap(commandsOf);
+export const commandsIn = ({ steps }: Pick<LessonDocument, 'steps'>): string[][] =>
+  steps.flatMap(commandsOfStep).flatMap(({ line }) => commandsOf(line));
 
 const isPlaceholder = (word: string): boolean => /[A-Z]/.test(word);
 
@@ -66,24 +62,16 @@ export function nameOf(words: readonly string[]): readonly string[] {
   return end < 0 ? words : words.slice(0, end);
 }
 
-/** The usages that a lesson's text runs. */
-export function usedIn(text: string): Usage[] {
+/** Those of the usages that a lesson's text runs. */
+export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usage[]): Usage[] {
   const commands = commandsIn(text);
   return usages.filter((each) => commands.some((one) => isUse(one, each)));
 }
 
-/**
- * The usages that each lesson teaches: those that no earlier lesson runs.
- *
- * @param lessons in the order of the course
- */
-export function learntIn(lessons: readonly LessonText[]): Map<string, Usage[]> {
-  const known = new Set<Usage>();
-  return new Map(
-    lessons.map(({ id, text }) => {
-      const fresh = usedIn(text).filter((each) => !known.has(each));
-      for (const each of fresh) known.add(each);
-      return [id, fresh];
-    }),
-  );
+/** The usages that a lesson's `<Usage>` tags describe. One without a Korean meaning has the English one. */
+export function usagesOf({ ko, en }: Readonly<Record<Language, Pick<LessonDocument, 'usages'>>>): Usage[] {
+  return en.usages.map(({ command, meaning }) => ({
+    usage: command,
+    means: { en: meaning, ko: ko.usages.find((each) => each.command === command)?.meaning ?? meaning },
+  }));
 }

@@ -1,4 +1,4 @@
-import type { LessonText } from './taught-commands.ts';
+import { allNodes, type LessonDocument } from '../../lessons/document.ts';
 
 /** A step of a lesson. */
 export interface Place {
@@ -9,13 +9,13 @@ export interface Place {
 /**
  * The steps that introduce the glossary's terms, by term: the first ones whose text marks them with `<Term>`.
  *
- * @param lessons in the order of the course
+ * @param lessons their IDs and texts, in the order of the course
  */
-export function taughtIn(lessons: readonly LessonText[]): Map<string, Place> {
+export function taughtIn(lessons: Iterable<readonly [string, Pick<LessonDocument, 'steps'>]>): Map<string, Place> {
   const places = new Map<string, Place>();
-  for (const { id: lesson, text } of lessons)
-    for (const [, step = '', inside = ''] of text.matchAll(/<Step id="([^"]+)">(.*?)<\/Step>/gs))
-      for (const [, term = ''] of inside.matchAll(/<Term id="([^"]+)">/g))
-        if (!places.has(term)) places.set(term, { lesson, step });
+  for (const [lesson, { steps }] of lessons)
+    for (const { id: step, body, afterwards } of steps)
+      for (const node of allNodes([...body, ...afterwards]))
+        if (node.type === 'term' && !places.has(node.id)) places.set(node.id, { lesson, step });
   return places;
 }

@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import firstSwarm from '../../../content/first-swarm/lab.ts';
 import { asCommand, createTracker, fillLine, starts } from '../../../src/lessons/index.ts';
 import { advanceTo, createLab, runCommand } from '../../../src/lab/index.ts';
 import { twinLine, twinOf } from '../../../src/twin/index.ts';
 import { lacking } from '../../../scripts/lacking.ts';
 import { realClient, ServedLab, type CommandResult } from './served.ts';
+import { readLesson } from '../../content.ts';
+
+const firstSwarm = await readLesson('first-swarm');
 
 /*
  * Runs the same lines with the real client over a socket, if this machine has one, and otherwise with our own: the

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
-import jobs from '../../../content/jobs/lab.ts';
-import modes from '../../../content/service-modes/lab.ts';
 import { checkScript } from '../../../src/classroom/check-script.ts';
 import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
 import { asCommand } from '../../../src/lessons/actions.ts';
 import type { Lesson, Step } from '../../../src/lessons/schema.ts';
 import { startOf } from '../../../src/lessons/starts.ts';
 import { openPort } from './open-port.ts';
+import { readLesson } from '../../content.ts';
+
+const jobs = await readLesson('jobs');
+const modes = await readLesson('service-modes');
 
 const terminal = 'tab:swarm-manager';
 

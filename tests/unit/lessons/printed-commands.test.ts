@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import firstSwarm from '../../../content/first-swarm/lab.ts';
 import { printedCommands } from '../../../src/lessons/printed-commands.ts';
+import { readLesson } from '../../content.ts';
+
+const firstSwarm = await readLesson('first-swarm');
 
 test('printed commands name other hosts, and have no placeholders', () => {
   const all = firstSwarm.steps.map((step) => printedCommands(firstSwarm, step)).join('\n');

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessons } from '../../../content/lessons.ts';
+import { lessons } from '../../../src/course/loaders.ts';
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
 import { cureOf, rehearse, scriptOf, type Rehearsal } from '../../../src/rehearsal/index.ts';
 import { stackOf } from './stacks.ts';

@@ -1,11 +1,6 @@
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { lessons } from '../../../content/lessons.ts';
-
-test('the list of lessons names every folder with one', () => {
-  const folders = globSync('content/*/lab.ts').map((file) => file.split('/')[1]);
-  expect(Object.keys(lessons).sort()).toEqual(folders.sort());
-});
+import { course } from '../../../src/course/built-in.ts';
 
 /** In the order of their numbers in hand-in codes, beginning with 1: learners have such codes. A new lesson follows. */
 const numbered =
@@ -13,10 +8,18 @@ const numbered =
   'health-checks secrets configs volumes ingress overlay-networks service-discovery nodes placement stacks jobs quorum ' +
   'operations voting-app stack-data network-faults delivery front-door upgrades watching';
 
-test('a hand-in code goes on naming its lesson, wherever that is in the course', async () => {
-  const all = await Promise.all(Object.values(lessons).map(async (load) => (await load()).default));
-  const byNumber = all.toSorted((a, b) => a.number - b.number);
-  const places = numbered.split(' ');
-  expect(byNumber.map(({ id }) => id)).toEqual(places.filter((id) => id in lessons));
-  expect(byNumber.map(({ number }) => number)).toEqual(byNumber.map(({ id }) => places.indexOf(id) + 1));
+test('a hand-in code goes on naming its lesson, wherever that is in the course', () => {
+  const byNumber = course.lessons.toSorted((a, b) => a.number - b.number);
+  const released = numbered.split(' ').map((id, i) => ({ id, number: i + 1 }));
+  expect(byNumber.slice(0, released.length)).toMatchObject(released);
+  expect(new Set(byNumber.map(({ number }) => number)).size).toBe(byNumber.length);
+});
+
+test('course.yaml gives every lesson its place', () => {
+  expect(course.parts.map(({ title }) => title.en)).not.toContain('New lessons');
+});
+
+test('no lesson has text for learners in TypeScript', () => {
+  const files = globSync('content/**/lab.ts').filter((file) => /[가-힣]|\ben:/.test(readFileSync(file, 'utf8')));
+  expect(files).toEqual([]);
 });

@@ -1,5 +1,4 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import jobs from '../../../content/jobs/lab.ts';
 import { readHandIn, writeHandIn } from '../../../src/classroom/hand-in-file.ts';
 import { advanceTo, createLab, headerOf, type FromLab, type LabPort } from '../../../src/lab/index.ts';
 import { asCommand } from '../../../src/lessons/actions.ts';
@@ -9,6 +8,9 @@ import { csvOf, HandIns, resultOf, sameWorkAs, stepStatesOf } from '../../../src
 import { classWords } from '../../../src/site/words/class.ts';
 import { openPort } from '../classroom/open-port.ts';
 import { memoryStorage } from './memory-storage.ts';
+import { readLesson } from '../../content.ts';
+
+const jobs = await readLesson('jobs');
 
 const w = classWords.en;
 const steps = jobs.steps.map(({ id }) => id);

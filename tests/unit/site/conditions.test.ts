@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { condition, conditions } from '../../../src/site/words/conditions/index.ts';
-import type { Lesson } from '../../../src/lessons/index.ts';
+import { course } from '../../../src/course/built-in.ts';
 
 test.each([
   ['conv(myweb,2)', '`myweb`의 태스크 2개가 실행 중', '2 tasks of `myweb` are running'],
@@ -40,15 +40,13 @@ test('the name of an unknown check is shown as it is', () => {
   expect(condition({ name: 'brandnew(x)' }, 'ko')).toBe('`brandnew(x)`');
 });
 
-const lessons = import.meta.glob<{ default: Lesson }>('../../../content/*/lab.ts', { eager: true });
-
-test.each(Object.entries(lessons))('every check of a lesson has words: %s', (_, { default: lesson }) => {
+test.each(course.lessons)('every check of a lesson has words: $id', (lesson) => {
   for (const check of lesson.steps.flatMap((step) => step.checks))
     for (const locale of ['ko', 'en'] as const)
       expect(condition(check, locale), check.name).not.toMatch(/`\w+\(|^1 \w+s |\b\w+\.[a-z]+[A-Z]/);
 });
 
-test.each(Object.entries(lessons))('no two conditions of a step read the same: %s', (_, { default: lesson }) => {
+test.each(course.lessons)('no two conditions of a step read the same: $id', (lesson) => {
   for (const { id, checks } of lesson.steps)
     for (const locale of ['ko', 'en'] as const)
       expect(new Set(conditions(checks, locale)).size, `${id}: ${conditions(checks, locale).join(', ')}`).toBe(

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import nodes from '../../../content/nodes/lab.ts';
 import { oembed } from '../../../src/site/build/oembed.ts';
+import { readLesson } from '../../content.ts';
+
+const nodes = await readLesson('nodes');
 
 test('WordPress finds a quotation before the frame, which fits every column', () => {
   const { html } = oembed(nodes, 'en', new URL('https://learn.example/swarm/'));

@@ -1,6 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
 import { plans } from '../../../content/plans/plans.ts';
-import { sayings } from '../../../content/plans/say.ts';
 import type { Part, Plan } from '../../../src/lessons/plan.ts';
 import { challenges } from '../../../src/site/build/challenges.ts';
 import { lessons } from '../../../src/site/build/lessons.ts';
@@ -63,8 +62,8 @@ test('a plan that names a step which is gone has no schedule', () => {
   expect(() => scheduleOf(planOf({ lesson: lessons[0]!.id, steps: ['gone'], who: 'shown' }), course)).toThrow('gone');
 });
 
-test('every lesson has something to say, and nothing else has', () => {
-  expect(Object.keys(sayings).sort()).toEqual(lessons.map(({ id }) => id).sort());
+test('every lesson has notes for teachers', () => {
+  expect(lessons.filter(({ teacherNotes }) => !teacherNotes).map(({ id }) => id)).toEqual([]);
 });
 
 test('clock times go on after midnight', () => {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { changesFirst, recalled, recallKey, stepsOf, usageOf, valuesOf } from '../../../src/site/derived/recall.ts';
-import { lessons } from '../../../content/lessons.ts';
-import { usages } from '../../../src/site/words/commands.ts';
-import { whys } from '../../../src/site/words/look-back.ts';
+import { usages } from '../../../src/site/build/command-cards.ts';
+import { stepDocument } from './step-document.ts';
 
 const meaning = (line: string): string | undefined => usageOf(line, usages)?.means.en;
 
@@ -28,10 +27,6 @@ test('a look back begins with commands that change something', () => {
   expect(changesFirst([list!, scale!, image!])).toEqual([scale, image, list]);
 });
 
-test('the questions of look backs belong to lessons', () => {
-  expect(Object.keys(whys).filter((id) => !(id in lessons))).toEqual([]);
-});
-
 test('values are what the line adds to its usage', () => {
   const values = (line: string): string[] => valuesOf(line, usageOf(line, usages)!);
   expect(values('docker service scale web=4')).toEqual(['web=4']);
@@ -40,12 +35,15 @@ test('values are what the line adds to its usage', () => {
 });
 
 test('the third step that uses a command asks for it', () => {
-  const step = (id: string, ...lines: string[]): string =>
-    `<Step id="${id}">\n${lines.map((line) => `<Run line="${line}" />`).join('\n')}\n</Step>\n`;
+  const step = (id: string, ...lines: string[]) =>
+    stepDocument(
+      id,
+      lines.map((line) => ({ type: 'command', line })),
+    );
   const list = 'docker service ls';
   const steps = [
-    ...stepsOf({ id: 'one', text: step('a', list, list) + step('b', 'docker node ls') }),
-    ...stepsOf({ id: 'two', text: step('a', list) + step('b', list, 'docker node ls') }),
+    ...stepsOf('one', { steps: [step('a', list, list), step('b', 'docker node ls')] }),
+    ...stepsOf('two', { steps: [step('a', list), step('b', list, 'docker node ls')] }),
   ];
   expect([...recalled(steps, usages).keys()]).toEqual([recallKey({ lesson: 'two', step: 'b' }, list)]);
 });

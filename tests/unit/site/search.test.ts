@@ -2,9 +2,6 @@ import { expect, test } from 'vitest';
 import { entriesOf } from '../../../src/site/build/searchable.ts';
 import { nearest, wordsOf } from '../../../src/site/derived/query.ts';
 import { createSearch, type SearchEntry } from '../../../src/site/derived/search.ts';
-import { otherWords } from '../../../src/site/words/search.ts';
-
-const texts = import.meta.glob<string>('../../../content/*/*.mdx', { eager: true, query: '?raw', import: 'default' });
 
 test.each([
   ['서비스를', ['서비스']],
@@ -75,15 +72,4 @@ test('the entries of a lesson are its steps, with a space between separate texts
   expect(entriesOf('en/teach/index.html', '<main><h1>Teach</h1><script>1<2</script><p>A &amp; B</p></main>')).toEqual([
     { url: 'en/teach/', of: 'Teach', title: '', text: 'A & B', aside: true },
   ]);
-});
-
-test('every other word leads to a step that exists and shows what it says', () => {
-  for (const [at, shows] of otherWords) {
-    const [lesson, step] = at.split('/');
-    for (const language of ['ko', 'en']) {
-      const text = texts[`../../../content/${lesson}/${language}.mdx`] ?? '';
-      const [, inside] = new RegExp(`<Step id="${step}">(.*?)</Step>`, 's').exec(text) ?? [];
-      expect(inside, `${at} ${language}`).toContain(shows);
-    }
-  }
 });

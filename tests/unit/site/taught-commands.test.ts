@@ -1,14 +1,10 @@
 import { expect, test } from 'vitest';
-import { commandsIn, commandsOf, learntIn, nameOf } from '../../../src/site/derived/taught-commands.ts';
-import { usages } from '../../../src/site/words/commands.ts';
-import type { Lesson } from '../../../src/lessons/index.ts';
+import { commandCards, usages } from '../../../src/site/build/command-cards.ts';
+import { documentsOf, lessons as course } from '../../../src/site/build/lessons.ts';
+import { commandsIn, commandsOf, nameOf, usedIn } from '../../../src/site/derived/taught-commands.ts';
+import { stepDocument } from './step-document.ts';
 
-const texts = import.meta.glob<string>('../../../content/*/en.mdx', { eager: true, query: '?raw', import: 'default' });
-const modules = import.meta.glob<{ default: Lesson }>('../../../content/*/lab.ts', { eager: true });
-const lessons = Object.values(modules)
-  .map((module) => module.default)
-  .sort((a, b) => a.number - b.number)
-  .map(({ id }) => ({ id, text: texts[`../../../content/${id}/en.mdx`]! }));
+const lessons = course.map((lesson) => ({ id: lesson.id, text: documentsOf(lesson).en }));
 
 test('a line is read as the shell does: lists, pipes, quotes and commands within commands', () => {
   expect(commandsOf(`docker rm -f $(docker ps -q -f name=web); echo 'a; b' | docker secret create x -`)).toEqual([
@@ -25,27 +21,21 @@ test('variables and the context of a command are no part of its name', () => {
   ]);
 });
 
-test('a usage is learnt in the first lesson that runs it', () => {
-  const text = (line: string): string => `<Step id="a">\n<Run host="@web" line="${line}" />\n</Step>`;
-  const learnt = learntIn([
-    { id: 'one', text: text('docker service create --mode global nginx') },
-    {
-      id: 'two',
-      text: text('docker service create --mode replicated-job nginx; docker service create --mode global x'),
-    },
-  ]);
-  const shown = [...learnt].map(([id, all]) => [id, all.map(({ usage }) => usage)]);
-  expect(shown).toEqual([
-    ['one', ['docker service create --mode global IMAGE']],
-    ['two', ['docker service create --mode replicated-job IMAGE']],
+test('a text uses a usage if one of its commands has its flags and values', () => {
+  const line = 'docker service create --mode replicated-job nginx; docker service create --mode global x';
+  const used = usedIn({ steps: [stepDocument('a', [{ type: 'command', line }])] }, usages);
+  expect(used.map(({ usage }) => usage)).toEqual([
+    'docker service create --mode global IMAGE',
+    'docker service create --mode replicated-job IMAGE',
   ]);
 });
 
-test('every lesson teaches commands, and every usage is taught', () => {
-  const learnt = learntIn(lessons);
-  for (const [id, all] of learnt) expect(all, id).not.toHaveLength(0);
-  const taught = [...learnt.values()].flat();
-  expect(usages.filter((each) => !taught.includes(each)).map(({ usage }) => usage)).toEqual([]);
+test('every lesson teaches commands, and describes those that it is the first to run', () => {
+  for (const [i, { id, text }] of lessons.entries()) {
+    const earlier = lessons.slice(0, i).flatMap((each) => commandCards.get(each.id)!);
+    expect(commandCards.get(id), id).not.toHaveLength(0);
+    expect(commandCards.get(id), id).toEqual(usedIn(text, usages).filter((each) => !earlier.includes(each)));
+  }
 });
 
 test('every docker command and long flag that the lessons run is explained', () => {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
-import type { Usage } from '../../words/commands.ts';
+import type { Usage } from '../../derived/taught-commands.ts';
 import { CommandWords } from '../CommandWords.tsx';
 import { richText } from '../RichText.tsx';
 

@@ -1,4 +1,5 @@
 import { effect } from '@preact/signals';
+import { challenges, guides, lessons } from '../../../course/loaders.ts';
 import type { Challenge } from '../../../lessons/challenge.ts';
 import type { Lesson } from '../../../lessons/schema.ts';
 import { readFragment } from '../../state/class/link.ts';
@@ -10,13 +11,6 @@ import { startStepBars } from '../lesson/step-bars.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
 import { showScreen } from './terminal/screens.ts';
-
-const content = '../../../../content';
-const lessons = import.meta.glob<{ default: Lesson }>([
-  '../../../../content/*/lab.ts',
-  '../../../../content/guide/*/lab.ts',
-]);
-const challenges = import.meta.glob<{ default: Challenge }>('../../../../content/challenges/*.ts');
 
 /** The entry of a lesson, a challenge and the home page: opens the lab and shows its first terminal. */
 export async function boot(): Promise<void> {
@@ -46,10 +40,10 @@ export async function boot(): Promise<void> {
 }
 
 async function loadLesson(name: string): Promise<{ content: Lesson; challenge?: Challenge }> {
-  const lesson = lessons[`${content}/${name}/lab.ts`] ?? lessons[`${content}/guide/${name}/lab.ts`];
+  const lesson = lessons[name] ?? guides[name];
   if (lesson) return { content: (await lesson()).default };
   const [{ default: challenge }, { asLesson }] = await Promise.all([
-    challenges[`${content}/challenges/${name}.ts`]!(),
+    challenges[name]!(),
     import('../../../lessons/challenge.ts'),
   ]);
   return { content: asLesson(challenge), challenge };

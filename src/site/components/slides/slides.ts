@@ -1,6 +1,5 @@
 import '../../styles/slides.css';
 import { effect } from '@preact/signals';
-import { sayings } from '../../../../content/plans/say.ts';
 import { printedCommands } from '../../../lessons/printed-commands.ts';
 import { answered, lookBackAt } from '../../derived/plan-answers.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
@@ -46,7 +45,7 @@ function newsNow(runner: LessonRunner, locale: Locale): SlideNews | undefined {
   const step = own.steps[at];
   if (!step) return undefined;
   const after = own.steps[at + 1];
-  const say = at === 0 ? sayings[own.id]?.[locale] : undefined;
+  const say = at === 0 ? own.teacherNotes?.[locale] : undefined;
   const lookBack = after ? undefined : lookBackAt(own, locale);
   return {
     lesson: own.title[locale],

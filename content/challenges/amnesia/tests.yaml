@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - run: curl -s localhost
+    stdout: Welcome to nginx!
+
+healthy:
+  - run: curl -s localhost
+    stdout: see you next spring
+
+nearMisses:
+  - actions:
+      - docker service update --constraint-add node.hostname==swarm-worker1 guestbook
+    unmet: guestbook-shows-old
+    message:
+      en: The old entries are still missing.
+      ko: 이전 글이 아직 보이지 않아요.
+  - actions:
+      - docker node update --availability drain swarm-worker1; sleep 10
+      - docker node update --availability active swarm-worker1
+    unmet: entries-survive-maintenance
+    message:
+      en: They could be gone again after the next maintenance or reboot.
+      ko: 다음에 노드를 점검하거나 재부팅하면 또 사라질 수 있어요.
+  # This works only until swarm-worker1 is needed and made active again.
+  - actions:
+      - docker node update --availability drain swarm-worker1
+    unmet: entries-survive-maintenance
+    message:
+      en: They could be gone again after the next maintenance or reboot.
+      ko: 다음에 노드를 점검하거나 재부팅하면 또 사라질 수 있어요.

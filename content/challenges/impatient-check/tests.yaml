@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - run: docker service ls --format '{{.Name}} {{.Replicas}}'
+    stdout: |
+      slow 0/3
+  - run: docker service logs slow
+
+nearMisses:
+  - actions:
+      - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' slow
+    unmet: { service: slow, running: 3 }
+    message:
+      en: 'Running tasks of slow: 0 of 3.'
+      ko: 'slow: 3개 중 0개가 실행 중이에요.'
+  - actions:
+      - docker service update -d --health-start-period 15s slow
+    unmet: { service: slow, running: 3 }
+  - actions:
+      - docker service update --no-healthcheck slow
+    unmet: { service: slow, health-check: true }
+    message:
+      en: No health check has had an answer from slow yet.
+      ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.

@@ -1,0 +1,35 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - run: docker service scale web=4
+    stderr: The swarm does not have a leader.
+    exit: 1
+  - run: curl -s swarm-worker1
+    stdout: web 1.0
+
+healthy:
+  - run: docker service update -d --label-add release=2 web
+    stdout: |
+      web
+
+nearMisses:
+  - actions:
+      - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
+      - sleep 30
+    unmet: { swarm: { ready: all } }
+    message:
+      en: 'Nodes that are not Ready: 1.'
+      ko: Ready가 아닌 노드가 1대예요.
+  - actions:
+      - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
+      - sleep 30; docker node rm --force swarm-manager2
+      - docker node promote swarm-worker1
+    unmet: { swarm: { managers: odd } }
+    message:
+      en: 'Managers that answer: 2 of 2.'
+      ko: 전체 매니저 2대 중 2대가 응답해요.
+  - actions:
+      - docker swarm leave --force; docker swarm init --advertise-addr 192.168.99.101
+    unmet: { service: web, min-replicas: 3 }
+    message:
+      en: Service web does not exist.
+      ko: 서비스 web이 없어요.

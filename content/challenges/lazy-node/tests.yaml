@@ -1,0 +1,22 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - host: swarm-worker1
+    run: docker ps -q | wc -l
+    stdout: |
+      0
+
+nearMisses:
+  - actions:
+      - docker node update --availability active swarm-worker1
+    unmet: { tasks: web, per-ready-node: 1 }
+    message:
+      en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+      ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+  - actions:
+      - docker node update --availability active swarm-worker1
+      - docker service scale web=0
+      - docker service scale web=6
+    unmet: web-below-five
+    message:
+      en: 'This should not have happened: web below five tasks. Undo and try again.'
+      ko: '피해야 할 일이 생겼어요: web이 5개 아래로 줄어드는 것. 실행 취소를 누르고 다시 해 보세요.'

@@ -1,0 +1,37 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - run: for i in 1 2 3; do curl -s -m 2 -o /dev/null swarm-worker1:8080 || echo hangs; done
+    stdout: |
+      hangs
+  - run: for i in 1 2 3; do curl -s -m 2 -o /dev/null swarm-manager:8080 || echo hangs; done
+  - run: docker node ls --format '{{.Status}}'
+    stdout: |
+      Ready
+      Ready
+      Ready
+
+healthy:
+  - run: for host in swarm-manager swarm-worker1 swarm-worker2; do for i in $(seq 12); do curl -s -m 2 $host:8080; done; done | wc -l
+    stdout: |
+      36
+
+nearMisses:
+  # Requests are answered, but the cut link would affect the next service.
+  - actions:
+      - docker service update --constraint-add node.role==manager web
+    unmet: { tasks: web, per-ready-node: 1 }
+    message:
+      en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
+      ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0이에요.
+  - actions:
+      - docker service update --force web
+    unmet: { service: web, reachable-on: 8080 }
+    message:
+      en: Some requests to port 8080 get no answer.
+      ko: 8080번 포트로 보낸 요청 가운데 응답받지 못하는 것이 있어요.
+  - actions:
+      - docker service scale web=1
+    unmet: { service: web, min-replicas: 3 }
+    message:
+      en: The number of tasks of web is set to 1; it should be 3 or more.
+      ko: web의 태스크 수가 1개로 설정돼 있어요. 3개 이상이어야 해요.

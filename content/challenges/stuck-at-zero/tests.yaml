@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../../public/schemas/challenge-tests.json
+symptoms:
+  - run: docker service ls --format '{{.Name}} {{.Replicas}}'
+    stdout: |
+      api 0/3
+
+nearMisses:
+  - actions:
+      - docker service update --constraint-rm node.rule==worker api
+    unmet: { tasks: api, node: swarm-manager, running: 0 }
+  - actions:
+      - docker service scale -d api=0
+    unmet: { service: api, running: 3 }
+    message:
+      en: The number of tasks of api is set to 0; it should be 3.
+      ko: api의 태스크 수가 0개로 설정돼 있어요. 3개여야 해요.

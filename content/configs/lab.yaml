@@ -1,0 +1,69 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 11
+minutes: 11
+highlights: [config create, --config]
+
+setup:
+  - file: /root/config.yml
+    from: config.yml
+
+steps:
+  make:
+    checks:
+      - { config: registry-config, contains: 'level: debug' }
+      - { config: registry-config, contains: 'storage:' }
+    solution:
+      - file: /root/config.yml
+        from: make/config.yml
+      - docker config create registry-config config.yml
+
+  decode:
+    checks:
+      - question: addr
+    outputs:
+      pretty:
+        run: docker config inspect --pretty registry-config
+        keep: Data:|level|addr
+        mark: addr
+
+  use:
+    checks:
+      - { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
+      - { service: yml_registry, running: 1 }
+    outputs:
+      read:
+        host: '@yml_registry'
+        run: docker exec $(docker ps -q -f name=yml_registry) cat /etc/docker/registry/config.yml
+        mark: level
+
+  replace:
+    setup:
+      # Learners may have deleted the file, since the swarm has its content. They need it again for this edit.
+      - test -e config.yml || docker config inspect -f "{{json .Spec.Data}}" registry-config | tr -d \" | base64 -d > config.yml
+    checks:
+      - { service: yml_registry, config: registry-config-v2, target: /etc/docker/registry/config.yml }
+      - { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'level: warn' }
+      - { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'storage:' }
+      - { service: yml_registry, running: 1 }
+    solution:
+      - file: /root/config.yml
+        from: replace/config.yml
+      - docker config create registry-config-v2 config.yml
+      - docker service update --config-rm registry-config --config-add source=registry-config-v2,target=/etc/docker/registry/config.yml yml_registry
+
+  everywhere:
+    checks:
+      - { service: site, config: page, target: /usr/share/nginx/html/index.html }
+      - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
+      - { service: site, running: all }
+      - { requests: site, answered-by: 3 }
+
+  on-your-own:
+    own: true
+    checks:
+      - { file: /usr/share/nginx/html/index.html, service: site, contains: bye }
+      - { service: site, running: all }
+      - { tasks: site, per-active-node: 1 }
+    solution:
+      - echo bye | docker config create page-v2 -
+      - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site

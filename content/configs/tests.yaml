@@ -1,0 +1,175 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+make:
+  alternatives:
+    - - sed -i 's/info/debug/' config.yml
+      - docker config create registry-config config.yml; rm config.yml
+    - - sed s/info/debug/ config.yml | docker config create registry-config -
+  nearMisses:
+    - actions:
+        - 'echo "level: debug" | docker config create registry-config -'
+      unmet: { config: registry-config, contains: 'storage:' }
+    - actions:
+        - docker config create registry-config config.yml
+      unmet: { config: registry-config, contains: 'level: debug' }
+      message:
+        en: 'Config registry-config does not contain "level: debug".'
+        ko: '컨피그 registry-config의 내용에 level: debug가 없어요.'
+    - actions:
+        - sed -i s/info/debug/ config.yml
+        - docker secret create registry-config config.yml
+      unmet: { config: registry-config, contains: 'level: debug' }
+      message:
+        en: Config registry-config does not exist.
+        ko: 컨피그 registry-config가 없어요.
+  expects:
+    - run: "sed -i 's/level: .*/level: info/' config.yml; docker config inspect --pretty registry-config"
+      stdout: |2
+          level: debug
+
+decode:
+  expects:
+    - run: docker config inspect -f "{{json .Spec.Data}}" registry-config | tr -d \" | base64 -d
+      stdout: |
+        version: 0.1
+        log:
+          level: debug
+        storage:
+          filesystem:
+            rootdirectory: /var/lib/registry
+        http:
+          addr: :5000
+    - run: docker config inspect --pretty registry-config
+      stdout: |
+        version: 0.1
+        log:
+          level: debug
+        storage:
+          filesystem:
+            rootdirectory: /var/lib/registry
+        http:
+          addr: :5000
+    - run: echo aGVsbG93b3JsZAo= | base64 -d
+      stdout: |
+        helloworld
+
+use:
+  alternatives:
+    - - docker service create -d --name yml_registry --config src=registry-config,target=/etc/docker/registry/config.yml,mode=0400 registry:2
+    - - docker service create -d --name yml_registry -p 5000:5000 registry:2.6
+      - docker service update -d --config-add source=registry-config,target=/etc/docker/registry/config.yml yml_registry
+  nearMisses:
+    - actions:
+        - docker service create --name yml_registry -p 5000:5000 --config source=registry-config, target=/etc/docker/registry/config.yml registry:2.6
+      unmet: { service: yml_registry, running: 1 }
+      message:
+        en: Service yml_registry does not exist.
+        ko: 서비스 yml_registry가 없어요.
+      diagnosis: blank-after-comma
+    - actions:
+        - docker service create -d --name yml_registry --config registry-config registry:2.6
+      unmet: { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
+      message:
+        en: /etc/docker/registry/config.yml is not in yml_registry.
+        ko: yml_registry에서 /etc/docker/registry/config.yml을 찾을 수 없어요.
+  expects:
+    - at: start
+      run: docker service create --name yml_registry -p 5000:5000 --config source=registry-config, target=/etc/docker/registry/config.yml registry:2.6
+      stderr: invalid field '' must be a key=value pair
+      exit: 125
+    - host: '@yml_registry'
+      run: docker exec $(docker ps -q -f name=yml_registry) grep level /etc/docker/registry/config.yml
+      stdout: |
+        level: debug
+    - run: curl -s -o /dev/null -w "%{http_code}" swarm-worker2:5000/v2/
+      stdout: '200'
+    - run: docker run --rm --entrypoint cat registry:2.6 /etc/docker/registry/config.yml
+      stdout: |-
+        storage:
+          filesystem:
+
+replace:
+  alternatives:
+    - - "sed -i 's/level: .*/level: warn/' config.yml; docker config create registry-config-v2 config.yml"
+      - docker service rm yml_registry
+      - docker service create --name yml_registry -p 5000:5000 --config source=registry-config-v2,target=/etc/docker/registry/config.yml registry:2.6
+  nearMisses:
+    - actions:
+        - 'echo "level: warn" | docker config create registry-config-v2 -'
+        - docker service update -d --config-rm registry-config --config-add source=registry-config-v2,target=/etc/docker/registry/config.yml yml_registry
+      unmet: { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'storage:' }
+    - actions:
+        - file: /root/config.yml
+          from: replace/config.yml
+        - docker config create registry-config config.yml
+      unmet: { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'level: warn' }
+      message:
+        en: '/etc/docker/registry/config.yml in yml_registry does not contain "level: warn".'
+        ko: 'yml_registry의 /etc/docker/registry/config.yml에 level: warn이 없어요.'
+      diagnosis: data-is-fixed
+    - actions:
+        - file: /root/config.yml
+          from: replace/config.yml
+        - docker config create registry-config-v2 config.yml
+      unmet: { service: yml_registry, config: registry-config-v2, target: /etc/docker/registry/config.yml }
+      message:
+        en: /etc/docker/registry/config.yml in yml_registry is registry-config; it should be registry-config-v2.
+        ko: yml_registry의 /etc/docker/registry/config.yml에 registry-config가 마운트돼 있어요. registry-config-v2여야 해요.
+  expects:
+    - run: docker config create registry-config config.yml
+      stderr: config registry-config already exists
+      exit: 1
+    - host: '@yml_registry'
+      run: docker exec $(docker ps -q -f name=yml_registry) grep level /etc/docker/registry/config.yml
+      stdout: |
+        level: warn
+
+everywhere:
+  alternatives:
+    - - echo hello > index.html
+      - docker config create page index.html
+      - docker service create --name site -p 8080:80 --replicas 3 --config source=page,target=/usr/share/nginx/html/index.html nginx
+      - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+    - - echo "hello, all" | docker config create page -
+      - docker service create --name site -p 8080:80 -d --mode global --config source=page,target=/usr/share/nginx/html/index.html nginx
+      - until: { service: site, running: 3 }
+      - open: http://swarm-worker1:8080/
+      - open: http://swarm-worker1:8080/
+      - open: http://swarm-worker1:8080/
+  nearMisses:
+    - actions:
+        - echo hello | docker config create greeting -
+        - docker service create --name site -p 8080:80 --mode global --config source=greeting,target=/usr/share/nginx/html/index.html nginx
+        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+      unmet: { service: site, config: page, target: /usr/share/nginx/html/index.html }
+    - actions:
+        - docker service create --name site -p 8080:80 --mode global nginx
+        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+      unmet: { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
+      message:
+        en: /usr/share/nginx/html/index.html in site does not contain "hello".
+        ko: site의 /usr/share/nginx/html/index.html에 hello가 없어요.
+    - actions:
+        - echo hello | docker config create page -
+        - docker service create --name site -p 8080:80 --config source=page,target=/usr/share/nginx/html/index.html nginx
+        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+      unmet: { requests: site, answered-by: 3 }
+      message:
+        en: 'Tasks of site that have answered so far: 1.'
+        ko: 지금까지 응답한 site의 태스크가 1개예요.
+  expects:
+    - run: for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+      stdout: |
+        hello
+        hello
+        hello
+        hello
+        hello
+        hello
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service rm site
+        - echo bye | docker config create page-v2 -
+        - docker service create --name site --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
+      unmet: { tasks: site, per-active-node: 1 }

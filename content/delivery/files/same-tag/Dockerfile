@@ -1,0 +1,1 @@
+FROM demo/web:1.1

@@ -1,0 +1,1 @@
+FROM demo/web:2.0-crash

@@ -1,0 +1,98 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 25
+minutes: 15
+highlights: [docker push, --with-registry-auth]
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, builder]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+
+setup:
+  - mkdir registry
+  - openssl req -newkey rsa:4096 -nodes -x509 -days 365 -subj /CN=swarm-manager -addext subjectAltName=DNS:swarm-manager -keyout registry/key -out registry/crt
+  - docker run --rm --entrypoint htpasswd httpd:2.4 -Bbn ci s3cret > registry/users
+  - for h in swarm-manager swarm-worker1 swarm-worker2 builder; do ssh $h "mkdir -p /etc/docker/certs.d/swarm-manager:5000; cat > /etc/docker/certs.d/swarm-manager:5000/ca.crt" < registry/crt; done
+  # The lab's view shows only the first files of each volume, so the tags get a volume of their own.
+  - docker run -d --name registry --restart always -p 5000:5000 -v /root/registry:/etc/registry -v images:/var/lib/registry -v tags:/var/lib/registry/docker/registry/v2/repositories/shop/_manifests/tags -e REGISTRY_AUTH=htpasswd -e REGISTRY_AUTH_HTPASSWD_REALM=shop -e REGISTRY_AUTH_HTPASSWD_PATH=/etc/registry/users -e REGISTRY_HTTP_TLS_CERTIFICATE=/etc/registry/crt -e REGISTRY_HTTP_TLS_KEY=/etc/registry/key registry:2
+  - file: /root/Dockerfile
+    host: builder
+    from: Dockerfile
+  - file: /root/password
+    host: builder
+    from: password
+  - file: /root/shop.yml
+    host: builder
+    from: shop.yml
+
+steps:
+  push:
+    checks:
+      - { volume: tags, pushed: shop:7c1f }
+
+  who-pulls:
+    setup:
+      - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
+    checks:
+      - { service: trial, running: 3, image: swarm-manager:5000/shop:7c1f }
+    outputs:
+      rejected:
+        at: start
+        run: docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f >/dev/null 2>&1; sleep 1; docker service ps trial
+        mark: No such image
+        columns: [NAME, NODE, CURRENT STATE, ERROR]
+
+  remote:
+    checks:
+      - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
+
+  verdict:
+    setup:
+      # The step before can be solved without the context.
+      - host: builder
+        run: docker context inspect prod >/dev/null 2>&1 || docker context create prod --docker host=ssh://root@swarm-manager
+      - file: /root/Dockerfile
+        host: builder
+        from: verdict/Dockerfile
+      - host: builder
+        run: docker build -q -t swarm-manager:5000/shop:a90b . && docker push -q swarm-manager:5000/shop:a90b
+    checks:
+      - { tasks: shop_web, failed: 1 }
+      - { service: shop_web, update: rollback_completed }
+
+  same-tag:
+    setup:
+      - file: /root/Dockerfile
+        host: builder
+        from: same-tag/Dockerfile
+      - host: builder
+        run: docker build -q -t swarm-manager:5000/shop:7c1f . && docker push -q swarm-manager:5000/shop:7c1f
+    checks:
+      - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
+      - { requests: shop_web, response: web 1.1 }
+    solution:
+      - host: builder
+        run: docker --context prod service update -q --force shop_web
+      - host: builder
+        run: TAG=7c1f docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop
+      - host: builder
+        run: curl swarm-manager:8080
+
+  on-your-own:
+    own: true
+    setup:
+      - file: /root/Dockerfile
+        host: builder
+        from: on-your-own/Dockerfile
+      - file: /root/index.html
+        host: builder
+        from: index.html
+    checks:
+      - { service: shop_web, running: 3, image: swarm-manager:5000/shop:e52d }
+      - { requests: shop_web, response: SALE }
+    solution:
+      - host: builder
+        run: docker build -t swarm-manager:5000/shop:e52d .
+      - host: builder
+        run: docker push swarm-manager:5000/shop:e52d
+      - host: builder
+        run: TAG=e52d docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop
+      - host: builder
+        run: curl swarm-manager:8080

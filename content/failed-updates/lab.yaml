@@ -1,0 +1,103 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 8
+minutes: 15
+highlights: [service rollback]
+
+setup:
+  - docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0
+  - until: { service: web, running: 3 }
+
+steps:
+  paused:
+    checks:
+      - { service: web, update: paused }
+      - question: reached
+    outputs:
+      stopped:
+        run: docker service ps web
+        mark: 2\.0-crash
+        columns: [NAME, IMAGE, CURRENT STATE]
+
+  rollback:
+    checks:
+      - { service: web, image: demo/web:1.0, running: 3 }
+    solution:
+      - docker service rollback web
+    outputs:
+      back:
+        run: docker service ps -f desired-state=running web
+        mark: 1\.0
+        columns: [NAME, IMAGE, CURRENT STATE]
+
+  rollback-twice:
+    checks:
+      - id: web-back-2
+        seen: { service: web, spec-image: demo/web:2.0-crash }
+      - { service: web, image: demo/web:1.0, running: 3 }
+    solution:
+      - docker service rollback -d web
+      - until: { tasks: web, image: demo/web:2.0-crash, slots: '>= 1' }
+      - docker service ls
+      - docker service rollback web
+    outputs:
+      forward:
+        at: start
+        run: docker service rollback -d web >/dev/null; docker service ls
+        mark: crash
+        columns: [NAME, REPLICAS, IMAGE]
+
+  automatic:
+    checks:
+      - { service: web, update-failure-action: rollback }
+      - id: automatic-rollback
+        seen: { service: web, update: rollback_started }
+      - { service: web, update: rollback_completed, running: 3 }
+    solution:
+      - docker service update --update-failure-action rollback web
+      - docker service update --image demo/web:2.0-crash web
+    outputs:
+      undone:
+        run: docker service inspect --pretty web
+        keep: UpdateStatus|State|Message|On failure
+        mark: rollback_
+
+  canary:
+    checks:
+      - id: web-paused-one
+        seen:
+          - { service: web, update: paused }
+          - { tasks: web, image: demo/web:2.0-crash, slots: 1 }
+      - { service: web, image: demo/web:1.0, running: 3 }
+    outputs:
+      one:
+        at: start
+        run: docker service update --update-delay 10s --update-failure-action pause web >/dev/null; docker service update --image demo/web:2.0-crash web >/dev/null 2>&1; sleep 6; docker service ps -f desired-state=running web
+        columns: [NAME, IMAGE, CURRENT STATE]
+
+  continue:
+    checks:
+      - id: every-slot-web
+        seen: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
+      - { service: web, image: demo/web:1.1, running: 3 }
+    solution:
+      - docker service update -d --update-failure-action continue --image demo/web:2.0-crash web
+      - until: { all: [{ tasks: web, image: demo/web:2.0-crash, slots: 3 }, { service: web, update: completed }] }
+      - docker service inspect --pretty web
+      - docker service update --image demo/web:1.1 web
+    outputs:
+      finished:
+        at: start
+        run: docker service update -d --update-failure-action continue --image demo/web:2.0-crash web >/dev/null; sleep 70; docker service inspect --pretty web
+        keep: UpdateStatus|State|Message|Completed
+        mark: completed
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service update -d --image demo/web:3.0 web
+      - until: { all: [{ tasks: web, image: demo/web:3.0, slots: 3, running: 0 }] }
+      - sleep 15
+    checks:
+      - { service: web, image: demo/web:1.1, running: 3, update-failure-action: rollback }
+    solution:
+      - docker service update --update-failure-action rollback --image demo/web:1.1 web

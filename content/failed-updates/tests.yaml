@@ -1,0 +1,174 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+paused:
+  alternatives:
+    - - docker service update -d --image demo/web:2.0-crash web
+    - - docker service update -d --update-parallelism 2 --image demo/web:2.0-crash web
+  nearMisses:
+    - actions:
+        - docker service update --image demo/web:1.1 web
+      unmet: { service: web, update: paused }
+      message:
+        en: 'State of the update of web: completed.'
+        ko: web의 업데이트 상태가 completed예요.
+    - actions:
+        - docker service update --image demo/web:2.0-crash web
+      unmet: reached
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - at: start
+      run: docker service update --image demo/web:2.0-crash web
+      stderr: 'service update paused: update paused due to failure or early termination of task '
+      exit: 1
+    - run: 'sleep 30; docker service inspect -f ''{{.UpdateStatus.State}}'' web; docker service ps web | grep -c ''Failed.*non-zero exit (1)'' | awk ''{print ($1 > 2) ? "loops" : "rests"}'''
+      stdout: |
+        paused
+        loops
+
+rollback:
+  alternatives:
+    - - docker service update --rollback web
+    - - docker service update --image demo/web:1.0 web
+  nearMisses:
+    - actions:
+        - docker service update -d web
+      unmet: { service: web, running: 3 }
+    - actions:
+        - docker service update --image demo/web:1.1 web
+      unmet: { service: web, image: demo/web:1.0 }
+      message:
+        en: 'Tasks of web still on demo/web:1.1: 3.'
+        ko: web의 태스크 3개가 아직 demo/web:1.1 이미지를 써요.
+  expects:
+    - at: start
+      run: docker service rollback web
+      stdout: 'rollback: manually requested rollback'
+    - at: start
+      run: sleep 3; docker service update -d web >/dev/null; sleep 1; docker service inspect -f '{{.UpdateStatus.State}}' web
+      stdout: |
+        updating
+
+rollback-twice:
+  alternatives:
+    - - docker service update -d --rollback web
+      - until: { tasks: web, image: demo/web:2.0-crash, slots: '>= 1' }
+      - docker service update --image demo/web:1.0 web
+    - - docker service update -d --image demo/web:2.0-crash web
+      - until: { service: web, update: paused }
+      - docker service rollback -d web
+  nearMisses:
+    - actions:
+        - docker service rollback web
+      unmet: { service: web, running: 3 }
+    - actions:
+        - docker service update --force --image demo/web:1.0 web
+      unmet: web-back-2
+      message:
+        en: 'Not seen yet: web back on 2.0-crash.'
+        ko: '아직 확인하지 못했어요: web이 2.0-crash로 돌아간 것.'
+  expects:
+    - at: start
+      run: docker service rollback -d web; docker service ls --format '{{.Image}}'
+      stdout: |
+        web
+        demo/web:2.0-crash
+
+automatic:
+  alternatives:
+    - - docker service update --update-failure-action=rollback --update-monitor 10s web
+      - docker service update -d --image demo/web:2.0-crash web
+    - - docker service update -d --update-failure-action rollback --update-order start-first web
+      - docker service update -d --image demo/web:2.0-crash web
+  nearMisses:
+    - actions:
+        - docker service update -d --update-failure-action rollback --image demo/web:2.0-crash web
+      unmet: { service: web, update-failure-action: rollback }
+      message:
+        en: The update failure action of web is pause.
+        ko: web의 업데이트 실패 시 동작이 pause예요.
+    - actions:
+        - docker service update --update-failure-action rollback web
+      unmet: automatic-rollback
+      message:
+        en: 'Not seen yet: an automatic rollback.'
+        ko: '아직 확인하지 못했어요: 자동 롤백이 시작된 것.'
+  expects:
+    - at: start
+      run: docker service update --update-failure-action rollback web >/dev/null; docker service update --image demo/web:2.0-crash web
+      stdout: 'rollback: update rolled back due to failure or early termination of task '
+    - run: docker service rollback web
+      stderr: does not have a previous spec
+      exit: 1
+
+canary:
+  alternatives:
+    - - docker service update -d --update-delay 8s --update-failure-action pause web
+      - docker service update -d --image demo/web:2.0-crash web
+      - until: { service: web, update: paused }
+      - docker service update -d --image demo/web:1.0 web
+    - - docker service update -d --update-delay 10s --update-failure-action pause --image demo/web:2.0-crash web
+      - until: { service: web, update: paused }
+      - docker service rollback -d web
+  nearMisses:
+    - actions:
+        - docker service update --update-failure-action pause web
+        - docker service update --image demo/web:2.0-crash web
+        - docker service rollback web
+      unmet: web-paused-one
+      message:
+        en: 'Not seen yet: web paused with one slot changed.'
+        ko: '아직 확인하지 못했어요: web이 슬롯 하나만 바꾸고 멈춘 것.'
+    - actions:
+        - docker service update --update-delay 10s web
+        - docker service update --image demo/web:2.0-crash web
+      unmet: web-paused-one
+  expects:
+    - at: start
+      run: docker service update --update-delay 10s --update-failure-action pause web >/dev/null; docker service update --image demo/web:2.0-crash web >/dev/null 2>&1; docker service ps -f desired-state=running --format '{{.Image}}' web | sort | uniq -c | awk '{print $1, $2}' | tail -1; curl -s -o /dev/null -w '%{http_code}\n' localhost:8080
+      stdout: |
+        200
+
+continue:
+  alternatives:
+    - - docker service update -d --update-parallelism 3 --image demo/web:2.0-crash web
+      - until: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
+      - docker service update --image demo/web:1.1 web
+    - - docker service update -d --update-delay 0s --update-failure-action continue --image demo/web:2.0-crash web
+      - until: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
+      - docker service update -d --image demo/web:1.1 web
+  nearMisses:
+    - actions:
+        - docker service update --image demo/web:1.1 web
+      unmet: every-slot-web
+      message:
+        en: 'Not seen yet: every slot of web on 2.0-crash.'
+        ko: '아직 확인하지 못했어요: web의 모든 슬롯이 2.0-crash로 바뀐 것.'
+    - actions:
+        - docker service update --image demo/web:2.0-crash web
+        - docker service update --image demo/web:1.1 web
+      unmet: every-slot-web
+      message:
+        en: 'Not seen yet: every slot of web on 2.0-crash.'
+        ko: '아직 확인하지 못했어요: web의 모든 슬롯이 2.0-crash로 바뀐 것.'
+  expects:
+    - at: start
+      run: docker service update -d --update-failure-action continue --image demo/web:2.0-crash web; sleep 70; docker service inspect -f '{{.UpdateStatus.Message}}' web; docker service ps -f desired-state=running -f desired-state=ready --format '{{.Image}}' web | sort -u
+      stdout: |
+        web
+        update completed
+        demo/web:2.0-crash
+
+on-your-own:
+  alternatives:
+    - - docker service rollback web
+      - docker service update --update-failure-action rollback web
+    - - docker service update -d --update-failure-action rollback web
+      - docker service update --image demo/web:1.1 web
+  nearMisses:
+    - actions:
+        - docker service rollback web
+      unmet: { service: web, update-failure-action: rollback }
+    - actions:
+        - docker service update --image demo/web:1.1 web
+      unmet: { service: web, update-failure-action: rollback }

@@ -1,0 +1,16 @@
+services:
+  proxy:
+    image: traefik:v3.5
+    command:
+      - --providers.swarm.exposedByDefault=false
+      - --entryPoints.web.address=:80
+    networks: [edge]
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
+    ports:
+      - {published: 80, target: 80, mode: host}
+      - {published: 443, target: 443, mode: host}
+    deploy:
+      placement:
+        constraints: [node.role == manager]
+networks:
+  edge: {external: true}

@@ -1,0 +1,25 @@
+services:
+  shop:
+    image: demo/web:1.0
+    hostname: shop
+    networks: [edge]
+    deploy:
+      replicas: 2
+      update_config: {order: start-first}
+      labels:
+        traefik.enable: "true"
+        traefik.http.routers.shop.rule: Host(`shop.lab.test`)
+        traefik.http.services.shop.loadbalancer.server.port: "80"
+        traefik.swarm.lbswarm: "true"
+  blog:
+    image: demo/web:1.0
+    hostname: blog
+    networks: [edge]
+    deploy:
+      replicas: 2
+      labels:
+        traefik.enable: "true"
+        traefik.http.routers.blog.rule: Host(`blog.lab.test`)
+        traefik.http.services.blog.loadbalancer.server.port: "80"
+networks:
+  edge: {external: true}

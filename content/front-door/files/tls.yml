@@ -1,0 +1,4 @@
+tls:
+  certificates:
+    - certFile: /run/secrets/site.crt
+      keyFile: /run/secrets/site.key

@@ -1,0 +1,131 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 26
+minutes: 15
+highlights: [stack deploy, curl --cacert]
+
+setup:
+  - for h in swarm-manager swarm-worker1 swarm-worker2; do ssh $h "echo '192.168.99.101 shop.lab.test blog.lab.test docs.lab.test' >> /etc/hosts"; done
+  - docker network create -d overlay edge
+  - file: /root/front.yml
+    from: front.yml
+  - file: /root/site.yml
+    from: site.yml
+  - docker stack deploy -c site.yml site
+  - until: { service: site_shop, running: 2 }
+  - until: { service: site_blog, running: 2 }
+
+steps:
+  proxy:
+    checks:
+      - { service: front_proxy, running: 1, constraint: node.role==manager }
+    solution:
+      - file: /root/front.yml
+        from: proxy/front.yml
+      - docker stack deploy -c front.yml front
+    outputs:
+      constraint:
+        run: grep -A 2 '^    deploy' front.yml
+        mark: node.role
+
+  route:
+    checks:
+      - { proxy: front_proxy, forwards-to: site_shop }
+    solution:
+      - file: /root/site.yml
+        from: route/site.yml
+      - docker stack deploy -c site.yml site
+      # Traefik reads the labels of services every 15 seconds.
+      - until: { service: front_proxy, stable-for: 16s }
+      - curl http://shop.lab.test
+    outputs:
+      labels:
+        run: sed -n '/^  shop/,/^  blog/p' site.yml | grep -A 3 labels
+        mark: labels
+
+  port-missing:
+    checks:
+      - { proxy: front_proxy, forwards-to: site_blog }
+    solution:
+      - curl http://blog.lab.test
+      - docker service logs --raw --tail 2 front_proxy
+      - file: /root/site.yml
+        from: port-missing/site.yml
+      - docker stack deploy -c site.yml site
+      - until: { service: front_proxy, stable-for: 16s }
+      - curl http://blog.lab.test
+    outputs:
+      log:
+        at: start
+        run: docker service logs --raw --tail 2 front_proxy 2>&1 | tail -1
+        mark: port is missing
+      labels:
+        at: start
+        run: sed -n '/^  blog/,$p' site.yml | grep -A 2 labels
+
+  tls:
+    setup:
+      - file: /root/secure.yml
+        from: secure.yml
+      - file: /root/tls.yml
+        from: tls.yml
+    checks:
+      - { service: front_proxy, secret: front_site.key, target: /run/secrets/site.key }
+      - { proxy: front_proxy, forwards-to: site_shop, port: 443, redirects: true }
+    solution:
+      - openssl req -x509 -newkey rsa:2048 -noenc -keyout site.key -out site.crt -subj /CN=lab -addext 'subjectAltName=DNS:*.lab.test'
+      - docker stack deploy -c front.yml -c secure.yml front
+      - until: { service: front_proxy, stable-for: 3s }
+      - curl -iL --cacert site.crt http://shop.lab.test
+
+  caller:
+    setup:
+      - host: swarm-worker1
+        run: ssh swarm-manager 'cat *.crt' > site.crt
+    checks:
+      - { proxy: front_proxy, passes-client-ip-to: site_shop }
+    solution:
+      - host: swarm-worker1
+        run: curl --cacert site.crt https://shop.lab.test
+      - file: /root/front.yml
+        from: caller/front.yml
+      - docker stack deploy -c front.yml -c secure.yml front
+      - until: { service: front_proxy, stable-for: 3s }
+      - host: swarm-worker1
+        run: curl --cacert site.crt https://shop.lab.test
+    outputs:
+      ports:
+        run: 'grep -A 2 ports: front.yml'
+        mark: host
+
+  release:
+    checks:
+      - { service: site_shop, running: 2, image: demo/web:1.1 }
+      # Without the label, a few requests can get through by luck.
+      - { proxy: front_proxy, uses-vip-of: site_shop }
+      - { service: site_shop, updated-under-load: true, proxy: front_proxy }
+      # The proxy may use the addresses of stopped tasks until it reads them again.
+      - { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
+    solution:
+      - file: /root/site.yml
+        from: release/site.yml
+      - docker stack deploy -c site.yml site
+      - until: { service: front_proxy, stable-for: 16s }
+      - host: swarm-worker1
+        run: for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
+      - docker service update --image demo/web:1.1 site_shop
+      - until: { service: site_shop, stable-for: 5s }
+    outputs:
+      label:
+        run: grep lbswarm site.yml
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service create -d --name docs --hostname docs --network edge demo/web:1.0
+      - until: { service: docs, running: 1 }
+    checks:
+      - { proxy: front_proxy, forwards-to: docs, port: 443 }
+    solution:
+      - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' --label-add traefik.http.services.docs.loadbalancer.server.port=80 docs
+      - until: { service: front_proxy, stable-for: 16s }
+      - curl --cacert site.crt https://docs.lab.test

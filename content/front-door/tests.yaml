@@ -1,0 +1,162 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+proxy:
+  alternatives:
+    - - docker stack deploy -c front.yml front
+      - docker service update -q --constraint-add node.role==manager front_proxy
+  nearMisses:
+    - actions:
+        - docker stack deploy -c front.yml front
+      unmet: { service: front_proxy, constraint: node.role==manager }
+  expects:
+    - at: start
+      run: docker service create -q --name t --constraint node.role==worker --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik:v3.5 --providers.swarm >/dev/null; docker service logs t 2>&1
+      stdout: This node is not a swarm manager.
+
+route:
+  alternatives:
+    - - file: /root/site.yml
+        from: route/site.yml
+      - docker stack deploy -c site.yml site
+      - until: { service: front_proxy, stable-for: 16s }
+      - "curl -H 'Host: shop.lab.test' http://swarm-worker2"
+  nearMisses:
+    - actions:
+        - file: /root/site.yml
+          content: |
+            services:
+              shop:
+                image: demo/web:1.0
+                hostname: shop
+                networks: [edge]
+                labels:
+                  traefik.enable: "true"
+                  traefik.http.routers.shop.rule: Host(`shop.lab.test`)
+                  traefik.http.services.shop.loadbalancer.server.port: "80"
+                deploy:
+                  replicas: 2
+                  update_config: {order: start-first}
+              blog:
+                image: demo/web:1.0
+                hostname: blog
+                networks: [edge]
+                deploy:
+                  replicas: 2
+                  labels:
+                    traefik.enable: "true"
+                    traefik.http.routers.blog.rule: Host(`blog.lab.test`)
+            networks:
+              edge: {external: true}
+        - docker stack deploy -c site.yml site
+        - until: { service: front_proxy, stable-for: 16s }
+        - curl http://shop.lab.test
+      unmet: { proxy: front_proxy, forwards-to: site_shop }
+      message:
+        en: front_proxy has not passed a request on port 80 to site_shop yet.
+        ko: 아직 front_proxy가 80번 포트로 온 요청을 site_shop으로 전달한 적이 없어요.
+    - actions:
+        - docker service update -q --publish-add 8080:80 site_shop
+        - curl localhost:8080
+      unmet: { proxy: front_proxy, forwards-to: site_shop }
+  expects:
+    - at: start
+      run: curl http://shop.lab.test
+      stdout: 404 page not found
+
+port-missing:
+  alternatives:
+    - - docker service update -q --label-add traefik.http.services.blog.loadbalancer.server.port=80 site_blog
+      - until: { service: front_proxy, stable-for: 16s }
+      - curl http://blog.lab.test
+  nearMisses:
+    - actions:
+        - docker service update -q --force site_blog
+        - until: { service: front_proxy, stable-for: 16s }
+        - curl http://blog.lab.test
+      unmet: { proxy: front_proxy, forwards-to: site_blog }
+  expects:
+    - at: start
+      run: curl http://blog.lab.test
+      stdout: 404 page not found
+    - at: start
+      run: docker service logs --raw --tail 2 front_proxy
+      stdout: port is missing
+
+tls:
+  alternatives:
+    - - openssl genrsa -out site.key
+      - openssl req -x509 -key site.key -out site.crt -subj /CN=shop -addext 'subjectAltName=DNS:shop.lab.test'
+      - docker stack deploy -c front.yml -c secure.yml front
+      - until: { service: front_proxy, stable-for: 3s }
+      - curl -L --cacert site.crt http://shop.lab.test
+  nearMisses:
+    # Without the option, the names are not in the certificate.
+    - actions:
+        - openssl req -x509 -newkey rsa:2048 -noenc -keyout site.key -out site.crt -subj /CN=lab
+        - docker stack deploy -c front.yml -c secure.yml front
+        - until: { service: front_proxy, stable-for: 3s }
+        - curl --cacert site.crt https://shop.lab.test
+        - curl http://shop.lab.test
+      unmet: { proxy: front_proxy, forwards-to: site_shop, port: 443 }
+    - actions:
+        - openssl req -x509 -newkey rsa:2048 -noenc -keyout site.key -out site.crt -subj /CN=lab -addext 'subjectAltName=DNS:*.lab.test'
+        - docker stack deploy -c front.yml -c secure.yml front
+        - until: { service: front_proxy, stable-for: 3s }
+        - curl --cacert site.crt https://shop.lab.test
+      unmet: { proxy: front_proxy, redirects: true }
+  expects:
+    - run: curl https://shop.lab.test
+      stderr: 'SSL certificate problem: self-signed certificate'
+      exit: 60
+    - run: openssl x509 -in site.crt -noout -ext subjectAltName
+      stdout: DNS:*.lab.test
+
+caller:
+  alternatives:
+    - - docker service update -q --publish-rm 443 --publish-add mode=host,published=443,target=443 front_proxy
+      - until: { service: front_proxy, stable-for: 3s }
+      - host: swarm-worker1
+        run: curl --cacert site.crt https://shop.lab.test
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: curl --cacert site.crt https://shop.lab.test
+      unmet: { proxy: front_proxy, passes-client-ip-to: site_shop }
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: curl --cacert site.crt https://shop.lab.test
+      stdout: web 1.0 shop from 10.0.0.
+    - host: swarm-worker1
+      run: curl --cacert site.crt https://shop.lab.test
+      stdout: web 1.0 shop from 192.168.99.102
+
+release:
+  alternatives:
+    - - docker service update -q --label-add traefik.swarm.lbswarm=true site_shop
+      - until: { service: front_proxy, stable-for: 16s }
+      - host: swarm-worker2
+        run: ssh swarm-manager cat site.crt > site.crt; for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
+      - docker service update --image demo/web:1.1 site_shop -q
+      - sleep 5
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
+        - docker service update --image demo/web:1.1 site_shop
+        - sleep 10
+      unmet: { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
+    - actions:
+        - docker service update --image demo/web:1.1 site_shop
+      unmet: { service: site_shop, updated-under-load: true, proxy: front_proxy }
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' docs
+        - until: { service: front_proxy, stable-for: 16s }
+        - curl --cacert site.crt https://docs.lab.test
+      unmet: { proxy: front_proxy, forwards-to: docs, port: 443 }
+    - actions:
+        - docker service update -q --publish-add 8443:80 docs
+        - curl http://localhost:8443
+      unmet: { proxy: front_proxy, forwards-to: docs, port: 443 }

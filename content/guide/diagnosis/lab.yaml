@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../../../public/schemas/lesson.json
+minutes: 8
+
+setup:
+  - docker network create -d overlay shop
+  - docker service create -d --name db --network shop redis:7
+  - docker service create -d --name api --network shop -p 8080:80 -e DB=db:6379 demo/api:1
+  - until: { service: api, running: 1 }
+  - sleep 10; docker service update -d --env-add DB=db:6380 api
+  - sleep 15
+
+steps:
+  outside:
+    checks:
+      - question: outside
+
+  inside:
+    checks:
+      - question: inside
+
+  one-change:
+    checks:
+      - { service: api, running: 1 }
+      - { port: 8080, status: 200 }

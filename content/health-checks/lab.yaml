@@ -1,0 +1,90 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 9
+minutes: 12
+highlights: [--health-cmd]
+
+steps:
+  too-early:
+    checks:
+      - { requests: slow, refused: true }
+    solution:
+      - docker service create -d --name slow -p 8081:80 demo/slow:1
+      - for i in $(seq 12); do curl -sS localhost:8081; sleep 1; done
+    outputs:
+      refused:
+        at: start
+        run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 3; for i in 1 2 3 4 5 6 7 8; do curl -sS localhost:8081 2>&1; sleep 1; done | tail -3
+        mark: ready
+      up:
+        at: start
+        run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 4; docker service ps slow
+        mark: Running
+
+  add-check:
+    checks:
+      - { service: slow, health-check: true, running: all }
+      - { tasks: slow, healthy: 1 }
+    solution:
+      - docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow
+      - host: '@slow'
+        run: docker ps
+    outputs:
+      starting:
+        at: start
+        run: docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow -d >/dev/null; sleep 8; docker service ps slow
+        mark: Starting
+      well:
+        host: '@slow'
+        run: docker ps
+        mark: healthy
+
+  safe-release:
+    setup:
+      - docker service create -d --name web --replicas 2 -p 8080:80 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-retries 2 demo/web:1.0
+      - until: { all: [{ service: web, running: 2 }, { tasks: web, healthy: 2 }] }
+    checks:
+      - id: automatic-rollback
+        seen: { service: web, update: rollback_started }
+      - { service: web, image: demo/web:1.0, running: 2 }
+      - { requests: web, answered-by: 2 }
+      - { service: web, update: rollback_completed, zero-downtime: true }
+    outputs:
+      undone:
+        run: docker service inspect --pretty web
+        keep: UpdateStatus|State|Message
+        mark: rollback_
+
+  falls-ill:
+    checks:
+      - { tasks: web, unhealthy: 1 }
+      - { service: web, running: 2 }
+    solution:
+      - host: '@web'
+        run: docker exec $(docker ps -q -f name=web) touch /tmp/sick
+      - until: { all: [{ tasks: web, unhealthy: 1 }, { service: web, running: 2 }] }
+      - docker service ps web
+      - host: '@before:web'
+        run: docker events --since 1m --until 0s --filter event=health_status
+    outputs:
+      replaced:
+        run: docker service ps web
+        keep: NAME|1\.0
+        mark: Complete
+        columns: [NAME, CURRENT STATE, ERROR]
+      cause:
+        host: '@before:web'
+        run: docker events --since 1m --until 0s --filter event=health_status
+        keep: ': unhealthy'
+        mark: unhealthy
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service create -d --name shop --replicas 2 demo/web:1.0
+      - until: { service: shop, running: 2 }
+    checks:
+      - { service: shop, health-check: /health }
+      - { tasks: shop, healthy: 2 }
+      - { service: shop, running: 2 }
+    solution:
+      - docker service update --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s shop

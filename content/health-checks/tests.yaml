@@ -1,0 +1,163 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+too-early:
+  alternatives:
+    - - docker service create -d --name slow -p 8081:80 demo/slow:1
+      - until: { service: slow, running: 1 }
+      - open: http://192.168.99.102:8081/
+    - - docker service create -d --name slow --replicas 3 --publish published=8081,target=80,mode=ingress demo/slow:1
+      - until: { service: slow, running: 3 }
+      - host: swarm-worker1
+        run: curl swarm-manager:8081
+  nearMisses:
+    - actions:
+        - docker service create -d --name slow -p 8081:80 demo/slow:1
+        - sleep 15
+        - curl -sS localhost:8081
+      unmet: { requests: slow, refused: true }
+      message:
+        en: No request has been refused yet while all of slow was running.
+        ko: slow가 모두 실행 중일 때 거부된 요청이 아직 없어요.
+    - actions:
+        - docker service create -d --name slow demo/slow:1
+        - sleep 3
+        - curl -sS localhost:8081
+      unmet: { requests: slow, refused: true }
+  expects:
+    - at: start
+      run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 4; docker service ls --format '{{.Replicas}}'; curl -sS localhost:8081; sleep 8; curl -sS localhost:8081
+      stdout: |
+        1/1
+        ready
+      stderr: Failed to connect to localhost port 8081
+
+add-check:
+  alternatives:
+    - - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-retries 10 slow
+    - - docker service rm slow
+      - docker service create -d --name slow --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 20s demo/slow:1
+  nearMisses:
+    - actions:
+        - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s slow
+      unmet: { service: slow, running: all }
+      message:
+        en: 'Running tasks of slow: 0 of 1.'
+        ko: 'slow: 1개 중 0개가 실행 중이에요.'
+    # The container is healthy at once, while the server is still starting.
+    - actions:
+        - docker service update --health-cmd true --health-interval 1s slow
+      unmet: { service: slow, health-check: true }
+      message:
+        en: No health check has had an answer from slow yet.
+        ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
+    - actions:
+        - docker service update --no-healthcheck slow
+      unmet: { tasks: slow, healthy: 1 }
+      message:
+        en: 'Healthy tasks of slow: 0 of 1.'
+        ko: 'slow: 1개 중 0개가 정상(healthy)이에요.'
+  expects:
+    - at: start
+      run: docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow -d >/dev/null; sleep 8; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1; sleep 10; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1
+      stdout: |
+        Starting
+        Running
+    - host: '@slow'
+      run: docker ps --format '{{.Status}}'
+      stdout: |
+        (healthy)
+
+safe-release:
+  alternatives:
+    - - host: swarm-worker2
+        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+      - docker service update -d --update-order start-first --update-failure-action rollback --image demo/web:2.0-sick web
+    - - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+      - docker service update -d --update-order start-first --update-failure-action rollback --update-monitor 1s --update-parallelism 2 web
+      - docker service update --image demo/web:2.0-sick web -d
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+        - docker service update --image demo/web:2.0-sick web
+      unmet: automatic-rollback
+      message:
+        en: 'Not seen yet: an automatic rollback.'
+        ko: '아직 확인하지 못했어요: 자동 롤백이 시작된 것.'
+    - actions:
+        - docker service update --update-order start-first --update-failure-action rollback web
+        - docker service update --image demo/web:2.0-sick web
+      unmet: { requests: web, answered-by: 2 }
+      message:
+        en: 'Tasks of web that have answered so far: 0.'
+        ko: 지금까지 응답한 web의 태스크가 0개예요.
+    - actions:
+        - docker service update -q --no-healthcheck --update-order start-first --update-failure-action rollback web
+        - docker service update --image demo/web:2.0-sick web
+      unmet: { service: web, image: demo/web:1.0 }
+      message:
+        en: 'Tasks of web still on demo/web:2.0-sick: 2.'
+        ko: web의 태스크 2개가 아직 demo/web:2.0-sick 이미지를 써요.
+  expects:
+    - at: start
+      run: docker service update -q --update-order start-first --update-failure-action rollback web; docker service update --image demo/web:2.0-sick web
+      stdout: 'rollback: update rolled back due to failure or early termination of task '
+    - at: start
+      run: docker service update -q --update-order start-first --update-failure-action rollback web; for i in $(seq 50); do curl -s -m 2 localhost:8080 || echo none; sleep 0.4; done >/tmp/answers & sleep 6; docker service update --image demo/web:2.0-sick web >/dev/null; wait; cut -d' ' -f1,2 /tmp/answers | sort -u
+      stdout: |
+        web
+        web 1.0
+
+falls-ill:
+  alternatives:
+    - - host: '@web'
+        run: docker exec $(docker ps -q -f name=web) sh -c 'echo > /tmp/sick'
+    - - docker service scale -d web=3
+      - until: { service: web, running: 3 }
+      - host: swarm-worker2
+        run: docker exec $(docker ps -q -f name=web) touch /tmp/sick
+      - until: { tasks: web, unhealthy: 1 }
+      - docker service scale -d web=2
+  nearMisses:
+    - actions:
+        - host: '@web'
+          run: docker rm -f $(docker ps -q -f name=web)
+      unmet: { tasks: web, unhealthy: 1 }
+      message:
+        en: 'Tasks of web replaced because they were unhealthy: 0.'
+        ko: web에서 비정상(unhealthy)이라 교체된 태스크가 0개예요.
+    - actions:
+        - host: '@web'
+          run: docker exec $(docker ps -q -f name=web) touch /tmp/ill
+      unmet: { tasks: web, unhealthy: 1 }
+  expects:
+    - run: docker service ps --format '{{.Image}} {{.CurrentState}}{{.Error}}' web | grep -c '1.0 Complete .* ago$'
+      stdout: |
+        1
+    - at: start
+      host: '@web'
+      run: c=$(docker ps -q -f name=web); docker exec $c touch /tmp/sick; sleep 7; docker inspect -f '{{.State.Health.Status}} {{.State.ExitCode}}' $c; docker events --since 10s --until 0s --filter event=health_status --format '{{.Action}}'
+      stdout: |
+        unhealthy 0
+        health_status: unhealthy
+    - at: start
+      run: docker service create -d --name deaf --health-cmd false --health-interval 1s --health-retries 1 alpine sleep 1000 >/dev/null; sleep 20; docker service ps --no-trunc deaf
+      stdout: 'non-zero exit (137): dockerexec: unhealthy container'
+
+on-your-own:
+  alternatives:
+    - - docker service update -d --health-cmd 'wget -q -O /dev/null http://127.0.0.1:80/health' --health-interval 5s shop
+  nearMisses:
+    - actions:
+        - docker service update --health-cmd true --health-interval 2s shop
+      unmet: { service: shop, health-check: /health }
+      message:
+        en: No health check has had an answer from shop yet.
+        ko: shop의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
+    # This server answers any path with its front page, even when it is unhealthy.
+    - actions:
+        - docker service update --health-cmd 'wget -qO- http://localhost/status || exit 1' --health-interval 2s shop
+      unmet: { service: shop, health-check: /health }
+      message:
+        en: The health check of shop does not ask for /health.
+        ko: shop의 헬스 체크가 /health를 확인하지 않아요.

@@ -1,0 +1,53 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 13
+minutes: 13
+highlights: [--publish, curl]
+
+steps:
+  publish:
+    checks:
+      - { service: hostname, running: 4, publish: 80:80 }
+    outputs:
+      ports:
+        run: docker service ls
+        mark: :80->80
+
+  any-door:
+    checks:
+      - { port: 80, host: swarm-manager, answered: 1 }
+      - { port: 80, host: swarm-worker1, answered: 1 }
+      - { port: 80, host: swarm-worker2, answered: 1 }
+      - { requests: hostname, answered-by: 4 }
+
+  empty-node:
+    checks:
+      - { service: hostname, running: 1 }
+      - { requests: hostname, routing-mesh: true }
+
+  busy-port:
+    checks:
+      - { service: hostname, publish: 8080:80 }
+      - { port: 8080, answered: 1 }
+      - { service: hostname, running: 1 }
+    solution:
+      - docker service update --publish-rm 80 --publish-add 8080:80 hostname
+      - curl -s 192.168.99.102:8080; echo
+
+  host-mode:
+    checks:
+      - { service: local, publish: 9090:80, publish-mode: host }
+      - { port: 9090, answered: 1 }
+      - { service: local, running: all }
+    outputs:
+      client:
+        run: curl -s 192.168.99.102:9090
+        mark: from
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: shop, publish: 8000:80, running: 2 }
+      - { requests: shop, answered-by: 2 }
+    solution:
+      - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
+      - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done

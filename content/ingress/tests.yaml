@@ -1,0 +1,140 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+publish:
+  alternatives:
+    - - docker service create -d --name hostname --publish published=80,target=80 --replicas 4 alicek106/book:hostname
+    - - docker service create -d --name hostname alicek106/book:hostname
+      - docker service update -d --publish-add 80:80 --replicas 4 hostname
+  nearMisses:
+    - actions:
+        - docker service create -d --name hostname --replicas 4 alicek106/book:hostname
+      unmet: { service: hostname, publish: 80:80 }
+      message:
+        en: hostname publishes no port yet.
+        ko: hostname이 아직 포트를 공개하지 않았어요.
+    - actions:
+        - docker service create -d --name hostname --replicas 4 -p 8080:80 alicek106/book:hostname
+      unmet: { service: hostname, publish: 80:80 }
+      message:
+        en: hostname publishes 8080:80.
+        ko: hostname의 포트가 8080:80으로 공개돼 있어요.
+  expects:
+    - run: docker service ls --format "{{.Ports}}"
+      stdout: |
+        *:80->80/tcp
+    - run: curl -s 192.168.99.103
+      stdout: 'Hello,  my name is '
+
+any-door:
+  alternatives:
+    - - open: http://192.168.99.101/
+      - open: http://192.168.99.102/
+      - open: http://192.168.99.103/
+      - open: http://192.168.99.103/
+      - open: http://192.168.99.103/
+      - open: http://192.168.99.103/
+    - - curl -s localhost
+      - host: swarm-worker1
+        run: curl -s swarm-worker2
+      - host: swarm-worker2
+        run: for i in 1 2 3 4; do wget -qO- swarm-worker1; done
+  nearMisses:
+    - actions:
+        - for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done
+      unmet: { port: 80, host: swarm-worker2, answered: 1 }
+      message:
+        en: 'Answers from swarm-worker2:80: 0 of 1.'
+        ko: swarm-worker2:80에서 받은 응답이 0개예요. 1개가 필요해요.
+    - actions:
+        - open: http://swarm-worker1/
+      unmet: { requests: hostname, answered-by: 4 }
+      message:
+        en: 'Tasks of hostname that have answered so far: 1.'
+        ko: 지금까지 응답한 hostname의 태스크가 1개예요.
+  expects:
+    - run: for i in 1 2; do for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done; done | sort -u | wc -l
+      stdout: |
+        4
+
+empty-node:
+  alternatives:
+    - - docker service update -d --replicas 1 hostname
+      - until: { service: hostname, running: 1 }
+      - open: http://swarm-manager/
+      - open: http://swarm-worker1/
+  nearMisses:
+    - actions:
+        - docker service scale hostname=1
+        - host: '@hostname'
+          run: curl -s localhost
+      unmet: { requests: hostname, routing-mesh: true }
+      message:
+        en: No answer yet through a node without a task of hostname.
+        ko: hostname의 태스크가 없는 노드를 거친 응답이 아직 없어요.
+    - actions:
+        - for h in 101 102 103; do curl -s 192.168.99.$h; echo; done
+      unmet: { service: hostname, running: 1 }
+      message:
+        en: The number of tasks of hostname is set to 4; it should be 1.
+        ko: hostname의 태스크 수가 4개로 설정돼 있어요. 1개여야 해요.
+  expects:
+    - run: for h in 101 102 103; do curl -s 192.168.99.$h; echo; done | sort -u | wc -l
+      stdout: |
+        1
+    - run: docker node update --availability drain swarm-worker2 >/dev/null; sleep 10; curl -s swarm-worker2
+      stdout: Hello
+
+busy-port:
+  alternatives:
+    - - docker service rm hostname
+      - docker service create --name hostname -p 8080:80 alicek106/book:hostname
+      - open: http://swarm-worker2:8080/
+  nearMisses:
+    - actions:
+        - docker service update --publish-add 8080:80 hostname
+        - curl -s 192.168.99.102:8080; echo
+      unmet: { service: hostname, publish: 8080:80 }
+      message:
+        en: 'hostname publishes more ports: 80:80.'
+        ko: 'hostname에 공개된 포트가 더 있어요: 80:80.'
+    - actions:
+        - docker service create -d --name second -p 80:80 nginx
+      unmet: { service: hostname, publish: 8080:80 }
+      diagnosis: port-taken
+  expects:
+    - at: start
+      run: docker service create -d --name second -p 80:80 nginx
+      stderr: port '80' is already in use by service 'hostname'
+      exit: 1
+    - run: curl 192.168.99.102:80
+      stderr: Failed to connect to 192.168.99.102 port 80
+      exit: 7
+
+host-mode:
+  alternatives:
+    - - docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 3 demo/web:1.0
+      - until: { service: local, running: 3 }
+      - open: http://swarm-worker2:9090/
+  nearMisses:
+    - actions:
+        - docker service create --name local --mode global -p 9090:80 demo/web:1.0
+        - curl -s 192.168.99.102:9090
+      unmet: { service: local, publish: 9090:80, publish-mode: host }
+      message:
+        en: local publishes 9090:80.
+        ko: local의 포트가 9090:80으로 공개돼 있어요.
+    - actions:
+        - docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 4 demo/web:1.0
+        - sleep 5
+        - curl -s 192.168.99.102:9090
+      unmet: { service: local, running: all }
+      message:
+        en: 'Running tasks of local: 3 of 4.'
+        ko: 'local: 4개 중 3개가 실행 중이에요.'
+  expects:
+    - run: curl -s 192.168.99.102:9090
+      stdout: ' from 192.168.99.101'
+    - run: docker service create -q --name mesh -p 9091:80 demo/web:1.0 >/dev/null; curl -s 192.168.99.102:9091
+      stdout: ' from 10.0.0.'
+    - at: start
+      run: docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 4 demo/web:1.0 >/dev/null; sleep 5; docker service ps --no-trunc --format "{{.Error}}" local
+      stdout: '"no suitable node (host-mode port already in use on 3 nodes)"'

@@ -1,0 +1,51 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 19
+minutes: 8
+highlights: [--mode replicated-job]
+
+steps:
+  once:
+    checks:
+      - { service: migrate, mode: replicated-job, completed: 1 }
+    outputs:
+      done:
+        run: docker service ls
+        mark: completed
+
+  batch:
+    checks:
+      - { service: batch, completed: 5 }
+      - id: more-than-two
+        never: { tasks: batch, concurrent: '> 2' }
+    outputs:
+      counted:
+        run: docker service ls
+        keep: NAME|batch
+        mark: batch
+
+  per-node:
+    checks:
+      - { service: sweep, mode: global-job, completed: 3 }
+    outputs:
+      swept:
+        run: docker service ps sweep
+        mark: Complete
+        columns: [NODE, DESIRED STATE, CURRENT STATE]
+
+  again:
+    checks:
+      - { service: migrate, reruns: '>= 1', completed: 1 }
+    outputs:
+      twice:
+        run: docker service ps migrate
+        mark: \\_
+        columns: [NAME, CURRENT STATE]
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: load, completed: 4 }
+      - id: more-than-one
+        never: { tasks: load, concurrent: '> 1' }
+    solution:
+      - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2

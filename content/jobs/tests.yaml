@@ -1,0 +1,110 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+once:
+  alternatives:
+    - - docker service create -d --name migrate --mode replicated-job --replicas 1 alpine true
+    - - docker service create --mode=replicated-job --name=migrate --restart-max-attempts 2 alpine echo migrating
+  nearMisses:
+    - actions:
+        - docker service create -d --name migrate alpine sh -c 'echo migrating; sleep 2'
+      unmet: { service: migrate, mode: replicated-job }
+      message:
+        en: The mode of migrate is replicated.
+        ko: migrate의 모드가 replicated예요.
+    - actions:
+        - docker service create -d --name migrate --mode replicated-job alpine false
+      unmet: { service: migrate, completed: 1 }
+      message:
+        en: 'Completed runs of migrate: 0 of 1.'
+        ko: 'migrate: 1회 중 0회 끝났어요.'
+  expects:
+    - run: docker service ls --format '{{.Mode}} {{.Replicas}}'
+      stdout: |
+        replicated job 0/1 (1/1 completed)
+    - run: docker service ps --format '{{.DesiredState}} {{.CurrentState}}' migrate
+      stdout: 'Complete Complete '
+    - run: docker service logs migrate
+      stdout: |
+        | migrating
+
+batch:
+  alternatives:
+    - - docker service create -d --name batch --mode replicated-job --replicas 5 --max-concurrent 1 alpine sleep 1
+    - - docker service create -d --max-concurrent=2 --replicas=5 --mode=replicated-job --name=batch alpine true
+  nearMisses:
+    - actions:
+        - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
+      unmet: more-than-two
+      message:
+        en: 'This should not have happened: more than two tasks of batch at once. Undo and try again.'
+        ko: '피해야 할 일이 생겼어요: batch가 동시에 3개 이상 실행되는 것. 실행 취소를 누르고 다시 해 보세요.'
+    - actions:
+        - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
+      unmet: { service: batch, completed: 5 }
+      message:
+        en: 'Completed runs of batch: 2 of 5.'
+        ko: 'batch: 5회 중 2회 끝났어요.'
+  expects:
+    - run: docker service ls -f name=batch --format '{{.Replicas}}'
+      stdout: |
+        0/2 (5/5 completed)
+
+per-node:
+  alternatives:
+    - - docker service create -d --mode=global-job --name=sweep alpine true
+    - - docker service create -d --name sweep --mode global-job --constraint node.platform.os==linux alpine true
+  nearMisses:
+    - actions:
+        - docker service create -d --name sweep --mode replicated-job --replicas 3 alpine hostname
+      unmet: { service: sweep, mode: global-job }
+      message:
+        en: The mode of sweep is replicated-job.
+        ko: sweep의 모드가 replicated-job이에요.
+    - actions:
+        - docker node update --availability drain swarm-worker2
+        - docker service create -d --name sweep --mode global-job alpine hostname
+      unmet: { service: sweep, completed: 3 }
+      message:
+        en: 'Completed runs of sweep: 2 of 3.'
+        ko: 'sweep: 3회 중 2회 끝났어요.'
+  expects:
+    - run: docker service ps --format '{{.Node}} {{.DesiredState}}' sweep | sort
+      stdout: |
+        swarm-manager Complete
+        swarm-worker1 Complete
+        swarm-worker2 Complete
+
+again:
+  alternatives:
+    - - docker service update -d --force migrate
+    - - docker service update --force --env-add ROUND=2 migrate
+  nearMisses:
+    - actions:
+        - docker service rm migrate
+        - docker service create --name migrate --mode replicated-job alpine true
+      unmet: { service: migrate, reruns: '>= 1' }
+      message:
+        en: migrate has not been run again yet.
+        ko: migrate가 아직 다시 실행되지 않았어요.
+    - actions:
+        - docker service rollback migrate
+      unmet: { service: migrate, reruns: '>= 1' }
+      message:
+        en: migrate has not been run again yet.
+        ko: migrate가 아직 다시 실행되지 않았어요.
+  expects:
+    - run: docker service ls -f name=migrate --format '{{.Replicas}}'
+      stdout: |
+        0/1 (1/1 completed)
+    - run: docker service logs migrate | grep -c migrating
+      stdout: |
+        2
+    - run: docker service create --name other --mode replicated-job --update-delay 5s alpine true
+      stderr: |
+        update and rollback configuration is not supported for jobs
+      exit: 1
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2
+      unmet: more-than-one

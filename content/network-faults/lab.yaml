@@ -1,0 +1,95 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 24
+minutes: 15
+highlights: [iptables, ping -M do]
+
+setup:
+  - docker network create -d overlay app
+  - (echo catalogue; seq 2000) | docker config create catalogue -
+  # By default nginx itself closes a connection after about a minute, long before the load balancer forgets it.
+  - echo 'server { root /usr/share/nginx/html; keepalive_timeout 1d; keepalive_time 1d; }' | docker config create site -
+  - docker service create -d --name api --network app --constraint node.hostname==swarm-worker2 --config source=catalogue,target=/usr/share/nginx/html/list.txt --config source=site,target=/etc/nginx/conf.d/default.conf nginx
+  - docker service create -d --name client --network app --constraint node.hostname==swarm-worker1 alpine sleep 1d
+  - until: { service: api, running: 1 }
+  - until: { service: client, running: 1 }
+
+steps:
+  blocked:
+    setup:
+      - host: swarm-worker2
+        run: iptables -A INPUT -p udp --dport 4789 -j DROP
+    checks:
+      - { requests: api, from: client, answered-by: 1 }
+    solution:
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
+      - host: swarm-worker2
+        run: iptables -L INPUT -n
+      - host: swarm-worker2
+        run: iptables -D INPUT -p udp --dport 4789 -j DROP
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
+    outputs:
+      rules:
+        at: start
+        host: swarm-worker2
+        run: iptables -L INPUT -n
+        mark: '4789'
+
+  large:
+    setup:
+      - { degrade: [swarm-worker1, swarm-worker2], mtu: 1400 }
+    checks:
+      - { service: api, network: narrow }
+      - { service: client, network: narrow }
+      - { requests: api, from: client, response: catalogue }
+    solution:
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) sh -c 'wget -qO- -T 3 api/list.txt | tail -1'
+      - docker network create -d overlay -o com.docker.network.driver.mtu=1400 narrow
+      - for s in api client; do docker service update -q --network-add narrow --network-rm app $s; done
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) sh -c 'wget -qO- -T 3 api/list.txt | tail -1'
+
+  idle:
+    setup:
+      - docker service create -d --name pool --network narrow -e EVERY=1200 demo/pool:1
+      - until: { service: pool, running: 1 }
+      - sleep 1250
+    checks:
+      - { service: pool, connection-survives: 20m }
+    outputs:
+      log:
+        at: start
+        run: docker service logs --raw pool
+        mark: error
+
+  dns:
+    setup:
+      - docker service create -d --name old --network name=narrow,alias=api demo/web:1.0
+      - until: { service: old, running: 1 }
+    checks:
+      - { service: api, unique-name: true }
+      - { requests: api, from: client, answered-by: 1 }
+    outputs:
+      two:
+        at: start
+        host: '@client'
+        run: docker exec $(docker ps -q -f name=client) nslookup api
+        keep: '^Name|^Address: 10'
+        mark: '^Address: 10'
+
+  on-your-own:
+    own: true
+    setup:
+      - host: swarm-worker2
+        run: iptables -A INPUT -p udp --dport 7946 -j DROP; iptables -A INPUT -p tcp --dport 7946 -j DROP
+      - sleep 10
+    checks:
+      - { requests: api, from: client, answered-by: 1 }
+    solution:
+      - host: swarm-worker2
+        run: iptables -D INPUT -p udp --dport 7946 -j DROP; iptables -D INPUT -p tcp --dport 7946 -j DROP
+      - sleep 15
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api

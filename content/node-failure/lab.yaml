@@ -1,0 +1,92 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 5
+minutes: 14
+highlights: [node ls, service ps]
+
+setup:
+  - docker service create -d --name web --replicas 6 nginx:1.25
+  - docker service create -d --name agent --mode global demo/web:1.0
+  - until: { all: [{ service: web, running: 6 }, { service: agent, running: 3 }] }
+
+steps:
+  power-off:
+    checks:
+      - { node: swarm-worker1, status: down }
+      - { host: swarm-worker1, power: off }
+    solution:
+      - { power: off, host: swarm-worker1 }
+      - docker node ls
+    outputs:
+      noticed:
+        run: docker node ls
+        mark: Down
+
+  replaced:
+    checks:
+      - { service: web, running: 6 }
+      - question: replicas
+    outputs:
+      counted:
+        run: docker service ls
+        mark: 8/6
+      rows:
+        run: docker service ps web
+        keep: NAME|\\_
+        mark: Shutdown
+        columns: [NAME, DESIRED STATE, CURRENT STATE]
+
+  comes-back:
+    checks:
+      - { node: swarm-worker1, status: ready }
+      - { tasks: agent, node: swarm-worker1, running: 1 }
+      - { service: web, running: 6 }
+    solution:
+      - { power: on, host: swarm-worker1 }
+      - docker service ps web
+    outputs:
+      after:
+        run: sleep 3; docker service ps web
+        keep: NAME|\\_
+        mark: '255'
+
+  stop-engine:
+    checks:
+      - id: swarm-worker2-down
+        seen:
+          - { node: swarm-worker2, status: down }
+          - { host: swarm-worker2, engine: stopped }
+      - { swarm: { ready: 3 } }
+      - { service: web, running: 6 }
+    solution:
+      - host: swarm-worker2
+        run: systemctl stop docker docker.socket
+      - until: { node: swarm-worker2, status: down }
+      - docker node ls
+      - host: swarm-worker2
+        run: systemctl start docker
+
+  cut-cable:
+    setup:
+      - docker service update --force web
+    checks:
+      - { node: swarm-worker2, status: down }
+      - { tasks: web, node: swarm-worker2, containers: '>= 1' }
+    solution:
+      - { link: cut, between: [swarm-manager, swarm-worker2] }
+      - until: { node: swarm-worker2, status: down }
+      - docker service ps web
+      - host: swarm-worker2
+        run: docker ps
+    outputs:
+      alive:
+        host: swarm-worker2
+        run: docker ps
+        mark: web\.
+
+  on-your-own:
+    own: true
+    checks:
+      - { swarm: { ready: 3 } }
+      - { service: web, running: 6 }
+    solution:
+      - { link: restore, between: [swarm-manager, swarm-worker2] }

@@ -1,0 +1,176 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+power-off:
+  alternatives:
+    - - host: swarm-worker1
+        run: (sleep 1; poweroff) &
+    - - host: swarm-worker1
+        run: systemctl stop docker
+      - { power: off, host: swarm-worker1 }
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: systemctl stop docker
+      unmet: { host: swarm-worker1, power: off }
+      message:
+        en: swarm-worker1 is still switched on.
+        ko: swarm-worker1이 아직 켜져 있어요.
+    - actions:
+        - docker node update --availability drain swarm-worker1
+      unmet: { node: swarm-worker1, status: down }
+      message:
+        en: STATUS of swarm-worker1 is ready; it should be down.
+        ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - sleep 4
+        - { power: on, host: swarm-worker1 }
+      unmet: { node: swarm-worker1, status: down }
+      message:
+        en: STATUS of swarm-worker1 is ready; it should be down.
+        ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
+  expects:
+    - run: docker node inspect --format '{{.Status.State}}' swarm-worker1
+      stdout: |
+        down
+    - run: docker node inspect --format '{{.Status.Message}}' swarm-worker1
+      stdout: heartbeat failure
+
+replaced:
+  alternatives:
+    - - docker node ps swarm-worker1
+      - docker service ls
+    - - docker service update --force web
+      - docker service ls
+  nearMisses:
+    - actions:
+        - docker service scale -d web=8
+      unmet: { service: web, running: 6 }
+      message:
+        en: The number of tasks of web is set to 8; it should be 6.
+        ko: web의 태스크 수가 8개로 설정돼 있어요. 6개여야 해요.
+    - actions:
+        - docker service ls
+      unmet: replicas
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - run: docker service ls --format '{{.Name}} {{.Replicas}}'
+      stdout: |
+        agent 3/2
+        web 8/6
+    - run: docker service ps --format '{{.Node}} {{.DesiredState}} {{.CurrentState}}' web | grep -c 'swarm-worker1 Shutdown Running'
+      stdout: |
+        2
+
+comes-back:
+  alternatives:
+    - - { power: on, host: swarm-worker1 }
+      - docker service update --force web
+  nearMisses:
+    - actions:
+        - docker node update --availability active swarm-worker1
+      unmet: { node: swarm-worker1, status: ready }
+      message:
+        en: STATUS of swarm-worker1 is down; it should be ready.
+        ko: swarm-worker1의 STATUS가 아직 down이에요. ready여야 해요.
+    - actions:
+        - docker service update --force agent -d
+      unmet: { tasks: agent, node: swarm-worker1, running: 1 }
+      message:
+        en: 'Tasks of agent per node: swarm-manager 1 / swarm-worker2 1.'
+        ko: agent의 태스크 배치가 swarm-manager 1 / swarm-worker2 1이에요.
+  expects:
+    - run: sleep 5; docker service ps --format '{{.CurrentState}} {{.Error}}' web | sed 's/ [0-9l].* ago//' | sort | uniq -c | sed 's/^ *//'
+      stdout: |
+        2 Failed "task: non-zero exit (255)"
+    - run: sleep 5; docker service ls --format '{{.Name}} {{.Replicas}}'
+      stdout: |
+        agent 3/3
+        web 6/6
+
+stop-engine:
+  alternatives:
+    - - host: swarm-worker2
+        run: service docker stop
+      - until: { node: swarm-worker2, status: down }
+      - host: swarm-worker2
+        run: docker ps
+    - - { engine: stop, host: swarm-worker2 }
+      - until: { node: swarm-worker2, status: down }
+      - { engine: start, host: swarm-worker2 }
+  nearMisses:
+    - actions:
+        - host: swarm-worker2
+          run: service docker stop
+      unmet: { swarm: { ready: 3 } }
+      message:
+        en: 'Ready nodes: 2 of 3.'
+        ko: Ready 노드가 2대예요. 3대가 필요해요.
+    - actions:
+        - host: swarm-worker2
+          run: service docker stop; docker ps
+      unmet: swarm-worker2-down
+    - actions:
+        - host: swarm-worker2
+          run: service docker restart
+      unmet: swarm-worker2-down
+      message:
+        en: 'Not seen yet: swarm-worker2 Down while only its engine is stopped.'
+        ko: '아직 확인하지 못했어요: 엔진만 멈춘 swarm-worker2가 Down이 된 것.'
+    - actions:
+        - { power: off, host: swarm-worker2 }
+        - until: { node: swarm-worker2, status: down }
+        - { power: on, host: swarm-worker2 }
+      unmet: swarm-worker2-down
+  expects:
+    - at: start
+      host: swarm-worker2
+      run: systemctl stop docker docker.socket; docker ps
+      stderr: |
+        Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?
+      exit: 1
+    - run: docker service ps --format '{{.Node}}' -f desired-state=running web | sort | uniq -c | grep -c swarm-worker2
+      stdout: |
+        0
+      exit: 1
+
+cut-cable:
+  alternatives:
+    - - { link: cut, between: [swarm-worker2, swarm-manager] }
+    - - { link: cut, between: [swarm-manager, swarm-worker2] }
+      - { link: cut, between: [swarm-worker1, swarm-worker2] }
+  nearMisses:
+    - actions:
+        - { power: off, host: swarm-worker2 }
+      unmet: { tasks: web, node: swarm-worker2, containers: '>= 1' }
+      message:
+        en: 'Containers of web running on swarm-worker2: 0.'
+        ko: swarm-worker2에서 실행 중인 web의 컨테이너가 0개예요.
+    - actions:
+        - { link: cut, between: [swarm-worker1, swarm-worker2] }
+      unmet: { node: swarm-worker2, status: down }
+      message:
+        en: STATUS of swarm-worker2 is ready; it should be down.
+        ko: swarm-worker2의 STATUS가 아직 ready예요. down이어야 해요.
+  expects:
+    - host: swarm-worker2
+      run: docker ps -q -f name=web | wc -l
+      stdout: |
+        2
+    - run: sleep 8; docker service ls -f name=web --format '{{.Replicas}}'
+      stdout: |
+        8/6
+
+on-your-own:
+  alternatives:
+    - - { link: restore, between: [swarm-manager, swarm-worker2] }
+      - docker service update --force web
+  nearMisses:
+    - actions:
+        - { power: off, host: swarm-worker2 }
+        - { power: on, host: swarm-worker2 }
+      unmet: { swarm: { ready: 3 } }
+    - actions:
+        - docker node rm --force swarm-worker2
+      unmet: { swarm: { ready: 3 } }

@@ -1,0 +1,83 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 16
+minutes: 12
+highlights: [node update --availability]
+
+setup:
+  - host: swarm-worker1
+    run: docker run -d --name legacy alpine sleep 1d
+  - docker service create -d --name web --replicas 6 nginx:1.25
+  - docker service create -d --name agent --mode global demo/web:1.0
+  - until: { all: [{ service: web, running: 6 }, { service: agent, running: 3 }] }
+
+steps:
+  label:
+    checks:
+      - { node: swarm-worker1, label: disk=ssd }
+    outputs:
+      labelled:
+        run: docker node inspect --pretty swarm-worker1
+        keep: Labels|disk|Hostname
+        mark: disk
+
+  pause:
+    checks:
+      - { node: swarm-worker2, availability: pause }
+      - { service: web, running: 9 }
+      - { tasks: web, node: swarm-worker2, running: 2 }
+    solution:
+      - docker node update --availability pause swarm-worker2
+      - docker service scale web=9
+    outputs:
+      paused:
+        run: docker node ls
+        mark: Pause
+
+  drain:
+    checks:
+      - { node: swarm-worker1, availability: drain, idle: true }
+      - { service: web, running: 9 }
+    outputs:
+      left:
+        host: swarm-worker1
+        run: docker ps
+        mark: legacy
+
+  return:
+    checks:
+      - { node: swarm-worker1, availability: active }
+      - { node: swarm-worker2, availability: active }
+      - { tasks: agent, node: swarm-worker1, running: 1 }
+    outputs:
+      reopened:
+        run: docker node ps swarm-worker1
+        mark: Running +Running
+        columns: [NAME, CURRENT STATE]
+
+  leave:
+    checks:
+      - { node: swarm-worker2, rejoined: true, listed: 1 }
+      - { swarm: { ready: 3 } }
+    solution:
+      - host: swarm-worker2
+        run: docker swarm leave
+      - until: { node: swarm-worker2, status: down }
+      - docker node rm swarm-worker2
+      - host: swarm-worker2
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+    outputs:
+      rejoined:
+        run: docker node ls
+        mark: worker2
+        columns: [ID, HOSTNAME, STATUS]
+
+  on-your-own:
+    own: true
+    checks:
+      - id: swarm-worker1-drained
+        seen: { node: swarm-worker1, idle: true, availability: drain }
+      - { node: swarm-worker1, availability: active }
+    solution:
+      - docker node update --availability drain swarm-worker1
+      - until: { node: swarm-worker1, idle: true }
+      - docker node update --availability active swarm-worker1

@@ -1,0 +1,175 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+label:
+  alternatives:
+    - - docker node update --label-add=disk=ssd --label-add zone=a swarm-worker1
+    - - docker node update --label-add disk=ssd $(docker node ls -q -f name=swarm-worker1)
+  nearMisses:
+    - actions:
+        - docker node update --label-add disk=hdd swarm-worker1
+      unmet: { node: swarm-worker1, label: disk=ssd }
+      message:
+        en: disk of swarm-worker1 is hdd; it should be ssd.
+        ko: swarm-worker1의 disk가 아직 hdd예요. ssd여야 해요.
+    - actions:
+        - docker service update -d --label-add disk=ssd web
+      unmet: { node: swarm-worker1, label: disk=ssd }
+  expects:
+    - run: docker service ps -f desired-state=running --format '{{.Node}}' web | grep -c worker1
+      stdout: |
+        2
+    - run: docker node inspect --format '{{.Spec.Labels.disk}}' swarm-worker1
+      stdout: |
+        ssd
+    - run: docker node ls -q -f node.label=disk=ssd | wc -l
+      stdout: |
+        1
+
+pause:
+  alternatives:
+    - - docker node update --availability=pause swarm-worker2
+      - docker service update --replicas 9 web
+    - - docker node update --availability pause swarm-worker2
+      - docker service scale -d web=12 && docker service scale -d web=9
+  nearMisses:
+    - actions:
+        - docker service scale -d web=9
+      unmet: { node: swarm-worker2, availability: pause }
+      message:
+        en: AVAILABILITY of swarm-worker2 is active; it should be pause.
+        ko: swarm-worker2의 AVAILABILITY가 아직 active예요. pause여야 해요.
+    - actions:
+        - docker node update --availability drain swarm-worker2
+        - docker service scale -d web=9
+      unmet: { tasks: web, node: swarm-worker2, running: 2 }
+  expects:
+    - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | sed 's/^ *//'
+      stdout: |
+        2 swarm-worker2
+
+drain:
+  alternatives:
+    - - docker node update --availability=drain swarm-worker1
+    - - docker node update --availability pause swarm-worker1
+      - docker node update --availability drain swarm-worker1
+  nearMisses:
+    - actions:
+        - docker node update --availability pause swarm-worker1
+      unmet: { node: swarm-worker1, availability: drain }
+      message:
+        en: AVAILABILITY of swarm-worker1 is pause; it should be drain.
+        ko: swarm-worker1의 AVAILABILITY가 아직 pause예요. drain이어야 해요.
+    - actions:
+        - docker node update --availability drain swarm-worker1
+        - docker service scale -d web=6
+      unmet: { service: web, running: 9 }
+      message:
+        en: The number of tasks of web is set to 6; it should be 9.
+        ko: web의 태스크 수가 6개로 설정돼 있어요. 9개여야 해요.
+  expects:
+    - host: swarm-worker1
+      run: docker ps --format '{{.Names}}'
+      stdout: |
+        legacy
+    - run: docker service ls --format '{{.Name}} {{.Replicas}}'
+      stdout: |
+        agent 2/2
+        web 9/9
+
+return:
+  alternatives:
+    - - docker node update --availability active swarm-worker2
+      - docker node update --availability active swarm-worker1
+      - docker service update --force web
+    - - for n in swarm-worker1 swarm-worker2; do docker node update --availability active $n; done
+  nearMisses:
+    - actions:
+        - docker node update --availability active swarm-worker1
+      unmet: { node: swarm-worker2, availability: active }
+      message:
+        en: AVAILABILITY of swarm-worker2 is pause; it should be active.
+        ko: swarm-worker2의 AVAILABILITY가 아직 pause예요. active여야 해요.
+    - actions:
+        - docker service scale -d web=10
+      unmet: { node: swarm-worker1, availability: active }
+      message:
+        en: AVAILABILITY of swarm-worker1 is drain; it should be active.
+        ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
+  expects:
+    - run: docker node ps -f desired-state=running --format '{{.Name}}' swarm-worker1 | cut -d. -f1
+      stdout: |
+        agent
+    - run: docker node ps -f desired-state=running --format '{{.Name}}' swarm-worker1 | grep -c ^web
+      stdout: |
+        0
+      exit: 1
+
+leave:
+  alternatives:
+    - - host: swarm-worker2
+        run: docker swarm leave
+      - until: { node: swarm-worker2, status: down }
+      - host: swarm-worker2
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+      - docker node rm $(docker node ls --format '{{.ID}} {{.Status}}' | grep Down | cut -d' ' -f1)
+    - - docker node rm --force swarm-worker2
+      - host: swarm-worker2
+        run: docker swarm leave --force
+      - host: swarm-worker2
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+  nearMisses:
+    - actions:
+        - host: swarm-worker2
+          run: docker swarm leave
+        - until: { node: swarm-worker2, status: down }
+        - host: swarm-worker2
+          run: docker swarm join --token {worker-token} 192.168.99.101:2377
+      unmet: { node: swarm-worker2, listed: 1 }
+      message:
+        en: 'Rows for swarm-worker2 in the list of nodes: 2. There should be 1.'
+        ko: 노드 목록에 swarm-worker2가 2줄 있어요. 1줄이어야 해요.
+    - actions:
+        - host: swarm-worker2
+          run: docker swarm leave
+        - until: { node: swarm-worker2, status: down }
+        - docker node rm swarm-worker2
+      unmet: { swarm: { ready: 3 } }
+      message:
+        en: 'Ready nodes: 2 of 3.'
+        ko: Ready 노드가 2대예요. 3대가 필요해요.
+    - actions:
+        - docker node rm swarm-worker2
+      unmet: { node: swarm-worker2, rejoined: true }
+      message:
+        en: swarm-worker2 has not joined as a new node yet.
+        ko: swarm-worker2가 아직 새 노드로 참가하지 않았어요.
+      diagnosis: node-is-up
+  expects:
+    - at: start
+      run: docker node rm swarm-worker2
+      stderr: |
+        is not down and can't be removed
+      exit: 1
+    - at: start
+      host: swarm-worker2
+      run: docker swarm leave
+      stdout: |
+        Node left the swarm.
+    - run: docker node rm swarm-manager
+      stderr: is a cluster manager
+      exit: 1
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker node update --availability pause swarm-worker1
+        - sleep 20
+        - docker node update --availability active swarm-worker1
+      unmet: swarm-worker1-drained
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - until: { node: swarm-worker1, status: down }
+        - { power: on, host: swarm-worker1 }
+      unmet: swarm-worker1-drained
+      message:
+        en: 'Not seen yet: swarm-worker1 drained and without tasks.'
+        ko: '아직 확인하지 못했어요: swarm-worker1이 드레인돼 비워진 것.'

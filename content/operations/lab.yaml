@@ -1,0 +1,93 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 21
+minutes: 13
+highlights: [service logs, events]
+
+setup:
+  - docker service create -d --name web --replicas 3 -p 80:80 nginx:1.25
+  - docker service create -d --name cache --replicas 4 redis
+  - docker service create -d --name agent --mode global demo/web:1.0
+  - until: { service: web, running: 3 }
+  - sleep 240
+  - docker service scale -d cache=1
+  - sleep 240
+  - docker node update --availability pause swarm-worker2
+  - docker service create -d --name report --constraint node.hostname==swarm-worker2 demo/web:1.1
+  - sleep 60; docker exec $(docker ps -q -f name=web) rm /usr/share/nginx/html/index.html
+  - host: swarm-worker1
+    run: for i in $(seq 9); do curl -s -o /dev/null localhost; sleep 1; done
+
+steps:
+  events:
+    checks:
+      - question: which
+      - question: howMany
+    outputs:
+      past:
+        run: docker events --since 30m --until 0s --filter type=service
+        keep: replicas\.old
+        mark: replicas\.old
+
+  logs:
+    checks:
+      - { tasks: web, replaced-on: swarm-manager, kept: true, except: swarm-manager }
+      - { service: web, running: 3 }
+    outputs:
+      lines:
+        at: start
+        run: docker service logs --tail 1 web
+        mark: 'forbidden|" 403 '
+      replaced:
+        run: sleep 6; docker service ps web
+        mark: Failed
+
+  why:
+    checks:
+      - { service: report, running: 1 }
+    outputs:
+      waiting:
+        at: start
+        run: docker service ps --no-trunc report
+        mark: no suitable node
+        columns: [ERROR]
+      nodes:
+        at: start
+        run: docker node ls
+        mark: Pause
+
+  history:
+    checks:
+      - { swarm: { task-history-limit: 2 } }
+    outputs:
+      limit:
+        run: docker info
+        keep: Orchestration|Task History
+        mark: Task History
+
+  autolock:
+    checks:
+      - { swarm: { autolock: true } }
+      - id: swarm-manager-locked
+        seen: { host: swarm-manager, engine: locked }
+      - { swarm: { leader: true } }
+    solution:
+      - docker swarm update --autolock=true
+      - docker swarm unlock-key -q > key && systemctl restart docker
+      - until: { host: swarm-manager, engine: locked }
+      - docker swarm unlock < key
+    outputs:
+      locked:
+        at: start
+        run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 2; docker node ls
+        mark: needs to be unlocked
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service create -d --name mail --constraint node.labels.zone==b nginx
+      - until: { tasks: mail, pending: true }
+    checks:
+      - { service: mail, running: 1 }
+    solution:
+      - docker service ps --no-trunc mail
+      - docker node update --label-add zone=b swarm-worker1

@@ -1,0 +1,156 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+events:
+  alternatives:
+    - - docker events --since 30m --until 0s --filter event=update
+    - - docker service inspect -f '{{.PreviousSpec.Mode.Replicated}} {{.Spec.Mode.Replicated}}' cache
+  nearMisses:
+    - actions:
+        - docker service ls
+      unmet: which
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+    - actions:
+        - docker events --since 1m --until 0s --filter type=service
+      unmet: howMany
+  expects:
+    - run: docker events --since 30m --until 0s --filter type=service --filter event=update | sed 's/^.*(//' | tail -1
+      stdout: |
+        name=cache, replicas.new=1, replicas.old=4)
+    - run: docker events --since 1m --until 0s --filter type=service | wc -l
+      stdout: |
+        0
+
+logs:
+  alternatives:
+    - - docker kill $(docker ps -q -f name=web)
+    - - docker stop $(docker ps -q -f name=web)
+  nearMisses:
+    - actions:
+        - docker service update --force web
+      unmet: { tasks: web, kept: true, except: swarm-manager }
+      message:
+        en: Running tasks of web were replaced. Undo and try again.
+        ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+    - actions:
+        - host: swarm-worker1
+          run: docker rm -f $(docker ps -q -f name=web)
+      unmet: { tasks: web, replaced-on: swarm-manager }
+      message:
+        en: The faulty task of web is still running.
+        ko: web의 비정상 태스크가 아직 실행 중이에요.
+  expects:
+    - at: start
+      run: docker service logs web 2>&1 | grep -c '@swarm-manager .* directory index of .* is forbidden'
+      stdout: |
+        3
+    - run: ssh swarm-worker2 systemctl stop docker; sleep 20; docker service logs --tail 1 web
+      stderr: incomplete log stream
+      exit: 1
+    - at: start
+      run: docker service logs web 2>&1 | grep -v '@swarm-manager ' | grep -c forbidden
+      stdout: |
+        0
+      exit: 1
+
+why:
+  alternatives:
+    - - docker service update -d --constraint-rm node.hostname==swarm-worker2 report
+    - - docker service update -d --constraint-rm node.hostname==swarm-worker2 --constraint-add node.hostname==swarm-worker1 report
+  nearMisses:
+    - actions:
+        - docker service update -d --force report
+      unmet: { service: report, running: 1 }
+      message:
+        en: 'Running tasks of report: 0 of 1.'
+        ko: 'report: 1개 중 0개가 실행 중이에요.'
+    - actions:
+        - docker service scale -d report=0
+        - docker service scale -d report=1
+      unmet: { service: report, running: 1 }
+      message:
+        en: 'Running tasks of report: 0 of 1.'
+        ko: 'report: 1개 중 0개가 실행 중이에요.'
+  expects:
+    - at: start
+      run: docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' report | sed 's/^Pending [^"]*//'
+      stdout: |
+        "no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks)"
+
+history:
+  alternatives:
+    - - docker swarm update --task-history-limit=2
+    - - docker swarm update --task-history-limit 2 --cert-expiry 720h
+  nearMisses:
+    - actions:
+        - docker swarm update --task-history-limit 3
+      unmet: { swarm: { task-history-limit: 2 } }
+      message:
+        en: The task history limit is still 3.
+        ko: 태스크 기록 한도가 아직 3이에요.
+    - actions:
+        - docker container prune -f
+      unmet: { swarm: { task-history-limit: 2 } }
+      message:
+        en: The task history limit is still 5.
+        ko: 태스크 기록 한도가 아직 5예요.
+  expects:
+    - run: docker info --format '{{.Swarm.Cluster.Spec.Orchestration.TaskHistoryRetentionLimit}}'
+      stdout: |
+        2
+    - run: for i in 1 2 3; do docker service update -q --force agent >/dev/null; done; sleep 5; docker service ps -q agent | wc -l
+      stdout: |
+        6
+    - at: start
+      run: n() { docker service ps -q agent | wc -l; }; for i in 1 2; do docker service update -q --force agent >/dev/null; done; n; docker swarm update --task-history-limit 2; sleep 5; n
+      stdout: |
+        9
+        Swarm updated.
+        9
+
+autolock:
+  alternatives:
+    - - docker swarm update --autolock=true | grep -o 'SWMKEY-.*' > /tmp/key
+      - service docker restart
+      - sleep 3
+      - docker swarm unlock < /tmp/key
+    - - docker swarm update --autolock
+      - docker swarm unlock-key -q > key
+      - { engine: stop, host: swarm-manager }
+      - sleep 5
+      - { engine: start, host: swarm-manager }
+      - until: { host: swarm-manager, engine: locked }
+      - docker swarm unlock < key
+  nearMisses:
+    - actions:
+        - docker swarm update --autolock=true
+      unmet: swarm-manager-locked
+      message:
+        en: 'Not seen yet: swarm-manager locked.'
+        ko: '아직 확인하지 못했어요: swarm-manager가 잠긴 것.'
+    - actions:
+        - docker swarm update --autolock=true
+        - systemctl restart docker
+        - sleep 2
+        - echo SWMKEY-1-AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA | docker swarm unlock
+      unmet: { swarm: { leader: true } }
+      message:
+        en: The swarm has no leader yet.
+        ko: 스웜에 아직 리더가 없어요.
+  expects:
+    - at: start
+      run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 2; docker node ls
+      stderr: Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.
+      exit: 1
+    - at: start
+      run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 30; docker ps -q | wc -l
+      stdout: |
+        0
+    - host: swarm-worker1
+      run: curl -s -o /dev/null -w '%{http_code}\n' localhost
+      stdout: |
+        200
+
+on-your-own:
+  alternatives:
+    - - docker service update --constraint-rm node.labels.zone==b mail

@@ -1,0 +1,83 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 14
+minutes: 14
+highlights: [network create -d overlay]
+
+setup:
+  - docker service create -d --name hostname -p 80:80 --replicas 4 alicek106/book:hostname
+  - until: { service: hostname, running: 4 }
+
+steps:
+  list:
+    checks:
+      - question: spanning
+      - question: gateway
+    outputs:
+      networks:
+        run: docker network ls
+        mark: docker_gwbridge|ingress
+
+  cards:
+    checks:
+      - question: card
+      - question: twice
+    outputs:
+      cards:
+        run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig
+        keep: ^eth|inet addr:1(0|72)\.
+        mark: inet
+
+  create:
+    checks:
+      - { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
+    solution:
+      - docker network create --subnet 10.0.9.0/24 -d overlay myoverlay
+      - docker network ls --filter driver=overlay
+
+  attach:
+    checks:
+      - { service: api, network: myoverlay, running: 2 }
+    solution:
+      - docker service create --name api --network myoverlay --replicas 2 demo/web:1.0
+      - host: '@api'
+        run: docker network inspect myoverlay
+    outputs:
+      inside:
+        host: '@api'
+        run: docker network inspect myoverlay
+        # Leave out the address of the network's load balancer, which is a higher one.
+        keep: '"Subnet|"api\.|"10\.0\.9\.[34]/'
+        mark: IPv4Address
+
+  two-networks:
+    setup:
+      - docker network create -d overlay other
+      - docker service create -d --name client --network other --constraint node.role==manager --init alpine sleep 10000
+      - until: { service: client, running: 1 }
+    checks:
+      - { requests: api, from: client, answered-by: 1 }
+    solution:
+      - docker service update --network-add myoverlay client
+      - docker exec $(docker ps -q -f name=client) wget -qO- http://api
+    outputs:
+      answer:
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+        mark: web
+
+  attachable:
+    checks:
+      - { container: probe, on-overlay: true }
+    solution:
+      - docker network create -d overlay --attachable lab
+      - docker run -d --name probe --network lab alpine sleep 10000
+
+  on-your-own:
+    own: true
+    checks:
+      - { network: backend, driver: overlay }
+      - { service: app, network: backend }
+      - { service: store, network: backend }
+    solution:
+      - docker network create -d overlay backend
+      - docker service create --name app --network backend nginx
+      - docker service create --name store --network backend redis

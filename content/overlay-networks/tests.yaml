@@ -1,0 +1,171 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+list:
+  alternatives:
+    - - docker network ls --format '{{.Name}} {{.Driver}} {{.Scope}}'
+  nearMisses:
+    - actions:
+        - docker network ls
+      unmet: spanning
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+    - actions:
+        - docker network ls
+      unmet: gateway
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - run: docker network ls -f name=ingress -f name=docker_gwbridge --format '{{.Name}} {{.Driver}} {{.Scope}}'
+      stdout: |
+        docker_gwbridge bridge local
+        ingress overlay swarm
+
+cards:
+  alternatives:
+    - - docker exec $(docker ps -q -f name=hostname | tail -1) ip addr
+      - docker network inspect ingress docker_gwbridge
+  nearMisses:
+    - actions:
+        - docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig
+      unmet: twice
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth0
+      stdout: inet addr:10.0.0.
+    - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth1
+      stdout: inet addr:172.18.0.
+    - run: docker exec $(docker ps -q -f name=hostname | tail -1) ip route
+      stdout: default via 172.18.0.1 dev eth1
+
+create:
+  alternatives:
+    - - docker network create --driver=overlay --subnet=10.0.9.0/24 --gateway=10.0.9.1 --attachable myoverlay
+  nearMisses:
+    - actions:
+        - 'docker network create --subnet: 10.0.9.0/24 -d overlay myoverlay'
+      unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
+      message:
+        en: Network myoverlay does not exist.
+        ko: 네트워크 myoverlay가 없어요.
+      diagnosis: colon-after-option
+    - actions:
+        - docker network create --subnet 10.0.9.0/24 myoverlay
+      unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
+      message:
+        en: 'Network myoverlay: driver is bridge.'
+        ko: 네트워크 myoverlay의 driver가 bridge예요.
+    - actions:
+        - docker network create -d overlay myoverlay
+      unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
+      message:
+        en: 'Network myoverlay: subnet is 10.0.1.0/24.'
+        ko: 네트워크 myoverlay의 subnet이 10.0.1.0/24예요.
+  expects:
+    - run: docker network create --subnet 10.0.9.0/24 -d overlay twin; docker network inspect -f '{{json .IPAM.Config}}' twin
+      stdout: |
+
+        null
+    - run: docker service create -d --name stuck --network twin nginx >/dev/null; sleep 30; docker service ps --format '{{.CurrentState}}' stuck
+      stdout: |
+        New 30 seconds ago
+    - at: start
+      host: swarm-worker1
+      run: docker network create --subnet 10.0.9.0/24 -d overlay myoverlay
+      stderr: This node is not a swarm manager.
+      exit: 1
+
+attach:
+  alternatives:
+    - - docker service create -d --name api --replicas 2 demo/web:1.0
+      - docker service update -d --network-add myoverlay api
+  nearMisses:
+    - actions:
+        - docker service create --name api --replicas 2 demo/web:1.0
+      unmet: { service: api, network: myoverlay }
+      message:
+        en: api is not attached to myoverlay yet.
+        ko: api가 아직 myoverlay 네트워크에 연결되지 않았어요.
+    - actions:
+        - docker service create --name api --network myoverlay demo/web:1.0
+      unmet: { service: api, running: 2 }
+      message:
+        en: The number of tasks of api is set to 1; it should be 2.
+        ko: api의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: docker network ls -q -f name=myoverlay | wc -l
+      stdout: |
+        0
+    - host: '@api'
+      run: docker network ls --format '{{.Name}}' -f name=myoverlay
+      stdout: myoverlay
+
+two-networks:
+  alternatives:
+    - - docker service update -q --network-add other api
+      - docker exec $(docker ps -q -f name=client) wget -qO- http://api
+    - - docker service update -q --network-add myoverlay --network-rm other client
+      - docker exec $(docker ps -q -f name=client) wget -qO- http://api
+  nearMisses:
+    - actions:
+        - docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      unmet: { requests: api, from: client, answered-by: 1 }
+      message:
+        en: client cannot reach api.
+        ko: client에서 api를 호출할 수 없어요.
+    - actions:
+        - docker service update -q --publish-add 8080:80 api
+        - docker exec $(docker ps -q -f name=client) wget -qO- http://192.168.99.102:8080
+      unmet: { requests: api, from: client, answered-by: 1 }
+      message:
+        en: No request from client to api yet.
+        ko: client에서 api로 보낸 요청이 아직 없어요.
+  expects:
+    - at: start
+      run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      stderr: "wget: bad address 'api'"
+      exit: 1
+    - at: start
+      run: docker exec $(docker ps -q -f name=client) wget -T 3 -qO- http://10.0.9.2
+      stderr: 'wget: download timed out'
+      exit: 1
+    - run: docker service inspect -f '{{len .Endpoint.Ports}}' api
+      stdout: |
+        0
+
+attachable:
+  alternatives:
+    - - docker network create -d overlay --attachable lab
+      - docker run -d --name probe alpine sleep 10000
+      - docker network connect lab probe
+    - - docker network create -d overlay --attachable lab
+      - host: swarm-worker1
+        run: docker run -d --name probe --network lab alpine sleep 10000
+  nearMisses:
+    - actions:
+        - docker run -d --name probe --network myoverlay alpine sleep 10000
+      unmet: { container: probe, on-overlay: true }
+      message:
+        en: No standalone container probe is attached to an overlay yet.
+        ko: 오버레이에 연결된 일반 컨테이너 probe가 아직 없어요.
+      diagnosis: not-attachable
+    - actions:
+        - docker network create -d overlay --attachable lab
+        - docker service create --name probe --network lab alpine sleep 10000
+      unmet: { container: probe, on-overlay: true }
+  expects:
+    - at: start
+      run: docker run --rm --network myoverlay alpine hostname -i
+      stderr: network myoverlay not manually attachable
+      exit: 125
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker network create backend
+        - docker service create -d --name app --network backend nginx
+      unmet: { network: backend, driver: overlay }

@@ -1,0 +1,95 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 17
+minutes: 14
+highlights: [--constraint]
+
+steps:
+  role:
+    # With a task on the manager already, the scheduler would choose a worker.
+    setup:
+      - docker service create -d --name monitor --constraint node.role==manager demo/web:1.0
+      - until: { service: monitor, running: 1 }
+    checks:
+      - { service: portainer, running: 1, constraint: node.role==manager }
+    outputs:
+      placed:
+        run: docker service ps portainer
+        mark: swarm-manager
+
+  label:
+    checks:
+      - id: cache-waiting-pending
+        seen: { tasks: cache, pending: true }
+      - { service: cache, running: 1, constraint: node.labels.disk==ssd }
+    solution:
+      - docker service create -d --name cache --constraint node.labels.disk==ssd redis
+      - until: { tasks: cache, pending: true }
+      - docker service ps --no-trunc cache
+      - docker node update --label-add disk=ssd swarm-worker1
+    outputs:
+      waiting:
+        at: start
+        run: docker service create -d -q --name cache --constraint node.labels.disk==ssd redis > /dev/null; sleep 3; docker service ps --no-trunc --format 'table {{.Name}}\t{{.CurrentState}}\t{{.Error}}' cache
+        mark: no suitable node
+        columns: [ERROR]
+
+  label-moves:
+    checks:
+      - { service: cache, running: 1, evicted: true }
+      - { tasks: cache, moved: true }
+    outputs:
+      moved:
+        run: docker service ps --no-trunc --format 'table {{.Name}}\t{{.Node}}\t{{.CurrentState}}\t{{.Error}}' cache
+        mark: no longer meets
+        columns: [NAME, NODE, CURRENT STATE]
+
+  spread:
+    setup:
+      - docker node update --label-add rack=r1 swarm-manager
+      - docker node update --label-add rack=r1 swarm-worker1
+      - docker node update --label-add rack=r2 swarm-worker2
+    checks:
+      - { service: wide, running: 6 }
+      - { tasks: wide, node: swarm-worker2, running: 3 }
+      - { service: wide, placement-pref: node.labels.rack }
+    outputs:
+      racks:
+        run: docker service ps wide
+        mark: swarm-worker2
+
+  max:
+    checks:
+      - id: one-three-four
+        seen: { tasks: one, pending: true, running: 3 }
+      - { service: one, replicas-max-per-node: '>= 1', running: all }
+    solution:
+      - docker service create -d --name one --replicas 4 --replicas-max-per-node 1 nginx
+      - until: { all: [{ tasks: one, pending: true, running: 3 }] }
+      - docker service ls
+      - docker service scale one=3
+    outputs:
+      short:
+        at: start
+        run: docker service create -d -q --name one --replicas 4 --replicas-max-per-node 1 nginx > /dev/null; sleep 5; docker service ls
+        keep: NAME|one
+        mark: max 1 per node
+
+  reserve:
+    setup:
+      - docker service create -d --name mem --reserve-memory 900G nginx
+      - until: { tasks: mem, pending: true }
+    checks:
+      - { service: mem, running: 1, limit-memory: '> 0' }
+    outputs:
+      short:
+        at: start
+        run: sleep 3; docker service ps --no-trunc --format 'table {{.Name}}\t{{.CurrentState}}\t{{.Error}}' mem
+        mark: insufficient resources
+        columns: [ERROR]
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: report, running: 4, constraint: node.labels.rack==r1 }
+    solution:
+      - docker service create --name report --replicas 4 --constraint node.labels.rack==r1 nginx

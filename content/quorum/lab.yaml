@@ -1,0 +1,142 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 20
+minutes: 15
+highlights: [--force-new-cluster]
+hosts: [swarm-manager, swarm-manager2, swarm-manager3, swarm-worker1]
+
+setup:
+  - docker node demote swarm-manager2 swarm-manager3; sleep 30
+  - docker service create -d --name web --replicas 4 -p 80:80 nginx
+  - until: { all: [{ service: web, running: 4 }, { swarm: { ready: 4 } }] }
+
+steps:
+  three:
+    checks:
+      - { node: swarm-manager2, role: manager }
+      - { node: swarm-manager3, role: manager }
+      - { swarm: { managers: 3 } }
+    outputs:
+      listed:
+        run: docker node ls
+        mark: Leader|Reachable
+
+  leader-dies:
+    # If the leader failed while it adds a manager, the others would not learn of the new one, so wait.
+    setup:
+      - sleep 3
+    checks:
+      - { host: swarm-manager, power: off }
+      - { node: swarm-manager, leader: false }
+    solution:
+      - { power: off, host: swarm-manager }
+      - host: swarm-manager2
+        run: docker node ls
+      - until: { all: [{ node: swarm-manager, status: down }, { service: web, running: 4 }] }
+      - host: swarm-manager2
+        run: docker node ls
+    outputs:
+      elected:
+        host: swarm-manager2
+        run: docker node ls
+        mark: Leader|Unreachable
+
+  no-quorum:
+    checks:
+      - { host: swarm-manager3, power: off }
+      - { swarm: { leader: false } }
+      - { port: 80, host: swarm-worker1, answered: 1 }
+    solution:
+      - { power: off, host: swarm-manager3 }
+      - until: { swarm: { leader: false } }
+      - host: swarm-manager2
+        run: docker node ls
+      - host: swarm-worker1
+        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+    outputs:
+      leaderless:
+        host: swarm-manager2
+        run: docker node ls >/dev/null 2>&1; docker node ls
+        mark: does not have a leader
+      served:
+        host: swarm-worker1
+        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+
+  back:
+    checks:
+      - { swarm: { leader: true, managers: '>= 2' } }
+    solution:
+      - { power: on, host: swarm-manager3 }
+      - until: { swarm: { leader: true } }
+      # A new leader first needs a message from each node.
+      - until: { service: web, stable-for: 10s }
+      - host: swarm-manager2
+        run: docker node ls
+    outputs:
+      again:
+        host: swarm-manager2
+        run: docker node ls
+        mark: Leader
+
+  two-are-worse:
+    setup:
+      - { power: on, host: swarm-manager3 }
+      - { power: off, host: swarm-manager }
+      - until: { node: swarm-manager, status: down }
+      - host: swarm-manager2
+        run: docker node demote swarm-manager; sleep 3; docker node rm --force swarm-manager
+      - until: { service: web, running: 4 }
+      - { power: off, host: swarm-manager3 }
+      - until: { swarm: { leader: false } }
+    checks:
+      - { swarm: { managers: 1, leader: true } }
+      - { node: swarm-manager3, listed: 0 }
+      - { service: web, running: 4 }
+    solution:
+      - host: swarm-manager2
+        run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
+      - until: { node: swarm-manager3, status: down }
+      - host: swarm-manager2
+        run: docker node rm swarm-manager3
+    outputs:
+      alone:
+        host: swarm-manager2
+        run: docker node ls
+        mark: Leader
+
+  rebuild:
+    setup:
+      - { power: on, host: swarm-manager }
+      - { power: on, host: swarm-manager3 }
+      - sleep 5
+      - docker swarm leave --force; docker swarm join --token {manager-token} 192.168.99.104:2377
+      - until: { all: [{ swarm: { managers: 2, ready: 3 } }] }
+    checks:
+      - { node: swarm-manager3, role: manager }
+      - { swarm: { managers: 3 } }
+    outputs:
+      whole:
+        host: swarm-manager2
+        run: docker node ls
+        mark: Leader|Reachable
+
+  on-your-own:
+    own: true
+    # The previous step accepts any three managers.
+    setup:
+      - host: swarm-manager2
+        run: docker node promote swarm-manager swarm-manager3
+      - until: { swarm: { managers: '>= 3' } }
+      - host: swarm-manager2
+        run: docker node demote swarm-worker1
+      - until: { all: [{ node: swarm-worker1, role: worker }, { swarm: { managers: 3 } }] }
+    checks:
+      - { node: swarm-worker1, role: manager }
+      - { node: swarm-manager3, role: worker }
+      - id: fewer-than-three
+        never: { swarm: { managers: < 3 } }
+    solution:
+      - host: swarm-manager2
+        run: docker node promote swarm-worker1
+      - until: { swarm: { managers: 4 } }
+      - host: swarm-manager2
+        run: docker node demote swarm-manager3

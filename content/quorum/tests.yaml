@@ -1,0 +1,227 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+three:
+  alternatives:
+    - - docker node update --role manager swarm-manager2
+      - docker node update --role manager swarm-manager3
+    - - docker node promote swarm-manager3
+      - docker node promote swarm-manager2
+  nearMisses:
+    # The next steps work on the other two.
+    - actions:
+        - docker node promote swarm-manager3 swarm-worker1
+      unmet: { node: swarm-manager2, role: manager }
+    - actions:
+        - docker node promote swarm-manager2
+      unmet: { swarm: { managers: 3 } }
+      message:
+        en: 'Managers that answer: 2 of 2.'
+        ko: 전체 매니저 2대 중 2대가 응답해요.
+    - actions:
+        - docker node update --label-add role=manager swarm-manager2
+      unmet: { swarm: { managers: 3 } }
+      message:
+        en: 'Managers that answer: 1 of 1.'
+        ko: 전체 매니저 1대 중 1대가 응답해요.
+  expects:
+    - run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'
+      stdout: |
+        swarm-manager Leader
+        swarm-manager2 Reachable
+        swarm-manager3 Reachable
+        swarm-worker1 
+
+leader-dies:
+  alternatives:
+    - - (sleep 1; poweroff) &
+    - - { engine: stop, host: swarm-manager }
+      - { power: off, host: swarm-manager }
+  nearMisses:
+    - actions:
+        - { engine: stop, host: swarm-manager }
+      unmet: { host: swarm-manager, power: off }
+      message:
+        en: swarm-manager is still switched on.
+        ko: swarm-manager가 아직 켜져 있어요.
+    - actions:
+        - { power: off, host: swarm-manager2 }
+      unmet: { node: swarm-manager, leader: false }
+      message:
+        en: swarm-manager is still the leader.
+        ko: swarm-manager가 아직 리더예요.
+    - actions:
+        - docker node update --availability drain swarm-manager
+      unmet: { node: swarm-manager, leader: false }
+      message:
+        en: swarm-manager is still the leader.
+        ko: swarm-manager가 아직 리더예요.
+  expects:
+    - host: swarm-manager2
+      run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | head -1
+      stdout: |
+        swarm-manager Unreachable
+    - host: swarm-worker1
+      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      stdout: |
+        200
+        200
+        200
+        200
+
+no-quorum:
+  alternatives:
+    - - { power: off, host: swarm-manager3 }
+      - until: { swarm: { leader: false } }
+      - open: http://swarm-worker1/
+  nearMisses:
+    - actions:
+        - { link: cut, between: [swarm-manager2, swarm-manager3] }
+        - until: { swarm: { leader: false } }
+        - host: swarm-worker1
+          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      unmet: { host: swarm-manager3, power: off }
+      message:
+        en: swarm-manager3 is still switched on.
+        ko: swarm-manager3이 아직 켜져 있어요.
+    - actions:
+        - host: swarm-worker1
+          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      unmet: { swarm: { leader: false } }
+      message:
+        en: The swarm still has a leader.
+        ko: 스웜에 아직 리더가 있어요.
+    - actions:
+        - { power: off, host: swarm-manager3 }
+        - until: { swarm: { leader: false } }
+        - host: swarm-worker1
+          run: docker ps
+      unmet: { port: 80, host: swarm-worker1, answered: 1 }
+      message:
+        en: 'Answers from swarm-worker1:80: 0 of 1.'
+        ko: swarm-worker1:80에서 받은 응답이 0개예요. 1개가 필요해요.
+  expects:
+    - host: swarm-manager2
+      run: docker service scale web=5
+      stderr: The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.
+      exit: 1
+    - host: swarm-worker1
+      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      stdout: |
+        200
+
+back:
+  alternatives:
+    - - { power: on, host: swarm-manager }
+    - - { power: on, host: swarm-manager }
+      - { power: on, host: swarm-manager3 }
+  nearMisses:
+    - actions:
+        - host: swarm-manager2
+          run: docker node promote swarm-worker1
+      unmet: { swarm: { leader: true } }
+      message:
+        en: The swarm has no leader yet.
+        ko: 스웜에 아직 리더가 없어요.
+    - actions:
+        - host: swarm-manager2
+          run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
+      unmet: { swarm: { managers: '>= 2' } }
+  expects:
+    - host: swarm-manager2
+      run: docker node ls --format '{{.ManagerStatus}}' | sort
+      stdout: |
+        Leader
+        Reachable
+        Unreachable
+    - host: swarm-manager2
+      run: docker service scale -d web=4
+      stdout: |
+        web scaled to 4
+
+two-are-worse:
+  alternatives:
+    - - host: swarm-manager2
+        run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
+      - host: swarm-manager2
+        run: sleep 10; docker node rm --force swarm-manager3
+    - - { power: on, host: swarm-manager3 }
+      - until: { swarm: { leader: true } }
+      - host: swarm-manager2
+        run: docker node demote swarm-manager3
+      - until: { swarm: { managers: 1 } }
+      - { power: off, host: swarm-manager3 }
+      - until: { node: swarm-manager3, status: down }
+      - host: swarm-manager2
+        run: docker node rm swarm-manager3
+  nearMisses:
+    - actions:
+        - host: swarm-manager2
+          run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
+      unmet: { node: swarm-manager3, listed: 0 }
+      message:
+        en: 'Rows for swarm-manager3 in the list of nodes: 1. There should be 0.'
+        ko: 노드 목록에 swarm-manager3이 1줄 있어요. 0줄이어야 해요.
+    - actions:
+        - host: swarm-manager2
+          run: docker node rm --force swarm-manager3
+      unmet: { swarm: { leader: true } }
+      message:
+        en: The swarm has no leader yet.
+        ko: 스웜에 아직 리더가 없어요.
+  expects:
+    - at: start
+      host: swarm-manager2
+      run: docker node ls 2>/dev/null; docker node demote swarm-manager3
+      stderr: The swarm does not have a leader.
+      exit: 1
+    - at: start
+      host: swarm-manager2
+      run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104 | head -1 | sed 's/(.*)/(ID)/'
+      stdout: |
+        Swarm initialized: current node (ID) is now a manager.
+
+rebuild:
+  alternatives:
+    - - host: swarm-manager3
+        run: docker swarm leave --force; docker swarm join --token {worker-token} 192.168.99.104:2377
+      - sleep 3
+      - docker node promote swarm-manager3
+  nearMisses:
+    - actions:
+        - host: swarm-manager3
+          run: docker swarm join --token {manager-token} 192.168.99.104:2377
+      unmet: { node: swarm-manager3, role: manager }
+    - actions:
+        - host: swarm-manager3
+          run: docker swarm leave --force; docker swarm join --token {worker-token} 192.168.99.104:2377
+      unmet: { swarm: { managers: 3 } }
+      message:
+        en: 'Managers that answer: 2 of 2.'
+        ko: 전체 매니저 2대 중 2대가 응답해요.
+    - actions:
+        - host: swarm-manager2
+          run: docker node promote swarm-worker1
+      unmet: { node: swarm-manager3, role: manager }
+  expects:
+    - at: start
+      host: swarm-manager3
+      run: docker swarm join --token {manager-token} 192.168.99.104:2377
+      stderr: This node is already part of a swarm.
+      exit: 1
+    - host: swarm-manager3
+      run: docker swarm leave
+      stderr: You are attempting to leave the swarm on a node that is participating as a manager.
+      exit: 1
+    - host: swarm-manager2
+      run: docker node demote swarm-manager3 >/dev/null; sleep 3; docker info --format '{{.Swarm.Managers}}'
+      stdout: |
+        2
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - host: swarm-manager2
+          run: docker node demote swarm-manager3
+        - sleep 5
+        - host: swarm-manager2
+          run: docker node promote swarm-worker1
+      unmet: fewer-than-three

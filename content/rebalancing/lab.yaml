@@ -1,0 +1,81 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 6
+minutes: 8
+highlights: [service update --force]
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+
+setup:
+  - docker service create -d --name web --replicas 6 nginx:1.25
+  - docker node update --availability drain swarm-worker1
+  - until: { tasks: web, node: swarm-worker1, running: 0 }
+  - until: { service: web, running: 6 }
+  - docker node update --availability active swarm-worker1
+
+steps:
+  scale-trick:
+    checks:
+      - { service: web, running: 6 }
+      - { tasks: web, balanced: true }
+      - id: web-scaled-fewer
+        seen: { service: web, replicas: < 6 }
+    solution:
+      - docker service scale web=1
+      - docker service scale web=6
+    outputs:
+      lopsided:
+        at: start
+        run: docker service ps web
+
+  force:
+    setup:
+      - docker node update --availability drain swarm-worker1
+      - until: { tasks: web, node: swarm-worker1, running: 0 }
+      - until: { service: web, running: 6 }
+      - docker node update --availability active swarm-worker1
+    checks:
+      - { tasks: web, per-active-node: 1 }
+      - { service: web, running: 6 }
+      - id: web-below-five
+        never: { tasks: web, running: < 5 }
+    solution:
+      - docker service update --force web
+    outputs:
+      spread:
+        run: docker service ps -f desired-state=running web
+        mark: swarm-worker1
+
+  grow-into:
+    checks:
+      - { tasks: web, node: swarm-worker3, running: '>= 2', kept: true }
+    solution:
+      - host: swarm-worker3
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+      - docker service scale web=9
+    outputs:
+      filled:
+        run: docker node ps -f desired-state=running swarm-worker3
+        mark: web
+
+  shrink:
+    checks:
+      - { service: web, running: 4 }
+      - { tasks: web, balanced: true }
+    outputs:
+      stayed:
+        run: docker service ps -f desired-state=running web
+
+  on-your-own:
+    own: true
+    setup:
+      - docker node update --availability drain swarm-worker2
+      - until: { tasks: web, node: swarm-worker2, running: 0 }
+      - until: { service: web, running: 4 }
+      - docker node update --availability active swarm-worker2
+    checks:
+      - { tasks: web, per-active-node: 1 }
+      - { service: web, running: 4 }
+      - id: web-below-three
+        never: { tasks: web, running: < 3 }
+    solution:
+      - docker service update --force web

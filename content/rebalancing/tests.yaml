@@ -1,0 +1,131 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+scale-trick:
+  alternatives:
+    - - docker service update --replicas 2 web
+      - docker service update --replicas 6 web
+    - - docker service scale -d web=0
+      - sleep 5
+      - docker service scale -d web=6
+    - - docker service scale web=4
+      - docker service scale web=6
+  nearMisses:
+    - actions:
+        - docker service scale web=6
+      unmet: { tasks: web, balanced: true }
+      message:
+        en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+    - actions:
+        - docker service scale web=1
+      unmet: { service: web, running: 6 }
+      message:
+        en: The number of tasks of web is set to 1; it should be 6.
+        ko: web의 태스크 수가 1개로 설정돼 있어요. 6개여야 해요.
+    - actions:
+        - docker service update --force web
+      unmet: web-scaled-fewer
+      message:
+        en: 'Not seen yet: web scaled to fewer than six.'
+        ko: '아직 확인하지 못했어요: web을 6개보다 적게 줄인 것.'
+    - actions:
+        - docker service scale web=5
+        - docker service scale web=6
+      unmet: { tasks: web, balanced: true }
+  expects:
+    - at: start
+      run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1, $2}'
+      stdout: |
+        3 swarm-manager
+        3 swarm-worker2
+    - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1, $2}'
+      stdout: |
+        2 swarm-manager
+        2 swarm-worker1
+        2 swarm-worker2
+
+force:
+  alternatives:
+    - - docker service update --env-add SPREAD=1 web
+    - - docker service update -d --force --update-order start-first web
+  nearMisses:
+    - actions:
+        - docker service scale web=1
+        - docker service scale web=6
+      unmet: web-below-five
+      message:
+        en: 'This should not have happened: web below five tasks. Undo and try again.'
+        ko: '피해야 할 일이 생겼어요: web이 5개 아래로 줄어드는 것. 실행 취소를 누르고 다시 해 보세요.'
+    - actions:
+        - docker service update web
+      unmet: { tasks: web, per-active-node: 1 }
+      message:
+        en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+  expects:
+    - at: start
+      run: docker service ps -q -f desired-state=running web | sort > before; docker service update --force web >/dev/null; docker service ps -q -f desired-state=running web | sort | comm -12 before - | wc -l
+      stdout: |
+        0
+
+grow-into:
+  alternatives:
+    - - docker service scale -d web=12
+      - host: swarm-worker3
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+      - docker service scale -d web=16
+    - - host: swarm-worker3
+        run: docker swarm join --token {manager-token} 192.168.99.101:2377
+      - docker service update -d --replicas 9 web
+  nearMisses:
+    - actions:
+        - host: swarm-worker3
+          run: docker swarm join --token {worker-token} 192.168.99.101:2377
+      unmet: { tasks: web, node: swarm-worker3, running: '>= 2' }
+      message:
+        en: 'Tasks of web per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
+        ko: web의 태스크 배치가 swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0이에요.
+    - actions:
+        - host: swarm-worker3
+          run: docker swarm join --token {worker-token} 192.168.99.101:2377
+        - docker service update --force web
+      unmet: { tasks: web, kept: true }
+      message:
+        en: Running tasks of web were replaced. Undo and try again.
+        ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+
+shrink:
+  alternatives:
+    - - docker service update --replicas 4 web
+    - - docker service scale -d web=6
+      - sleep 5
+      - docker service scale -d web=4
+  nearMisses:
+    - actions:
+        - docker service scale web=5
+      unmet: { service: web, running: 4 }
+      message:
+        en: The number of tasks of web is set to 5; it should be 4.
+        ko: web의 태스크 수가 5개로 설정돼 있어요. 4개여야 해요.
+    - actions:
+        - docker node update --availability drain swarm-worker3
+        - docker service scale web=3
+      unmet: { service: web, running: 4 }
+      message:
+        en: The number of tasks of web is set to 3; it should be 4.
+        ko: web의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
+  expects:
+    - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1}' | tr -d '\n'
+      stdout: '1111'
+
+on-your-own:
+  alternatives:
+    - - docker service scale web=8
+      - docker service scale web=4
+  nearMisses:
+    - actions:
+        - docker service scale web=1
+        - docker service scale web=4
+      unmet: web-below-three
+    - actions:
+        - docker service scale web=5
+      unmet: { service: web, running: 4 }

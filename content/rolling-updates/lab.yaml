@@ -1,0 +1,83 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 7
+minutes: 15
+highlights: [service update --image]
+
+steps:
+  before:
+    checks:
+      - { service: myweb2, running: 3, image: nginx:1.10 }
+    solution:
+      - docker service create --name myweb2 --replicas 3 nginx:1.10
+    outputs:
+      created:
+        run: docker service inspect --pretty myweb2
+        keep: 'Image:'
+        mark: sha256
+
+  update:
+    checks:
+      - { service: myweb2, image: nginx:1.11, update: completed }
+    outputs:
+      slots:
+        run: docker service ps myweb2
+        mark: \\_
+        columns: [NAME, IMAGE, CURRENT STATE]
+
+  policy:
+    checks:
+      - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
+    outputs:
+      policy:
+        run: docker service inspect --pretty myweb3
+        keep: UpdateConfig|Parallelism:\t2|Delay|On failure|Update order
+        mark: Parallelism|Delay
+
+  timed:
+    checks:
+      - { service: myweb3, image: nginx:1.11, update: completed }
+    solution:
+      - docker service update --image nginx:1.11 myweb3
+      - until: { service: myweb3, update: completed }
+      - docker service inspect --pretty myweb3
+    outputs:
+      done:
+        run: docker service inspect --pretty myweb3
+        keep: UpdateStatus|State|Started|Completed|Message
+        mark: completed
+
+  no-gap:
+    # Nodes learn of a published port a moment after its task has started.
+    setup:
+      - docker service create -d --name solo -p 8080:80 demo/web:1.0
+      - until: { service: solo, running: 1 }
+      - sleep 1
+    checks:
+      - { service: solo, image: demo/web:1.1, update-order: start-first }
+      - { requests: solo, answered-by: 2 }
+      - { service: solo, zero-downtime: true }
+    outputs:
+      answers:
+        at: start
+        run: docker service update -d --update-order start-first --image demo/web:1.1 solo >/dev/null; for i in $(seq 7); do curl -sS localhost:8080; sleep 0.5; done
+        mark: 1\.1
+
+  what-replaces:
+    checks:
+      - { service: solo, label: team=a, env: A=1 }
+      - question: keeper
+    outputs:
+      rows:
+        run: docker service ps solo
+        keep: NAME|1\.1
+        mark: Running
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: myweb3, image: nginx:1.25, update-parallelism: 1, update-delay: 5s }
+      - { service: myweb3, update: completed }
+      - id: two-or-more
+        never: { tasks: myweb3, running: < 3 }
+    solution:
+      - docker service update --update-parallelism 1 --update-delay 5s --image nginx:1.25 myweb3

@@ -1,0 +1,216 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+before:
+  alternatives:
+    - - docker service create -d --name myweb2 nginx:1.10
+      - docker service scale myweb2=3
+    - - docker service create -d --name myweb2 --replicas 3 nginx
+      - docker service update -d --image nginx:1.10 myweb2
+  nearMisses:
+    - actions:
+        - docker service create --name myweb2 nginx:1.10
+      unmet: { service: myweb2, running: 3 }
+      message:
+        en: The number of tasks of myweb2 is set to 1; it should be 3.
+        ko: myweb2의 태스크 수가 1개로 설정돼 있어요. 3개여야 해요.
+    - actions:
+        - docker service create --name myweb2 --replicas 3 nginx
+      unmet: { service: myweb2, image: nginx:1.10 }
+      message:
+        en: 'Tasks of myweb2 still on nginx:latest: 3.'
+        ko: myweb2의 태스크 3개가 아직 nginx:latest 이미지를 써요.
+  expects:
+    - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' myweb2
+      stdout: 'nginx:1.10@sha256:'
+
+update:
+  alternatives:
+    - - docker service update -d --image nginx:1.11 myweb2
+    - - docker service update -d --update-parallelism 3 --image nginx:1.11 myweb2
+  nearMisses:
+    - actions:
+        - docker service rm myweb2
+        - docker service create --name myweb2 --replicas 3 nginx:1.11
+        - docker service ps myweb2
+      unmet: { service: myweb2, update: completed }
+      message:
+        en: myweb2 has not been updated yet.
+        ko: myweb2를 아직 업데이트하지 않았어요.
+    - actions:
+        - docker service update --force myweb2
+      unmet: { service: myweb2, image: nginx:1.11 }
+      message:
+        en: 'Tasks of myweb2 still on nginx:1.10: 3.'
+        ko: myweb2의 태스크 3개가 아직 nginx:1.10 이미지를 써요.
+  expects:
+    - run: docker service ps myweb2 | grep -c '\\_ myweb2\.[123]   nginx:1.10.*Shutdown'
+      stdout: |
+        3
+    - run: docker ps -a -f name=myweb2 --format '{{.Image}} {{.State}}'
+      stdout: |
+        nginx:1.11 running
+        nginx:1.10 exited
+
+policy:
+  alternatives:
+    - - docker service create --replicas 4 --name myweb3 -d nginx:1.10
+      - docker service update -d --update-delay 10s --update-parallelism 2 myweb3
+    - - docker service create --replicas 4 --name myweb3 --update-delay=10000ms --update-parallelism=2 nginx:1.10
+  nearMisses:
+    - actions:
+        - 'docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx: 1.10'
+      unmet: { service: myweb3, running: 4 }
+      message:
+        en: Service myweb3 does not exist.
+        ko: 서비스 myweb3이 없어요.
+    - actions:
+        - docker service create --replicas 4 --name myweb3 --update-parallelism 2 nginx:1.10
+      unmet: { service: myweb3, update-delay: 10s }
+      message:
+        en: The update delay of myweb3 is 0s.
+        ko: myweb3의 업데이트 간격이 0s예요.
+    - actions:
+        - docker service create --replicas 4 --name myweb3 --rollback-delay 10s --rollback-parallelism 2 nginx:1.10
+      unmet: { service: myweb3, update-parallelism: 2 }
+      message:
+        en: The update parallelism of myweb3 is 1.
+        ko: myweb3의 동시 업데이트 수가 1이에요.
+  expects:
+    - at: start
+      run: 'docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx: 1.10'
+      stderr: 'ContainerSpec: "nginx:" is not a valid repository/tag'
+      exit: 1
+    - run: docker service update -q --update-delay 5s myweb3; docker service ps -q myweb3 | wc -l
+      stdout: |
+        myweb3
+        4
+    - at: start
+      run: docker service create --replicas 4 --name myweb3 -d --update-delay 10s --update-parallelism 2 nginx:1.10 >/dev/null; sleep 5; docker service ls -f name=myweb3 --format '{{.Replicas}}'
+      stdout: |
+        4/4
+
+timed:
+  alternatives:
+    - - docker service update -d --image nginx:1.11 myweb3
+    - - docker service update -d --update-delay 2s --image nginx:1.11 myweb3
+  nearMisses:
+    - actions:
+        - docker service update -d --image nginx:1.11 myweb3
+      unmet: { service: myweb3, update: completed }
+      message:
+        en: 'State of the update of myweb3: updating.'
+        ko: myweb3의 업데이트 상태가 updating이에요.
+    - actions:
+        - docker service update --image nginx:1.10 myweb3
+      unmet: { service: myweb3, image: nginx:1.11 }
+      message:
+        en: 'Tasks of myweb3 still on nginx:1.10: 4.'
+        ko: myweb3의 태스크 4개가 아직 nginx:1.10 이미지를 써요.
+  expects:
+    - at: start
+      run: docker service update -q --image nginx:1.11 myweb3; docker service inspect -f '{{.UpdateStatus.State}}' myweb3
+      stdout: |
+        myweb3
+        updating
+    - at: start
+      run: docker service update -d --image nginx:1.11 myweb3; for s in 30 10; do sleep $s; docker service inspect -f '{{.UpdateStatus.State}}' myweb3; done
+      stdout: |
+        myweb3
+        updating
+        completed
+
+no-gap:
+  alternatives:
+    - - host: swarm-worker2
+        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+      - docker service update -d --update-order start-first solo
+      - docker service update --image demo/web:1.1 solo
+    - - open: http://192.168.99.101:8080/
+      - docker service update --update-order start-first --image demo/web:1.1 solo
+      - open: http://192.168.99.102:8080/
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+        - docker service update --image demo/web:1.1 solo
+      unmet: { service: solo, zero-downtime: true }
+    - actions:
+        - host: swarm-worker1
+          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+        - docker service update --image demo/web:1.1 solo
+      unmet: { service: solo, update-order: start-first }
+      message:
+        en: The update order of solo is stop-first.
+        ko: solo의 업데이트 순서가 stop-first예요.
+    - actions:
+        - docker service update --update-order start-first --image demo/web:1.1 solo
+      unmet: { requests: solo, answered-by: 2 }
+      message:
+        en: 'Tasks of solo that have answered so far: 0.'
+        ko: 지금까지 응답한 solo의 태스크가 0개예요.
+  expects:
+    - at: start
+      run: docker service update -d --update-order start-first --image demo/web:1.1 solo; for i in $(seq 40); do docker service ls -f name=solo --format '{{.Replicas}}'; sleep 0.2; done | uniq
+      stdout: |
+        solo
+        1/1
+        2/1
+        1/1
+    - at: start
+      run: docker service update -d --image demo/web:1.1 solo; for i in $(seq 40); do curl -s -o /dev/null -m 2 localhost:8080 || echo refused; sleep 0.2; done | uniq
+      stdout: |
+        solo
+        refused
+
+what-replaces:
+  alternatives:
+    - - docker service update -d --label-add team=a --env-add A=1 solo
+    - - docker service update -d --env-add A=1 solo
+      - docker service update -d --label-add team=a solo
+  nearMisses:
+    - actions:
+        - docker service update -q --container-label-add team=a solo
+      unmet: { service: solo, label: team=a }
+      message:
+        en: solo has no label team.
+        ko: solo에 라벨 team이 없어요.
+    - actions:
+        - docker service update -q --label-add team=a solo
+        - docker service update -q --env-add A=1 solo
+        - docker service ps solo
+      unmet: keeper
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - at: start
+      run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --label-add team=a solo; n; docker service update -q --update-delay 3s solo; n; docker service update -q --env-add A=1 solo; n
+      stdout: |
+        2
+        solo
+        2
+        solo
+        2
+        solo
+        3
+    - at: start
+      run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --constraint-add node.platform.os==linux solo; n; docker service update -q --limit-memory 64M solo; n
+      stdout: |
+        2
+        solo
+        2
+        solo
+        3
+
+on-your-own:
+  alternatives:
+    - - docker service update -d --update-parallelism 1 --update-delay 5s myweb3
+      - docker service update -d --image nginx:1.25 myweb3
+  nearMisses:
+    - actions:
+        - docker service update --image nginx:1.25 myweb3
+      unmet: { service: myweb3, update-parallelism: 1 }
+    - actions:
+        - docker service update --image nginx:1.25 myweb3
+        - until: { service: myweb3, update: completed }
+        - docker service update --update-parallelism 1 --update-delay 5s myweb3
+      unmet: two-or-more

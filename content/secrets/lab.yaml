@@ -1,0 +1,75 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 10
+minutes: 12
+highlights: [secret create, --secret]
+
+steps:
+  make:
+    checks:
+      - { secret: my_mysql_password }
+    outputs:
+      inspected:
+        run: docker secret inspect my_mysql_password
+        keep: '"(ID|CreatedAt|Name|Labels)"'
+        mark: '"Name"'
+
+  use:
+    # The learner would wait for the download.
+    setup:
+      - docker pull -q mysql:8.4 &
+      - host: swarm-worker1
+        run: docker pull -q mysql:8.4 &
+      - host: swarm-worker2
+        run: docker pull -q mysql:8.4 &
+    checks:
+      - { service: mysql, secret: my_mysql_password, target: /run/secrets/mysql_root_password }
+      - { service: mysql, secret: my_mysql_password, target: /run/secrets/mysql_password }
+      # It also ends at once, when it finds no password.
+      - { service: mysql, password-in-env: false, stable-for: 5s }
+    outputs:
+      environment:
+        run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' mysql
+        mark: _FILE
+
+  inside:
+    checks:
+      - question: where
+    solution:
+      - docker service ps mysql
+      - host: '@mysql'
+        run: docker exec $(docker ps -q -f name=mysql) ls -l /run/secrets
+    outputs:
+      files:
+        host: '@mysql'
+        run: docker exec $(docker ps -q -f name=mysql) ls -l /run/secrets
+        mark: r--r--r--
+
+  rotate:
+    checks:
+      - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
+      - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_password }
+      - { service: mysql, without-secret: my_mysql_password, running: 1 }
+    solution:
+      - printf n3w | docker secret create my_mysql_password_v2 -
+      - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
+    outputs:
+      replaced:
+        run: docker service ps mysql
+        mark: Shutdown
+
+  clean:
+    checks:
+      - { secret: my_mysql_password, exists: false }
+      - { service: mysql, running: 1 }
+    solution:
+      - docker secret rm my_mysql_password
+      - docker secret ls
+
+  on-your-own:
+    own: true
+    checks:
+      - { secret: api_key }
+      - { service: app, secret: api_key, stable-for: 5s }
+    solution:
+      - printf k3y | docker secret create api_key -
+      - docker service create --name app --secret api_key nginx

@@ -1,0 +1,130 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+make:
+  alternatives:
+    - - printf 1q2w3e4r > password.txt; docker secret create my_mysql_password password.txt; rm password.txt
+    - - printf 1q2w3e4r | docker secret create --label app=wordpress my_mysql_password -
+    - - openssl rand -hex 16 | docker secret create my_mysql_password -
+  nearMisses:
+    - actions:
+        - echo 1q2w3e4r | docker config create my_mysql_password -
+      unmet: { secret: my_mysql_password }
+      message:
+        en: Secret my_mysql_password does not exist.
+        ko: 시크릿 my_mysql_password가 없어요.
+    - actions:
+        - host: swarm-worker1
+          run: echo 1q2w3e4r | docker secret create my_mysql_password -
+      unmet: { secret: my_mysql_password }
+      diagnosis: on-a-worker
+    - actions:
+        - docker secret create my_mysql_password /dev/null
+      unmet: { secret: my_mysql_password }
+  expects:
+    - run: docker secret inspect my_mysql_password | grep -c Data
+      stdout: |
+        0
+      exit: 1
+
+use:
+  alternatives:
+    - - docker service create --name mysql --secret source=my_mysql_password,target=/run/secrets/mysql_root_password --secret source=my_mysql_password,target=/run/secrets/mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
+    - - docker service create -d --name mysql -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
+      - docker service update -d --secret-add source=my_mysql_password,target=mysql_root_password --secret-add source=my_mysql_password,target=mysql_password mysql
+  nearMisses:
+    # It runs for a moment.
+    - actions:
+        - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -d mysql:8.4
+      unmet: { service: mysql, stable-for: 5s }
+    - actions:
+        - docker service create -d --name mysql -e MYSQL_ROOT_PASSWORD=1q2w3e4r mysql:8.4
+      unmet: { service: mysql, password-in-env: false }
+      message:
+        en: The password is visible in MYSQL_ROOT_PASSWORD, an environment variable of mysql.
+        ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 보여요.
+    - actions:
+        - docker service create -d --name mysql --secret my_mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
+      unmet: { service: mysql, stable-for: 5s }
+      message:
+        en: 'Running tasks of mysql: 0 of 1.'
+        ko: 'mysql: 1개 중 0개가 실행 중이에요.'
+  expects:
+    - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
+      stdout: mysql_root_password mysql_password
+    - host: '@mysql'
+      run: docker exec $(docker ps -q -f name=mysql) mysql -uwordpress -p1q2w3e4r -e 'select 1'
+      stdout: |
+        1
+
+inside:
+  expects:
+    - host: '@mysql'
+      run: docker exec $(docker ps -q -f name=mysql) cat /run/secrets/mysql_password
+      stdout: |
+        1q2w3e4r
+    - run: docker run --secret my_mysql_password alpine
+      stderr: 'unknown flag: --secret'
+      exit: 125
+
+rotate:
+  alternatives:
+    - - echo n3w | docker secret create my_mysql_password_v2 -
+      - docker service rm mysql
+      - docker service create --name mysql --secret source=my_mysql_password_v2,target=mysql_root_password --secret source=my_mysql_password_v2,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
+    - - echo n3w | docker secret create my_mysql_password_v2 -
+      - docker service update -d --secret-rm my_mysql_password mysql
+      - docker service update -d --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
+  nearMisses:
+    - actions:
+        - printf n3w | docker secret create my_mysql_password_v2 -
+      unmet: { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
+      message:
+        en: /run/secrets/mysql_root_password in mysql is my_mysql_password; it should be my_mysql_password_v2.
+        ko: mysql의 /run/secrets/mysql_root_password에 my_mysql_password가 마운트돼 있어요. my_mysql_password_v2여야 해요.
+    - actions:
+        - printf n3w | docker secret update my_mysql_password -
+      unmet: { service: mysql, without-secret: my_mysql_password }
+      diagnosis: misspelt
+  expects:
+    - host: '@mysql'
+      run: docker exec $(docker ps -q -f name=mysql) cat /run/secrets/mysql_password
+      stdout: n3w
+    - run: printf n3w | docker secret create my_mysql_password -
+      stderr: secret my_mysql_password already exists
+      exit: 1
+    - run: docker secret update
+      stderr: 'unknown command: docker secret update'
+      exit: 1
+
+clean:
+  alternatives:
+    - - docker secret rm $(docker secret ls -q -f name=my_mysql_password --format "{{.Name}}" | grep -v v2)
+  nearMisses:
+    - actions:
+        - docker secret rm my_mysql_password_v2
+      unmet: { secret: my_mysql_password, exists: false }
+      message:
+        en: Secret my_mysql_password still exists.
+        ko: 시크릿 my_mysql_password가 아직 있어요.
+      diagnosis: in-use
+    - actions:
+        - docker service rm mysql
+        - docker secret rm my_mysql_password
+      unmet: { service: mysql, running: 1 }
+      message:
+        en: Service mysql does not exist.
+        ko: 서비스 mysql이 없어요.
+  expects:
+    - run: docker secret rm my_mysql_password_v2
+      stderr: "secret 'my_mysql_password_v2' is in use by the following service: mysql"
+      exit: 1
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - printf k3y | docker secret create api_key -
+        - docker service create -d --name app --secret api_key alpine
+      unmet: { service: app, stable-for: 5s }
+    - actions:
+        - printf k3y | docker secret create api_key -
+        - docker service create --name app -e API_KEY=k3y nginx
+      unmet: { service: app, secret: api_key }

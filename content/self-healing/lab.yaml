@@ -1,0 +1,75 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 4
+minutes: 12
+highlights: [rm -f, service ps]
+
+setup:
+  - docker service create -d --name web --replicas 3 nginx:1.25
+  - until: { service: web, running: 3 }
+
+steps:
+  kill-one:
+    checks:
+      - { tasks: web, failed: 1, exited: true }
+      - { service: web, running: 3 }
+    outputs:
+      waiting:
+        at: start
+        run: docker rm -f $(docker ps -q -f name=web) >/dev/null; sleep 1; docker service ps web
+        mark: Ready +Ready|Failed
+        columns: [NAME, DESIRED STATE, CURRENT STATE]
+
+  how-it-died:
+    checks:
+      - { tasks: web, complete: 1, exited: true, failed: 1 }
+      - { service: web, running: 3 }
+    outputs:
+      traces:
+        run: docker service ps web
+        keep: NAME|Complete|Failed
+        mark: Complete|Failed
+        columns: [CURRENT STATE, ERROR]
+
+  slower:
+    checks:
+      - { service: web, restart-delay: 15s }
+      # With the default delay, a new task waits for five seconds.
+      - id: new-task-web
+        seen: { tasks: web, restarting: true, for: 12s }
+      - { service: web, running: 3 }
+
+  crash-loop:
+    checks:
+      - { tasks: loop, failed: 2, stopped: true }
+    solution:
+      - docker service create -d --name loop demo/web:2.0-crash
+      - until: { tasks: loop, failed: 2 }
+      - docker service ps loop
+      - docker service update -d --restart-condition on-failure --restart-max-attempts 3 loop
+    outputs:
+      rested:
+        run: docker service ps loop
+
+  exits-zero:
+    checks:
+      - { tasks: shell, complete: 1 }
+      - { service: shell, stable-for: 10s }
+    solution:
+      - docker service create -d --name shell alpine
+      - until: { tasks: shell, complete: 1 }
+      - docker service ps shell
+      - docker service update --args "sleep 10000" shell
+    outputs:
+      again:
+        at: start
+        run: docker service create -d --name shell alpine >/dev/null; sleep 14; docker service ps shell
+        mark: Complete
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service create -d --name flaky demo/web:2.0-crash
+    checks:
+      - { service: flaky, restart-delay: 20s }
+    solution:
+      - docker service update -d --restart-delay 20s flaky

@@ -1,0 +1,194 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+kill-one:
+  alternatives:
+    - - docker kill $(docker ps -q -f name=web)
+    - - host: swarm-worker1
+        run: docker rm -f $(docker ps -q -f name=web)
+  nearMisses:
+    - actions:
+        - docker stop $(docker ps -q -f name=web)
+      unmet: { tasks: web, failed: 1, exited: true }
+      message:
+        en: 'Tasks of web that ended as Failed: 0.'
+        ko: web에서 Failed로 끝난 태스크가 0개예요.
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - sleep 30
+        - { power: on, host: swarm-worker1 }
+      unmet: { tasks: web, failed: 1, exited: true }
+      message:
+        en: Tasks that ended because their host or engine went off do not count.
+        ko: 호스트나 엔진이 꺼져서 끝난 태스크는 세지 않아요.
+    - actions:
+        - host: swarm-worker1
+          run: systemctl restart docker
+      unmet: { tasks: web, failed: 1, exited: true }
+    - actions:
+        - docker rm -f $(docker ps -q -f name=web)
+        - docker service scale -d web=2
+      unmet: { service: web, running: 3 }
+      message:
+        en: The number of tasks of web is set to 2; it should be 3.
+        ko: web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
+  expects:
+    - at: start
+      run: docker rm -f $(docker ps -q -f name=web); sleep 1; docker service ps --format '{{.DesiredState}} {{.CurrentState}} {{.Error}}' web
+      stdout: |
+        Ready Ready less than a second ago 
+        Shutdown Failed 1 second ago "task: non-zero exit (137)"
+    - at: start
+      run: docker rm -f $(docker ps -q -f name=web); sleep 7; docker service ls --format '{{.Replicas}}'
+      stdout: |
+        3/3
+
+how-it-died:
+  alternatives:
+    - - host: swarm-worker2
+        run: docker stop $(docker ps -q -f name=web)
+      - host: swarm-worker1
+        run: docker rm -f $(docker ps -q -f name=web)
+    - - docker kill -s QUIT $(docker ps -q -f name=web)
+      - host: swarm-worker1
+        run: docker kill $(docker ps -q -f name=web)
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: docker kill $(docker ps -q -f name=web)
+        - host: swarm-worker2
+          run: docker kill $(docker ps -q -f name=web)
+      unmet: { tasks: web, complete: 1, exited: true }
+      message:
+        en: 'Tasks of web that ended as Complete: 0.'
+        ko: web에서 Complete로 끝난 태스크가 0개예요.
+    - actions:
+        - host: swarm-worker1
+          run: docker stop $(docker ps -q -f name=web)
+      unmet: { tasks: web, failed: 1, exited: true }
+      message:
+        en: 'Tasks of web that ended as Failed: 0.'
+        ko: web에서 Failed로 끝난 태스크가 0개예요.
+  expects:
+    - run: docker service ps --format '{{.CurrentState}}|{{.Error}}|' web | sed 's/ [0-9].*ago//' | sort | uniq
+      stdout: |
+        Complete||
+        Failed|"task: non-zero exit (137)"|
+    - host: swarm-worker1
+      run: docker start $(docker ps -aq -f name=web -f status=exited | head -1) >/dev/null; sleep 2; docker ps -q -f name=web | wc -l
+      stdout: |
+        2
+
+slower:
+  alternatives:
+    - - docker service update --restart-delay 15000ms web
+      - host: swarm-worker1
+        run: docker kill $(docker ps -q -f name=web)
+    - - docker service update -d --restart-delay 0m15s web
+      - until: { service: web, running: 3 }
+      - host: swarm-worker2
+        run: docker rm -f $(docker ps -q -f name=web)
+  nearMisses:
+    - actions:
+        - docker service update --restart-delay 15 web
+        - docker rm -f $(docker ps -q -f name=web)
+      unmet: { service: web, restart-delay: 15s }
+      message:
+        en: The restart delay of web is 5s.
+        ko: web의 재시작 간격이 5s예요.
+      diagnosis: unit-missing
+    - actions:
+        - docker service update --restart-delay 15s web
+      unmet: new-task-web
+      message:
+        en: 'Not seen yet: a new task of web wait for 15 seconds.'
+        ko: '아직 확인하지 못했어요: web의 새 태스크가 15초를 기다린 것.'
+    - actions:
+        - docker rm -f $(docker ps -q -f name=web)
+        - sleep 8
+        - docker service update --restart-delay 15s web
+      unmet: new-task-web
+  expects:
+    - at: start
+      run: docker service update --restart-delay 15 web
+      stderr: 'invalid argument "15" for "--restart-delay" flag: time: missing unit in duration "15"'
+      exit: 125
+    - at: start
+      run: docker service update --restart-delay 15s web >/dev/null; docker service ps --format '{{.DesiredState}} {{.CurrentState}}' web
+      stdout: Shutdown Shutdown
+    - at: start
+      run: docker service update --restart-delay 15s web >/dev/null; docker rm -f $(docker ps -q -f name=web) >/dev/null; sleep 12; docker service ls --format '{{.Replicas}}'; sleep 5; docker service ls --format '{{.Replicas}}'
+      stdout: |
+        2/3
+        3/3
+
+crash-loop:
+  alternatives:
+    - - docker service create -d --name loop --restart-condition on-failure --restart-max-attempts 3 demo/web:2.0-crash
+    - - docker service create -d --name loop demo/web:2.0-crash
+      - until: { tasks: loop, failed: 2 }
+      - docker service scale -d loop=0
+    - - docker service create -d --name loop demo/web:2.0-crash
+      - until: { tasks: loop, failed: 2 }
+      - docker service update -d --restart-condition none loop
+  nearMisses:
+    - actions:
+        - docker service create -d --name loop demo/web:2.0-crash
+      unmet: { tasks: loop, stopped: true }
+      message:
+        en: loop still has a task that has not ended.
+        ko: loop에 아직 끝나지 않은 태스크가 있어요.
+    - actions:
+        - docker service create -d --name loop demo/web:2.0-crash
+        - sleep 20
+        - docker service rm loop
+      unmet: { tasks: loop, stopped: true }
+      message:
+        en: Service loop does not exist.
+        ko: 서비스 loop가 없어요.
+  expects:
+    - run: docker service ps -q loop | wc -l
+      stdout: |
+        4
+    - run: docker service ls -f name=loop --format '{{.Replicas}}'
+      stdout: |
+        0/1
+    - at: start
+      run: docker service create -d --name loop demo/web:2.0-crash >/dev/null; sleep 90; docker service ps -q loop | wc -l
+      stdout: |
+        5
+
+exits-zero:
+  alternatives:
+    - - docker service create -d --name shell alpine
+      - until: { tasks: shell, complete: 2 }
+      - docker service update -d --args "tail -f /dev/null" shell
+    - - docker service create -d --name shell alpine echo hello
+      - until: { tasks: shell, complete: 1 }
+      - docker service update -d --image nginx --args "" shell
+  nearMisses:
+    - actions:
+        - docker service create -d --name shell alpine
+        - sleep 8
+        - docker service update -d --restart-condition none shell
+      unmet: { service: shell, stable-for: 10s }
+      message:
+        en: 'Running tasks of shell: 0 of 1.'
+        ko: 'shell: 1개 중 0개가 실행 중이에요.'
+    - actions:
+        - docker service create -d --name shell alpine sleep 10000
+      unmet: { tasks: shell, complete: 1 }
+      message:
+        en: 'Tasks of shell that ended as Complete: 0.'
+        ko: shell에서 Complete로 끝난 태스크가 0개예요.
+
+on-your-own:
+  alternatives:
+    - - docker service rm flaky
+      - docker service create -d --name flaky --restart-delay 20s demo/web:2.0-crash
+  nearMisses:
+    - actions:
+        - docker service update -d --update-delay 20s flaky
+      unmet: { service: flaky, restart-delay: 20s }
+    - actions:
+        - docker service update -d --restart-delay 20 flaky
+      unmet: { service: flaky, restart-delay: 20s }
+      diagnosis: unit-missing

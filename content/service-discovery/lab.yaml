@@ -1,0 +1,59 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 15
+minutes: 12
+highlights: [nslookup tasks.api]
+
+setup:
+  - docker network create -d overlay app
+  - docker service create --name client --network app alpine sleep 1d
+  - docker service create --name api --network app --replicas 2 demo/web:1.0
+
+steps:
+  by-name:
+    checks:
+      - { requests: api, from: client, answered-by: 2 }
+    outputs:
+      address:
+        host: '@client'
+        run: docker exec $(docker ps -q -f name=client) nslookup api
+        keep: '^Name|^Address: 10'
+        mark: '^Address: 10'
+
+  grow-b:
+    checks:
+      - { service: api, running: 3 }
+      - { requests: api, from: client, answered-by: 3 }
+      - { tasks: client, kept: true }
+
+  tasks-name:
+    checks:
+      - question: listed
+
+  two-vips:
+    checks:
+      - { service: api, vip-on: extra }
+      - { service: api, vip-on: app, running: 3 }
+
+  dnsrr:
+    checks:
+      - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
+    solution:
+      - docker service create --name direct --network app --endpoint-mode dnsrr --replicas 3 demo/web:1.0
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) nslookup direct
+    outputs:
+      all:
+        host: '@client'
+        run: docker exec $(docker ps -q -f name=client) nslookup direct
+        keep: '^Name|^Address: 10'
+        mark: '^Address: 10'
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: shop, running: 2 }
+      - { requests: shop, from: client, answered-by: 2 }
+    solution:
+      - docker service create --name shop --network app --replicas 2 demo/web:1.1
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- http://shop; done'

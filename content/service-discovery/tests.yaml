@@ -1,0 +1,142 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+by-name:
+  alternatives:
+    - - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+    - - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- api:80
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO /dev/null http://api/health
+  nearMisses:
+    - actions:
+        - curl -s http://api
+      unmet: { requests: api, from: client, answered-by: 2 }
+      message:
+        en: No request from client to api yet.
+        ko: client에서 api로 보낸 요청이 아직 없어요.
+    - actions:
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      unmet: { requests: api, from: client, answered-by: 2 }
+      message:
+        en: 'Tasks of api that have answered so far: 1.'
+        ko: 지금까지 응답한 api의 태스크가 1개예요.
+  expects:
+    - host: '@client'
+      run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
+      stdout: |
+        1
+    - run: curl http://api
+      stderr: 'Could not resolve host: api'
+      exit: 6
+
+grow-b:
+  alternatives:
+    - - docker service update -d --replicas 3 api
+      - until: { service: api, running: 3 }
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+  nearMisses:
+    - actions:
+        - docker service scale api=3
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
+      unmet: { requests: api, from: client, answered-by: 3 }
+      message:
+        en: 'Tasks of api that have answered so far: 1.'
+        ko: 지금까지 응답한 api의 태스크가 1개예요.
+    - actions:
+        - docker service scale api=3
+        - docker service update --force client
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- http://api; done'
+      unmet: { tasks: client, kept: true }
+      message:
+        en: Running tasks of client were replaced. Undo and try again.
+        ko: client의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+  expects:
+    - host: '@client'
+      run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
+      stdout: |
+        1
+
+tasks-name:
+  nearMisses:
+    - actions:
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) nslookup api
+      unmet: listed
+      message:
+        en: Not answered yet.
+        ko: 아직 답하지 않았어요.
+  expects:
+    - host: '@client'
+      run: "docker exec $(docker ps -q -f name=client) nslookup tasks.api | grep -c 'Address: 10'"
+      stdout: |
+        3
+
+two-vips:
+  alternatives:
+    - - docker network create --driver overlay --subnet 10.9.0.0/24 extra
+      - docker service rm api
+      - docker service create --name api --network app --network extra --replicas 3 demo/web:1.0
+  nearMisses:
+    - actions:
+        - docker network create -d overlay extra
+        - docker service update --network-rm app --network-add extra api
+      unmet: { service: api, vip-on: app }
+      message:
+        en: api has no virtual IP on app.
+        ko: api의 VIP가 app에 없어요.
+    - actions:
+        - docker network create -d overlay extra
+        - docker service update --publish-add 8080:80 api
+      unmet: { service: api, vip-on: extra }
+      message:
+        en: api has no virtual IP on extra.
+        ko: api의 VIP가 extra에 없어요.
+  expects:
+    - host: '@client'
+      run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
+      stdout: |
+        1
+
+dnsrr:
+  alternatives:
+    - - docker service create -d --name direct --network app --endpoint-mode=dnsrr --publish published=8080,target=80,mode=host --replicas 3 demo/web:1.0
+    - - docker service create --name direct -d --network app --replicas 3 demo/web:1.0
+      - docker service update --endpoint-mode dnsrr direct
+  nearMisses:
+    - actions:
+        - docker service create --name direct --network app --replicas 3 demo/web:1.0
+      unmet: { service: direct, endpoint-mode: dnsrr }
+      message:
+        en: The endpoint mode of direct is vip.
+        ko: direct의 엔드포인트 모드가 vip예요.
+    - actions:
+        - docker service create --name direct --endpoint-mode dnsrr --replicas 3 demo/web:1.0
+      unmet: { service: direct, network: app }
+      message:
+        en: direct is not attached to app yet.
+        ko: direct가 아직 app 네트워크에 연결되지 않았어요.
+  expects:
+    - host: '@client'
+      run: "docker exec $(docker ps -q -f name=client) nslookup direct | grep -c 'Address: 10'"
+      stdout: |
+        3
+    - run: "docker service update -q --endpoint-mode dnsrr api; docker exec $(docker ps -q -f name=direct) nslookup api | grep -c 'Address: 10'"
+      stdout: |
+        4
+    - run: docker service update -q --endpoint-mode vip direct; docker exec $(docker ps -q -f name=api) nslookup direct
+      stdout: can't find direct
+      exit: 1
+    - at: start
+      run: docker service create --name direct --network app --endpoint-mode dnsrr -p 8080:80 --replicas 3 demo/web:1.0
+      stderr: port published with ingress mode can't be used with dnsrr mode
+      exit: 1

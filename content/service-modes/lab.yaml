@@ -1,0 +1,85 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 3
+minutes: 12
+highlights: [--replicas, --mode global]
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+
+steps:
+  replicated:
+    checks:
+      - { service: myweb, mode: replicated, running: 2 }
+    solution:
+      - docker service create --name myweb --replicas 2 -p 80:80 nginx
+    outputs:
+      created:
+        run: docker service ls
+        mark: 2/2
+
+  scale-up:
+    checks:
+      - { service: myweb, running: 4 }
+    solution:
+      - docker service scale myweb=4
+    outputs:
+      spread:
+        run: docker service ps myweb
+        mark: myweb\.[34]
+
+  to-zero:
+    checks:
+      - id: myweb-no-tasks
+        seen: { service: myweb, scaled-to-zero: true }
+      - { service: myweb, running: 2 }
+    outputs:
+      emptying:
+        at: start
+        run: docker service scale -d myweb=0 > /dev/null; docker service ls
+        mark: 4/0
+
+  global:
+    checks:
+      - { service: global_web, mode: global, running: 3 }
+    solution:
+      - docker service create --name global_web --mode "global" nginx
+      - docker service ps global_web
+    outputs:
+      nodes:
+        run: docker service ps global_web
+
+  new-node:
+    checks:
+      - { tasks: global_web, node: swarm-worker3, running: 1 }
+      - { tasks: myweb, kept: true }
+    solution:
+      - docker swarm join-token worker
+      - host: swarm-worker3
+        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+    outputs:
+      reacted:
+        run: docker service ls
+        mark: 4/4
+
+  switch-mode:
+    checks:
+      - { service: myweb, mode: global, running: 4 }
+    solution:
+      - docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx
+    outputs:
+      refused:
+        at: start
+        run: docker service update --mode global myweb
+        mark: unknown flag
+      both:
+        run: docker service ls
+        mark: myweb
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: agent, mode: global }
+      - { tasks: agent, per-active-node: 1 }
+      - { service: api, running: 5 }
+    solution:
+      - docker service create --name agent --mode global nginx
+      - docker service create --name api --replicas 5 nginx

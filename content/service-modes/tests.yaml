@@ -1,0 +1,197 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+replicated:
+  alternatives:
+    - - docker service create -d --name myweb --mode replicated --replicas=2 nginx
+    - - docker service create --name myweb -p 80:80 nginx
+      - docker service update -d --replicas 2 myweb
+  nearMisses:
+    - actions:
+        - docker service create --name myweb -p 80:80 nginx
+      unmet: { service: myweb, running: 2 }
+      message:
+        en: The number of tasks of myweb is set to 1; it should be 2.
+        ko: myweb의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
+    - actions:
+        - docker service create --name myweb --mode global -p 80:80 nginx
+      unmet: { service: myweb, mode: replicated }
+      message:
+        en: The mode of myweb is global.
+        ko: myweb의 모드가 global이에요.
+    - actions:
+        - docker service create --name web --replicas 2 -p 80:80 nginx
+      unmet: { service: myweb, running: 2 }
+      message:
+        en: Service myweb does not exist.
+        ko: 서비스 myweb이 없어요.
+  expects:
+    - run: docker service create -d --name plain nginx && docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' plain
+      stdout: |
+
+        1
+
+scale-up:
+  alternatives:
+    - - docker service update --replicas 4 myweb
+    - - docker service scale -d myweb=4
+  nearMisses:
+    - actions:
+        - docker service scale myweb=3
+      unmet: { service: myweb, running: 4 }
+      message:
+        en: The number of tasks of myweb is set to 3; it should be 4.
+        ko: myweb의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
+    - actions:
+        - docker service scael myweb=4
+      unmet: { service: myweb, running: 4 }
+      diagnosis: command-misspelt
+  expects:
+    - at: start
+      run: docker service scael myweb=4
+      stderr: 'docker: unknown command: docker service scael'
+      exit: 1
+    - at: start
+      run: docker service scale myweb=4
+      stdout: |
+        myweb scaled to 4
+    - run: docker service ps -f desired-state=running --format '{{.Node}}' myweb | sort | uniq -c | sort -rn | awk '{print $1}'
+      stdout: |
+        2
+        1
+        1
+
+to-zero:
+  alternatives:
+    - - docker service update --replicas 0 myweb
+      - docker service update --replicas 2 myweb
+    - - docker service scale -d myweb=0
+      - sleep 5
+      - docker service scale -d myweb=2
+  nearMisses:
+    - actions:
+        - docker service scale myweb=2
+      unmet: myweb-no-tasks
+      message:
+        en: 'Not seen yet: myweb with no tasks.'
+        ko: '아직 확인하지 못했어요: myweb이 0개로 줄어든 것.'
+    - actions:
+        - docker service rm myweb
+        - docker service create --name myweb --replicas 2 -p 80:80 nginx
+      unmet: myweb-no-tasks
+      message:
+        en: 'Not seen yet: myweb with no tasks.'
+        ko: '아직 확인하지 못했어요: myweb이 0개로 줄어든 것.'
+    - actions:
+        - docker service scale myweb=0
+      unmet: { service: myweb, running: 2 }
+      message:
+        en: The number of tasks of myweb is set to 0; it should be 2.
+        ko: myweb의 태스크 수가 0개로 설정돼 있어요. 2개여야 해요.
+  expects:
+    - at: start
+      run: docker service scale -d myweb=0; docker service ls
+      stdout: 4/0
+
+global:
+  alternatives:
+    - - docker service create -d --mode=global --name global_web nginx:latest
+    - - docker service create -d --name global_web --mode global --constraint node.platform.os==linux nginx
+  nearMisses:
+    - actions:
+        - docker service create --name global_web --replicas 3 nginx
+      unmet: { service: global_web, mode: global }
+      message:
+        en: The mode of global_web is replicated.
+        ko: global_web의 모드가 replicated예요.
+    - actions:
+        - docker service create --name global_web --mode global --constraint node.role==worker nginx
+      unmet: { service: global_web, running: 3 }
+      message:
+        en: The number of tasks of global_web is set to 2; it should be 3.
+        ko: global_web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
+    - actions:
+        - docker service scale global_web=3
+      unmet: { service: global_web, mode: global }
+  expects:
+    - run: docker service scale global_web=5
+      stderr: |
+        global_web: scale can only be used with replicated or replicated-job mode
+      exit: 1
+    - run: docker service create --name other --mode global --replicas 2 nginx
+      stderr: |
+        replicas can only be used with replicated or replicated-job mode
+      exit: 1
+
+new-node:
+  alternatives:
+    - - host: swarm-worker3
+        run: docker swarm join --token {manager-token} 192.168.99.101:2377
+  nearMisses:
+    - actions:
+        - docker service scale myweb=5
+      unmet: { tasks: global_web, node: swarm-worker3, running: 1 }
+      message:
+        en: 'Tasks of global_web per node: swarm-manager 1 / swarm-worker1 1 / swarm-worker2 1.'
+        ko: global_web의 태스크 배치가 swarm-manager 1 / swarm-worker1 1 / swarm-worker2 1이에요.
+    - actions:
+        - host: swarm-worker3
+          run: docker swarm join --token {worker-token} 192.168.99.101:2377
+        - docker service update --force myweb
+      unmet: { tasks: myweb, kept: true }
+      message:
+        en: Running tasks of myweb were replaced. Undo and try again.
+        ko: myweb의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+    - actions:
+        - host: swarm-worker3
+          run: docker swarm join-token worker
+      unmet: { tasks: global_web, node: swarm-worker3, running: 1 }
+      diagnosis: no-swarm
+  expects:
+    - run: docker swarm join-token worker
+      stdout: '    docker swarm join --token SWMTKN-1-'
+    - run: docker service ls --format '{{.Name}} {{.Replicas}}'
+      stdout: |
+        global_web 4/4
+        myweb 2/2
+
+switch-mode:
+  alternatives:
+    - - docker service rm myweb
+      - docker service create -d --name myweb --mode global nginx
+    - - docker service rm myweb global_web
+      - docker service create -d --name myweb --mode global -p 80:80 nginx
+  nearMisses:
+    - actions:
+        - docker service update --mode global myweb
+      unmet: { service: myweb, mode: global }
+      diagnosis: mode-is-fixed
+    - actions:
+        - docker service scale myweb=4
+      unmet: { service: myweb, mode: global }
+      message:
+        en: The mode of myweb is replicated.
+        ko: myweb의 모드가 replicated예요.
+    - actions:
+        - docker service create --name myweb --mode global nginx
+      unmet: { service: myweb, mode: global }
+      diagnosis: name-taken
+  expects:
+    - at: start
+      run: docker service update --mode global myweb
+      stderr: |
+        unknown flag: --mode
+      exit: 125
+
+on-your-own:
+  alternatives:
+    - - docker service create -d --name api nginx
+      - docker service create -d --name agent --mode global nginx
+      - docker service scale api=5
+  nearMisses:
+    - actions:
+        - docker service create --name agent --mode global --constraint node.role==worker nginx
+        - docker service create --name api --replicas 5 nginx
+      unmet: { tasks: agent, per-active-node: 1 }
+    - actions:
+        - docker service create --name agent --replicas 4 nginx
+        - docker service create --name api --replicas 5 nginx
+      unmet: { service: agent, mode: global }

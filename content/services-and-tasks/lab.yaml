@@ -1,0 +1,67 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 2
+minutes: 12
+highlights: [service create, service ps]
+
+steps:
+  create:
+    checks:
+      - { service: myweb, running: 2, publish: 80:80 }
+    outputs:
+      listed:
+        run: docker service ls
+        mark: 2/2
+
+  find-it:
+    checks:
+      - question: where
+      - question: named
+    outputs:
+      tasks:
+        run: docker service ps myweb
+        mark: myweb\.1
+      container:
+        host: '@myweb'
+        run: docker ps
+        mark: myweb\.1
+
+  mark-one:
+    checks:
+      - { requests: myweb, answered-by: 2, responses-differ: true }
+    outputs:
+      mixed:
+        run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done
+        mark: hi
+
+  bad-image:
+    checks:
+      - { tasks: typo, rejected: 1 }
+      - { service: typo, running: 1 }
+    solution:
+      - docker service create -d --name typo nginx:1.99
+      - until: { tasks: typo, rejected: 1 }
+      - docker service ps typo
+      - docker service update --image nginx:1.25 typo
+    outputs:
+      rejected:
+        at: start
+        run: docker service create -d --name typo nginx:1.99 >/dev/null 2>&1; sleep 7; docker service ps typo
+        mark: No such image
+        columns: [CURRENT STATE, ERROR]
+
+  remove:
+    checks:
+      - { service: myweb, exists: false }
+      - { service: typo, exists: false }
+    solution:
+      - docker service rm myweb typo
+    outputs:
+      gone:
+        run: docker service ls
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: shop, running: 3, image: nginx:1.25, publish: 8080:80 }
+    solution:
+      - docker service create --name shop --replicas 3 -p 8080:80 nginx:1.25

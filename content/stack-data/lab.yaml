@@ -1,0 +1,71 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 23
+minutes: 12
+highlights: [stack rm, 'configs:', 'volumes:']
+
+setup:
+  - file: /root/shop.yml
+    from: shop.yml
+  - file: /root/page.txt
+    from: page.txt
+
+steps:
+  deploy:
+    checks:
+      - { service: shop_web, running: 1 }
+      - { service: shop_api, running: 1 }
+      - { service: shop_redis, running: 1 }
+      - { volume: shop_data, hosts: '>= 1' }
+
+  new-config:
+    checks:
+      - { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
+      - { service: shop_web, running: 1 }
+    solution:
+      - echo on sale > page.txt
+      - docker stack deploy -c shop.yml shop
+      - file: /root/shop.yml
+        from: new-config/shop.yml
+      - docker stack deploy -c shop.yml shop
+    outputs:
+      names:
+        run: grep -C 1 page_v shop.yml | sed 's/^--$/…/'
+        mark: page_v2
+
+  networks:
+    setup:
+      - file: /root/shop.yml
+        from: new-config/shop.yml
+    checks:
+      - { service: shop_web, isolated-from: shop_redis }
+      - { service: shop_api, shares-network-with: shop_redis }
+      - { service: shop_web, shares-network-with: shop_api }
+      - { service: shop_api, running: 1 }
+      - { service: shop_redis, running: 1 }
+    solution:
+      - file: /root/shop.yml
+        from: networks/shop.yml
+      - docker stack deploy -c shop.yml shop
+      - host: '@shop_web'
+        run: docker exec $(docker ps -q -f name=shop_web) getent hosts redis
+    outputs:
+      networks:
+        run: grep -E '^  (web|api|redis):|networks' shop.yml
+        mark: networks
+
+  remove:
+    checks:
+      - { service: shop_web, exists: false }
+      - { service: shop_api, exists: false }
+      - { service: shop_redis, exists: false }
+      - { volume: shop_data, hosts: '>= 1' }
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: notes_redis, stack: notes, volume: notes_data, target: /data, pinned: true }
+    solution:
+      - file: /root/notes.yml
+        from: notes.yml
+      - docker stack deploy -c notes.yml notes
+      - until: { service: notes_redis, running: 1 }

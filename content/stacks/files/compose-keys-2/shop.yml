@@ -1,0 +1,14 @@
+services:
+  web:
+    image: nginx:1.25
+    ports:
+      - "8080:80"
+    deploy:
+      replicas: 4
+      resources:
+        limits:
+          memory: 64M
+      restart_policy:
+        condition: on-failure
+  redis:
+    image: redis

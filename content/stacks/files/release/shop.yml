@@ -1,0 +1,16 @@
+services:
+  web:
+    image: nginx:1.27
+    ports:
+      - "8080:80"
+    deploy:
+      replicas: 4
+      resources:
+        limits:
+          memory: 64M
+      restart_policy:
+        condition: on-failure
+      update_config:
+        failure_action: rollback
+  redis:
+    image: redis

@@ -1,0 +1,107 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 18
+minutes: 15
+highlights: [stack deploy -c]
+
+setup:
+  - file: /root/shop.yml
+    from: shop.yml
+
+steps:
+  deploy:
+    checks:
+      - { service: shop_web, running: 2 }
+      - { service: shop_redis, running: 1 }
+    outputs:
+      services:
+        run: docker stack services shop
+        mark: shop_redis
+
+  edit:
+    checks:
+      # docker stack deploy also updates unchanged services, but commands for shop_web don't touch redis.
+      - { stack: shop, redeployed: redis }
+      - { service: shop_web, running: 4 }
+      - { tasks: shop_redis, kept: true }
+    solution:
+      - file: /root/shop.yml
+        from: edit/shop.yml
+      - docker stack deploy -c shop.yml shop
+
+  drift:
+    # The previous step can be solved with another file.
+    setup:
+      - file: /root/shop.yml
+        from: edit/shop.yml
+    checks:
+      - id: shop-web-scaled
+        seen: { service: shop_web, replicas: 1 }
+      - { stack: shop, redeployed: redis }
+      - { service: shop_web, running: 4 }
+
+  compose-keys:
+    setup:
+      - file: /root/shop.yml
+        from: compose-keys/shop.yml
+    checks:
+      - { service: shop_web, limit-memory: 64M, restart-condition: on-failure }
+      - { stack: shop, redeployed: redis }
+      - { service: shop_web, running: 4 }
+    solution:
+      - docker stack deploy -c shop.yml shop
+      - file: /root/shop.yml
+        from: compose-keys-2/shop.yml
+      - docker stack deploy -c shop.yml shop
+    outputs:
+      refused:
+        at: start
+        run: docker stack deploy -c shop.yml shop
+        mark: mem_limit
+      moved:
+        run: grep -A7 '^    deploy:' shop.yml | head -7
+        mark: resources|limits|memory|restart|condition
+
+  release:
+    was: new-config
+    setup:
+      - file: /root/shop.yml
+        from: compose-keys-2/shop.yml
+    checks:
+      - { service: shop_web, image: nginx:1.27, update-failure-action: rollback }
+      - { stack: shop, redeployed: redis }
+      - { service: shop_web, running: 4 }
+    solution:
+      - file: /root/shop.yml
+        from: release/shop.yml
+      - docker stack deploy -c shop.yml shop
+      - docker service ps shop_web
+    outputs:
+      policy:
+        run: grep -A1 update_config shop.yml
+        mark: failure_action
+
+  tear-down:
+    checks:
+      # This must last for a moment, because removing the whole stack also removes redis just before web.
+      - id: stack-without-shop
+        seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms }
+      - { service: shop_web, exists: false }
+    solution:
+      - file: /root/shop.yml
+        from: tear-down/shop.yml
+      - docker stack deploy -c shop.yml shop
+      - docker stack deploy --prune -c shop.yml shop
+      - until: { seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms } }
+      - docker stack rm shop
+    outputs:
+      last:
+        at: start
+        run: sed -n '/^  redis:/,$p' shop.yml
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: blog_web, stack: blog, running: 2, image: nginx }
+    solution:
+      - "printf 'services:\\n  web:\\n    image: nginx\\n    deploy:\\n      replicas: 2\\n' > blog.yml"
+      - docker stack deploy -c blog.yml blog

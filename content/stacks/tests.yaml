@@ -1,0 +1,179 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+deploy:
+  alternatives:
+    - - docker stack deploy --detach=false --compose-file shop.yml shop
+    - - cat shop.yml | docker stack up -c - shop
+  nearMisses:
+    - actions:
+        - docker stack deploy -c shop.yml store
+      unmet: { service: shop_web, running: 2 }
+      message:
+        en: Service shop_web does not exist.
+        ko: 서비스 shop_web이 없어요.
+    - actions:
+        - sed "/^  redis:/,$ d" shop.yml | docker stack deploy -c - shop
+      unmet: { service: shop_redis, running: 1 }
+      message:
+        en: Service shop_redis does not exist.
+        ko: 서비스 shop_redis가 없어요.
+  expects:
+    - at: start
+      run: docker stack deploy -c shop.yml shop
+      stdout: |
+        Creating network shop_default
+    - at: start
+      run: docker stack deploy -c shop.yml shop >/dev/null; docker stack services shop
+      stdout: 0/2
+    - run: docker stack ls --format "{{.Name}} {{.Services}}"
+      stdout: |
+        shop 2
+    - run: docker exec $(docker ps -q | head -1) getent hosts redis | wc -l
+      stdout: |
+        1
+
+edit:
+  alternatives:
+    - - 'sed -i "s/replicas: 2/replicas: 4/" shop.yml'
+      - docker stack deploy --detach=false -c shop.yml shop
+    - - file: /root/more.yml
+        content: |
+          services:
+            web:
+              deploy:
+                replicas: 4
+      - docker stack deploy -c shop.yml shop -c more.yml
+  nearMisses:
+    - actions:
+        - file: /root/shop.yml
+          from: edit/shop.yml
+      unmet: { service: shop_web, running: 4 }
+      message:
+        en: The number of tasks of shop_web is set to 2; it should be 4.
+        ko: shop_web의 태스크 수가 2개로 설정돼 있어요. 4개여야 해요.
+    - actions:
+        - docker service scale shop_web=4
+      unmet: { stack: shop, redeployed: redis }
+      message:
+        en: shop_redis has not been deployed again yet.
+        ko: shop_redis를 아직 다시 배포하지 않았어요.
+    - actions:
+        - file: /root/shop.yml
+          from: edit/shop.yml
+        - docker stack rm --detach=false shop
+        - sleep 5
+        - docker stack deploy -c shop.yml shop
+      unmet: { tasks: shop_redis, kept: true }
+      message:
+        en: Running tasks of shop_redis were replaced. Undo and try again.
+        ko: shop_redis의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+  expects:
+    - run: docker stack deploy -c shop.yml shop
+      stdout: 'Updating service shop_redis (id: '
+
+drift:
+  alternatives:
+    - - docker service update -d --replicas 1 shop_web
+      - docker stack deploy -c shop.yml shop
+  nearMisses:
+    - actions:
+        - docker service scale shop_web=1
+      unmet: { service: shop_web, running: 4 }
+      message:
+        en: The number of tasks of shop_web is set to 1; it should be 4.
+        ko: shop_web의 태스크 수가 1개로 설정돼 있어요. 4개여야 해요.
+    - actions:
+        - docker service scale shop_web=1
+        - docker service scale shop_web=4
+      unmet: { stack: shop, redeployed: redis }
+    - actions:
+        - docker stack deploy -c shop.yml shop
+      unmet: shop-web-scaled
+      message:
+        en: 'Not seen yet: shop_web scaled to one.'
+        ko: '아직 확인하지 못했어요: shop_web이 1개로 줄어든 것.'
+
+compose-keys:
+  alternatives:
+    - - 'sed -i "/container_name/d; /mem_limit/d; /restart:/d; s/replicas: 4/replicas: 4\n      resources: {limits: {memory: 64M}}\n      restart_policy: {condition: on-failure}/" shop.yml'
+      - docker stack deploy -c shop.yml shop
+  nearMisses:
+    - actions:
+        - docker service update -d --limit-memory 64M --restart-condition on-failure shop_web
+      unmet: { stack: shop, redeployed: redis }
+    - actions:
+        - docker stack deploy -c shop.yml shop
+      unmet: { service: shop_web, limit-memory: 64M }
+      message:
+        en: shop_web has no memory limit.
+        ko: shop_web에 메모리 제한이 없어요.
+    - actions:
+        - sed -i "/mem_limit/d" shop.yml
+        - docker stack deploy -c shop.yml shop
+      unmet: { service: shop_web, restart-condition: on-failure }
+      message:
+        en: The restart condition of shop_web is any.
+        ko: shop_web의 재시작 조건이 any예요.
+  expects:
+    - at: start
+      run: docker stack deploy -c shop.yml shop
+      stderr: 'Compose file contains unsupported options:'
+      exit: 1
+    - at: start
+      run: sed -i "/mem_limit/d" shop.yml; docker stack deploy -c shop.yml shop
+      stderr: 'Ignoring unsupported options: restart'
+    - run: docker service inspect -f "{{.Spec.TaskTemplate.Resources.Limits.MemoryBytes}}" shop_web
+      stdout: |
+        67108864
+
+release:
+  alternatives:
+    - - 'sed -i "s/nginx:1.25/nginx:1.27/; s/replicas: 4/replicas: 4\n      update_config: {failure_action: rollback, order: start-first}/" shop.yml'
+      - docker stack deploy -c shop.yml shop
+  nearMisses:
+    - actions:
+        - docker service update -d --image nginx:1.27 --update-failure-action rollback shop_web
+      unmet: { stack: shop, redeployed: redis }
+    - actions:
+        - sed -i "s/nginx:1.25/nginx:1.27/" shop.yml
+        - docker stack deploy -c shop.yml shop
+      unmet: { service: shop_web, update-failure-action: rollback }
+  expects:
+    - run: docker service ls --format "{{.Image}} {{.Replicas}}" -f name=shop_web
+      stdout: |
+        nginx:1.27 4/4
+
+tear-down:
+  alternatives:
+    # Both removals follow each other immediately.
+    - - sed -i "/^  redis:/,$ d" shop.yml
+      - docker stack deploy --prune -c shop.yml shop
+      - docker stack rm shop
+    - - docker service rm shop_redis
+      - until: { seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms } }
+      - docker stack rm --detach=false shop
+  nearMisses:
+    - actions:
+        - docker stack rm shop
+      unmet: stack-without-shop
+      message:
+        en: 'Not seen yet: the stack without shop_redis.'
+        ko: '아직 확인하지 못했어요: 스택에서 shop_redis만 지워진 것.'
+    - actions:
+        - file: /root/shop.yml
+          from: tear-down/shop.yml
+        - docker stack deploy -c shop.yml shop
+      unmet: stack-without-shop
+  expects:
+    - at: start
+      run: sed -i "/^  redis:/,$ d" shop.yml; docker stack deploy -c shop.yml shop >/dev/null 2>&1; docker stack services -q shop | wc -l
+      stdout: |
+        2
+    - run: sleep 15; docker network ls -q -f name=shop_default | wc -l
+      stdout: |
+        0
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service create --name blog_web --replicas 2 nginx
+      unmet: { service: blog_web, stack: blog }

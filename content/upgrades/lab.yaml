@@ -1,0 +1,91 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 27
+minutes: 15
+highlights: [tar, apt-get install docker-ce]
+hosts:
+  - { name: swarm-manager, engine: 27.5.1 }
+  - { name: swarm-manager2, engine: 27.5.1 }
+  - { name: swarm-manager3, engine: 27.5.1 }
+  - { name: swarm-worker1, engine: 27.5.1 }
+
+setup:
+  # The lab's view has the files of volumes, longer ones only with this label.
+  - host: swarm-worker1
+    run: docker volume create --label shown=20000 backups; ln -s /var/lib/docker/volumes/backups/_data /backup
+  # Another manager becomes the leader.
+  - systemctl stop docker docker.socket
+  - until: { node: swarm-manager, leader: false }
+  - systemctl start docker
+  - until: { swarm: { ready: 4 } }
+  - echo s3cret | docker secret create key -
+  - docker service create -d --name web --replicas 4 --secret key -p 80:80 demo/web:1.0
+  - until: { service: web, running: 4 }
+  - until: { swarm: { managers: 3 } }
+
+steps:
+  backup:
+    checks:
+      - { volume: backups, swarm-backup: /swarm.tgz, shown-as: /backup/swarm.tgz }
+      - { swarm: { managers: 3 }, confirmed: true }
+      # Stopping the leader always costs an election, so one is allowed. Only the loss of the quorum can be avoided.
+      - id: two-managers-stopped
+        never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+
+  disaster:
+    setup:
+      # The learner's archive may have other paths than the text's, which is unpacked in /var/lib/docker. Repack it.
+      - host: swarm-worker1
+        run: cd $(mktemp -d); tar -xf /backup/swarm.tgz; rm /backup; mkdir /backup; tar -C $(dirname $(find . -type d -name swarm)) -czf /backup/swarm.tgz swarm; docker volume rm backups
+      # The tasks of the engine that was stopped are replaced.
+      - sleep 15
+      - until: { service: web, running: 4 }
+      - host: swarm-manager3
+        run: docker swarm leave --force
+      - host: swarm-manager2
+        run: docker swarm leave --force
+      - docker swarm leave --force
+      - { power: off, host: swarm-manager2 }
+      - { power: off, host: swarm-manager3 }
+      - systemctl stop docker docker.socket; rm -rf /var/lib/docker swarm.tgz; systemctl start docker
+    checks:
+      - { node: swarm-manager, role: manager }
+      - { node: swarm-worker1, status: ready }
+      - { secret: key }
+      - { tasks: web, on-ready-nodes: 4 }
+
+  roll:
+    setup:
+      - { power: on, host: swarm-manager2 }
+      - { power: on, host: swarm-manager3 }
+      - sleep 10
+      - docker node rm --force $(docker node ls --format '{{.Status}} {{.ID}}' | grep -v Ready | cut -d' ' -f2)
+      - host: swarm-manager2
+        run: docker swarm join --token {manager-token} 192.168.99.101:2377
+      - host: swarm-manager3
+        run: docker swarm join --token {manager-token} 192.168.99.101:2377
+      - until: { swarm: { managers: 3 } }
+      - until: { service: web, running: 4 }
+    checks:
+      - { node: swarm-manager2, engine-version: 28.2.2, availability: active }
+      - { swarm: { managers: 3 } }
+      - id: two-managers-stopped
+        never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+
+  on-your-own:
+    own: true
+    setup:
+      - file: /root/upgrade.sh
+        from: upgrade.sh
+    checks:
+      - { swarm: { engine-version: 28.2.2, except: [swarm-manager2], managers: 3 } }
+      - id: two-managers-stopped
+        never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+      - { swarm: { ready: 4 } }
+      - { tasks: web, per-active-node: 1 }
+      - { service: web, running: 4 }
+    solution:
+      - sh upgrade.sh swarm-manager3
+      - sh upgrade.sh swarm-manager
+      - sh upgrade.sh swarm-worker1
+      - sleep 10
+      - docker service update --force web

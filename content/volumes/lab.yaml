@@ -1,0 +1,67 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 12
+minutes: 13
+highlights: [--mount type=volume]
+
+steps:
+  run-v:
+    checks:
+      - { volume: myvolume, in-use-on: swarm-manager }
+      - { host: swarm-manager, bind: /root, target: /root }
+    outputs:
+      listed:
+        run: docker volume ls
+        mark: myvolume
+
+  mount:
+    checks:
+      - { service: store, volume: notes, target: /data }
+      - { file: /data/memo, service: store, contains: memo }
+      - { service: store, running: 1 }
+
+  moved:
+    checks:
+      - { tasks: store, moved: true }
+      - { service: store, running: 1 }
+      - { volume: notes, hosts: '>= 2' }
+      - { file: /memo, volume: notes, contains: memo }
+
+  pin:
+    # In the previous step, the learner may have drained the node.
+    setup:
+      - docker node update --availability active {before:store}
+    checks:
+      - { file: /data/memo, service: store, contains: memo }
+      - { service: store, pinned: true, running: 1 }
+
+  bind:
+    setup:
+      - mkdir -p /srv/conf; echo on > /srv/conf/mode
+    checks:
+      - { service: conf, bind: /srv/conf, target: /conf }
+      - { tasks: conf, rejected: 1 }
+      - { service: conf, running: all }
+      # Without this, draining the nodes that reject the tasks would solve the step.
+      - { swarm: { active-workers: [swarm-worker1, swarm-worker2] } }
+    solution:
+      - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+      - until: { tasks: conf, rejected: 1 }
+      - host: swarm-worker1
+        run: mkdir -p /srv/conf
+      - host: swarm-worker2
+        run: mkdir -p /srv/conf
+    outputs:
+      refused:
+        at: start
+        run: docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000 >/dev/null; sleep 3; docker service ps --no-trunc --filter desired-state=ready conf
+        mark: does not exist
+        columns: [ERROR]
+
+  on-your-own:
+    own: true
+    checks:
+      - { service: cache, volume: cachedata, target: /data, pinned: true }
+      - { tasks: cache, node: swarm-worker1, running: 1 }
+      - { service: cache, stable-for: 5s }
+    solution:
+      - docker service create --name cache --mount type=volume,source=cachedata,target=/data --constraint node.hostname==swarm-worker1 redis

@@ -1,0 +1,170 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+run-v:
+  alternatives:
+    - - docker volume create myvolume
+      - docker run -d --mount source=myvolume,target=/data alpine sleep 10000
+      - docker run -d --mount type=bind,source=/root,target=/root alpine sleep 10000
+  nearMisses:
+    - actions:
+        - docker volume create myvolume
+        - docker run -dit -v /root:/root ubuntu:14.04
+      unmet: { volume: myvolume, in-use-on: swarm-manager }
+      message:
+        en: No container on swarm-manager uses the volume myvolume.
+        ko: swarm-manager에 볼륨 myvolume을 쓰는 컨테이너가 없어요.
+    - actions:
+        - docker run -dit --name volume_case -v myvolume:/root ubuntu:14.04
+        - docker run -dit --name host_dir_case -v root:/root ubuntu:14.04
+      unmet: { host: swarm-manager, bind: /root, target: /root }
+      message:
+        en: No container on swarm-manager mounts /root at /root.
+        ko: swarm-manager에 /root를 /root에 마운트한 컨테이너가 없어요.
+  expects:
+    - run: docker volume ls -q
+      stdout: |
+        myvolume
+    - run: docker inspect -f '{{range .Mounts}}{{.Type}} {{.Source}}{{end}}' volume_case
+      stdout: |
+        volume /var/lib/docker/volumes/myvolume/_data
+    - run: docker inspect -f '{{range .Mounts}}{{.Type}} {{.Source}}{{end}}' host_dir_case
+      stdout: |
+        bind /root
+    - run: docker service create --name store -v notes:/data alpine sleep 10000
+      stderr: "unknown shorthand flag: 'v' in -v"
+      exit: 125
+
+mount:
+  alternatives:
+    - - docker service create --name store --mount src=notes,dst=/data alpine sleep 10000
+      - host: '@store'
+        run: docker exec $(docker ps -q -f name=store) sh -c "echo memo > /data/memo"
+    - - docker service create --name store --mount type=volume,source=notes,target=/data alpine sleep 10000
+      - host: '@store'
+        run: docker run --rm -v notes:/n alpine sh -c "echo memo 2 > /n/memo"
+  nearMisses:
+    - actions:
+        - docker service create --name store -v notes:/data alpine sleep 10000
+      unmet: { service: store, running: 1 }
+      message:
+        en: Service store does not exist.
+        ko: 서비스 store가 없어요.
+      diagnosis: volume-flag
+    - actions:
+        - docker service create --name store --mount type=volume,source=notes,target=/data alpine sleep 10000
+        - host: '@store'
+          run: docker exec $(docker ps -q -f name=store) sh -c "echo memo > /memo"
+      unmet: { file: /data/memo, service: store, contains: memo }
+      message:
+        en: /data/memo in store does not contain "memo".
+        ko: store의 /data/memo에 memo가 없어요.
+  expects:
+    - host: '@store'
+      run: docker exec $(docker ps -q -f name=store) cat /data/memo
+      stdout: |
+        memo
+    - host: '@store'
+      run: docker volume ls -q -f name=notes
+      stdout: |
+        notes
+
+moved:
+  alternatives:
+    - - docker node update --availability drain {node:store}
+  nearMisses:
+    - actions:
+        - docker service scale -d store=2
+      unmet: { tasks: store, moved: true }
+      message:
+        en: store has not moved to another node yet.
+        ko: store가 아직 다른 노드로 옮겨지지 않았어요.
+  expects:
+    - host: '@store'
+      run: docker exec $(docker ps -q -f name=store) ls /data
+      stdout: ''
+    - host: '@store'
+      run: docker exec $(docker ps -q -f name=store) cat /data/memo
+      stderr: No such file or directory
+      exit: 1
+
+pin:
+  alternatives:
+    - - docker service update --constraint-rm node.hostname!={before:store} --constraint-add node.hostname=={before:store} store
+    - - docker node update --label-add disk=big {before:store}
+      - docker service rm store
+      - docker service create --name store --constraint node.labels.disk==big --mount type=volume,source=notes,target=/data alpine sleep 10000
+  nearMisses:
+    - actions:
+        - docker node update --label-add data=notes {before:store}
+        - docker service update -d --constraint-rm node.hostname!={before:store} store
+      unmet: { service: store, pinned: true }
+      message:
+        en: No constraint pins store to one node.
+        ko: store를 한 노드에 고정하는 제약 조건이 없어요.
+    - actions:
+        - docker node update --label-add data=notes {node:store}
+        - docker service update -d --constraint-rm node.hostname!={before:store} --constraint-add node.labels.data==notes store
+      unmet: { file: /data/memo, service: store, contains: memo }
+      message:
+        en: /data/memo in store does not contain "memo".
+        ko: store의 /data/memo에 memo가 없어요.
+  expects:
+    - host: '@store'
+      run: docker exec $(docker ps -q -f name=store) cat /data/memo
+      stdout: |
+        memo
+    - run: docker node update --availability drain {node:store} >/dev/null; sleep 15; docker service ps --format "{{.CurrentState}}" store
+      stdout: Pending
+
+bind:
+  alternatives:
+    - - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+      - until: { tasks: conf, rejected: 1 }
+      - docker service update -d --constraint-add node.hostname==swarm-manager conf
+    - - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+      - until: { tasks: conf, rejected: 1 }
+      - host: swarm-worker1
+        run: docker run --rm -v /srv/conf:/c alpine true
+      - host: swarm-worker2
+        run: docker run --rm -v /srv/conf:/c alpine true
+  nearMisses:
+    - actions:
+        - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+      unmet: { service: conf, running: all }
+      message:
+        en: 'Running tasks of conf: 1 of 3.'
+        ko: 'conf: 3개 중 1개가 실행 중이에요.'
+    - actions:
+        - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+        - until: { tasks: conf, rejected: 1 }
+        - docker node update --availability drain swarm-worker1
+        - docker node update --availability drain swarm-worker2
+      unmet: { swarm: { active-workers: [swarm-worker1, swarm-worker2] } }
+      message:
+        en: AVAILABILITY of swarm-worker1 is drain; it should be active.
+        ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
+    - actions:
+        - docker service create -d --name conf --mode global --mount source=conf,target=/conf alpine sleep 10000
+      unmet: { service: conf, bind: /srv/conf, target: /conf }
+      message:
+        en: /conf is not in conf.
+        ko: conf에서 /conf를 찾을 수 없어요.
+  expects:
+    - at: start
+      run: docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000 >/dev/null; sleep 3; docker service ps --no-trunc --format "{{.Error}}" conf | sort -u
+      stdout: 'bind source path does not exist: /srv/conf'
+    - run: docker run --rm -v /srv/other:/c alpine true; ls -d /srv/other
+      stdout: |
+        /srv/other
+
+on-your-own:
+  alternatives:
+    - - docker service create --name cache --mount source=cachedata,target=/data --constraint node.ip==192.168.99.102 redis
+    - - docker service create -d --name cache --mount source=cachedata,target=/data redis
+      - docker service update --constraint-add node.ip==192.168.99.102/32 cache
+  nearMisses:
+    - actions:
+        - docker service create -d --name cache --mount source=cachedata,target=/data --constraint node.hostname==swarm-worker1 alpine
+      unmet: { service: cache, stable-for: 5s }
+    - actions:
+        - docker service create --name cache --mount source=cachedata,target=/data --constraint node.ip==192.168.99.0/24 redis
+      unmet: { service: cache, pinned: true }

@@ -1,0 +1,320 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+write:
+  alternatives:
+    - - sed -i '/5432/d; s/\[]/[back, front]/' app.yml; docker stack deploy -c app.yml app
+    - - docker stack deploy -c app.yml app
+      - docker service update -d --publish-rm 5432 app_db
+      - docker service update -d --network-add app_front --network-add app_back app_worker
+  nearMisses:
+    - actions:
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_db, publish: none }
+      message:
+        en: app_db publishes 5432:5432.
+        ko: app_db의 포트가 5432:5432로 공개돼 있어요.
+    - actions:
+        - file: /root/app.yml
+          content: |
+            services:
+              vote:
+                image: dockersamples/examplevotingapp_vote:before
+                networks: [front]
+                ports: ["5000:80"]
+                deploy:
+                  placement: {constraints: [node.role == worker]}
+              redis:
+                image: redis:alpine
+                networks: [front]
+              worker:
+                image: dockersamples/examplevotingapp_worker
+                networks: [back]
+              db:
+                image: postgres:15-alpine
+                networks: [back]
+                environment:
+                  POSTGRES_PASSWORD: postgres
+              result:
+                image: dockersamples/examplevotingapp_result:before
+                networks: [back]
+                ports: ["5001:80"]
+            networks:
+              front:
+              back:
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_worker, shares-network-with: app_redis }
+      message:
+        en: app_worker and app_redis share no network.
+        ko: app_worker와 app_redis가 함께 쓰는 네트워크가 없어요.
+    - actions:
+        - file: /root/app.yml
+          content: |
+            services:
+              vote:
+                image: dockersamples/examplevotingapp_vote:before
+                networks: [front]
+                ports: ["5000:80"]
+                deploy:
+                  placement: {constraints: [node.role == worker]}
+              redis:
+                image: redis:alpine
+                networks: [front]
+              worker:
+                image: dockersamples/examplevotingapp_worker
+                networks: [front]
+              db:
+                image: postgres:15-alpine
+                networks: [front]
+                environment:
+                  POSTGRES_PASSWORD: postgres
+              result:
+                image: dockersamples/examplevotingapp_result:before
+                networks: [front]
+                ports: ["5001:80"]
+            networks:
+              front:
+              back:
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_vote, isolated-from: app_db }
+
+vote:
+  alternatives:
+    - - curl -s -d vote=b localhost:5000 | grep title
+      - open: http://192.168.99.103:5001/
+    - - open: http://swarm-worker1:5000/
+        form: vote=b
+      - open: http://swarm-manager3:5001/
+  nearMisses:
+    - actions:
+        - curl -s swarm-worker1:5000 | grep title
+        - open: http://swarm-manager3:5001/
+      unmet: { database: app_db, votes: 1 }
+      message:
+        en: 'Votes stored in app_db: 0.'
+        ko: app_db에 저장된 표가 0개예요.
+    # Only a browser runs the script that fills in the result.
+    - actions:
+        - curl -s -o /dev/null -d vote=a swarm-worker1:5000
+        - curl -s swarm-manager3:5001
+      unmet: { port: 5001, opened-in-browser: true }
+      message:
+        en: The page on port 5001 has not been opened in the browser yet.
+        ko: 5001번 포트의 페이지를 아직 브라우저에서 열지 않았어요.
+  expects:
+    - host: '@app_db'
+      run: docker exec $(docker ps -q -f name=app_db) psql -U postgres -c 'SELECT count(*) FROM votes'
+      stdout: |2-
+             1
+        (1 row)
+    - run: docker service logs app_worker
+      stderr: Waiting for db
+
+secret:
+  alternatives:
+    - - printf postgres | docker secret create db_password -
+      - docker service update -d --secret-add db_password --env-rm POSTGRES_PASSWORD --env-add POSTGRES_PASSWORD_FILE=/run/secrets/db_password app_db
+  nearMisses:
+    - actions:
+        - file: /root/app.yml
+          from: secret/app.yml
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_db, secret: db_password }
+      message:
+        en: /run/secrets/db_password is not in app_db.
+        ko: app_db에서 /run/secrets/db_password를 찾을 수 없어요.
+    - actions:
+        - printf s3cret | docker secret create db_password -
+        - file: /root/app.yml
+          from: secret/app.yml
+        - docker stack deploy -c app.yml app
+      unmet: { database: app_db, password: postgres }
+      message:
+        en: app_db does not accept the password postgres.
+        ko: 비밀번호 postgres로 app_db에 접속할 수 없어요.
+  expects:
+    - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_db
+      stdout: |
+        [POSTGRES_PASSWORD_FILE=/run/secrets/db_password]
+    - host: '@app_db'
+      run: docker exec $(docker ps -q -f name=app_db) psql -U postgres -c 'SELECT count(*) FROM votes'
+      stderr: relation "votes" does not exist
+      exit: 1
+
+data:
+  alternatives:
+    - - docker service update -d --mount-add source=votes,target=/var/lib/postgresql/data --constraint-add node.hostname==swarm-worker1 app_db
+      - until: { all: [{ service: app_db, pinned: true, running: 1 }] }
+      - curl -s -o /dev/null -d vote=a swarm-worker1:5000
+      - until: { database: app_db, votes: 1 }
+      - docker service update -d --force app_db
+  nearMisses:
+    - actions:
+        - docker service update -d --constraint-add node.labels.disk==ssd app_db
+        - until: { all: [{ service: app_db, pinned: true, running: 1 }] }
+        - curl -s -o /dev/null -d vote=a swarm-worker1:5000
+        - until: { database: app_db, votes: 1 }
+        - host: '@app_db'
+          run: docker rm -f $(docker ps -q -f name=app_db)
+      unmet: { database: app_db, votes-survived: true }
+      message:
+        en: No vote has survived a replaced container of app_db yet.
+        ko: app_db의 컨테이너가 교체된 뒤에도 남은 표가 아직 없어요.
+    - actions:
+        - docker service update -d --mount-add source=votes,target=/var/lib/postgresql/data app_db
+        - sleep 10
+        - curl -s -o /dev/null -d vote=a swarm-worker1:5000
+      unmet: { service: app_db, pinned: true }
+      message:
+        en: No constraint pins app_db to one node.
+        ko: app_db를 한 노드에 고정하는 제약 조건이 없어요.
+  expects:
+    - host: '@app_db'
+      run: docker exec $(docker ps -q -f name=app_db) psql -U postgres -c 'SELECT count(*) FROM votes'
+      stdout: |2-
+             1
+        (1 row)
+
+release:
+  alternatives:
+    - - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
+      - docker service update -d --replicas 2 --health-cmd 'wget -qO- http://127.0.0.1/' --health-interval 2s --update-order start-first --update-failure-action rollback --image dockersamples/examplevotingapp_vote:after app_vote
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
+        - file: /root/app.yml
+          content: |
+            services:
+              vote:
+                image: dockersamples/examplevotingapp_vote:after
+                networks: [front]
+                ports: ["5000:80"]
+                deploy:
+                  placement: {constraints: [node.role == worker]}
+              redis:
+                image: redis:alpine
+                networks: [front]
+              worker:
+                image: dockersamples/examplevotingapp_worker
+                networks: [front, back]
+              db:
+                image: postgres:15-alpine
+                networks: [back]
+                environment:
+                  POSTGRES_PASSWORD_FILE: /run/secrets/db_password
+                secrets: [db_password]
+                volumes: [votes:/var/lib/postgresql/data]
+                deploy: {placement: {constraints: [node.labels.disk == ssd]}}
+              result:
+                image: dockersamples/examplevotingapp_result:after
+                networks: [back]
+                ports: ["5001:80"]
+            networks:
+              front:
+              back:
+            secrets: {db_password: {external: true}}
+            volumes: {votes: {}}
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_vote, zero-downtime: true }
+    - actions:
+        - file: /root/app.yml
+          content: |
+            services:
+              vote:
+                image: dockersamples/examplevotingapp_vote:after
+                networks: [front]
+                ports: ["5000:80"]
+                healthcheck: {test: exit 0, interval: 5s}
+                deploy:
+                  replicas: 2
+                  update_config: {order: start-first, failure_action: rollback}
+                  placement: {constraints: [node.role == worker]}
+              redis:
+                image: redis:alpine
+                networks: [front]
+              worker:
+                image: dockersamples/examplevotingapp_worker
+                networks: [front, back]
+              db:
+                image: postgres:15-alpine
+                networks: [back]
+                environment:
+                  POSTGRES_PASSWORD_FILE: /run/secrets/db_password
+                secrets: [db_password]
+                volumes: [votes:/var/lib/postgresql/data]
+                deploy: {placement: {constraints: [node.labels.disk == ssd]}}
+              result:
+                image: dockersamples/examplevotingapp_result:after
+                networks: [back]
+                ports: ["5001:80"]
+            networks:
+              front:
+              back:
+            secrets: {db_password: {external: true}}
+            volumes: {votes: {}}
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_vote, health-check: true }
+    - actions:
+        - file: /root/app.yml
+          from: release/app.yml
+        - docker stack deploy -c app.yml app
+      unmet: { requests: app_vote, answered-by: 2 }
+      message:
+        en: 'Tasks of app_vote that have answered so far: 0.'
+        ko: 지금까지 응답한 app_vote의 태스크가 0개예요.
+  expects:
+    - run: curl -s localhost:5000 | grep title
+      stdout: Java vs .NET
+
+storm:
+  alternatives:
+    - - host: swarm-manager2
+        run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
+      - { power: on, host: swarm-manager }
+      - { power: on, host: swarm-worker1 }
+      - until: { swarm: { ready: 5 } }
+      - docker service scale app_vote=1; docker service scale app_vote=2
+  nearMisses:
+    - actions:
+        - host: swarm-manager2
+          run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
+        - { power: on, host: swarm-manager }
+        - { power: on, host: swarm-worker1 }
+        - until: { swarm: { ready: 5 } }
+      unmet: { tasks: app_vote, node: swarm-worker1, running: 1 }
+    - actions:
+        - host: swarm-manager2
+          run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
+        - { power: on, host: swarm-manager }
+        - { power: on, host: swarm-worker1 }
+        - until: { swarm: { ready: 5 } }
+        - docker service scale -d app_vote=4
+      unmet: { tasks: app_vote, node: swarm-worker1, running: 1 }
+    - actions:
+        - host: swarm-manager2
+          run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
+      unmet: { swarm: { ready: 5 } }
+      message:
+        en: 'Ready nodes: 3 of 5.'
+        ko: Ready 노드가 3대예요. 5대가 필요해요.
+
+hand-over:
+  alternatives:
+    - - cat app.yml | docker stack up -c - app
+    - - docker service update -d --env-add OPTION_A=Go app_vote
+      - docker stack deploy -c app.yml app
+      - docker stack deploy -c app.yml app
+  nearMisses:
+    - actions:
+        - docker service update -d --env-add OPTION_A=Go app_vote
+        - docker stack deploy -c app.yml app
+      unmet: { service: app_vote, redeployed: unchanged }
+      message:
+        en: app_vote differed from the file, so it has changed. Deploy again to check.
+        ko: app_vote가 파일과 달라서 바뀌었어요. 다시 배포해 확인하세요.
+    - actions:
+        - docker stack services app
+      unmet: { service: app_vote, redeployed: unchanged }
+      message:
+        en: app_vote has not been deployed again yet.
+        ko: app_vote를 아직 다시 배포하지 않았어요.

@@ -1,0 +1,81 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 28
+minutes: 15
+highlights: [--log-opt, promtool]
+
+setup:
+  - 'echo ''{"metrics-addr": "0.0.0.0:9323"}'' > /etc/docker/daemon.json; systemctl restart docker'
+  - until: { swarm: { ready: 3 } }
+  - file: /root/monitor.yml
+    from: monitor.yml
+  - file: /root/prometheus/prometheus.yml
+    from: prometheus.yml
+  # Each rule has its own group, so that the two can be indented differently.
+  - file: /root/prometheus/rules.yml
+    from: rules.yml
+  - docker service create -d --name shop --replicas 3 -p 80:80 demo/web:1.0
+  - docker service create -d --name api --constraint node.hostname==swarm-worker1 -e MEGABYTES=20 demo/chatty:1
+  - until: { service: api, running: 1 }
+  - until: { service: shop, running: 3 }
+  - sleep 480
+
+steps:
+  full:
+    checks:
+      - { host: swarm-worker1, disk-full: false }
+      - { service: api, log-rotation: true, running: 1 }
+
+  metrics:
+    checks:
+      - { service: mon_exporter, running: 3 }
+      - { requests: mon_exporter, from: mon_prometheus, every-task: true }
+    solution:
+      - docker stack deploy --detach=false -c monitor.yml mon
+      - until: { service: mon_prometheus, running: 1 }
+      - docker exec $(docker ps -q -f name=mon_prometheus) promtool query instant http://localhost:9090 up
+      - file: /root/prometheus/prometheus.yml
+        from: metrics/prometheus.yml
+      - docker service update -q --force mon_prometheus
+    outputs:
+      names:
+        run: grep -A 2 dns_sd prometheus/prometheus.yml
+        mark: tasks
+
+  alerts:
+    checks:
+      - { service: mon_prometheus, alert-firing: NodeDown }
+    solution:
+      - file: /root/prometheus/rules.yml
+        from: alerts/rules.yml
+      - docker service update -q --force mon_prometheus
+      - { power: off, host: swarm-worker2 }
+      - until curl -s localhost:9090/api/v1/alerts | grep firing; do sleep 5; done
+    outputs:
+      alert:
+        run: grep -A 1 NodeDown prometheus/rules.yml
+
+  clean:
+    setup:
+      - { power: on, host: swarm-worker2 }
+      - until: { swarm: { ready: 3 } }
+      - until: { service: mon_exporter, running: 3 }
+    checks:
+      - { service: clean, mode: global-job, completed: 3 }
+    solution:
+      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
+      - until: { service: clean, completed: 3 }
+      - docker service logs --raw clean | grep reclaimed
+
+  on-your-own:
+    own: true
+    setup:
+      - docker service create -d --name audit --constraint node.hostname==swarm-worker2 -e MEGABYTES=20 demo/chatty:1
+      - until: { service: audit, running: 1 }
+      - sleep 480
+    checks:
+      - { host: swarm-worker2, disk-full: false }
+      - { service: audit, log-rotation: true, running: 1 }
+    solution:
+      - host: swarm-worker2
+        run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+      - docker service update -q --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 audit

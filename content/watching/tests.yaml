@@ -1,0 +1,121 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+full:
+  alternatives:
+    - - host: swarm-worker1
+        run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+      - docker service update -q --log-driver local api
+    - - docker service rm api
+      - sleep 5
+      - docker service create -d --log-opt max-size=1m --log-driver json-file --name api --constraint node.hostname==swarm-worker1 -e MEGABYTES=20 demo/chatty:1
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+      unmet: { service: api, log-rotation: true }
+    # Without a driver, the command ignores the driver's options.
+    - actions:
+        - host: swarm-worker1
+          run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+        - docker service update -q --log-opt max-size=10m api
+      unmet: { service: api, log-rotation: true }
+    - actions:
+        - host: swarm-worker1
+          run: rm /var/lib/docker/containers/*/*-json.log
+      unmet: { host: swarm-worker1, disk-full: false }
+  expects:
+    - at: start
+      host: swarm-worker1
+      run: df -h /; du -sh /var/lib/docker/containers/*
+      stdout: 100%
+    - at: start
+      host: swarm-worker1
+      run: docker run --rm alpine true
+      stderr: no space left on device
+      exit: 125
+
+metrics:
+  alternatives:
+    - - file: /root/prometheus/prometheus.yml
+        content: |
+          global: {scrape_interval: 15s, evaluation_interval: 15s}
+          rule_files: [rules.yml]
+          scrape_configs:
+            - job_name: nodes
+              dns_sd_configs:
+                - names: [tasks.mon_exporter]
+                  type: A
+                  port: 9100
+            - job_name: swarm
+              static_configs:
+                - targets: ["192.168.99.101:9323"]
+      - docker stack deploy --detach=false -c monitor.yml mon
+    - - docker stack deploy --detach=false -c monitor.yml mon
+      - until: { service: mon_prometheus, running: 1 }
+      - file: /root/prometheus/prometheus.yml
+        from: metrics/prometheus.yml
+      - docker kill -s HUP $(docker ps -q -f name=mon_prometheus)
+  nearMisses:
+    - actions:
+        - docker service ls
+      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
+      message:
+        en: Service mon_exporter does not exist.
+        ko: 서비스 mon_exporter가 없어요.
+    - actions:
+        - docker stack deploy --detach=false -c monitor.yml mon
+        - sleep 60
+      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
+    - actions:
+        - docker stack deploy --detach=false -c monitor.yml mon
+        - sleep 30
+        - docker service update -d --replicas 3 mon_prometheus
+        - sleep 60
+      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
+
+alerts:
+  alternatives:
+    - - { power: off, host: swarm-worker2 }
+      - file: /root/prometheus/rules.yml
+        from: alerts/rules.yml
+      - docker service update -q --force mon_prometheus
+      - sleep 60
+      - curl -s swarm-manager:9090/api/v1/alerts
+    # Without the `#`, a blank more stands before the rule.
+    - - sed -i "s/#//" prometheus/rules.yml
+      - docker service update -q --force mon_prometheus
+      - { power: off, host: swarm-worker2 }
+      - until curl -s localhost:9090/api/v1/alerts | grep firing; do sleep 5; done
+  nearMisses:
+    - actions:
+        - { power: off, host: swarm-worker2 }
+        - sleep 90
+        - curl -s localhost:9090/api/v1/alerts
+      unmet: { service: mon_prometheus, alert-firing: NodeDown }
+    - actions:
+        - file: /root/prometheus/rules.yml
+          from: alerts/rules.yml
+        - docker service update -q --force mon_prometheus
+        - sleep 60
+        - curl -s localhost:9090/api/v1/alerts
+      unmet: { service: mon_prometheus, alert-firing: NodeDown }
+
+clean:
+  alternatives:
+    - - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker system prune -af
+  nearMisses:
+    - actions:
+        - docker service create --name clean --mode replicated-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
+      unmet: { service: clean, completed: 3 }
+    - actions:
+        - docker service create --name clean --mode global -d --restart-condition none --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
+      unmet: { service: clean, mode: global-job }
+
+on-your-own:
+  alternatives:
+    - - host: swarm-worker2
+        run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+      - docker service update -q --log-driver none audit
+  nearMisses:
+    - actions:
+        - docker service update -d --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 audit
+      unmet: { host: swarm-worker2, disk-full: false }

@@ -1,0 +1,73 @@
+import { basename } from 'node:path';
+import type { CheckCall } from '../lessons/checks/index.ts';
+import type { ChallengeData } from '../lessons/data.ts';
+import { languages } from '../lessons/text.ts';
+import { readTopology } from './lab/hosts.ts';
+import { labFile, openYaml } from './lab/lab-file.ts';
+import { challengeLab } from './lab/schemas.ts';
+import { Mistakes } from './mistakes.ts';
+import { readChallengeText } from './text/challenge-text.ts';
+import { GoalWords } from './text/merge.ts';
+import { mapLanguages, parseTexts } from './text/translations.ts';
+
+/** What a challenge's folder contains, without its tests. */
+export interface ChallengeSource {
+  readonly folder: string;
+  readonly data: ChallengeData;
+  /** The checks that have an ID. */
+  readonly checksById: ReadonlyMap<string, CheckCall>;
+}
+
+/**
+ * @param defaultNumber its number, unless `lab.yaml` has one
+ * @throws CourseError
+ */
+export function readChallengeFolder(folder: string, defaultNumber: number): ChallengeSource {
+  const mistakes = new Mistakes();
+  const files = parseTexts(folder, mistakes);
+  const yaml = openYaml(folder, 'lab.yaml', mistakes);
+  mistakes.throwIfAny();
+  const texts = mapLanguages(files, readChallengeText);
+  const entry = yaml.read(challengeLab);
+  mistakes.throwIfAny();
+
+  const { number = defaultNumber, after, stars, diagnosisStep, solutions } = entry!;
+  const start = readTopology(yaml, entry!);
+  const hosts = start.hosts.map(({ name }) => name);
+  const lab = labFile(yaml, folder, hosts, mistakes);
+  const words = new GoalWords(files, texts, false);
+  const checks = lab.checks.readGoal(['checks'], entry!.checks, words);
+  words.reportUnused();
+  const ways = Object.entries(solutions).map(([id, actions]) => {
+    if (languages.some((language) => !texts[language].solutions.has(id)))
+      yaml.report(['solutions', id], `Name this solution in each language: <Solution id="${id}">…</Solution>.`);
+    const name = mapLanguages(texts, (text) => text.solutions.get(id)?.text ?? '');
+    return { name, actions: lab.actions.read(['solutions', id], actions) };
+  });
+  if (ways.length === 0) yaml.report(['solutions'], 'A challenge needs at least one solution.');
+  const setup = lab.actions.read(['setup'], entry!.setup);
+  setup.unshift(...lab.files.copyRest(hosts));
+  mistakes.throwIfAny();
+
+  const data: ChallengeData = {
+    id: basename(folder),
+    number,
+    after,
+    stars,
+    title: mapLanguages(texts, ({ title }) => title),
+    symptom: mapLanguages(texts, ({ symptom }) => symptom),
+    goal: mapLanguages(texts, ({ goal }) => goal),
+    start,
+    setup,
+    checks: checks.map(({ call }) => call),
+    rung: diagnosisStep,
+    hints: [mapLanguages(texts, ({ hints }) => hints[0]!), mapLanguages(texts, ({ hints }) => hints[1]!)],
+    ways,
+    why: mapLanguages(texts, ({ cause }) => cause),
+  };
+  return {
+    folder,
+    data,
+    checksById: new Map(checks.flatMap(({ id, call }) => (id === undefined ? [] : [[id, call]]))),
+  };
+}

@@ -1,0 +1,47 @@
+import { z } from 'zod';
+
+const host = z.string().describe('The name of a host.');
+const between = z.array(host).length(2, 'must name two hosts.').describe('The hosts at the two ends.');
+const oneWay = z.boolean().optional().describe('Only from the first host to the second.');
+const duration = z.string().regex(/^-?\d+(\.\d+)?(ms|s|m|h)$/, 'must be a duration with its unit, such as 50ms or 2h.');
+
+/** The kinds of action, by the field that identifies each. A plain string is a command on the first host. */
+export const actionSchemas = {
+  run: z.strictObject({
+    run: z.string().min(1).describe('Runs a command line.'),
+    host: z.string().optional().describe('Where it runs: a host, or @web for the host that runs the service web.'),
+  }),
+  until: z.strictObject({
+    until: z.unknown().meta({ $ref: '#/definitions/check' }).describe('Waits until a check holds.'),
+  }),
+  file: z.strictObject({
+    file: z.string().startsWith('/', 'must be an absolute path, such as /root/shop.yml.').describe('Saves a file.'),
+    from: z.string().optional().describe("Its content, as the name of a file in the lesson's files/ folder."),
+    content: z.string().optional().describe('Its content, as text.'),
+    host: host.optional(),
+  }),
+  open: z.strictObject({
+    open: z.string().min(1).describe('Opens an address in the browser pane.'),
+    form: z.string().optional().describe('Fields to submit, such as vote=a.'),
+  }),
+  power: z.strictObject({ power: z.enum(['on', 'off']).describe("Switches a host's power."), host }),
+  engine: z.strictObject({ engine: z.enum(['start', 'stop']).describe("Starts or stops a host's engine."), host }),
+  disk: z.strictObject({ disk: z.enum(['full', 'free']).describe("Fills or frees a host's disk."), host }),
+  clock: z.strictObject({ clock: duration.describe("Sets a host's clock ahead, or behind if negative."), host }),
+  link: z.strictObject({
+    link: z.enum(['cut', 'restore']).describe('Cuts or restores the link between two hosts.'),
+    between,
+    oneWay,
+  }),
+  degrade: z.strictObject({
+    degrade: between.describe('Degrades the link between two hosts. Without other fields, repairs it.'),
+    latency: duration.default('0s').describe('The delay in each direction.'),
+    loss: z.number().min(0).max(1).default(0).describe('The share of packets that are lost, from 0 to 1.'),
+    mtu: z.int().min(576).max(9000).optional().describe('Larger packets are dropped.'),
+    oneWay,
+  }),
+  registry: z.strictObject({
+    registry: z.enum(['up', 'down']).describe('Makes the registry reachable or unreachable.'),
+    slowness: z.number().min(1).default(1).describe('How many times as long downloads take.'),
+  }),
+};

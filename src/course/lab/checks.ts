@@ -1,0 +1,84 @@
+import { z } from 'zod';
+import { isPlain } from '../../lab/checks.ts';
+import { readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
+import type { QuestionData } from '../../lessons/data.ts';
+import type { Text } from '../../lessons/text.ts';
+import type { Path, YamlFile } from '../yaml-file.ts';
+
+/** The author's own words for a check. */
+export interface CheckWords {
+  readonly label: Text;
+  readonly unmet: Text | undefined;
+}
+
+/** What the text of a step or challenge adds to its checks. A method returns undefined if no tag has the ID. */
+export interface CheckTexts {
+  words(id: string): CheckWords | undefined;
+  question(id: string): QuestionData | undefined;
+}
+
+const id = z.string().optional().describe('Gives the check the words of the <Check> with this ID.');
+
+/** The kinds of check that only lessons have. The others are in `src/lessons/checks`. */
+export const checkSchemas = {
+  question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
+  custom: z.strictObject({ custom: z.string().describe('A check that lab.ts exports in "checks".'), id }),
+};
+
+/** One call that holds when all of these do; undefined if there are none. */
+export const allOf = (calls: readonly CheckCall[]): CheckCall | undefined =>
+  calls.length > 0 ? calls.reduce((first, second) => ['both', first, second]) : undefined;
+
+/** Reads the checks of one YAML file. */
+export class CheckReader {
+  readonly #file: YamlFile;
+  readonly #hosts: readonly string[];
+  readonly #hasLogic: boolean;
+
+  constructor(file: YamlFile, hosts: readonly string[], hasLogic: boolean) {
+    this.#file = file;
+    this.#hosts = hosts;
+    this.#hasLogic = hasLogic;
+  }
+
+  /** A check without words of its own, as one call for each of its conditions. */
+  read(path: Path, value: unknown): CheckCall[] {
+    if (!isPlain(value) || !('custom' in value))
+      return readNamedCheck(value, {
+        hosts: this.#hosts,
+        report: (at, message) => this.#file.report([...path, ...at], message),
+      });
+    if (!this.#hasLogic) this.#file.report(path, 'A custom check needs a lab.ts that exports it in "checks".');
+    const entry = this.#file.readAt(path, value, checkSchemas.custom);
+    return entry ? [['custom', entry.custom]] : [];
+  }
+
+  /** The checks of a step or challenge, with the ID of each that has one. */
+  readGoal(path: Path, values: readonly unknown[], texts: CheckTexts): { id?: string; call: CheckCall }[] {
+    return values.flatMap((value, i) => {
+      const at = [...path, i];
+      if (isPlain(value) && 'question' in value) return this.#question(at, value, texts) ?? [];
+      if (!isPlain(value) || !('id' in value)) return this.read(at, value).map((call) => ({ call }));
+      const { id: given, ...check } = value;
+      const name = String(given);
+      const call = allOf(this.read(at, check));
+      const words = texts.words(name);
+      if (!words) this.#file.report([...at, 'id'], `Add <Check id="${name}">…</Check> to the text, or remove this id.`);
+      return call && words ? { id: name, call: withWords(call, words) } : [];
+    });
+  }
+
+  #question(path: Path, value: unknown, texts: CheckTexts): { id: string; call: CheckCall } | undefined {
+    const name = this.#file.readAt(path, value, checkSchemas.question)?.question;
+    if (name === undefined) return undefined;
+    const question = texts.question(name);
+    if (!question) return this.#file.report(path, `Add <Question id="${name}">…</Question> to the text of this step.`);
+    return { id: name, call: ['ask', name, question] };
+  }
+}
+
+/** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */
+function withWords(call: CheckCall, { label, unmet }: CheckWords): CheckCall {
+  if ((call[0] === 'seen' || call[0] === 'never') && !unmet) return [...call, label];
+  return ['worded', call, label, ...(unmet ? [unmet] : [])];
+}

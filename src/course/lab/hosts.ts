@@ -1,0 +1,36 @@
+import type { HostSpec, Topology } from '../../lab/index.ts';
+import { starts } from '../../lessons/starts.ts';
+import { suggest } from '../suggest.ts';
+import type { YamlFile } from '../yaml-file.ts';
+import type { HostEntry } from './schemas.ts';
+
+const usualHosts = Object.values(starts).flatMap(({ hosts }) => hosts);
+
+/** The usual hosts have the same address in every lesson. Others get the next free one, from 192.168.99.106. */
+export function readTopology(
+  file: YamlFile,
+  lab: { readonly hosts: readonly (string | HostEntry)[]; readonly swarm?: readonly string[] | undefined },
+): Topology {
+  const entries = lab.hosts.map((entry): HostEntry => (typeof entry === 'string' ? { name: entry } : entry));
+  const fixed = entries.map(({ name, address }) => address ?? usualHosts.find((host) => host.name === name)?.address);
+  const free = Array.from({ length: 20 }, (_, i) => `192.168.99.${106 + i}`).filter((each) => !fixed.includes(each));
+  const hosts = entries.map(
+    ({ name, ...rest }, i) => ({ name, address: fixed[i] ?? free.shift()!, ...rest }) as HostSpec,
+  );
+  for (const [i, host] of hosts.entries())
+    for (const field of ['name', 'address'] as const)
+      if (hosts.findIndex((other) => other[field] === host[field]) < i)
+        file.report(['hosts', i], `Two hosts have the ${field} ${host[field]}. Change one.`);
+
+  const names = hosts.map(({ name }) => name);
+  const swarm = [...new Set(lab.swarm ?? names)];
+  for (const [i, name] of swarm.entries())
+    if (!names.includes(name)) file.report(['swarm', i], `There is no host "${name}". ${suggest(name, names)}`);
+  return { hosts, ...(swarm.length > 0 && { swarm }) };
+}
+
+/** Explains why a command can't run on a host; undefined if it can. `@web` is the host that runs the service web. */
+export function hostProblem(host: string, hosts: readonly string[]): string | undefined {
+  if (hosts.includes(host) || /^@(before:)?[\w.-]+$/.test(host)) return undefined;
+  return `There is no host "${host}". ${suggest(host, hosts)}`;
+}

@@ -1,0 +1,152 @@
+import { z } from 'zod';
+
+/*
+ * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors are generated from it, so the
+ * descriptions are what authors read there.
+ */
+
+export const identifier = z
+  .string()
+  .regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'may only have lowercase letters, digits and hyphens.');
+
+// Actions and checks are read by `actions.ts` and `checks.ts`, which give better messages than a union would.
+const action = z.unknown().meta({ $ref: 'common.json#/definitions/action' });
+const check = z.unknown().meta({ $ref: 'common.json#/definitions/check' });
+
+const actions = (description: string) => z.array(action).max(100).describe(description);
+const checks = z.array(check).min(1).max(20);
+
+const pattern = z.string().refine(isPattern, 'must be a regular expression. Put a \\ before any (, [ or + to match.');
+
+function isPattern(source: string): boolean {
+  try {
+    return Boolean(new RegExp(source));
+  } catch {
+    return false;
+  }
+}
+
+const hostName = z.string().regex(/^[a-z][a-z\d-]{0,30}$/, 'must be a host name, such as swarm-worker1.');
+
+const host = z.strictObject({
+  name: hostName.describe('A host whose name contains "manager" joins as a manager.'),
+  address: z.ipv4('must be an address such as 192.168.99.110.').optional().describe('Its IP address.'),
+  engine: z
+    .string()
+    .regex(/^\d+\.\d+\.\d+$/, 'must be a version such as 27.5.1.')
+    .optional()
+    .describe('The version of Docker that it reports.'),
+  cpus: z.int().min(1).max(64).optional().describe('Its number of processors.'),
+});
+export type HostEntry = z.infer<typeof host>;
+
+const lab = {
+  number: z.int().min(1).max(63).optional().describe('Identifies it in hand-in codes. Never change or reuse one.'),
+  hosts: z
+    .array(z.union([hostName, host], 'must list host names, or mappings such as { name: db, cpus: 4 }.'))
+    .min(1)
+    .max(9)
+    .default(['swarm-manager', 'swarm-worker1', 'swarm-worker2'])
+    .describe('The hosts. Commands run on the first one unless they name another.'),
+  swarm: z.array(z.string()).optional().describe('The hosts that already form a swarm: all by default, [] for none.'),
+  setup: actions('Performed once, before the learner starts.').default([]),
+};
+
+const command = {
+  run: z.string().min(1).describe('A command line.'),
+  host: z.string().optional().describe('Where it runs: a host, or @web for the host that runs the service web.'),
+};
+const at = z.enum(['start', 'end']).optional().describe('Run it as the step begins, or after its solution (end).');
+
+const output = z.strictObject({
+  ...command,
+  at,
+  keep: pattern.optional().describe('Show only the lines that match this regular expression.'),
+  mark: pattern.optional().describe('Highlight the lines that match this regular expression.'),
+  columns: z.array(z.string()).optional().describe('For a table, the columns to show.'),
+});
+
+const step = z.strictObject({
+  was: identifier.optional().describe('The ID of a removed step whose links should lead here.'),
+  own: z.boolean().optional().describe('The learner works out the commands, so the text shows none.'),
+  unaided: z.boolean().optional().describe('No hints, and no advice when a command fails.'),
+  setup: actions('Performed before the step begins.').optional(),
+  checks: checks.describe('The step is solved at the first moment when all of these hold.'),
+  solution: actions("Solves the step. By default, the commands in the step's text.").optional(),
+  outputs: z.record(z.string(), output).optional().describe('What <Output of="NAME" /> shows, recorded from a lab.'),
+});
+export type StepEntry = z.infer<typeof step>;
+
+export const lessonLab = z.strictObject({
+  ...lab,
+  minutes: z.int().min(1).max(600).optional().describe('How long the lesson takes.'),
+  capstone: z.boolean().optional().describe('The final, longer lesson of a course.'),
+  highlights: z.array(z.string()).optional().describe('A few commands to show in the list of lessons.'),
+  images: z.record(z.string(), z.unknown()).optional().describe('Your own images, as in a JSON exercise.'),
+  logins: z.record(z.string(), z.unknown()).optional().describe('For each private registry, its name:password.'),
+  steps: z.record(z.string(), step).describe('By the ID of each <Step>. The text sets their order.'),
+});
+
+export const challengeLab = z.strictObject({
+  ...lab,
+  after: identifier.describe('The lesson that teaches what it takes to solve it.'),
+  stars: z.literal([1, 2, 3]).describe('How hard it is.'),
+  diagnosisStep: z.int().min(1).max(7).describe('The step of the troubleshooting guide that reveals the cause.'),
+  checks: checks.describe('What a healthy swarm looks like.'),
+  solutions: z
+    .record(z.string(), actions('One way to repair the swarm.'))
+    .describe('By the ID of each <Solution>. The first is also the last hint.'),
+});
+
+const claim = {
+  ...command,
+  stdout: z.string().optional().describe('Text that its standard output contains.'),
+  stderr: z.string().optional().describe('Text that its standard error contains.'),
+  exit: z.int().optional().describe('Its exit status, 0 by default.'),
+};
+
+const nearMiss = z.strictObject({
+  actions: actions('A plausible attempt.'),
+  unmet: z
+    .unknown()
+    .meta({ anyOf: [{ type: 'string' }, { $ref: 'common.json#/definitions/check' }] })
+    .describe('The check that must never hold, or its id.'),
+  message: z.strictObject({ ko: z.string(), en: z.string() }).optional().describe('What that check must then say.'),
+  diagnosis: z.string().optional().describe('The tip that must explain the failed command.'),
+});
+export type NearMissEntry = z.infer<typeof nearMiss>;
+
+const nearMisses = z.array(nearMiss).optional().describe('Attempts that must not solve it.');
+const claims = z.array(z.strictObject(claim));
+
+export const lessonTests = z.record(
+  z.string(),
+  z.strictObject({
+    alternatives: z.array(actions('Another solution.')).optional().describe('Other ways that must solve the step.'),
+    nearMisses,
+    expects: z
+      .array(z.strictObject({ ...claim, at }))
+      .optional()
+      .describe('What the text claims about commands.'),
+  }),
+);
+
+export const challengeTests = z.strictObject({
+  symptoms: claims.optional().describe('Commands that show the symptom.'),
+  healthy: claims.optional().describe('Commands that show a healthy swarm after any solution.'),
+  nearMisses,
+});
+
+const text = z.union(
+  [z.string().min(1), z.record(z.string(), z.string().min(1))],
+  'must be text, or { en: …, ko: … }.',
+);
+export type TextEntry = z.infer<typeof text>;
+
+export const courseFile = z.strictObject({
+  title: text.describe('The name of the course.'),
+  parts: z
+    .array(z.strictObject({ title: text, lessons: z.array(identifier).min(1).describe("The lessons' folders.") }))
+    .min(1)
+    .describe('The parts of the course, in order.'),
+});

@@ -1,0 +1,114 @@
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { OwnRegistries } from '../lab/index.ts';
+import { ownProblem } from '../lab/own-images.ts';
+import type { LessonData } from '../lessons/data.ts';
+import type { LessonDocument } from '../lessons/document.ts';
+import { hostProblem, readTopology } from './lab/hosts.ts';
+import { labFile, logicPath, openYaml } from './lab/lab-file.ts';
+import { identifier, lessonLab } from './lab/schemas.ts';
+import { Mistakes } from './mistakes.ts';
+import { mergeStep, type StepContext, type StepSource } from './step.ts';
+import { suggest } from './suggest.ts';
+import { readLessonText, type LessonText } from './text/lesson-text.ts';
+import { inAllLanguages, requireSameIds } from './text/merge.ts';
+import { mapLanguages, optionalText, parseTexts, type Translations } from './text/translations.ts';
+
+/** What a lesson's folder contains, without its tests. */
+export interface LessonSource {
+  readonly folder: string;
+  readonly documents: Translations<LessonDocument>;
+  /** Undefined where the folder has no `lab.yaml`: the default export of its `lab.ts` is then the whole lesson. */
+  readonly data: LessonData | undefined;
+  readonly steps: readonly StepSource[];
+}
+
+/** What a lesson can't know from its own folder. */
+export interface LessonPlace {
+  readonly kind?: 'guide';
+  /** Its number, unless `lab.yaml` has one. */
+  readonly number: number;
+}
+
+const minutesPerStep = 3;
+
+/** @throws CourseError */
+export function readLessonFolder(folder: string, place: LessonPlace): LessonSource {
+  const mistakes = new Mistakes();
+  const files = parseTexts(folder, mistakes);
+  const hasLogic = logicPath(folder) !== undefined;
+  if (hasLogic && !existsSync(join(folder, 'lab.yaml'))) {
+    mistakes.throwIfAny();
+    const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
+    mistakes.throwIfAny();
+    return { folder, documents, data: undefined, steps: [] };
+  }
+
+  // Each stage stops at its mistakes, because the next one would only report their consequences.
+  const yaml = openYaml(folder, 'lab.yaml', mistakes);
+  mistakes.throwIfAny();
+  const entry = yaml.read(lessonLab);
+  const start = entry && readTopology(yaml, entry);
+  const hosts = start?.hosts.map(({ name }) => name);
+  const options = { isDefinedInCode: false, hostProblem: (host: string) => hosts && hostProblem(host, hosts) };
+  const texts = mapLanguages(files, (file) => readLessonText(file, options));
+  mistakes.throwIfAny();
+
+  const { number = place.number, minutes = texts.en.minutes, capstone, highlights, images, logins } = entry!;
+  const lab = labFile(yaml, folder, hosts!, mistakes);
+  const setup = lab.actions.read(['setup'], entry!.setup);
+  const steps = mergeSteps(texts, entry!.steps, { files, lab, hasLogic });
+  setup.unshift(...lab.files.copyRest(hosts!));
+  const own = (images ?? logins) && ({ ...(images && { images }), ...(logins && { logins }) } as OwnRegistries);
+  const problem = own && ownProblem(own);
+  if (problem !== undefined) yaml.report([problem.startsWith('logins') ? 'logins' : 'images'], problem);
+  mistakes.throwIfAny();
+
+  const data: LessonData = {
+    id: basename(folder),
+    number,
+    title: mapLanguages(texts, ({ title }) => title),
+    minutes: minutes ?? minutesPerStep * steps.length,
+    ...(capstone && { capstone }),
+    ...(place.kind && { kind: place.kind }),
+    start: start!,
+    ...(own && { own }),
+    ...(setup.length > 0 && { setup }),
+    steps: steps.map((step) => step.data),
+    ...(highlights && { highlights }),
+    ...teachingAids(texts),
+  };
+  return { folder, documents: mapLanguages(texts, ({ document }) => document), data, steps };
+}
+
+function mergeSteps(
+  texts: Translations<LessonText>,
+  entries: ReturnType<typeof lessonLab.parse>['steps'],
+  context: StepContext,
+): StepSource[] {
+  const { files, lab } = context;
+  const all = mapLanguages(texts, ({ steps }) => steps);
+  const ids = [...all.en.keys()];
+  requireSameIds(files, all);
+  const misplaced = [...all.ko.values()].find(({ id }, i) => id !== ids[i]);
+  if (misplaced && ids.length === all.ko.size && all.en.has(misplaced.id))
+    files.ko.report(misplaced.tag, 'Put the steps in the same order as in en.mdx.');
+  for (const id of Object.keys(entries).filter((each) => !all.en.has(each)))
+    lab.yaml.report(['steps', id], `The text has no <Step id="${id}">. ${suggest(id, ids)}`);
+
+  return [...all.en.values()].flatMap(({ id, tag }) => {
+    if (!identifier.safeParse(id).success)
+      files.en.report(tag, "A step's id may only have lowercase letters, digits and hyphens.");
+    if (!Object.hasOwn(entries, id))
+      return files.en.report(tag, `Add "${id}" with its checks to "steps" in lab.yaml.`) ?? [];
+    const step = inAllLanguages(all, id);
+    return step ? mergeStep(step, entries[id]!, context) : [];
+  });
+}
+
+function teachingAids(texts: Translations<LessonText>): Pick<LessonData, 'teacherNotes' | 'review'> {
+  const teacherNotes = optionalText(texts, (text) => text.teacherNotes);
+  const question = optionalText(texts, ({ review }) => review?.question);
+  const answer = optionalText(texts, ({ review }) => review?.answer);
+  return { ...(teacherNotes && { teacherNotes }), ...(question && answer && { review: { question, answer } }) };
+}

@@ -1,0 +1,85 @@
+import { statSync } from 'node:fs';
+import { relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { asLesson, type Challenge } from '../lessons/challenge.ts';
+import * as library from '../lessons/checks/library.ts';
+import { LessonBuilder, type LessonLogic } from '../lessons/data.ts';
+import type { Lesson, Step } from '../lessons/schema.ts';
+import { startOf } from '../lessons/starts.ts';
+import type { ChallengeSource } from './challenge-folder.ts';
+import { logicPath } from './lab/lab-file.ts';
+import { challengeTests, lessonTests } from './lab/schemas.ts';
+import type { LessonSource } from './lesson-folder.ts';
+import { CourseError } from './mistakes.ts';
+import { suggest } from './suggest.ts';
+import { TestFile } from './test-file.ts';
+
+/* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */
+
+async function importLogic(folder: string): Promise<LessonLogic & { default?: Lesson }> {
+  const path = logicPath(folder);
+  if (path === undefined) return {};
+  // The query makes a long-running process import the file again once it has changed.
+  const url = `${pathToFileURL(path).href}?saved=${Math.round(statSync(path).mtimeMs)}`;
+  return (await import(/* @vite-ignore */ url)) as LessonLogic;
+}
+
+/** Reports an export that `lab.ts` lacks as a mistake in that file. */
+function withLogic<T>(folder: string, build: () => T): T {
+  try {
+    return build();
+  } catch (error) {
+    const path = logicPath(folder);
+    if (path === undefined) throw error;
+    throw new CourseError([{ file: relative('', path), line: 1, message: (error as Error).message }]);
+  }
+}
+
+/** @throws CourseError */
+export async function loadLesson({ folder, data, steps: sources }: LessonSource): Promise<Lesson> {
+  const logic = await importLogic(folder);
+  const builder = new LessonBuilder(library, logic);
+  const lesson = withLogic(folder, () => {
+    if (data) return builder.lesson(data);
+    if (logic.default) return logic.default;
+    throw new Error('Add a lab.yaml beside this file, or export the whole lesson as its default.');
+  });
+  if (!data) return lesson;
+
+  const { steps } = lesson;
+  const file = TestFile.open(folder, startOf(lesson.start), builder);
+  const tested = file?.read(lessonTests, (tests) => {
+    const ids = steps.map(({ id }) => id);
+    for (const id of Object.keys(tests).filter((each) => !ids.includes(each)))
+      file.report([id], `There is no step "${id}". ${suggest(id, ids)}`);
+    return steps.map((step, i): Step => {
+      const { id, checks } = step;
+      const { alternatives, nearMisses, expects } = tests[id] ?? {};
+      return {
+        ...step,
+        ...(alternatives && {
+          alternatives: alternatives.map((each, n) => file.actions([id, 'alternatives', n], each)),
+        }),
+        ...(nearMisses && {
+          nearMisses: file.nearMisses([id, 'nearMisses'], nearMisses, checks, sources[i]!.checksById),
+        }),
+        ...(expects && { expects: file.claims([id, 'expects'], expects) }),
+      };
+    });
+  });
+  return { ...lesson, steps: tested ?? steps };
+}
+
+/** @throws CourseError */
+export async function loadChallenge({ folder, data, checksById }: ChallengeSource): Promise<Challenge> {
+  const builder = new LessonBuilder(library, await importLogic(folder));
+  const challenge = withLogic(folder, () => builder.challenge(data));
+  const { checks } = asLesson(challenge).steps[0]!;
+  const file = TestFile.open(folder, startOf(challenge.start), builder);
+  const tests = file?.read(challengeTests, ({ symptoms = [], healthy, nearMisses = [] }) => ({
+    shows: file.claims(['symptoms'], symptoms),
+    ...(healthy && { healthy: file.claims(['healthy'], healthy) }),
+    nearMisses: file.nearMisses(['nearMisses'], nearMisses, checks, checksById),
+  }));
+  return { ...challenge, ...tests };
+}

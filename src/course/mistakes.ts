@@ -1,0 +1,33 @@
+/** Something that an author has to correct. */
+export interface Mistake {
+  /** The path as the author would type it. */
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
+}
+
+/** Lists a course's mistakes, one on each line, in the form that editors and terminals turn into links. */
+export class CourseError extends Error {
+  readonly mistakes: readonly Mistake[];
+
+  constructor(mistakes: readonly Mistake[]) {
+    super(mistakes.map(({ file, line, message }) => `${file}:${line}: ${message}`).join('\n'));
+    this.name = 'CourseError';
+    this.mistakes = mistakes;
+  }
+}
+
+/** Collects mistakes, so that an author learns of several at once. */
+export class Mistakes {
+  readonly #found = new Map<string, Mistake>();
+
+  add(mistake: Mistake): void {
+    this.#found.set(JSON.stringify(mistake), mistake);
+  }
+
+  /** @throws CourseError if there are any mistakes */
+  throwIfAny(): void {
+    if (this.#found.size === 0) return;
+    throw new CourseError([...this.#found.values()].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line));
+  }
+}

@@ -1,0 +1,103 @@
+import type { CheckCall } from '../lessons/checks/index.ts';
+import type { OutputData, StepData } from '../lessons/data.ts';
+import { commandsOfStep } from '../lessons/document.ts';
+import { languages, type Text } from '../lessons/text.ts';
+import type { LabFile } from './lab/lab-file.ts';
+import type { StepEntry } from './lab/schemas.ts';
+import type { StepText } from './text/lesson-text.ts';
+import type { MdxFile } from './text/mdx-file.ts';
+import { GoalWords, inAllLanguages, mergeQuestion, requireSameIds } from './text/merge.ts';
+import { mapLanguages, optionalText, type Translations } from './text/translations.ts';
+
+/** A step as its text and `lab.yaml` define it together. */
+export interface StepSource {
+  readonly data: StepData;
+  /** The checks that have an ID. */
+  readonly checksById: ReadonlyMap<string, CheckCall>;
+}
+
+export interface StepContext {
+  readonly files: Translations<MdxFile>;
+  readonly lab: LabFile;
+  readonly hasLogic: boolean;
+}
+
+const defaultHint: Text = {
+  ko: '힌트를 한 번 더 열면 빈칸이 있는 명령을 볼 수 있어요.',
+  en: 'Open the next hint to see the commands with blanks.',
+};
+
+export function mergeStep(texts: Translations<StepText>, entry: StepEntry, context: StepContext): StepSource {
+  const { files, lab, hasLogic } = context;
+  const { id } = texts.en;
+  const path = ['steps', id];
+  for (const language of languages) {
+    const { tag, title, goal } = texts[language];
+    if (!title) files[language].report(tag, '<Step> needs the attribute title="…".');
+    if (goal === undefined) files[language].report(tag, 'Add a <Goal> that says what to achieve in this step.');
+  }
+
+  const words = new GoalWords(files, texts, hasLogic);
+  const checks = lab.checks.readGoal([...path, 'checks'], entry.checks, words);
+  words.reportUnused();
+  const secondHint = optionalText(texts, ({ hints }) => hints[1]);
+  const predictions = mergePredictions(texts, context);
+  const outputs = readOutputs(texts, entry, context);
+  const data: StepData = {
+    id,
+    ...(entry.was !== undefined && { was: entry.was }),
+    ...(entry.own && { own: true }),
+    ...(entry.unaided && { unaided: true }),
+    title: mapLanguages(texts, ({ title }) => title ?? ''),
+    goal: mapLanguages(texts, ({ goal }) => goal ?? ''),
+    ...(entry.setup && { setup: lab.actions.read([...path, 'setup'], entry.setup) }),
+    checks: checks.map(({ call }) => call),
+    hint: optionalText(texts, ({ hints }) => hints[0]) ?? defaultHint,
+    ...(secondHint && { secondHint }),
+    solution: entry.solution ? lab.actions.read([...path, 'solution'], entry.solution) : shownCommands(texts, context),
+    ...(Object.keys(predictions).length > 0 && { predictions }),
+    ...(entry.outputs && { outputs }),
+  };
+  if (data.solution.length === 0 && !entry.solution && data.checks.some(([name]) => name !== 'ask'))
+    lab.yaml.report(path, `The text of the step "${id}" has no commands, so add its "solution" here.`);
+  const checksById = new Map(checks.flatMap((check) => (check.id === undefined ? [] : [[check.id, check.call]])));
+  return { data, checksById };
+}
+
+/** The commands before `<Afterwards>`, which are the step's solution unless `lab.yaml` gives another. */
+function shownCommands(texts: Translations<StepText>, { files }: StepContext): StepData['solution'] {
+  const commands = mapLanguages(texts, ({ document }) =>
+    commandsOfStep({ ...document, afterwards: [] }).map(({ line, host }) => (host ? { host, line } : line)),
+  );
+  if (JSON.stringify(commands.ko) !== JSON.stringify(commands.en))
+    files.ko.report(texts.ko.tag, 'The commands of this step differ from those in en.mdx. Make them the same.');
+  return commands.en;
+}
+
+function mergePredictions(texts: Translations<StepText>, { files, hasLogic }: StepContext) {
+  const all = mapLanguages(texts, ({ predictions }) => predictions);
+  requireSameIds(files, all);
+  const merged = [...all.en.keys()].flatMap((id) => {
+    const question = inAllLanguages(all, id);
+    return question ? [[id, mergeQuestion(files, question, hasLogic)] as const] : [];
+  });
+  return Object.fromEntries(merged);
+}
+
+function readOutputs(texts: Translations<StepText>, entry: StepEntry, { files, lab }: StepContext) {
+  const outputs = new Map(Object.entries(entry.outputs ?? {}));
+  for (const language of languages)
+    for (const { of, tag } of texts[language].outputs)
+      if (!outputs.has(of)) files[language].report(tag, `Add "${of}" to this step's outputs in lab.yaml.`);
+  const sources = [...outputs].map(([name, { at, keep, mark, columns, ...command }]): [string, OutputData] => [
+    name,
+    {
+      run: lab.actions.command(['steps', texts.en.id, 'outputs', name], command),
+      ...(at && { at }),
+      ...(keep && { keep }),
+      ...(mark && { mark }),
+      ...(columns && { columns }),
+    },
+  ]);
+  return Object.fromEntries(sources);
+}

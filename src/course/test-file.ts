@@ -1,0 +1,82 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { z } from 'zod';
+import type { Topology } from '../lab/index.ts';
+import type { CheckCall } from '../lessons/checks/index.ts';
+import type { LessonBuilder } from '../lessons/data.ts';
+import type { Predicate } from '../lessons/predicates/predicate.ts';
+import type { Action, Expectation, NearMiss } from '../lessons/schema.ts';
+import { allOf } from './lab/checks.ts';
+import { labFile, openYaml, type LabFile } from './lab/lab-file.ts';
+import type { NearMissEntry } from './lab/schemas.ts';
+import { Mistakes } from './mistakes.ts';
+import type { Path } from './yaml-file.ts';
+
+type ClaimEntry = { run: string; host?: string | undefined } & Partial<Record<keyof Expectation, unknown>>;
+
+/** The `tests.yaml` of a lesson or challenge, which only Node reads. */
+export class TestFile {
+  readonly #mistakes = new Mistakes();
+  readonly #lab: LabFile;
+  readonly #builder: LessonBuilder;
+
+  /** Undefined if the folder has no tests. */
+  static open(folder: string, topology: Topology, builder: LessonBuilder): TestFile | undefined {
+    return existsSync(join(folder, 'tests.yaml')) ? new TestFile(folder, topology, builder) : undefined;
+  }
+
+  private constructor(folder: string, { hosts }: Topology, builder: LessonBuilder) {
+    const names = hosts.map(({ name }) => name);
+    this.#lab = labFile(openYaml(folder, 'tests.yaml', this.#mistakes), folder, names, this.#mistakes);
+    this.#builder = builder;
+  }
+
+  /**
+   * Checks the file against its schema, and passes its content to `convert`.
+   * @throws CourseError
+   */
+  read<T, Result>(schema: z.ZodType<T>, convert: (content: T) => Result): Result {
+    const content = this.#lab.yaml.read(schema);
+    this.#mistakes.throwIfAny();
+    const result = convert(content!);
+    this.#mistakes.throwIfAny();
+    return result;
+  }
+
+  report(path: Path, message: string): void {
+    this.#lab.yaml.report(path, message);
+  }
+
+  actions(path: Path, values: readonly unknown[]): Action[] {
+    return this.#builder.actions(this.#lab.actions.read(path, values));
+  }
+
+  claims(path: Path, entries: readonly ClaimEntry[]): Expectation[] {
+    return entries.map(
+      ({ run, host, ...claim }, i) =>
+        ({ run: this.#lab.actions.command([...path, i], { run, host }), ...claim }) as Expectation,
+    );
+  }
+
+  /** @param checks the checks that a near miss may leave unmet */
+  nearMisses(
+    path: Path,
+    entries: readonly NearMissEntry[],
+    checks: readonly Predicate[],
+    checksById: ReadonlyMap<string, CheckCall>,
+  ): NearMiss[] {
+    return entries.map(({ actions, unmet, message, diagnosis }, i) => {
+      const at = [...path, i, 'unmet'];
+      const call = typeof unmet === 'string' ? checksById.get(unmet) : allOf(this.#lab.checks.read(at, unmet));
+      const name = call ? this.#builder.check(call).name : '';
+      if (!checks.some((check) => check.name === name))
+        this.report(at, '"unmet" must repeat one condition from the checks in lab.yaml, or be the id of one.');
+      return {
+        actions: this.actions([...path, i, 'actions'], actions),
+        unmet: name,
+        ...(message && { message }),
+        ...(diagnosis !== undefined && { diagnosis }),
+      };
+    });
+  }
+}

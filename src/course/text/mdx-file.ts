@@ -1,0 +1,143 @@
+import type { Nodes, Parents, Root, RootContent } from 'mdast';
+import remarkFrontmatter from 'remark-frontmatter';
+import remarkGfm from 'remark-gfm';
+import remarkMdx from 'remark-mdx';
+import remarkParse from 'remark-parse';
+import { unified } from 'unified';
+import type { SourceFile } from '../source-file.ts';
+import { suggest } from '../suggest.ts';
+import { YamlFile } from '../yaml-file.ts';
+
+/** A tag such as `<Step>`. */
+export type Component = Extract<Nodes, { type: 'mdxJsxFlowElement' | 'mdxJsxTextElement' }>;
+type Expression = Extract<Nodes, { type: 'mdxTextExpression' }>['data'];
+
+export const isComponent = (node: Nodes): node is Component =>
+  node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement';
+
+/** Tags that belong inside a sentence: `<Term>`, and HTML. */
+const isInline = ({ name }: Component): boolean => name === 'Term' || !/^[A-Z]/.test(name ?? '');
+
+// Korean writes ranges with a single tilde.
+const parser = unified().use(remarkParse).use(remarkFrontmatter).use(remarkGfm, { singleTilde: false }).use(remarkMdx);
+
+const noCode = "Lessons can't contain imports or expressions. To show a brace, write \\{ or put it in backticks.";
+
+/** An author's MDX as a syntax tree. It is only ever read as data: nothing in it is run. */
+export class MdxFile {
+  readonly frontMatter: YamlFile;
+  readonly content: readonly RootContent[];
+  readonly source: SourceFile;
+  /** The addresses of reference-style links, by their label. */
+  readonly links = new Map<string, string>();
+
+  constructor(source: SourceFile) {
+    this.source = source;
+    const root = this.#parse();
+    const [first] = root.children;
+    this.frontMatter = new YamlFile(source, first?.type === 'yaml' ? first.value : '', first?.type === 'yaml' ? 1 : 0);
+    this.#simplify(root);
+    this.content = root.children;
+  }
+
+  report(node: Pick<Nodes, 'position'> | undefined, message: string): undefined {
+    return this.source.report(node?.position?.start.line ?? 1, message);
+  }
+
+  /** The attributes of a tag. Reports those that are missing, unknown or not plain text. */
+  attributes<Required extends string = never, Optional extends string = never>(
+    tag: Component,
+    required: readonly Required[] = [],
+    optional: readonly Optional[] = [],
+  ): Record<Required, string> & Partial<Record<Optional, string>> {
+    const known: string[] = [...required, ...optional];
+    const values = new Map<string, string>();
+    for (const attribute of tag.attributes) {
+      if (attribute.type !== 'mdxJsxAttribute') this.report(attribute, noCode);
+      else if (!known.includes(attribute.name)) {
+        const help = known.length > 0 ? suggest(attribute.name, known) : 'Remove it.';
+        this.report(attribute, `<${tag.name}> has no attribute "${attribute.name}". ${help}`);
+      } else {
+        const { name, value } = attribute;
+        const text = typeof value === 'object' ? literalOf(value?.data) : value;
+        values.set(name, text ?? this.report(attribute, `Write the value as plain text: ${name}="…".`) ?? '');
+      }
+    }
+    for (const name of required.filter((each) => !values.has(each)))
+      values.set(name, this.report(tag, `<${tag.name}> needs the attribute ${name}="…".`) ?? '');
+    return Object.fromEntries(values) as Record<Required, string> & Partial<Record<Optional, string>>;
+  }
+
+  #parse(): Root {
+    try {
+      return parser.parse(this.source.text);
+    } catch (error) {
+      const { line, message } = error as Error & { line?: number };
+      // A tag that is never closed has its position only in the message.
+      const at = line ?? Number(/\((\d+):\d+/.exec(message)?.[1] ?? 1);
+      this.source.report(at, explain(message));
+      return { type: 'root', children: [] };
+    }
+  }
+
+  /** Removes comments and definitions, rejects code, and lifts tags out of the paragraphs that hold them. */
+  #simplify(parent: Parents): void {
+    parent.children = parent.children.flatMap((node): RootContent[] => {
+      if ('children' in node) this.#simplify(node);
+      switch (node.type) {
+        case 'yaml':
+          return [];
+        case 'definition':
+          this.links.set(node.identifier, node.url);
+          return [];
+        case 'mdxjsEsm':
+          return this.report(node, noCode) ?? [];
+        case 'mdxFlowExpression':
+        case 'mdxTextExpression': {
+          if (node.data?.estree?.body.length === 0) return [];
+          const value = literalOf(node.data) ?? this.report(node, noCode);
+          return value === undefined ? [] : [{ type: 'text', value }];
+        }
+        case 'paragraph':
+          return splitAtTags(node.children);
+        default:
+          return [node];
+      }
+    }) as typeof parent.children;
+  }
+}
+
+/** MDX puts `<Hint>…</Hint>` into a paragraph if it has a line to itself. This undoes that, and drops empty paragraphs. */
+export function splitAtTags(nodes: readonly RootContent[]): RootContent[] {
+  const blocks: RootContent[] = [];
+  for (const node of nodes) {
+    const last = blocks.at(-1);
+    if (isComponent(node) && !isInline(node)) blocks.push(node);
+    else if (last?.type === 'paragraph') last.children.push(node as never);
+    else if (node.type !== 'text' || node.value.trim() !== '')
+      blocks.push({ type: 'paragraph', children: [node as never], position: node.position });
+  }
+  return blocks;
+}
+
+/** The content of a tag as blocks, whether it is written on one line or on several. */
+export const blocksOf = (tag: Component): RootContent[] =>
+  tag.type === 'mdxJsxTextElement' ? splitAtTags(tag.children) : tag.children;
+
+/** The text of `{'…'}`, which formatters write; undefined for any other expression. */
+function literalOf(expression: Expression): string | undefined {
+  const [statement] = expression?.estree?.body ?? [];
+  if (statement?.type !== 'ExpressionStatement') return undefined;
+  const { expression: value } = statement;
+  if (value.type === 'Literal') return String(value.value);
+  const isPlainTemplate = value.type === 'TemplateLiteral' && value.expressions.length === 0;
+  return isPlainTemplate ? (value.quasis[0]?.value.cooked ?? undefined) : undefined;
+}
+
+function explain(message: string): string {
+  if (/acorn|closing brace/.test(message)) return noCode;
+  if (message.includes('`!`')) return 'MDX has no HTML comments. Write {/* a comment */} instead.';
+  if (message.includes('before the end of `paragraph`'))
+    return `${message}. If a tag holds more than one paragraph, give its opening and closing tags lines of their own.`;
+  return `${message}.${message.startsWith('Unexpected character') ? ' To show a "<", write \\< or put it in backticks.' : ''}`;
+}

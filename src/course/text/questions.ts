@@ -1,0 +1,48 @@
+import { suggest } from '../suggest.ts';
+import { blocksOf, type Component, type MdxFile } from './mdx-file.ts';
+import { plainText } from './plain-text.ts';
+import { byId, Tags } from './tags.ts';
+
+/** A `<Predict>` or `<Question>` in one language. */
+export interface QuestionText {
+  readonly id: string;
+  readonly tag: Component;
+  readonly question: string;
+  readonly options: ReadonlyMap<string, { readonly text: string }>;
+  /** Absent where `lab.ts` computes it from the lab. */
+  readonly answer: string | undefined;
+  readonly reason: string;
+}
+
+/** A `<Check>` in one language: the author's own words for a check of `lab.yaml`. */
+export interface CheckText {
+  readonly id: string;
+  readonly tag: Component;
+  readonly label: string;
+  /** Replaces the message that says what is missing. */
+  readonly unmet: string | undefined;
+}
+
+export function readQuestion(file: MdxFile, tag: Component): QuestionText {
+  const { id, answer } = file.attributes(tag, ['id'], ['answer']);
+  const tags = new Tags(file, tag);
+  const options = byId(file, tags.take('Option'), (option) => readLabel(file, option));
+  const [reason] = tags.takeTexts('Why');
+  const question = plainText(file, tags.rest);
+  if (question === '') file.report(tag, `Write the question inside <${tag.name}>, before its options.`);
+  if (reason === undefined) file.report(tag, `Add a <Why> to this <${tag.name}> that explains the answer.`);
+  if (options.size < 2) file.report(tag, 'A question needs at least two answers: <Option id="…">…</Option>.');
+  else if (answer !== undefined && !options.has(answer))
+    file.report(tag, `No <Option> has the id "${answer}". ${suggest(answer, [...options.keys()])}`);
+  return { id, tag, question, options, answer, reason: reason ?? '' };
+}
+
+/** Reads a tag that has only an ID and a text. */
+export function readLabel(file: MdxFile, tag: Component): { id: string; text: string } {
+  return { id: file.attributes(tag, ['id']).id, text: plainText(file, blocksOf(tag)) };
+}
+
+export function readCheckText(file: MdxFile, tag: Component): CheckText {
+  const { id, unmet } = file.attributes(tag, ['id'], ['unmet']);
+  return { id, tag, label: plainText(file, blocksOf(tag)), unmet };
+}

@@ -1,0 +1,109 @@
+import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
+import { z } from 'zod';
+import type { SourceFile } from './source-file.ts';
+import { suggest } from './suggest.ts';
+
+/** The keys and indexes that lead to a value. */
+export type Path = readonly PropertyKey[];
+
+/** YAML that knows the line of each value, so that mistakes can be reported where they are. */
+export class YamlFile {
+  /** Undefined after a syntax error. */
+  readonly value: unknown;
+  readonly #source: SourceFile;
+  readonly #document: Document;
+  readonly #lines = new LineCounter();
+  readonly #linesBefore: number;
+
+  /** `text` and `linesBefore` are for YAML inside another file, as in the front matter of MDX. */
+  constructor(source: SourceFile, text = source.text, linesBefore = 0) {
+    this.#source = source;
+    this.#linesBefore = linesBefore;
+    this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: 'silent' });
+    const [error] = this.#document.errors;
+    this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error)) : this.#toValue();
+  }
+
+  report(path: Path, message: string): undefined {
+    return this.#source.report(this.#lineAt(this.#offsetOf(path)), message);
+  }
+
+  /** The whole file as the schema reads it; undefined if it doesn't fit. */
+  read<T>(schema: z.ZodType<T>): T | undefined {
+    return this.value === undefined ? undefined : this.readAt([], this.value, schema);
+  }
+
+  /** The value at a path as the schema reads it; undefined if it doesn't fit. */
+  readAt<T>(path: Path, value: unknown, schema: z.ZodType<T>): T | undefined {
+    const { data, error } = schema.safeParse(value, { error: explainIssue });
+    for (const issue of error?.issues ?? []) {
+      const at = [...path, ...issue.path];
+      const name = at.findLast((key) => typeof key === 'string');
+      if (issue.code === 'unrecognized_keys') this.report([...at, issue.keys[0]!], issue.message);
+      else this.report(at, `${name === undefined ? 'This file' : `"${name}"`} ${issue.message}`);
+    }
+    return data;
+  }
+
+  #toValue(): unknown {
+    try {
+      return this.#document.toJS() ?? {};
+    } catch (error) {
+      // An alias without an anchor, or aliases that expand without end.
+      return this.#source.report(this.#linesBefore + 1, `${(error as Error).message}.`);
+    }
+  }
+
+  #lineAt(offset: number): number {
+    return this.#linesBefore + Math.max(1, this.#lines.linePos(offset).line);
+  }
+
+  /** Where the value at a path begins or, if there is none, the nearest value around it. */
+  #offsetOf(path: Path): number {
+    let node: unknown = this.#document.contents;
+    let offset = 0;
+    for (const key of path) {
+      const pair = isMap(node) ? node.items.find((each) => isScalar(each.key) && String(each.key) === key) : undefined;
+      node = isSeq(node) ? node.items[Number(key)] : pair?.value;
+      const start = pair?.key ?? node;
+      if (isNode(start)) offset = start.range?.[0] ?? offset;
+    }
+    return offset;
+  }
+}
+
+function explainSyntax({ code, message }: YAMLError): string {
+  const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
+  return `${message}.${needsQuotes ? ' If this is a command or other text, put it in quotes.' : ''}`;
+}
+
+const typeNames: Readonly<Record<string, string>> = {
+  string: 'text. Put it in quotes',
+  number: 'a number',
+  int: 'a whole number',
+  boolean: 'true or false',
+  array: 'a list, with a "-" before each item',
+  object: 'a mapping, with a "name: value" on each line',
+  record: 'a mapping, with a "name: value" on each line',
+};
+
+/** Except for unknown fields, the message continues a sentence that begins with the field's name. */
+function explainIssue(issue: z.core.$ZodRawIssue): string {
+  if (issue.input === undefined) return 'is missing.';
+  switch (issue.code) {
+    case 'unrecognized_keys': {
+      const known = issue.inst instanceof z.ZodObject ? Object.keys(issue.inst.shape) : [];
+      return `There is no field "${issue.keys[0]}" here. ${suggest(issue.keys[0]!, known)}`;
+    }
+    case 'invalid_type':
+      return `must be ${typeNames[issue.expected] ?? issue.expected}.`;
+    case 'invalid_value':
+      return `must be one of: ${issue.values.join(', ')}.`;
+    case 'too_small':
+      return issue.origin === 'number' ? `must be at least ${issue.minimum}.` : "can't be empty.";
+    case 'too_big':
+      return `can't be ${issue.origin === 'number' ? 'more' : 'longer'} than ${issue.maximum}.`;
+    default:
+      return "isn't valid here.";
+  }
+}

@@ -1,0 +1,155 @@
+import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadCourse } from '../../../src/course/index.ts';
+import { jsonSchemas } from '../../../src/course/json-schemas.ts';
+import { lessonModule } from '../../../src/course/module-code.ts';
+import { allNodes } from '../../../src/lessons/document.ts';
+import { lab, readSample, sample, text, writeCourse } from './sample.ts';
+
+const inStep = (more: string): string => text.replace('</Step>', `${more}\n\n</Step>`);
+const withSetup = (...actions: string[]): string => `${lab}setup:\n${actions.map((each) => `  - ${each}\n`).join('')}`;
+
+test('a lesson takes its words from the MDX and its checks from lab.yaml', async () => {
+  const { lesson, step, document } = await readSample();
+  expect(lesson).toMatchObject({ id: 'scaling', number: 1, minutes: 5, title: { en: 'Scaling' } });
+  expect(step).toMatchObject({
+    title: { en: 'Create a service' },
+    goal: { en: 'Create `web` with two replicas.' },
+    hint: { en: 'Use `--replicas`.' },
+    checks: [{ name: 'conv(web,2)' }],
+    outputs: { tasks: { run: 'docker service ps web', mark: /Running/ } },
+    predictions: { where: { question: { en: 'Where will the "web" tasks run?' }, answer: 'spread' } },
+  });
+  expect(document.introduction).toEqual([{ type: 'element', tag: 'p', children: ['One copy isn’t enough.'] }]);
+  expect(document.steps[0]!.keywords).toEqual(['deploy', 'start']);
+  expect(allNodes(document.steps[0]!.body).map(({ type }) => type)).toEqual(['prediction', 'command', 'output']);
+});
+
+test("a step's solution is its commands, without those in the explanation afterwards", async () => {
+  const afterwards = '<Afterwards>\n\n```sh run\ndocker service rm web\n```\n\n</Afterwards>';
+  const { step, document } = await readSample({ 'scaling/en.mdx': inStep(afterwards) });
+  expect(step.solution).toEqual(['docker service create --name web --replicas 2 nginx']);
+  expect(document.steps[0]!.afterwards).toEqual([{ type: 'command', line: 'docker service rm web' }]);
+});
+
+test('a lesson in one language, whichever it is, serves every language of the site', async () => {
+  const { lesson } = await readSample({ 'scaling/en.mdx': undefined, 'scaling/pt-BR.mdx': text });
+  expect(lesson.title).toEqual({ en: 'Scaling', ko: 'Scaling' });
+});
+
+test.each([
+  ['Windows line endings and a byte order mark', (clean: string) => `\ufeff${clean.replaceAll('\n', '\r\n')}`],
+  ['UTF-16', (clean: string) => Buffer.from(`\ufeff${clean}`, 'utf16le')],
+])('files saved with %s give the same lesson', async (_, save) => {
+  const files = { ...sample, 'scaling/files/run.sh': 'echo 안녕\n' };
+  const saved = Object.fromEntries(Object.entries(files).map(([name, content]) => [name, save(content)]));
+  expect(JSON.stringify(await readSample(saved))).toBe(JSON.stringify(await readSample(files)));
+});
+
+test('files appear in /root at the start, unless an action writes them', async () => {
+  const { lesson } = await readSample({
+    'scaling/lab.yaml': withSetup('{ file: /etc/motd, from: later.txt }'),
+    'scaling/files/app/shop.yml': 'a',
+    'scaling/files/swarm-worker1/notes': 'b',
+    'scaling/files/later.txt': 'c',
+    'scaling/files/.DS_Store': new Uint8Array([0, 0, 1]),
+  });
+  expect(lesson.setup).toEqual([
+    { type: 'file.write', host: 'swarm-manager', path: '/root/app/shop.yml', content: 'a' },
+    { type: 'file.write', host: 'swarm-worker1', path: '/root/notes', content: 'b' },
+    { type: 'file.write', host: 'swarm-manager', path: '/etc/motd', content: 'c' },
+  ]);
+});
+
+test.each([
+  ['{ power: off, host: swarm-worker1 }', { type: 'power', host: 'swarm-worker1', on: false }],
+  ['{ disk: full, host: swarm-worker1 }', { type: 'disk', host: 'swarm-worker1', full: true }],
+  ['{ clock: -2h, host: swarm-worker1 }', { type: 'clock', host: 'swarm-worker1', skew: -7_200_000_000 }],
+  ['{ registry: down }', { type: 'registry', reachable: false, slowness: 1 }],
+  [
+    '{ degrade: [swarm-manager, swarm-worker1], latency: 50ms }',
+    { type: 'link.quality', between: ['swarm-manager', 'swarm-worker1'], latency: 50_000, loss: 0 },
+  ],
+])('reads the action %s', async (action, input) => {
+  expect((await readSample({ 'scaling/lab.yaml': withSetup(action) })).lesson.setup).toEqual([input]);
+});
+
+test('the usual hosts keep their addresses, and others get free ones', async () => {
+  const { lesson } = await readSample({ 'scaling/lab.yaml': `hosts: [db, swarm-worker3]\nswarm: []\n${lab}` });
+  expect(lesson.start).toEqual({
+    hosts: [
+      { name: 'db', address: '192.168.99.107' },
+      { name: 'swarm-worker3', address: '192.168.99.106' },
+    ],
+  });
+});
+
+test('Markdown becomes lists, tables, listings and pictures', async () => {
+  const markdown = '- 10~15 s, or 5~6\n\n| a |\n| - |\n| b |\n\n```yaml file=a.yml\nx: <y>\n```\n\n![A map](map.svg)';
+  const { document } = await readSample({ 'scaling/en.mdx': inStep(markdown), 'scaling/map.svg': '<svg/>' });
+  expect(document.steps[0]!.body.slice(-4)).toMatchObject([
+    { tag: 'ul', children: [{ tag: 'li', children: ['10~15 s, or 5~6'] }] },
+    { tag: 'table' },
+    { type: 'listing', text: 'x: <y>', file: 'a.yml' },
+    { children: [{ tag: 'img', attributes: { alt: 'A map', src: `data:image/svg+xml;base64,${btoa('<svg/>')}` } }] },
+  ]);
+});
+
+test('lab.ts supplies custom checks and computed answers', async () => {
+  const { step } = await readSample({
+    'scaling/en.mdx': inStep('<Check id="mine">It works</Check>').replace(' answer="spread"', ''),
+    'scaling/lab.yaml': lab.replace('{ service: web, running: 2 }', '{ custom: works, id: mine }'),
+    'scaling/lab.ts':
+      "export const checks = { works: { name: 'works' } };\nexport const answers = { where: () => 'here' };",
+  });
+  expect(step.checks).toMatchObject([{ name: 'works', words: { en: 'It works' } }]);
+  expect((step.predictions!['where']!.answer as () => string)()).toBe('here');
+});
+
+test('a lesson that lab.ts defines as a whole still loads, with the tags of its time', async () => {
+  const step = `<Predict id="where" />\n\n<Run host="@web" line='echo "a"' />\n\n<Hint>\n  Look.{' '}\n</Hint>`;
+  const { lesson, document } = await readSample({
+    'scaling/lab.yaml': undefined,
+    'scaling/lab.ts': "export default { id: 'scaling', number: 40, steps: [{ id: 'create' }] };",
+    'scaling/en.mdx': `---\ntitle: Old\ndescription: Old.\nlab: scaling\n---\n\n<Step id="create">\n\n${step}\n\n</Step>\n`,
+  });
+  expect(lesson.number).toBe(40);
+  expect(document.steps[0]!.body).toMatchObject([
+    { type: 'prediction', id: 'where' },
+    { type: 'command', host: '@web', line: 'echo "a"' },
+    { type: 'folded', kind: 'hint' },
+  ]);
+});
+
+test("test data reaches Node, but not the browser's module", async () => {
+  const tests = 'create:\n  nearMisses:\n    - actions: [echo wrong]\n      unmet: { service: web, running: 2 }\n';
+  const folder = writeCourse({ 'scaling/tests.yaml': tests });
+  const [lesson] = (await loadCourse(folder)).lessons;
+  expect(lesson!.steps[0]!.nearMisses).toEqual([{ actions: ['echo wrong'], unmet: 'conv(web,2)' }]);
+  const code = lessonModule(folder.lesson('scaling'), false);
+  expect(code).toContain('import { conv } from');
+  expect(code).not.toMatch(/echo wrong|docker service ps web/);
+});
+
+test('a lesson that course.yaml does not list comes last', async () => {
+  const { parts } = await loadCourse(writeCourse({ 'another/en.mdx': text, 'another/lab.yaml': lab }));
+  expect(parts.map(({ title, lessons }) => [title.en, lessons])).toEqual([
+    ['Basics', ['scaling']],
+    ['New lessons', ['another']],
+  ]);
+});
+
+test('a lesson is parsed again only after one of its files has changed', () => {
+  const folder = writeCourse();
+  const first = folder.lesson('scaling');
+  expect(folder.lesson('scaling')).toBe(first);
+  const path = join(folder.root, 'scaling/en.mdx');
+  writeFileSync(path, text.replace('title: Scaling', 'title: Changed'));
+  utimesSync(path, 1, 1);
+  expect(folder.lesson('scaling').data!.title.en).toBe('Changed');
+});
+
+test.each(Object.entries(jsonSchemas()))('public/schemas/%s is current (node scripts/schemas.ts)', (name, schema) => {
+  expect(JSON.parse(readFileSync(`public/schemas/${name}`, 'utf8'))).toEqual(schema);
+});

@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { lab, mistakesOf, sample, text } from './sample.ts';
+
+describe('a mistake in the text names its line and what to do', () => {
+  test.each([
+    ['One copy', "import x from 'y'\n\nOne copy", /:6: Lessons can't contain imports/],
+    ['One copy', 'One {1 + 1} copy', /:6: Lessons can't contain imports or expressions/],
+    ['One copy', 'One {worker token} copy', /:6: .*To show a brace/],
+    ['One copy', 'If a <3 copy', /:6: .*To show a "<"/],
+    ['One copy', '<!-- a --> copy', /:6: MDX has no HTML comments/],
+    ['One copy', '<script>alert(1)</script>', /:6: There is no tag <script>/],
+    ['One copy', '[a](javascript:alert)', /:6: A link must be relative/],
+    ['One copy', '![a](../course.yaml)', /:6: Copy the picture/],
+    ['One copy', '![a](gone.png)', /:6: There is no picture "gone.png"/],
+    ['One copy', '<Output of="tasks" />', /:6: <Output> belongs inside a <Step>/],
+    ['title: Scaling', 'title: Scaling\ntitel: A', /:3: There is no field "titel" here. Did you mean "title"\?/],
+    ['title="Create a service"', 'title={name}', /:8: Write the value as plain text/],
+    [' title="Create a service"', '', /:8: <Step> needs the attribute title/],
+    ['id="create"', 'id="make"', /:8: Add "make" with its checks to "steps" in lab.yaml/],
+    ['</Step>', '', /:8: Expected a closing tag for `<Step>`/],
+    ['answer="spread"', 'answer="spraed"', /:10: No <Option> has the id "spraed". Did you mean "spread"\?/],
+    [' answer="spread"', '', /:10: Name the correct option/],
+    ['sh run', 'sh run host=swarm-wroker1', /:21: There is no host "swarm-wroker1". Did you mean "swarm-worker1"\?/],
+    ['web \\', 'web', /:21: Give each command a block of its own/],
+    ['of="tasks"', 'of="rows"', /:26: Add "rows" to this step's outputs/],
+    ['<Hint>Use `--replicas`.</Hint>', '<Hnit>A</Hnit>', /:29: There is no tag <Hnit>. Did you mean "Hint"\?/],
+    ['<Hint>Use `--replicas`.</Hint>', '<Check id="a">A</Check>', /:29: Add "id: a" to a check in lab.yaml/],
+    ['</Step>', '</Step>\n\nThe end.', /:33: This text is outside the steps/],
+  ])('%s → %s', async (before, after, message) => {
+    const mistakes = await mistakesOf({ 'scaling/en.mdx': text.replace(before, after) });
+    expect(mistakes.filter((each) => each.startsWith('scaling/en.mdx')).join('\n')).toMatch(message);
+  });
+
+  test('a translation with other commands', async () => {
+    expect(await mistakesOf({ 'scaling/ko.mdx': text.replace('--replicas 2', '--replicas 3') })).toEqual([
+      'scaling/ko.mdx:8: The commands of this step differ from those in en.mdx. Make them the same.',
+    ]);
+  });
+});
+
+describe('a mistake in YAML names its line and what to do', () => {
+  test.each([
+    ['minutes: 5', 'minutes: five', /:1: "minutes" must be a/],
+    ['minutes: 5', 'setup:\n  - echo a: b', /:2: .*Put the whole command in quotes/],
+    ['minutes: 5', 'setup:\n  - { pwoer: off }', /:2: There is no action "pwoer". Did you mean "power"\?/],
+    ['minutes: 5', 'setup:\n  - { power: off }', /:2: "host" is missing/],
+    ['minutes: 5', 'setup:\n  - { power: off, host: db }', /:2: There is no host "db"/],
+    ['minutes: 5', 'setup:\n  - { file: /a, from: ../course.yaml }', /:2: There is no file "files\/..\/course.yaml"/],
+    ['minutes: 5', 'setup:\n  - host: @web', /:2: .*put it in quotes/],
+    ['minutes: 5', 'hosts: [a, a]', /:1: Two hosts have the name a/],
+    ['    checks:', '\tchecks:', /:4: Tabs are not allowed/],
+    ['running: 2', 'runing: 2', /:5: .*"runing".*"running"/],
+    ['{ service: web, running: 2 }', 'custom: mine', /:5: A custom check needs a lab.ts/],
+    ['{ service: web, running: 2 }', 'question: where', /:5: Add <Question id="where">/],
+    ['outputs:', 'output:', /:6: There is no field "output" here. Did you mean "outputs"\?/],
+    ['mark: Running', 'mark: (Running', /:9: "mark" must be a regular expression/],
+  ])('%s → %s', async (before, after, message) => {
+    const mistakes = await mistakesOf({ 'scaling/lab.yaml': lab.replace(before, after) });
+    expect(mistakes.filter((each) => each.startsWith('scaling/lab.yaml')).join('\n')).toMatch(message);
+  });
+
+  test.each([
+    ['course.yaml', sample['course.yaml'].replace('scaling', 'scalign'), /^course.yaml:4: .*Did you mean "scaling"/],
+    ['scaling/lab.yaml', undefined, /^scaling\/lab.yaml:1: This file is missing/],
+    ['scaling/tests.yaml', 'make: {}', /^scaling\/tests.yaml:1: There is no step "make"/],
+    ['scaling/files/a.bin', new Uint8Array([255, 0, 200]), /^scaling\/files\/a.bin:1: .*Save it as UTF-8/],
+    ['scaling/en.mdx', 'a'.repeat(300_000), /^scaling\/en.mdx:1: This file is larger than 256 KB/],
+  ])('in %s', async (name, content, message) => {
+    expect(await mistakesOf({ [name]: content })).toEqual([expect.stringMatching(message)]);
+  });
+});
+
+test('whatever is cut from a file or typed into it, the course loads or its mistakes have a place', async () => {
+  const typed = fc.constantFrom('', '\n', '\n\n', '<', '{', '}', '"', ': ', '- ', '`', '*a', '</Step>', '<Goal>', '한');
+  const edit = fc.tuple(fc.constantFrom(...Object.entries(sample)), fc.nat(500), fc.nat(30), typed);
+  const property = fc.asyncProperty(edit, async ([[name, content], position, length, insertion]) => {
+    const at = position % content.length;
+    for (const mistake of await mistakesOf({ [name]: content.slice(0, at) + insertion + content.slice(at + length) }))
+      expect(mistake).toMatch(/^[\w/]+\.(mdx|yaml):[1-9]\d*: (?!.*undefined)\S/);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
+});

@@ -1,0 +1,88 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { CourseError, CourseFolder, loadCourse } from '../../../src/course/index.ts';
+
+export type Files = Readonly<Record<string, string | Uint8Array | undefined>>;
+
+export const text = `---
+title: Scaling
+description: Run more copies.
+---
+
+One copy isn't enough.
+
+<Step id="create" title="Create a service" keywords="deploy, start">
+
+<Predict id="where" answer="spread">
+
+Where will the "web" tasks run?
+
+<Option id="here">On the manager</Option>
+<Option id="spread">On different nodes</Option>
+
+<Why>Swarm spreads them, as \`docker service ps\` shows.</Why>
+
+</Predict>
+
+\`\`\`sh run
+docker service create --name web \\
+  --replicas 2 nginx
+\`\`\`
+
+<Output of="tasks" />
+
+<Goal>Create \`web\` with two replicas.</Goal>
+<Hint>Use \`--replicas\`.</Hint>
+
+</Step>
+`;
+
+export const lab = `minutes: 5
+steps:
+  create:
+    checks:
+      - { service: web, running: 2 }
+    outputs:
+      tasks:
+        run: docker service ps web
+        mark: Running
+`;
+
+/** A course of one lesson, `scaling`. */
+export const sample = {
+  'course.yaml': 'title: Mine\nparts:\n  - title: Basics\n    lessons: [scaling]\n',
+  'scaling/en.mdx': text,
+  'scaling/lab.yaml': lab,
+};
+
+/** Writes the sample course with some files changed, into a folder that is removed after the test. */
+export function writeCourse(changes: Files = {}): CourseFolder {
+  const root = mkdtempSync(join(tmpdir(), 'course-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [name, content] of Object.entries<Files[string]>({ ...sample, ...changes })) {
+    if (content === undefined) continue;
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), content);
+  }
+  return new CourseFolder(root);
+}
+
+/** The lesson `scaling` with some files changed, and its English text. */
+export async function readSample(changes: Files = {}) {
+  const { lessons, documents } = await loadCourse(writeCourse(changes));
+  return { lesson: lessons[0]!, step: lessons[0]!.steps[0]!, document: documents.get('scaling')!.en };
+}
+
+/** The mistakes of the course with some files changed, as `FILE:LINE: MESSAGE`. */
+export async function mistakesOf(changes: Files): Promise<string[]> {
+  const folder = writeCourse(changes);
+  try {
+    await loadCourse(folder);
+    return [];
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    return error.mistakes.map(({ file, line, message }) => `${relative(folder.root, file)}:${line}: ${message}`);
+  }
+}
