@@ -10,7 +10,7 @@ export default {
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
         'src/rehearsal/worker.ts',
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/frame/Frame.astro',
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'scripts/{start,test,astro,node-version}.mjs',

@@ -6,10 +6,12 @@ import type { Words } from './words.ts';
 export function Header(props: {
   title: string;
   w: Words;
+  /** Whether the lab already has a window of its own. */
+  isFullSize?: boolean;
   onFullSize?: (event: MouseEvent) => void;
   children?: ComponentChildren;
 }): JSX.Element {
-  const { title, w, onFullSize, children } = props;
+  const { title, w, isFullSize, onFullSize, children } = props;
   return (
     <div class="frame-top">
       <Logo />
@@ -17,7 +19,15 @@ export function Header(props: {
         {title}
       </b>
       {children}
-      <a class="btn quiet s" id="full" href="./" target="_blank" onClick={onFullSize} title={w.fullSize}>
+      <a
+        class="btn quiet s"
+        id="full"
+        href="./"
+        target="_blank"
+        hidden={isFullSize}
+        onClick={onFullSize}
+        title={w.fullSize}
+      >
         <Icon name="browser" size={14} />
         <span class="wide">{w.fullSize}</span>
       </a>

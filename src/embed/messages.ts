@@ -1,7 +1,7 @@
 /*
  * The messages between a page and a lab embedded in it: plain objects with `swarmbox: 1`, the version. A frame sends
  * `hello` to its parent. The parent answers `connect` with one end of a MessageChannel, which carries all other
- * messages. Sandboxed frames have the origin "null", so both ends check `event.source` instead. docs/embedding.md
+ * messages. Sandboxed frames have the origin "null", so both ends check `event.source` instead. docs/embedding-api.md
  * describes the messages.
  */
 
@@ -21,7 +21,7 @@ export type LabEvent =
    * All conditions of a step hold. `left`: the number of steps that are not solved yet; `shown`: whether the reader had
    * seen the solution.
    */
-  | { type: 'complete'; step: string; left: number; shown?: boolean }
+  | { type: 'complete'; step: string; left: number; shown: boolean }
   | { type: 'error'; message: string };
 
 /** Requests that a page sends to its lab. */

@@ -9,6 +9,8 @@ const ko = {
   minutes: '약 {n}분',
   cost: '누르기 전에는 아무것도 내려받지 않아요. 누르면 {n} KB를 받아요.',
   recorded: '이 주소에는 다른 사람이 만든 실습 기록이 들어 있어요. 시작하면 이 화면 안에서만 다시 실행돼요.',
+  continues: '시작하면 하던 실습을 그대로 이어서 할 수 있어요.',
+  noStep: '“{name}” 단계를 찾을 수 없어서 첫 단계부터 시작해요.',
   notLoaded: '실습을 불러오지 못했어요. 인터넷 연결을 확인하고 다시 눌러 보세요.',
   damaged: '주소에 든 실습 기록을 읽을 수 없어요. 주소가 끝까지 복사됐는지 확인해 보세요.',
   mistakes: '이 실습의 정의에 잘못된 곳이 있어요.',
@@ -26,6 +28,10 @@ const ko = {
   more: '외 {n}개',
   previous: '이전 단계',
   next: '다음 단계',
+  stepOf: '{n}/{all}단계',
+  solved: '완료',
+  allSolved: '모두 완료',
+  recap: '정리',
 };
 
 const en: typeof ko = {
@@ -37,6 +43,8 @@ const en: typeof ko = {
   minutes: 'about {n} min',
   cost: 'Nothing is downloaded before you press it. Then it loads {n} KB.',
   recorded: 'This address contains a lab that somebody recorded. It replays inside this frame only.',
+  continues: 'The lab picks up where you left off.',
+  noStep: 'There is no step “{name}”, so the lab starts at the first one.',
   notLoaded: 'The lab could not be loaded. Check your connection and press the button again.',
   damaged: 'The recorded lab in this address cannot be read. Check that the address was copied to its end.',
   mistakes: 'The definition of this lab has mistakes.',
@@ -54,6 +62,10 @@ const en: typeof ko = {
   more: '{n} more',
   previous: 'Previous step',
   next: 'Next step',
+  stepOf: 'Step {n} of {all}',
+  solved: 'Solved',
+  allSolved: 'All solved',
+  recap: 'Recap',
 };
 
 /** The words of embedded labs, beside those of the site. */

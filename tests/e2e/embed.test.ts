@@ -203,6 +203,7 @@ test('the element follows the theme and the language of its page', async ({ page
 const exercise = {
   title: 'Scale the shop',
   hosts: 2,
+  minutes: 5,
   setup: ['docker service create --name shop nginx'],
   run: ['docker service ls'],
   steps: [
@@ -234,6 +235,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   const [lab] = await EmbeddedLab.all(page);
   await expect(lab!.frame.locator('#title')).toHaveText('Scale the shop');
   await expect(lab!.frame.locator('.card')).toHaveCount(2);
+  await expect(lab!.frame.locator('#facts')).toContainText('about 5 min');
   // The set-up has not run yet.
   await expect(lab!.frame.locator('#poster')).not.toContainText('No tasks');
   await lab!.start();
@@ -243,7 +245,8 @@ test('a page supplies its own exercise, and receives events of what its reader d
   const heard = (): Promise<[string, Record<string, unknown>][]> => page.evaluate('heard');
   await expect
     .poll(async () => (await heard()).at(-1), { timeout: 20_000 })
-    .toEqual(['complete', { step: 'three', left: 0 }]);
+    .toEqual(['complete', { step: 'three', left: 0, shown: false }]);
+  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
   const types = new Set((await heard()).map(([type]) => type));
   expect([...types].sort()).toEqual(['check', 'complete', 'ready', 'size', 'step']);
 
@@ -251,7 +254,9 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await lab!.frame.locator('#full').click();
   const large = await opening;
   const again = new EmbeddedLab(large, large.mainFrame());
+  await expect(large.locator('#title')).toHaveText('Scale the shop');
   await again.start();
+  await expect(large.locator('#full')).toBeHidden();
   await expect(large.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
   await expect(large.locator('.checks .ok')).toHaveCount(1);
 });
@@ -281,6 +286,23 @@ test('Next step keeps the reader’s cluster after a solved step, and reports no
   await lab!.type('cat note');
   await lab!.expectRow(/^mine$/);
   expect(await page.evaluate('completed')).toEqual(['one']);
+});
+
+test('an exercise starts at the step that the page names, and an unknown step is reported', async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  const two = json(JSON.stringify({ hosts: 1, steps: [{ title: 'First' }, { title: 'Second' }] }));
+  await host(`${element(baseURL, two, 'step="step-3"')}<script>
+    document.querySelector('swarm-lab').addEventListener('error', ({ detail }) => (document.title = detail.message));
+  </script>`);
+  await expect(page).toHaveTitle('no step "step-3": step-1, step-2');
+  const [lab] = await EmbeddedLab.all(page);
+  await expect(lab!.frame.locator('#said')).toContainText('There is no step “step-3”');
+  await page.evaluate(`document.querySelector('swarm-lab').goto('step-2')`);
+  await lab!.start();
+  await expect(lab!.frame.getByRole('heading', { name: 'Second' })).toBeVisible();
 });
 
 test('a set-up that never ends is stopped with a message', async ({ page, host, baseURL }) => {
@@ -399,12 +421,15 @@ test('a lab opens in a new window with all that was done, and asks before it rep
   const opening = page.waitForEvent('popup');
   await lab!.frame.locator('#full').click();
   const large = await opening;
-  await expect(large.locator('#note')).toContainText('somebody recorded');
+  await expect(large.locator('#note')).toContainText('where you left off');
   expect(large.url()).toMatch(/#lab=1[\w-]+$/);
   const again = new EmbeddedLab(large, large.mainFrame());
   await again.start();
   await again.type('clear; cat note');
   await again.expectRow(/^안녕$/);
+  // The same address is a stranger's lab in any other window.
+  await page.goto(large.url());
+  await expect(page.locator('#note')).toContainText('somebody recorded');
 });
 
 test('a damaged lab in an address is refused with a message', async ({ page, baseURL }) => {

@@ -62,6 +62,10 @@ export async function buildScripts(): Promise<BuiltFiles> {
   files.set('embed.js', await script(inEmbed('element/index.ts')));
   files.set('frame.js', await script(inEmbed('frame/frame.ts')));
   files.set('exercise.js', await script(inEmbed('frame/exercise.ts'), { name: 'swarmboxExercise', exports: 'named' }));
+  files.set(
+    'recorded.js',
+    await script(inEmbed('frame/recorded.ts'), { name: 'swarmboxRecorded', exports: 'default' }),
+  );
   files.set('missing.js', await script(inEmbed('frame/missing.ts')));
   files.set('lab.js', await script(inEmbed('lab/index.ts'), { name: 'swarmboxLab', exports: 'default' }));
   files.set('player.js', await script(inEmbed('scorm/player.ts')));

@@ -12,20 +12,23 @@ export { exerciseIn } from '../../sharing/exercise-address.ts';
 const find = (selector: string): HTMLElement => document.querySelector(selector)!;
 
 /**
- * Shows the title, hosts and steps of an exercise on the poster. The code that checks it and names its mistakes is
- * loaded with the lab.
+ * Shows the title, hosts, steps and duration of an exercise on the poster. The code that checks it and names its mistakes
+ * is loaded with the lab.
+ *
+ * @param isBegun whether the reader has already worked in the cluster
+ * @returns the IDs of its steps
  */
-export function showExercise(source: string, { locale, words: w }: FramePage): void {
+export function showExercise(source: string, { locale, words: w }: FramePage, isBegun = false): string[] {
   let given: Readonly<Record<string, unknown>> | null = null;
   try {
-    given = JSON.parse(source) as Readonly<Record<string, unknown>> | null;
+    given = JSON.parse(source.replace(/^\ufeff/, '')) as Readonly<Record<string, unknown>> | null;
   } catch {
     // Pressing the button reports the mistake, with its position.
   }
-  const own = given?.['title'] as string | Record<string, string> | undefined;
-  const title = typeof own === 'object' ? own[locale] : own;
+  const own = given?.['title'] as string | Record<string, string> | null | undefined;
+  const title = own && typeof own === 'object' ? (own[locale] ?? own['en'] ?? own['ko']) : own;
   if (typeof title === 'string')
-    for (const place of ['#title', '#poster h1']) find(place).textContent = title.slice(0, 200);
+    for (const place of ['title', '#title', '#poster h1']) find(place).textContent = title.slice(0, 200);
   const names = hostNames(hostCounts(given?.['hosts'] ?? 3));
   const cards = find('.cards');
   const [first, second = first] = cards.children;
@@ -35,12 +38,18 @@ export function showExercise(source: string, { locale, words: w }: FramePage): v
       card.setAttribute('aria-label', name);
       card.querySelector('b')!.textContent = name;
       // The result of a set-up is known only when it has run.
-      if (given?.['setup']) card.querySelector('ul')!.replaceChildren();
+      if (isBegun || given?.['setup']) card.querySelector('ul')!.replaceChildren();
       return card;
     }),
   );
   find('.paper').textContent = Array.isArray(given?.['run']) ? given['run'].join('\n') : '';
-  const steps = Array.isArray(given?.['steps']) ? given['steps'].length : 0;
-  const facts = [fill(w.hosts, { n: names.length }), steps > 0 && fill(w.steps, { n: steps })];
+  const steps = Array.isArray(given?.['steps']) ? (given['steps'] as ({ id?: string } | null)[]) : [];
+  const minutes = given?.['minutes'];
+  const facts = [
+    fill(w.hosts, { n: names.length }),
+    steps.length > 0 && fill(w.steps, { n: steps.length }),
+    typeof minutes === 'number' && fill(w.minutes, { n: minutes }),
+  ];
   find('#facts').textContent = facts.filter(Boolean).join(' · ');
+  return steps.length > 0 ? steps.map((step, i) => step?.id ?? `step-${i + 1}`) : ['lab'];
 }

@@ -1,12 +1,14 @@
-import { packedIn } from '../fragment.ts';
+import { packedIn, windowNameOf } from '../fragment.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import { fill } from '../../site/words/index.ts';
+import type { LessonText } from '../lab/lesson-text.ts';
 import type { RunningLab, StartLab, ViewName } from '../lab/options.ts';
 import { textLimit } from '../messages.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
 import { loadScript, loadStyles } from './load.ts';
 import { framePageId, type FramePage } from './page.ts';
+import type exerciseOf from './recorded.ts';
 import { followTheme } from './theme.ts';
 import { openToWordPress } from './wordpress.ts';
 import { isApart, startWorker } from './worker.ts';
@@ -28,6 +30,8 @@ let script = packedIn(location.hash);
 let step = query.get('step') ?? undefined;
 /** The exercise of the embedding page; undefined until the page sends one. */
 let exercise: string | undefined;
+/** The IDs of its steps. */
+let exerciseSteps: readonly string[] | undefined;
 let giveExercise = (): void => undefined;
 /** Whether the address contains the exercise. */
 const inAddress = lesson === undefined && location.hash.startsWith('#exercise=');
@@ -38,6 +42,8 @@ const begun = new Promise<RunningLab>((resolve) => (begin = resolve));
 
 const find = (selector: string): HTMLElement | null => document.querySelector(selector);
 const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
+/** The lesson's page on the site. A course package has none, and no worker of the site either. */
+const lessonPage = lesson && files.worker ? new URL(`../../${locale}/${lesson}/`, base).href : undefined;
 
 /** Starts the lab for the embedding page. Anyone can write a script into an address: only the reader may start it. */
 function runForPage(): Promise<RunningLab | undefined> {
@@ -64,7 +70,7 @@ const { tell } = connect({
   reset: async () => (await running)?.reset(),
   goto: async (request) => {
     if (running) (await running)?.goTo(request.step);
-    else if (!showPoster(request.step)) throw new Error(`no step "${request.step.slice(0, 60)}"`);
+    else if (!chooseStep(request.step)) throw new Error(`no step "${request.step.slice(0, 60)}"`);
   },
   theme: ({ theme }) => {
     query.set('theme', theme);
@@ -101,7 +107,8 @@ function takeExercise(source: string): void {
     throw new Error(problem);
   }
   exercise = source;
-  swarmboxExercise!.showExercise(source, framePage);
+  exerciseSteps = swarmboxExercise!.showExercise(source, framePage);
+  showFirstStep();
   giveExercise();
 }
 
@@ -111,18 +118,43 @@ function refuse(why: string): void {
   (find('#run') as HTMLButtonElement).disabled = true;
 }
 
-/** Shows the poster of a step; false where there is no such step. */
-function showPoster(id: string): boolean {
-  const posters = [...document.querySelectorAll<HTMLElement>('[data-poster]')];
-  if (!posters.some(({ dataset }) => dataset['poster'] === id)) return false;
+const posters = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[data-poster]')];
+
+/** Chooses the step to start at, and shows its poster; false where there is no such step. */
+function chooseStep(id: string): boolean {
+  if (lesson === undefined) {
+    // An exercise has one poster for all steps. If it hasn't arrived yet, the step is checked when it does.
+    if (exerciseSteps?.includes(id) === false) return false;
+  } else {
+    const chosen = posters().find(({ dataset }) => [dataset['poster'], dataset['was']].includes(id));
+    if (!chosen) return false;
+    for (const poster of posters()) poster.hidden = poster !== chosen;
+  }
   step = id;
-  for (const poster of posters) poster.hidden = poster.dataset['poster'] !== id;
   return true;
 }
 
-/** Tells the reader if the lab comes from the address. */
+/** Shows the step that the page asked for. If there is none of that name, tells both the reader and the page. */
+function showFirstStep(): void {
+  if (!step || chooseStep(step)) return;
+  const name = step.slice(0, 60);
+  const known = exerciseSteps ?? posters().map(({ dataset }) => dataset['poster']);
+  step = undefined;
+  find('#said')!.textContent = fill(w.noStep, { name });
+  tell({ type: 'error', message: `no step "${name}": ${known.join(', ')}` });
+}
+
+/** Tells the reader whose lab is in the address, if there is one, and shows its exercise on the poster. */
 function showOrigin(): void {
-  find('#note')!.textContent = script === undefined ? '' : w.recorded;
+  const packed = script;
+  if (packed === undefined) return;
+  find('#note')!.textContent = window.name === windowNameOf(packed) ? w.continues : w.recorded;
+  if (lesson !== undefined) return;
+  loadScript(address('recorded.js'))
+    .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
+    .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage, true))
+    // Pressing the button reports a damaged lab.
+    .catch(() => undefined);
 }
 
 async function run(byPointer = false): Promise<void> {
@@ -160,15 +192,22 @@ async function load(): Promise<RunningLab | undefined> {
     isApart() || loadStyles(address('fonts.css')),
     loadScript(address('lab.js')),
     lesson && loadScript(address(`lessons/${lesson}.js`)),
+    lesson && query.get('text') === 'full' && loadScript(address(`texts/${lesson}.js`)),
     script === undefined && given,
   ]);
-  const { swarmboxLab, swarmboxLesson } = self as unknown as { swarmboxLab: StartLab; swarmboxLesson?: Lesson };
+  const { swarmboxLab, swarmboxLesson, swarmboxText } = self as unknown as {
+    swarmboxLab: StartLab;
+    swarmboxLesson?: Lesson;
+    swarmboxText?: LessonText;
+  };
   const view = query.get('view') ?? '';
   const started = await swarmboxLab({
     locale,
     view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
     controls: query.get('controls') !== '0',
     lesson: swarmboxLesson,
+    text: swarmboxText,
+    lessonPage,
     exercise,
     step,
     script,
@@ -185,17 +224,17 @@ async function load(): Promise<RunningLab | undefined> {
 }
 
 document.addEventListener('DOMContentLoaded', () => {
-  if (step !== undefined && !showPoster(step)) step = undefined;
-  showOrigin();
   if (query.has('missing')) return void loadScript(address('missing.js'));
+  showFirstStep();
+  showOrigin();
   const [own, whole] = files.sizes;
   find('#cost')!.textContent = fill(w.cost, { n: isApart() ? whole : own });
   find('#run')!.addEventListener('click', ({ detail }) => void run(detail > 0));
   const full = find('#full') as HTMLAnchorElement;
   // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, nor has a lesson in a course
-  // package, which contains no worker either: there the frame itself opens in a window.
-  if (lesson !== undefined && files.worker) full.href = new URL(`../../${locale}/${lesson}/#${step ?? ''}`, base).href;
-  else if (lesson !== undefined || inAddress) full.href = location.href;
+  // package: there the frame itself opens in a window.
+  if (lessonPage && script === undefined) full.href = `${lessonPage}#${step ?? ''}`;
+  else if (parent !== self && (lesson !== undefined || inAddress)) full.href = location.href;
   else full.hidden = true;
   if (inAddress)
     swarmboxExercise!

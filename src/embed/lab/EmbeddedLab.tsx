@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { messages, type Locale } from '../../site/words/index.ts';
+import { messages } from '../../site/words/index.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
+import { Icon } from '../../site/components/icons.tsx';
 import { LiveRegion } from '../../site/components/lab/LiveRegion.tsx';
 import { MapView } from '../../site/components/lab/map/MapView.tsx';
 import { PhoneInput } from '../../site/components/lab/terminal/PhoneInput.tsx';
@@ -16,6 +17,7 @@ import { FileEditor } from './FileEditor.tsx';
 import { openFullSize, shareLab } from './full-size.ts';
 import type { ViewName } from './options.ts';
 import { Steps } from './Steps.tsx';
+import type { TextScope } from './TextNodes.tsx';
 import { useLab } from '../../site/components/lab/context.tsx';
 import { ShareButton } from '../../site/components/sharing/ShareButton.tsx';
 
@@ -33,7 +35,9 @@ function useMedia(query: string): boolean {
 
 interface Props {
   exercise: Exercise;
-  locale: Locale;
+  scope: TextScope;
+  /** Whether the whole text of a lesson is shown, which needs more room than an exercise's. */
+  hasLessonText: boolean;
   view: ViewName;
   controls: boolean;
   /** The step at which the lab starts, also after a reset. */
@@ -42,8 +46,10 @@ interface Props {
   source: string | undefined;
 }
 
-/** The site's lab in a frame: the cluster and the step beside the terminals, or only one of these. */
-export function EmbeddedLab({ exercise, locale, view: shown, controls, first, source }: Props): JSX.Element {
+/** The site's lab in a frame: the step beside the cluster and the terminals, or only one of these. */
+export function EmbeddedLab(props: Props): JSX.Element {
+  const { exercise, scope, hasLessonText, view: shown, controls, first, source } = props;
+  const { locale } = scope;
   const t = messages(locale);
   const w = words[locale];
   const page = useLab();
@@ -55,17 +61,39 @@ export function EmbeddedLab({ exercise, locale, view: shown, controls, first, so
   const roomy = useMedia('(min-width: 1000px) and (min-height: 600px)');
   const { view: now, palette } = page.drawn;
   if (now) palette.learn(now);
-  const map = shown === 'map' || roomy;
+  // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
+  const [isMapOpen, setMapOpen] = useState(false);
+  const map = shown === 'map' || roomy || isMapOpen;
+  const { steps } = exercise.lesson;
+  // A lab without a task has a single step, whose title is already in the header.
+  const isFree = steps.length === 1 && steps[0]!.checks.length === 0 && exercise.texts.size === 0 && !hasLessonText;
+  const classes = [
+    `view-${shown}`,
+    roomy && 'roomy',
+    map && 'with-map',
+    hasLessonText && 'with-text',
+    isFree && 'free',
+  ];
   const [esc, then, tab, leave] = t.leave;
   return (
     <>
-      <Header title={exercise.lesson.title[locale]} w={w} onFullSize={onFullSize} />
-      <section class={`lab view-${shown} ${roomy ? 'roomy' : ''}`} aria-label={t.lab}>
-        <div class="side">
-          <Steps exercise={exercise} locale={locale} w={w} />
-          {!map && now && <HostCards view={now} palette={palette} t={t} w={w} live />}
+      <Header title={exercise.lesson.title[locale]} w={w} isFullSize={parent === self} onFullSize={onFullSize}>
+        {shown === 'split' && !roomy && (
+          <button type="button" class="btn quiet s" aria-pressed={isMapOpen} onClick={() => setMapOpen(!isMapOpen)}>
+            <Icon name="map" size={14} />
+            {t.map}
+          </button>
+        )}
+      </Header>
+      <section class={['lab', ...classes].filter(Boolean).join(' ')} aria-label={t.lab}>
+        <div class={isFree ? 'vh' : 'side'}>
+          <Steps exercise={exercise} scope={scope} />
         </div>
-        {map && <MapView hosts={hosts} view={now} palette={palette} t={t} />}
+        {map ? (
+          <MapView hosts={hosts} view={now} palette={palette} t={t} />
+        ) : (
+          <div class="summary">{now && <HostCards view={now} palette={palette} t={t} w={w} live />}</div>
+        )}
         <Terminals t={t}>
           <Tip t={t} />
           <StepNotice t={t} />

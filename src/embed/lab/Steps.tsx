@@ -1,108 +1,138 @@
 import type { JSX } from 'preact';
-import { messages, type Locale } from '../../site/words/index.ts';
-import { condition } from '../../site/words/conditions/index.ts';
-import type { Exercise } from '../../lessons/exercise/index.ts';
-import { firstHost } from '../../lessons/actions.ts';
-import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
-import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
-import { Icon } from '../../site/components/icons.tsx';
-import { richText } from '../../site/components/RichText.tsx';
-import type { Words } from '../words.ts';
-import { blocksOf } from './markup.ts';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
+import type { Exercise } from '../../lessons/exercise/index.ts';
+import type { Step } from '../../lessons/schema.ts';
+import { Icon } from '../../site/components/icons.tsx';
 import { useLesson } from '../../site/components/lab/context.tsx';
+import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
+import { richText } from '../../site/components/RichText.tsx';
+import { condition } from '../../site/words/conditions/index.ts';
+import { fill, messages } from '../../site/words/index.ts';
+import { recallWords } from '../../site/words/recall.ts';
+import { words } from '../words.ts';
+import { TextNodes, type TextScope } from './TextNodes.tsx';
+
+interface Props {
+  exercise: Exercise;
+  scope: TextScope;
+}
 
 /**
- * All steps with their texts and goals. As on a lesson's page, the document contains each of them, and `data-now` marks
- * the one that is shown.
+ * All steps with their texts and goals, below a bar with the progress. As on a lesson's page, the document contains each
+ * of them, and `data-now` marks the one that is shown.
  */
-export function Steps(props: { exercise: Exercise; locale: Locale; w: Words }): JSX.Element {
-  const { exercise, locale, w } = props;
+export function Steps({ exercise, scope }: Props): JSX.Element {
   const runner = useLesson()!;
-  const { steps } = exercise.lesson;
-  // A lab without a task has a single step, whose title is already in the line above.
-  const isFree = steps.length === 1 && steps[0]!.checks.length === 0 && exercise.texts.size === 0;
-  return (
-    <div class={isFree ? 'vh' : 'steps-side'}>
-      {steps.length > 1 && <StepChoice runner={runner} w={w} />}
-      {steps.map((step) => (
-        <section
-          key={step.id}
-          class="step"
-          data-step={step.id}
-          data-now={step.id === runner.shownStep ? '' : undefined}
-          aria-labelledby={`${step.id}-title`}
-          lang={exercise.lang}
-        >
-          <h2 id={`${step.id}-title`}>{richText(step.title[locale])}</h2>
-          <Prose text={exercise.texts.get(step.id)?.[locale] ?? ''} host={firstHost(exercise.lesson)} locale={locale} />
-          {step.checks.length > 0 && (
-            <GoalBox
-              locale={locale}
-              step={step.id}
-              goal={step.goal[locale] === step.title[locale] ? '' : step.goal[locale]}
-              checks={step.checks.map((check) => exercise.words.get(check.name)?.[locale] ?? condition(check, locale))}
-            />
-          )}
-        </section>
-      ))}
-    </div>
-  );
-}
-
-function StepChoice({ runner, w }: { runner: LessonRunner; w: Words }): JSX.Element {
-  const { steps } = runner.lesson;
-  const at = runner.indexOf(runner.shownStep);
-  const solved = runner.resultsOf(runner.shownStep)?.met === true;
-  return (
-    <div class="row step-choice">
-      <button
-        type="button"
-        class="btn icon s quiet"
-        aria-label={w.previous}
-        aria-disabled={at <= 0}
-        onClick={() => runner.previous()}
-      >
-        <Icon name="back" size={14} />
-      </button>
-      <span class="num faint grow">
-        {at + 1} / {steps.length}
-      </span>
-      <button
-        type="button"
-        class={`btn icon s ${solved ? 'primary' : 'quiet'}`}
-        aria-label={w.next}
-        aria-disabled={at >= steps.length - 1}
-        onClick={() => runner.next()}
-      >
-        <Icon name="next" size={14} />
-      </button>
-    </div>
-  );
-}
-
-/** The text of a step. A paragraph that consists of code is a command to run. */
-function Prose({ text, host, locale }: { text: string; host: string; locale: Locale }): JSX.Element {
-  const t = messages(locale);
+  const { shownStep } = runner;
+  const column = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => column.current?.scrollTo({ top: 0 }), [shownStep]);
   return (
     <>
-      {blocksOf(text).map((block, i) => {
-        if ('items' in block) {
-          const List = block.kind;
-          return (
-            <List key={i} class="points">
-              {block.items.map((item, n) => (
-                <li key={n}>{richText(item)}</li>
-              ))}
-            </List>
-          );
-        }
-        return block.kind === 'text' ? (
-          <p key={i}>{richText(block.text)}</p>
-        ) : (
-          <CommandBlock key={`${i} ${t.run}`} host={host} line={block.text} locale={locale} />
-        );
-      })}
+      <StepBar runner={runner} scope={scope} />
+      <div class="steps-side" ref={column} lang={exercise.lang}>
+        {exercise.lesson.steps.map((step) => (
+          <StepSection key={step.id} {...{ exercise, scope, step, runner }} />
+        ))}
+      </div>
     </>
+  );
+}
+
+function StepSection({ exercise, scope, step, runner }: Props & { step: Step; runner: LessonRunner }): JSX.Element {
+  const { lesson, locale, text } = scope;
+  const { introduction, steps, recap } = text.documents[locale];
+  const own = steps.find(({ id }) => id === step.id);
+  const inStep = useMemo(() => ({ ...scope, step: step.id }), [scope, step]);
+  const isDone = step.checks.length === 0 || runner.progress.isSolved(step.id);
+  return (
+    <section
+      class="step prose"
+      data-step={step.id}
+      data-now={step.id === runner.shownStep ? '' : undefined}
+      aria-labelledby={`${step.id}-title`}
+    >
+      {step === lesson.steps[0] && introduction.length > 0 && (
+        <div class="prose introduction">
+          <TextNodes nodes={introduction} scope={scope} />
+        </div>
+      )}
+      <h2 id={`${step.id}-title`}>{richText(step.title[locale])}</h2>
+      {own && <TextNodes nodes={own.body} scope={inStep} />}
+      {own && step.own && <p class="mute">{recallWords.own[locale]}</p>}
+      {step.checks.length > 0 && (
+        <GoalBox
+          locale={locale}
+          step={step.id}
+          goal={step.goal[locale] === step.title[locale] ? '' : step.goal[locale]}
+          checks={step.checks.map((check) => exercise.words.get(check.name)?.[locale] ?? condition(check, locale))}
+        />
+      )}
+      {own && isDone && <TextNodes nodes={own.afterwards} scope={inStep} />}
+      {step === lesson.steps.at(-1) && isDone && recap.length > 0 && (
+        <>
+          <h3>{words[locale].recap}</h3>
+          <TextNodes nodes={recap} scope={scope} />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Stays in view while the text scrolls: the step's number, how far its goal is met, and the way to the other steps. */
+function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: TextScope }): JSX.Element | null {
+  const [t, w] = [messages(locale), words[locale]];
+  const { lesson, progress, shownStep } = runner;
+  const { steps } = lesson;
+  const at = runner.indexOf(shownStep);
+  const all = steps[at]!.checks.length;
+  if (steps.length === 1 && all === 0) return null;
+  const results = runner.resultsOf(shownStep);
+  const done = results?.verdicts.filter(({ met }) => met).length ?? 0;
+  const isSolved = all > 0 && (results?.met ?? progress.isSolved(shownStep));
+  const areAllSolved =
+    steps.length > 1 && steps.every(({ id, checks }) => checks.length === 0 || progress.isSolved(id));
+  const isLast = at === steps.length - 1;
+  return (
+    <div class={`row step-choice ${isSolved ? 'solved' : ''}`}>
+      <span class="row grow">
+        {steps.length > 1 && <span class="num nowrap">{fill(w.stepOf, { n: at + 1, all: steps.length })}</span>}
+        {isSolved ? (
+          <b class="row outcome">
+            <Icon name="check" size={14} />
+            <span class="clip">{areAllSolved ? w.allSolved : w.solved}</span>
+          </b>
+        ) : (
+          all > 0 && (
+            <span class="row outcome mute" title={fill(t.said.goals, { done, all })}>
+              <Icon name="flag" size={14} />
+              <span class="num clip">{`${t.goal} ${done}/${all}`}</span>
+            </span>
+          )
+        )}
+      </span>
+      {steps.length > 1 && (
+        <>
+          <button
+            type="button"
+            class="btn icon s quiet"
+            aria-label={w.previous}
+            aria-disabled={at <= 0}
+            onClick={() => runner.previous()}
+          >
+            <Icon name="back" size={14} />
+          </button>
+          <button
+            type="button"
+            class={`btn icon s ${isSolved && !isLast ? 'primary' : 'quiet'}`}
+            aria-label={w.next}
+            aria-disabled={isLast}
+            onClick={() => runner.next()}
+          >
+            <Icon name="next" size={14} />
+          </button>
+        </>
+      )}
+    </div>
   );
 }

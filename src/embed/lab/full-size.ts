@@ -1,27 +1,35 @@
 import { copyText } from '../../site/components/clipboard.ts';
 import { toText } from '../../sharing/index.ts';
+import { windowNameOf } from '../fragment.ts';
 import { words, type Words } from '../words.ts';
 import type { LabPage } from '../../site/state/lab-page.ts';
 
-/** The address that opens a lab in its present state; undefined if the lab does not fit into one. */
-async function addressOf({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {
+/** A lab in its present state, packed for an address; undefined if it does not fit into one. */
+function pack({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {
   const script = { header: lab.header, lines: lab.lines };
-  const shared = { script, until: timeline.end, ...(exercise === undefined ? {} : { exercise }) };
-  const packed = await toText(shared).catch(() => undefined);
-  return packed && new URL(`#lab=${packed}`, location.href.replace(/[?#].*$/, '')).href;
+  return toText({ script, until: timeline.end, ...(exercise === undefined ? {} : { exercise }) }).catch(
+    () => undefined,
+  );
+}
+
+/** The address that opens a packed lab. Of this frame's options, it keeps only the lesson's text. */
+function addressOf(packed: string): string {
+  const query = new URLSearchParams(location.search).get('text') === 'full' ? '?text=full' : '';
+  return `${location.href.replace(/[?#].*$/, '')}${query}#lab=${packed}`;
 }
 
 /** Opens a lab in a window of its own. If the embedding page forbids that, shows the address to copy. */
 export async function openFullSize(page: LabPage, exercise: string | undefined): Promise<void> {
-  const address = await addressOf(page, exercise);
-  const opened = address === undefined ? null : window.open(address);
+  const packed = await pack(page, exercise);
+  const opened = packed && window.open(addressOf(packed), windowNameOf(packed));
   if (opened) opened.opener = null;
-  else showAddress(address, words[page.locale].blocked, words[page.locale]);
+  else showAddress(packed && addressOf(packed), words[page.locale].blocked, words[page.locale]);
 }
 
 /** Shows a lab's address to copy. */
 export async function shareLab(page: LabPage, exercise: string | undefined): Promise<void> {
-  showAddress(await addressOf(page, exercise), words[page.locale].share, words[page.locale]);
+  const packed = await pack(page, exercise);
+  showAddress(packed && addressOf(packed), words[page.locale].share, words[page.locale]);
 }
 
 /** Shows an address to copy. Without one, it says that the lab is too large. */

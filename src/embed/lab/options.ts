@@ -1,6 +1,7 @@
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../../site/words/index.ts';
 import type { LabEvent } from '../messages.ts';
+import type { LessonText } from './lesson-text.ts';
 import type { PageRequests } from './page-requests.ts';
 
 export type ViewName = 'split' | 'terminal' | 'map';
@@ -12,6 +13,10 @@ export interface LabOptions {
   /** Whether pause, speed and undo are shown. */
   controls: boolean;
   lesson: Lesson | undefined;
+  /** The lesson's text, if the page has asked for it. */
+  text: LessonText | undefined;
+  /** The address of the lesson's page on the site, if there is one. */
+  lessonPage: string | undefined;
   /** The exercise as JSON text. */
   exercise: string | undefined;
   /** The step to begin with. */

@@ -26,7 +26,7 @@ export function tellPage(page: LabPage, runner: LessonRunner, tell: (event: LabE
     const isComplete = results.met && progress.isSolved(step);
     if (isComplete && complete !== step) {
       const shown = progress.hintLevel(step) >= hintLevels;
-      tell({ type: 'complete', step, left: leftBeside(runner, step), ...(shown ? { shown } : {}) });
+      tell({ type: 'complete', step, left: leftBeside(runner, step), shown });
     }
     complete = isComplete ? step : '';
   });

@@ -8,6 +8,7 @@ import type { SharedLab } from '../../sharing/index.ts';
 import { connectPage } from '../../site/components/lab/connect-page.ts';
 import { LabContext } from '../../site/components/lab/context.tsx';
 import { enterTerminal, shownFrame } from '../../site/components/lab/terminal/enter.ts';
+import { showMeanings } from '../../site/components/lesson/meanings.ts';
 import { MarkupContext } from '../../site/components/RichText.tsx';
 import { LabPage } from '../../site/state/lab-page.ts';
 import { en } from '../../site/words/en.ts';
@@ -15,11 +16,12 @@ import { setMessages, type Locale } from '../../site/words/index.ts';
 import { ko } from '../../site/words/ko.ts';
 import { asSaved } from '../fragment.ts';
 import { EmbeddedLab } from './EmbeddedLab.tsx';
-import { drawMarkup } from './markup-view.tsx';
+import { textOfExercise } from './lesson-text.ts';
 import { leaveWheel } from './mouse-wheel.ts';
 import type { LabOptions, RunningLab } from './options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from './page-requests.ts';
+import { drawMarkup } from './TextNodes.tsx';
 import { portTo } from './worker-port.ts';
 
 interface Prepared extends Omit<LabOptions, 'exercise'> {
@@ -32,7 +34,9 @@ interface Prepared extends Omit<LabOptions, 'exercise'> {
 
 /** Draws the lab and starts it. */
 export function run(options: Prepared): RunningLab {
-  const { exercise, source, view, controls, tell } = options;
+  const { exercise, source, view, controls, tell, lessonPage } = options;
+  const hasLessonText = options.text !== undefined;
+  const text = options.text ?? textOfExercise(exercise);
   const page = createPage(options);
   const runner = page.lesson!;
   /** The step at which the lab starts, also after a reset. */
@@ -42,10 +46,11 @@ export function run(options: Prepared): RunningLab {
   const draw = (locale: Locale): void => {
     setMessages({ ko, en }[locale]);
     page.locale = document.documentElement.lang = locale;
+    const scope = { lesson: exercise.lesson, text, locale, lessonPage };
     render(
       <LabContext.Provider value={page}>
         <MarkupContext.Provider value={drawMarkup}>
-          <EmbeddedLab {...{ exercise, source, first, view, controls, locale }} />
+          <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText }} />
         </MarkupContext.Provider>
       </LabContext.Provider>,
       root,
@@ -56,6 +61,7 @@ export function run(options: Prepared): RunningLab {
   document.body.replaceChildren(root);
 
   markTaps();
+  if (hasLessonText) showMeanings();
   leaveWheel();
   connectPage(page);
   const { requests, prompted } = answerPage(page, runner);

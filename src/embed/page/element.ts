@@ -28,7 +28,7 @@ export interface SwarmLabEvents {
   size: CustomEvent<{ height: number }>;
   step: CustomEvent<{ step: string; index: number; steps: number }>;
   check: CustomEvent<{ step: string; met: readonly boolean[] }>;
-  complete: CustomEvent<SolvedStep>;
+  complete: CustomEvent<SolvedStep & { readonly shown: boolean }>;
   error: CustomEvent<{ message: string }>;
 }
 

@@ -21,7 +21,7 @@ interface Props {
  * A question before a command, which is optional and not graded. It shows the answer, and why, as soon as the step's goal
  * is met; learners who have not answered can still do so until that command has run.
  */
-function PredictBox({ locale, step, id, question, options }: Props): JSX.Element {
+export function PredictBox({ locale, step, id, question, options }: Props): JSX.Element {
   const t = messages(locale);
   const page = useContext(LabContext);
   const runner = page?.lesson;
@@ -67,7 +67,7 @@ export default island(PredictBox);
  */
 function commandHasRun({ lab, transcript }: LabPage, box: HTMLElement | null): boolean {
   if (!box) return false;
-  const command = box.closest('astro-island')?.nextElementSibling?.querySelector<HTMLElement>('[data-run]');
+  const command = (box.closest('astro-island') ?? box).nextElementSibling?.querySelector<HTMLElement>('[data-run]');
   const { run, host } = command?.dataset ?? {};
   if (run === undefined || host === undefined) return true;
   const on = lab.run?.view && hostAt(host, lab.run.view);

@@ -1,0 +1,199 @@
+import { createContext, h, type ComponentChildren, type JSX } from 'preact';
+import { useContext, useId } from 'preact/hooks';
+import { firstHost } from '../../lessons/actions.ts';
+import type { DocumentNode, ElementNode, OutputNode, TermNode } from '../../lessons/document.ts';
+import { parseInline } from '../../lessons/exercise/markup.ts';
+import type { Lesson } from '../../lessons/schema.ts';
+import { isHeader } from '../../lessons/table.ts';
+import { CommandWords } from '../../site/components/CommandWords.tsx';
+import { useLesson } from '../../site/components/lab/context.tsx';
+import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
+import { PredictBox } from '../../site/components/lesson/PredictBox.tsx';
+import { richText } from '../../site/components/RichText.tsx';
+import { messages, type Locale } from '../../site/words/index.ts';
+import type { LessonText } from './lesson-text.ts';
+
+/** What the nodes of a text refer to. */
+export interface TextScope {
+  readonly lesson: Lesson;
+  readonly text: LessonText;
+  readonly locale: Locale;
+  /** The address of the lesson's page on the site, for relative links. A SCORM package has no site. */
+  readonly lessonPage: string | undefined;
+  /** The step that the nodes belong to; absent for the introduction and the recap. */
+  readonly step?: string;
+}
+
+const ScopeContext = createContext<TextScope | undefined>(undefined);
+const useScope = (): TextScope => useContext(ScopeContext)!;
+
+/** Draws a part of a lesson's text, with the class names that the site's styles expect. */
+export function TextNodes({ nodes, scope }: { nodes: readonly DocumentNode[]; scope: TextScope }): JSX.Element {
+  return <ScopeContext.Provider value={scope}>{draw(nodes)}</ScopeContext.Provider>;
+}
+
+/** Draws a one-line text, such as a goal, which may have links and emphasis besides code. */
+export const drawMarkup = (text: string): ComponentChildren => draw(parseInline(text));
+
+const draw = (nodes: readonly DocumentNode[]): ComponentChildren =>
+  nodes.map((node, i) => {
+    if (typeof node === 'string') return node;
+    return node.type === 'element' ? <Markdown key={i} node={node} /> : <Part key={i} node={node} />;
+  });
+
+function Markdown({ node: { tag, attributes = {}, children } }: { node: ElementNode }): JSX.Element {
+  const [first] = children;
+  if (tag === 'code' && children.length === 1 && typeof first === 'string')
+    return (
+      <code>
+        <CommandWords line={first} />
+      </code>
+    );
+  if (tag === 'a') return <Link href={attributes['href'] ?? ''}>{draw(children)}</Link>;
+  const element = h(tag, { ...attributes }, children.length > 0 ? draw(children) : undefined);
+  // A table scrolls sideways in the narrow column, so the keyboard must be able to reach it.
+  return tag === 'table' ? h('div', { class: 'scrolls', tabIndex: 0 }, element) : element;
+}
+
+/** A link to a step stays in the lab. Others open a new tab, since leaving the frame's page would end the lab. */
+function Link({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
+  const base = useContext(ScopeContext)?.lessonPage;
+  const runner = useLesson();
+  const step = runner?.lesson.steps.find(({ id }) => href === `#${id}`);
+  if (step) {
+    const go = (event: Event): void => {
+      event.preventDefault();
+      runner!.goTo(step.id);
+    };
+    return (
+      <a href={href} onClick={go}>
+        {children}
+      </a>
+    );
+  }
+  const address = addressOf(href, base);
+  if (address === undefined) return <>{children}</>;
+  return (
+    <a href={address} target="_blank" rel="noopener noreferrer">
+      {children}
+    </a>
+  );
+}
+
+function addressOf(href: string, base: string | undefined): string | undefined {
+  try {
+    return new URL(href, base).href;
+  } catch {
+    return undefined;
+  }
+}
+
+function Part({ node }: { node: Exclude<DocumentNode, string | ElementNode> }): JSX.Element | null {
+  const { lesson, locale, step = '' } = useScope();
+  const t = messages(locale);
+  switch (node.type) {
+    case 'command':
+      return <CommandBlock host={node.host ?? firstHost(lesson)} line={node.line} locale={locale} />;
+    case 'listing':
+      return (
+        <Listing text={node.text} file={node.file}>
+          {node.text}
+        </Listing>
+      );
+    case 'output':
+      return <Output node={node} />;
+    case 'prediction': {
+      const asked = lesson.steps.find(({ id }) => id === step)?.predictions?.[node.id];
+      if (!asked) return null;
+      const options = Object.entries(asked.options).map(([id, text]) => ({ id, text: text[locale] }));
+      return <PredictBox {...{ locale, step, options }} id={node.id} question={asked.question[locale]} />;
+    }
+    case 'note':
+      return (
+        <div class={`callout ${node.kind}`} role="note">
+          <b class="kind">{t[node.kind]}</b>
+          <div class="prose">{draw(node.children)}</div>
+        </div>
+      );
+    case 'folded':
+      return (
+        <details class="callout">
+          <summary>{node.kind === 'hint' ? t.hint.replace(/ ?\{.*/, '') : t.solutionTitle}</summary>
+          <div class="prose">{draw(node.children)}</div>
+        </details>
+      );
+    case 'term':
+      return <Term node={node} />;
+  }
+}
+
+/** A code block to copy. With `file`, it can also be opened in the editor. */
+function Listing(props: {
+  text: string;
+  file: string | undefined;
+  isRecorded?: boolean;
+  children: ComponentChildren;
+}): JSX.Element {
+  const { text, file, isRecorded, children } = props;
+  const { lesson, locale } = useScope();
+  const t = messages(locale);
+  const isOutput = isRecorded && file === undefined;
+  // Columns, and the indentation of YAML, need whole lines.
+  const isWhole = !isOutput || text.split('\n').some(isHeader);
+  return (
+    <figure class={`out ${isWhole ? 'whole' : ''} ${isRecorded ? 'recorded' : ''}`}>
+      <figcaption>
+        {isOutput && t.output}
+        {file !== undefined && (
+          <>
+            <span class="mono">{file}</span>
+            <button type="button" class="link" data-edit={file} data-host={firstHost(lesson)}>
+              {t.edit}
+            </button>
+          </>
+        )}
+        {!isOutput && (
+          <button type="button" class="link" data-copy={text}>
+            {t.copy}
+          </button>
+        )}
+        {isRecorded && <span class="later"> · {t.afterGuess}</span>}
+      </figcaption>
+      {h('pre', { tabIndex: 0 }, children)}
+    </figure>
+  );
+}
+
+function Output({ node }: { node: OutputNode }): JSX.Element {
+  const { text, step } = useScope();
+  const lines = text.outputs[`${step}/${node.of}`] ?? [];
+  const plain = lines.map(({ parts }) => parts.map((part) => part.text).join('')).join('\n');
+  return (
+    <Listing text={plain} file={node.file} isRecorded>
+      {lines.map(({ marked, parts }) => {
+        const drawn = parts.map((part) => (part.dim ? h('span', { class: 'id' }, part.text) : part.text));
+        return [marked ? h('mark', {}, drawn) : drawn, '\n'];
+      })}
+    </Listing>
+  );
+}
+
+/** A term with its definition, which the site's meanings.ts shows when the term is marked as pressed. */
+function Term({ node }: { node: TermNode }): JSX.Element {
+  const { text, locale } = useScope();
+  const id = useId();
+  const press = (event: JSX.TargetedMouseEvent<HTMLElement>): void => {
+    event.preventDefault();
+    event.currentTarget.setAttribute('aria-busy', 'true');
+  };
+  return (
+    <dfn>
+      <a href={`#${id}`} aria-describedby={id} onClick={press}>
+        {draw(node.children)}
+      </a>
+      <span class="means" popover="manual">
+        <span id={id}>{richText(text.terms[node.id]?.[locale] ?? '')}</span>
+      </span>
+    </dfn>
+  );
+}

@@ -1,0 +1,42 @@
+import type { DocumentNode } from '../../lessons/document.ts';
+import type { Exercise } from '../../lessons/exercise/index.ts';
+import { parseText } from '../../lessons/exercise/markup.ts';
+import type { ShownLine } from '../../lessons/shown.ts';
+import type { Text } from '../../lessons/text.ts';
+import type { Locale } from '../../site/words/index.ts';
+
+/** What an embed shows of a step's text. */
+export interface StepText {
+  readonly id: string;
+  readonly body: readonly DocumentNode[];
+  readonly afterwards: readonly DocumentNode[];
+}
+
+/** What an embed shows of a `LessonDocument`. */
+export interface EmbeddedDocument {
+  readonly introduction: readonly DocumentNode[];
+  readonly steps: readonly StepText[];
+  readonly recap: readonly DocumentNode[];
+}
+
+/**
+ * A lesson's text with everything that it refers to. For a lesson, it is a file of its own, `texts/LESSON.js`, which a
+ * frame loads only if its address has `text=full`.
+ */
+export interface LessonText {
+  readonly documents: Readonly<Record<Locale, EmbeddedDocument>>;
+  /** The recorded outputs, by `STEP/NAME`. */
+  readonly outputs: Readonly<Record<string, readonly ShownLine[]>>;
+  /** The glossary's definitions of the terms that the text uses, by ID. */
+  readonly terms: Readonly<Record<string, Text>>;
+}
+
+/** The texts of a JSON exercise's steps. */
+export function textOfExercise({ texts }: Exercise): LessonText {
+  const documentIn = (locale: Locale): EmbeddedDocument => ({
+    introduction: [],
+    steps: [...texts].map(([id, text]) => ({ id, body: parseText(text[locale]), afterwards: [] })),
+    recap: [],
+  });
+  return { documents: { ko: documentIn('ko'), en: documentIn('en') }, outputs: {}, terms: {} };
+}
