@@ -1,17 +1,23 @@
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../../site/words/index.ts';
+import { escapeTitle, pageOf } from './names.ts';
 
-const escape = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
-
-/** The file name of a lesson's page in a package. */
-export const pageOf = ({ id }: Lesson): string => `${id}.html`;
+/** What a learning system calls a package: `id` in its records, `title` on its pages. */
+export interface PackageName {
+  readonly id: string;
+  readonly title: string;
+}
 
 /** `imsmanifest.xml`, the list of pages for a learning system: SCORM 1.2, with one activity for each lesson. */
-export function manifest(title: string, lessons: readonly Lesson[], locale: Locale, files: readonly string[]): string {
+export function manifest(
+  { id, title }: PackageName,
+  lessons: readonly Lesson[],
+  locale: Locale,
+  files: readonly string[],
+): string {
   const items = lessons.map(
     (lesson) => `      <item identifier="item-${lesson.id}" identifierref="page-${lesson.id}">
-        <title>${escape(lesson.title[locale])}</title>
+        <title>${escapeTitle(lesson.title[locale])}</title>
       </item>`,
   );
   const resources = lessons.map(
@@ -23,7 +29,7 @@ export function manifest(title: string, lessons: readonly Lesson[], locale: Loca
     </resource>`,
   );
   return `<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="swarmbox-${lessons.length === 1 ? lessons[0]!.id : 'course'}-${locale}" version="1.0"
+<manifest identifier="swarmbox-${id}-${locale}" version="1.0"
   xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata>
     <schema>ADL SCORM</schema>
@@ -31,7 +37,7 @@ export function manifest(title: string, lessons: readonly Lesson[], locale: Loca
   </metadata>
   <organizations default="course">
     <organization identifier="course">
-      <title>${escape(title)}</title>
+      <title>${escapeTitle(title)}</title>
 ${items.join('\n')}
     </organization>
   </organizations>

@@ -3,7 +3,8 @@ import { readExercise } from '../../lessons/exercise/index.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../../site/words/index.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
-import { manifest, pageOf } from './manifest.ts';
+import { manifest, type PackageName } from './manifest.ts';
+import { escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';
 import type { PackagePage } from './player.ts';
 
 /*
@@ -21,13 +22,12 @@ const words = {
 const folder = 'embed/v1/';
 /** The files that all lessons need. */
 const shared = ['emulator.js', 'frame.js', 'lab.js', 'frame.css', 'lab.css', 'player.js'];
-/** The file that exercises need besides. */
-const forExercises = 'exercise.js';
+/** The files that exercises need besides. */
+const forExercises = ['exercise.js', 'recorded.js'];
 /** Packages contain no fonts: the reader's system has some. */
 const fonts = 'fonts.css';
 
 const text = new TextEncoder();
-const escape = (title: string): string => title.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
 /** A lesson of the site, or an exercise of one's own with its JSON text. */
 export type Packed = Lesson & { readonly exercise?: string };
@@ -36,17 +36,16 @@ export type Packed = Lesson & { readonly exercise?: string };
  * An exercise for a package.
  *
  * @param name from which its pages get their names
+ * @param others the package's earlier exercises, whose names are taken
  * @throws Error with one line for each mistake
  */
-export function packedExercise(json: string, name: string): Packed {
+export function packedExercise(json: string, name: string, others: readonly Packed[] = []): Packed {
   const read = readExercise(json);
   if ('mistakes' in read) throw new Error(read.mistakes.join('\n'));
-  const id = name
-    .toLowerCase()
-    .replace(/[^a-z\d]+/g, '-')
-    .replace(/^-|-$/g, '')
-    .slice(0, 60);
-  return { ...read.lesson, id: id || 'exercise', exercise: json };
+  const slug = slugOf(name) || 'exercise';
+  let id = slug;
+  for (let n = others.length + 1; others.some((other) => other.id === id); n++) id = `${slug}-${n}`;
+  return { ...read.lesson, id, exercise: json };
 }
 
 /** The frame's file, below the folder of embedded labs: all exercises share one. */
@@ -66,36 +65,42 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
 <html lang="${locale}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escape(title[locale])}</title>
+<title>${escapeTitle(title[locale])}</title>
 <style>
   html, body { height: 100%; margin: 0; display: flex; flex-direction: column; font: 14px system-ui, sans-serif; color-scheme: light dark }
   iframe { flex: 1; width: 100%; border: 0 }
   #unrecorded { margin: 0; padding: 6px 12px }
 </style>
 <p id="unrecorded" hidden>${words[locale].unrecorded}</p>
-<iframe title="${escape(title[locale])}" allow="clipboard-write"></iframe>
+<iframe title="${escapeTitle(title[locale])}" allow="clipboard-write"></iframe>
 <script type="application/json" id="package">${JSON.stringify(about).replaceAll('<', '\\u003c')}</script>
 <script src="${folder}player.js"></script>
 </html>
 `;
 }
 
+function nameOf(lessons: readonly Packed[], locale: Locale, title: string | undefined): PackageName {
+  if (title !== undefined) return { id: identifierOf(title), title };
+  const [only] = lessons;
+  if (only && lessons.length === 1) return { id: only.id, title: only.title[locale] };
+  return { id: 'course', title: words[locale].course };
+}
+
 /**
  * Makes a package of one or more lessons.
  *
  * @param read reads a file of the built site, by its path below `embed/v1/`
- * @param name the title of a package of several lessons
+ * @param title by default that of the only lesson, or of the built-in course
  */
 export async function makePackage(
   lessons: readonly Packed[],
   locale: Locale,
   read: (file: string) => Promise<Uint8Array>,
-  name: string = words[locale].course,
+  title?: string,
 ): Promise<Uint8Array> {
   const [first] = lessons;
-  const title = lessons.length === 1 ? first!.title[locale] : name;
   const files: Zippable = {};
-  const scripts = lessons.map(({ id, exercise }) => (exercise === undefined ? `lessons/${id}.js` : forExercises));
+  const scripts = lessons.flatMap(({ id, exercise }) => (exercise === undefined ? [`lessons/${id}.js`] : forExercises));
   for (const file of new Set([...shared, ...scripts])) files[folder + file] = await read(file);
   files[folder + fonts] = text.encode('');
   for (const lesson of lessons) {
@@ -105,7 +110,7 @@ export async function makePackage(
     files[folder + frame] = text.encode(html);
     files[pageOf(lesson)] = text.encode(await page(lesson, locale));
   }
-  files['imsmanifest.xml'] = text.encode(manifest(title, lessons, locale, Object.keys(files)));
+  files['imsmanifest.xml'] = text.encode(manifest(nameOf(lessons, locale, title), lessons, locale, Object.keys(files)));
   // The page that a web server shows for the folder, where there is no learning system.
   files['index.html'] = text.encode(`<!doctype html><meta http-equiv="refresh" content="0; url=${pageOf(first!)}">`);
   // `zipSync` works in this thread: the site's policy forbids workers from a Blob. The fixed time makes packages of the

@@ -34,6 +34,13 @@ export function* prove(exercise: Exercise): LabWork<Problem[]> {
   return problems;
 }
 
+/** The line of a failed command's output that names the error: the last one before any advice on its usage. */
+function errorLine(output: string): string {
+  const lines = output.split(/[\r\n]+/).filter((line) => line.trim() !== '');
+  const advice = lines.findIndex((line) => /^usage:|^(?:\S+ )?(?:run|see|try) .*--help/i.test(line));
+  return (advice < 0 ? lines.at(-1) : lines[Math.max(advice - 1, 0)])?.trim() ?? '';
+}
+
 /** The place in the JSON of an action by its ID, such as `six.setup.0` or `six.1`. */
 function placeOf(id: string, { steps }: Lesson): string {
   const [, list = '', i = ''] = /^(.*)\.(\d+)$/.exec(id) ?? [];
@@ -51,7 +58,7 @@ function* goThrough({ lesson, run }: Exercise, problems: Problem[]): LabWork<voi
       if (exit !== 0 && commands[n] !== undefined)
         problems.push({
           place: `${place}[${commands[n]}]`,
-          what: say(failed, { exit, line: (stderr || stdout).trim().split('\n').at(-1) ?? '' }),
+          what: say(failed, { exit, line: errorLine(stderr || stdout) }),
         });
   };
   const setup = lesson.setup ?? [];
@@ -66,14 +73,16 @@ function* goThrough({ lesson, run }: Exercise, problems: Problem[]): LabWork<voi
       problems.push({ place: `${place}.checks`, what: solvedBefore });
       continue;
     }
-    yield* lab.run(solve(lesson, step, lab.view));
+    const results = yield* lab.run(solve(lesson, step, lab.view));
     const { verdicts, met } = lab.tracker.standing;
-    if (!met)
-      for (const [n, verdict] of verdicts.entries())
-        if (!verdict.met)
-          problems.push({
-            place: `${place}.checks[${n}]`,
-            what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),
-          });
+    if (met) continue;
+    // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
+    note(`${place}.solution`, step.solution, results);
+    for (const [n, verdict] of verdicts.entries())
+      if (!verdict.met)
+        problems.push({
+          place: `${place}.checks[${n}]`,
+          what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),
+        });
   }
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -74,6 +74,29 @@ describe('swarmbox', () => {
           status: 2,
           stderr: `${old}: This file is saved in EUC-KR. Save it as UTF-8.\n`,
         });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('proves a folder, warns about Markdown, and packs nothing that it rejects', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'exercises-'));
+    const [good, bad, zip] = ['2.json', '10.json', 'out.zip'].map((name) => join(folder, name)) as [
+      string,
+      string,
+      string,
+    ];
+    writeFileSync(good, JSON.stringify({ hosts: 1, steps: [{ title: 'Read', text: '> Careful' }] }));
+    writeFileSync(bad, JSON.stringify({ hosts: 1, setup: ['false'] }));
+    writeFileSync(join(folder, '._2.json'), '\0');
+    try {
+      expect(swarmbox('prove', folder)).toMatchObject({
+        status: 1,
+        stdout: `${good}: starts unsolved and can be solved\n${bad}: setup[0]: exit 1: \n`,
+        stderr: `${good}: steps[0].text: warning: block quotes aren't supported\n`,
+      });
+      expect(swarmbox('scorm', bad, zip)).toMatchObject({ status: 1, stdout: `${bad}: setup[0]: exit 1: \n` });
+      expect(existsSync(zip)).toBe(false);
     } finally {
       rmSync(folder, { recursive: true });
     }

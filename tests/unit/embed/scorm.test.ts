@@ -1,7 +1,8 @@
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { findApi } from '../../../src/embed/scorm/api.ts';
-import { makePackage, packedExercise } from '../../../src/embed/scorm/package.ts';
+import { identifierOf } from '../../../src/embed/scorm/names.ts';
+import { makePackage, packedExercise, type Packed } from '../../../src/embed/scorm/package.ts';
 import { readProgress, scoreOf, stepToOpen, timespan, writeProgress } from '../../../src/embed/scorm/progress.ts';
 
 const steps = ['a', 'b', 'c', 'd'];
@@ -49,8 +50,15 @@ test('the learning system is found around the page, its opener and the opener of
 
 const json = JSON.stringify({ title: 'Scale', steps: [{ title: 'Read' }, { title: 'Look', text: 'Look.' }] });
 
+const read = (file: string): Promise<Uint8Array> => Promise.resolve(new TextEncoder().encode(`"worker":"x" ${file}`));
+
+/** The files of a package, as texts. */
+async function unpacked(lessons: readonly Packed[], title?: string): Promise<Record<string, string>> {
+  const files = unzipSync(await makePackage(lessons, 'en', read, title));
+  return Object.fromEntries(Object.entries(files).map(([name, bytes]) => [name, new TextDecoder().decode(bytes)]));
+}
+
 test('a package of exercises has a page for each, and every file that it names', async () => {
-  const read = (file: string): Promise<Uint8Array> => Promise.resolve(new TextEncoder().encode(`"worker":"x" ${file}`));
   const both = [packedExercise(json, 'Scale up!'), packedExercise(json, '확장')];
   const files = unzipSync(await makePackage(both, 'en', read, 'Mine & yours'));
   const list = new TextDecoder().decode(files['imsmanifest.xml']);
@@ -60,6 +68,23 @@ test('a package of exercises has a page for each, and every file that it names',
   expect(named).toEqual(expect.arrayContaining(['scale-up.html', 'exercise.html', ...frame]));
   expect(list).toContain('<title>Mine &amp; yours</title>');
   expect(new TextDecoder().decode(files['scale-up.html'])).toMatch(/"unchecked":\["step-1","step-2"\].*#exercise=1/);
+});
+
+test('every exercise gets a page of its own, whatever its file is called', async () => {
+  const all: Packed[] = [];
+  for (const name of ['index', 'a-4', 'a', 'A']) all.push(packedExercise(json, name, all));
+  const files = await unpacked(all, 'Mine');
+  expect(all.map(({ id }) => id)).toEqual(['index', 'a-4', 'a', 'a-5']);
+  expect(files['index.html']).toContain('url=index_.html');
+  expect(files['index_.html']).toContain('<iframe');
+});
+
+test('each course has an identifier of its own, and no title breaks the manifest or a page', async () => {
+  const odd = packedExercise(JSON.stringify({ title: 'Say\u0008"hi"\ud800' }), 'odd');
+  const files = await unpacked([odd], 'Ops\u0000101');
+  expect(files['imsmanifest.xml']).toMatch(/"swarmbox-ops-101-en".*<title>Ops 101<.*<title>Say &quot;hi&quot;</s);
+  expect(files['odd.html']).toContain('<iframe title="Say &quot;hi&quot;" ');
+  expect(identifierOf('운영')).not.toBe(identifierOf('배포'));
 });
 
 test('an exercise with mistakes gives no package', () => {

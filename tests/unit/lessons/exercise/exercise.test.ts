@@ -179,6 +179,18 @@ describe('a proof', () => {
     expect(await problems({ steps: [step] })).toEqual(['steps[0].setup[0]: waits in vain for svc(shop)']);
   });
 
+  it('shows the line that names an error, not the advice after it', async () => {
+    const setup = ['docker service create --replica 2 nginx', 'docker service ps', 'ls --nope', 'echo a \\\n  b'];
+    const step = { title: 'Create', checks: [['svc', 'b']], solution: ['docker service create --nme b nginx'] };
+    expect(await problems({ hosts: 1, setup, steps: [step] })).toEqual([
+      'setup[0]: exit 125: unknown flag: --replica',
+      expect.stringMatching(/^setup\[1\]: exit 1: .* requires at least 1 argument/),
+      expect.stringMatching(/^setup\[2\]: exit 2: ls: .*nope/),
+      'steps[0].solution[0]: exit 125: unknown flag: --nme',
+      expect.stringMatching(/^steps\[0\]\.checks\[0\]: not met/),
+    ]);
+  });
+
   it('ends for a command that computes without end', async () => {
     expect(await problems({ hosts: 1, setup: ['while :; do :; done'] })).toEqual(['setup[0]: does not end']);
   });

@@ -1,0 +1,46 @@
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { advanceTo } from '../lab/index.ts';
+import { readExercise } from '../lessons/exercise/index.ts';
+import { prove } from '../lessons/exercise/prove.ts';
+import { markdownWarnings } from '../lessons/exercise/warnings.ts';
+import { fail } from './options.ts';
+
+/* What `prove` and `scorm` both do with JSON exercises. */
+
+/**
+ * The exercises that a path stands for: the file itself, or a folder's JSON files in natural order. Hidden files, such as
+ * the `._name.json` that macOS leaves on USB drives, are skipped. A folder without exercises ends the program.
+ */
+export function exerciseFiles(path: string): string[] {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];
+  const files = readdirSync(path, { withFileTypes: true })
+    .filter((entry) => /^[^.].*\.json$/i.test(entry.name) && !entry.isDirectory())
+    .map(({ name }) => name)
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    .map((name) => join(path, name));
+  return files.length > 0 ? files : fail(`There is no exercise (*.json) in ${path}`);
+}
+
+/**
+ * Proves an exercise. Prints its problems to standard output and its warnings to standard error.
+ *
+ * @returns whether it has no problems
+ */
+export async function proveExercise(file: string, json: string): Promise<boolean> {
+  const exercise = readExercise(json);
+  if ('mistakes' in exercise) return report(file, exercise.mistakes);
+  for (const { place, what } of markdownWarnings(exercise))
+    process.stderr.write(`${file}: ${place}: warning: ${what.en}\n`);
+  const work = prove(exercise);
+  let next = work.next();
+  // The coroutine waits wherever the emulator has to load a part of its code.
+  for (; !next.done; next = work.next()) await advanceTo(next.value, next.value.now);
+  const problems = next.value.map(({ place, what }) => `${place}: ${what.en}`);
+  return report(file, problems);
+}
+
+function report(file: string, problems: readonly string[]): boolean {
+  for (const problem of problems) process.stdout.write(`${file}: ${problem}\n`);
+  return problems.length === 0;
+}
