@@ -19,7 +19,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   await expect(json).toHaveValue(/"title": "Grow the shop"/);
   await json.fill((await json.inputValue()).replace('"shop", 6', '"shop", "six"'));
   const condition = page.getByRole('group', { name: 'Condition 1' });
-  await expect(condition).toContainText('steps[0].checks[0][2]: must be a whole number');
+  await expect(condition).toContainText('Step 1, condition 1, value 2: must be a whole number');
   await condition.getByRole('textbox', { name: w.values.n }).fill('7');
   await expect(page.getByText(w.fine)).toBeVisible();
   expect(await violations(page, { within: '.workshop' })).toEqual([]);
@@ -27,7 +27,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   // The solution makes six tasks, not seven.
   const prove = page.getByRole('button', { name: w.proveIt });
   await prove.click();
-  await expect(page.locator('.proof')).toContainText('Step 1, condition, line 1', { timeout: 60_000 });
+  await expect(page.locator('.proof')).toContainText('Step 1, condition 1:', { timeout: 60_000 });
   await page.getByRole('textbox', { name: w.solution }).fill('docker service scale shop=7');
   await prove.click();
   await expect(page.getByText(w.proved)).toBeVisible({ timeout: 60_000 });

@@ -8,11 +8,14 @@ import {
   draftFrom,
   linesOf,
   mistakesAt,
+  moved,
+  splitActions,
   textIn,
+  tidied,
   withText,
   written,
 } from '../../../src/site/components/workshop/draft.ts';
-import { placeInWords } from '../../../src/site/components/workshop/Proof.tsx';
+import { mistakeInForm, placeInWords } from '../../../src/site/components/workshop/places.ts';
 import { workshopWords } from '../../../src/site/words/workshop.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];
@@ -51,6 +54,22 @@ test('actions are lines, whatever they are', () => {
   expect(linesOf(actionsFrom('docker ps\n'))).toBe('docker ps\n');
 });
 
+test('a backslash at the end of a line continues the command, as in a shell', () => {
+  const long = 'docker service create \\\n  --name web \\\n  nginx';
+  expect(actionsFrom(`${long}\necho \\\\\nls`)).toEqual([long, 'echo \\\\', 'ls']);
+  // The field shows what was typed, at each key.
+  for (let i = 1; i <= long.length; i++) expect(linesOf(actionsFrom(long.slice(0, i)))).toBe(long.slice(0, i));
+  expect(tidied(`\n${long.replaceAll('\\', '\\ ')}\n\n`)).toBe(long);
+  expect(actionsFrom(linesOf(['echo \\', 'ls']))).toEqual(['echo \\', 'ls']);
+});
+
+test('the files at the start of a list are set apart, and steps can be moved', () => {
+  const file = { file: '/a', content: '' };
+  expect(splitActions([file, 'ls', file, null])).toEqual({ files: [file], others: ['ls', file, null] });
+  expect(splitActions([file])).toEqual({ files: [file], others: [] });
+  expect(moved(['a', 'b', 'c'], 2, 1)).toEqual(['a', 'c', 'b']);
+});
+
 test('a text for two languages keeps the other one', () => {
   expect(textIn({ ko: '가', en: 'a' }, 'ko')).toBe('가');
   expect(withText({ ko: '가', en: 'a' }, 'en', 'b')).toEqual({ ko: '가', en: 'b' });
@@ -73,6 +92,9 @@ test('a mistake stands at its field and at those around it', () => {
 });
 
 test('places are told in words', () => {
-  expect(placeInWords('steps[0].solution[1]', workshopWords.en)).toBe('Step 1, solution, line 2');
+  expect(placeInWords('steps[0].solution[1]', workshopWords.en)).toBe('Step 1, solution, item 2');
+  expect(mistakeInForm('steps[0].checks[1][2]: wrong', 'en')).toBe('Step 1, condition 2, value 2: wrong');
+  expect(mistakeInForm('steps[2].id: wrong', 'en')).toBe('Step 3, id: wrong');
+  for (const other of ['images.shop: wrong', 'line 1, column 3: wrong']) expect(mistakeInForm(other, 'en')).toBe(other);
   expect(placeInWords('setup[0]', workshopWords.ko)).toBe('준비 명령, 1번째');
 });

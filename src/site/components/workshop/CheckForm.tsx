@@ -28,7 +28,7 @@ export function CheckForm(props: { form: Form; path: Path; place: string; value:
       ) : (
         <>
           <Choice label={label} value={String(name)} onPick={(next) => form.change(at, sampleOf(next, hosts))}>
-            <CheckOptions form={form} />
+            <CheckOptions form={form} chosen={String(name)} chosenWords={checkInWords(check, hosts, locale)} />
           </Choice>
           <div class="values">
             {kinds.map((kind, i) => (
@@ -57,7 +57,9 @@ export function CheckForm(props: { form: Form; path: Path; place: string; value:
   );
 }
 
-function CheckOptions({ form: { locale, w } }: { form: Form }): JSX.Element {
+/** The choices are worded with sample values, except for the chosen one, which has the author's. */
+function CheckOptions(props: { form: Form; chosen: string; chosenWords: string | undefined }): JSX.Element {
+  const { locale, w } = props.form;
   const choices = useMemo(() => checkChoices(locale), [locale]);
   return (
     <>
@@ -65,7 +67,7 @@ function CheckOptions({ form: { locale, w } }: { form: Form }): JSX.Element {
         <optgroup key={group} label={w.groups[group as CheckGroup]}>
           {all.map(({ name, words }) => (
             <option key={name} value={name}>
-              {words}
+              {name === props.chosen ? (props.chosenWords ?? words) : words}
             </option>
           ))}
         </optgroup>

@@ -1,9 +1,9 @@
 import { useId } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
-import { mistakeInWords } from '../../words/mistakes.ts';
 import type { WorkshopWords } from '../../words/workshop.ts';
-import { actionsFrom, linesOf, mistakesAt, textIn, withText, type Json } from './draft.ts';
+import { mistakesAt, textIn, withText, type Json } from './draft.ts';
+import { mistakeInForm } from './places.ts';
 
 /** What the parts of the form share. */
 export interface Form {
@@ -23,7 +23,7 @@ export function Mistakes({ form, place, id }: { form: Form; place: string; id?: 
   return (
     <small id={id} class="mistake">
       {found.map((each) => (
-        <span key={each}>{mistakeInWords(each, form.locale)}</span>
+        <span key={each}>{mistakeInForm(each, form.locale)}</span>
       ))}
     </small>
   );
@@ -70,7 +70,7 @@ export function Field(props: Props): JSX.Element {
   );
 }
 
-type Place = Pick<Props, 'form' | 'label' | 'note' | 'place' | 'rows'> & {
+export type Place = Pick<Props, 'form' | 'label' | 'note' | 'place' | 'rows'> & {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
 };
@@ -81,21 +81,6 @@ export const TextField = ({ path, value, ...props }: Place): JSX.Element => (
     {...props}
     value={textIn(value, props.form.locale)}
     onInput={(text) => props.form.change(path, withText(value, props.form.locale, text))}
-  />
-);
-
-/** Actions, one in each line. Empty lines stay only while one types. */
-export const ActionsField = ({ path, value, ...props }: Place): JSX.Element => (
-  <Field
-    {...props}
-    isCode
-    value={linesOf(value)}
-    onInput={(text) => props.form.change(path, actionsFrom(text))}
-    onBlur={() => {
-      const lines = linesOf(value);
-      const full = lines.replace(/^\s*\n|\n\s*(?=\n|$)/g, '');
-      if (full !== lines) props.form.change(path, actionsFrom(full));
-    }}
   />
 );
 

@@ -1,20 +1,29 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Problem } from '../../../lessons/exercise/prove.ts';
-import { fill, type Locale } from '../../words/index.ts';
+import type { Locale } from '../../words/index.ts';
 import type { WorkshopWords } from '../../words/workshop.ts';
+import { placeInWords } from './places.ts';
 
-/** A place such as `steps[0].solution[1]` in words. */
-export function placeInWords(place: string, w: WorkshopWords): string {
-  const [, step, list, line] = /^(?:steps\[(\d+)\]\.)?(setup|run|solution|checks)(?:\[(\d+)\])?$/.exec(place) ?? [];
-  if (list === undefined) return place;
-  return [
-    step === undefined ? '' : fill(w.step, { n: Number(step) + 1 }),
-    w.places[list as 'setup'],
-    line === undefined ? '' : fill(w.places.line, { n: Number(line) + 1 }),
-  ]
-    .filter(Boolean)
-    .join(', ');
+/** Problems or warnings, each after its place. */
+export function Problems({
+  problems,
+  locale,
+  w,
+}: {
+  problems: readonly Problem[];
+  locale: Locale;
+  w: WorkshopWords;
+}): JSX.Element {
+  return (
+    <ul>
+      {problems.map(({ place, what }) => (
+        <li key={place + what.en}>
+          <b>{placeInWords(place, w)}</b>: {what[locale].replaceAll('`', '')}
+        </li>
+      ))}
+    </ul>
+  );
 }
 
 type State = 'none' | 'running' | 'failed' | readonly Problem[];
@@ -58,15 +67,7 @@ export function Proof(props: {
         {isBusy && <p>{w.proving}</p>}
         {state === 'failed' && <p>{w.notProved}</p>}
         {typeof state === 'object' && state.length === 0 && <p class="good">{w.proved}</p>}
-        {typeof state === 'object' && state.length > 0 && (
-          <ul>
-            {state.map(({ place, what }) => (
-              <li key={place + what.en}>
-                <b>{placeInWords(place, w)}</b>: {what[locale].replaceAll('`', '')}
-              </li>
-            ))}
-          </ul>
-        )}
+        {typeof state === 'object' && state.length > 0 && <Problems problems={state} locale={locale} w={w} />}
       </div>
     </>
   );

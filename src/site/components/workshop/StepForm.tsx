@@ -1,22 +1,14 @@
 import type { JSX } from 'preact';
 import { fill } from '../../words/index.ts';
+import { Icon } from '../icons.tsx';
+import { ActionsField } from './ActionsField.tsx';
 import { sampleOf } from './check-choices.ts';
 import { CheckForm } from './CheckForm.tsx';
-import type { Json } from './draft.ts';
-import { ActionsField, TextField, type Form } from './Field.tsx';
+import { moved, type Json } from './draft.ts';
+import { TextField, type Form } from './Field.tsx';
 
 /** A step of the exercise, with its conditions, its question, its hint and its solution. */
-export function StepForm({
-  form,
-  step,
-  i,
-  isOnly,
-}: {
-  form: Form;
-  step: Json;
-  i: number;
-  isOnly: boolean;
-}): JSX.Element {
+export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: number; count: number }): JSX.Element {
   const { w, change } = form;
   const checks = Array.isArray(step['checks']) ? (step['checks'] as unknown[]) : [];
   const field = (name: string): { form: Form; path: (string | number)[]; place: string; value: unknown } => ({
@@ -31,10 +23,37 @@ export function StepForm({
     const options = { a: newOptions[0], b: newOptions[1] };
     return ['ask', { question: newQuestion, options, answer: 'a', reason: newReason }];
   };
+  const move = (to: number, { currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void => {
+    if (to < 0 || to >= count) return;
+    change(['steps'], moved(form.draft['steps'] as unknown[], i, to));
+    // The steps trade their forms, so the focus follows the step to the same button of the other form.
+    const buttons = document.querySelectorAll<HTMLElement>(`.workshop [data-move=${currentTarget.dataset['move']!}]`);
+    buttons[to]?.focus();
+  };
   return (
     <section class="box" aria-label={fill(w.step, { n: i + 1 })}>
       <header>
         <h2>{fill(w.step, { n: i + 1 })}</h2>
+        <span class="grow" />
+        {count > 1 &&
+          (['up', 'down'] as const).map((way) => {
+            const to = way === 'up' ? i - 1 : i + 1;
+            const label = fill(w.moveStep[way], { n: i + 1 });
+            return (
+              <button
+                key={way}
+                type="button"
+                class="btn icon s quiet"
+                data-move={way}
+                title={label}
+                aria-label={label}
+                aria-disabled={to < 0 || to >= count}
+                onClick={(event) => move(to, event)}
+              >
+                <Icon name={way} />
+              </button>
+            );
+          })}
       </header>
       <div class="in fields">
         <TextField {...field('title')} label={w.title} />
@@ -67,7 +86,7 @@ export function StepForm({
           <span>{w.noHint}</span>
         </label>
         <ActionsField {...field('solution')} label={w.solution} note={w.solutionHint} rows={3} />
-        {!isOnly && (
+        {count > 1 && (
           <button type="button" class="btn s quiet" onClick={() => change(['steps', i], undefined)}>
             {fill(w.removeStep, { n: i + 1 })}
           </button>

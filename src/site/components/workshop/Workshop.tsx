@@ -2,15 +2,17 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { hostCounts, hostNames } from '../../../lessons/exercise/hosts.ts';
 import { readExercise } from '../../../lessons/exercise/index.ts';
+import { markdownWarnings } from '../../../lessons/exercise/warnings.ts';
 import { exerciseFragment } from '../../../sharing/exercise-address.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { preference, savePreference } from '../../state/preferences.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { mistakeInWords } from '../../words/mistakes.ts';
 import { workshopWords, type WorkshopWords } from '../../words/workshop.ts';
+import { ActionsField } from './ActionsField.tsx';
 import { changed, draftFrom, objects, textIn, written, type Json } from './draft.ts';
-import { ActionsField, Field, TextField, type Form } from './Field.tsx';
-import { Proof } from './Proof.tsx';
+import { Field, TextField, type Form } from './Field.tsx';
+import { mistakeInForm } from './places.ts';
+import { Problems, Proof } from './Proof.tsx';
 import { StepForm } from './StepForm.tsx';
 import { TakeAway } from './TakeAway.tsx';
 
@@ -51,9 +53,11 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
   const root = siteRoot().href;
   const embed = `${root}embed/v1/`;
   const draft = useMemo(() => draftFrom(source), [source]);
-  const mistakes = useMemo(() => {
+  const { mistakes, warnings } = useMemo(() => {
     const read = readExercise(source);
-    return 'mistakes' in read ? read.mistakes : [];
+    return 'mistakes' in read
+      ? { mistakes: read.mistakes, warnings: [] }
+      : { mistakes: [], warnings: markdownWarnings(read) };
   }, [source]);
   const sound = mistakes.length === 0;
   useEffect(() => {
@@ -98,10 +102,18 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
           {!sound && (
             <ul class="mistake">
               {mistakes.map((each) => (
-                <li key={each}>{mistakeInWords(each, locale)}</li>
+                <li key={each}>{mistakeInForm(each, locale)}</li>
               ))}
             </ul>
           )}
+          <div role="status" class="warnings">
+            {warnings.length > 0 && (
+              <>
+                <p>{fill(w.warnings, { n: warnings.length })}</p>
+                <Problems problems={warnings} locale={locale} w={w} />
+              </>
+            )}
+          </div>
         </div>
         <div class="row">
           <button
@@ -173,7 +185,7 @@ function ExerciseForm(
       )}
       <ActionsField {...field('setup')} label={w.setup} note={w.setupHint} rows={3} />
       {steps.map((step, i) => (
-        <StepForm key={i} {...{ form, step, i }} isOnly={steps.length === 1} />
+        <StepForm key={i} {...{ form, step, i }} count={steps.length} />
       ))}
       <button
         type="button"

@@ -36,6 +36,13 @@ export function changed(value: unknown, [first, ...rest]: Path, next: unknown): 
   return { ...(value as Json | undefined), [first]: inside };
 }
 
+/** A list with one of its entries at another index. */
+export function moved(list: readonly unknown[], from: number, to: number): unknown[] {
+  const all = [...list];
+  all.splice(to, 0, ...all.splice(from, 1));
+  return all;
+}
+
 /** A text may be one for all languages, or have one for each. */
 export const textIn = (value: unknown, locale: Locale): string => {
   const text = typeof value === 'object' && value !== null ? (value as Json)[locale] : value;
@@ -45,15 +52,40 @@ export const textIn = (value: unknown, locale: Locale): string => {
 export const withText = (value: unknown, locale: Locale, next: string): unknown =>
   typeof value === 'object' && value !== null ? { ...value, [locale]: next } : next || undefined;
 
-/** Actions as lines: a command as it is, any other action, and a command with several lines, as JSON. */
+interface FileAction {
+  readonly file: string;
+  readonly content: string;
+}
+
+const isFile = (action: unknown): boolean =>
+  ['file', 'content'].every((field) => typeof (action as Json | null)?.[field] === 'string');
+
+/** The files that a list of actions begins with, and the rest. A file between commands has to keep its place there. */
+export function splitActions(actions: unknown): { files: FileAction[]; others: unknown[] } {
+  const others = Array.isArray(actions) ? [...(actions as unknown[])] : [];
+  const count = others.findIndex((action) => !isFile(action));
+  return { files: others.splice(0, count < 0 ? others.length : count) as FileAction[], others };
+}
+
+/** A line break that ends a command. One after an unescaped backslash continues it, as in a shell. */
+const commandEnd = /(?<=(?<!\\)(?:\\\\)*)\n/;
+
+/** Actions as lines: a command as it is, and as JSON any other action or a command that would be read differently. */
 export const linesOf = (actions: unknown): string =>
   (Array.isArray(actions) ? (actions as unknown[]) : [])
-    .map((each) => (typeof each === 'string' && !/^\s*["{]|\n/.test(each) ? each : JSON.stringify(each)))
+    .map((each, i, all) => {
+      if (typeof each !== 'string' || /^\s*["{]/.test(each) || commandEnd.test(each)) return JSON.stringify(each);
+      return i === all.length - 1 || commandEnd.test(`${each}\n`) ? each : JSON.stringify(each);
+    })
     .join('\n');
+
+/** Removes empty lines, and the spaces that copying from a web page leaves after a backslash at the end of a line. */
+export const tidied = (lines: string): string =>
+  lines.replace(/\\[^\S\n]+\n/g, '\\\n').replace(/^\s*\n|\n\s*(?=\n|$)/g, '');
 
 export function actionsFrom(lines: string): unknown[] | undefined {
   if (lines === '') return undefined;
-  return lines.split('\n').map((line) => {
+  return lines.split(commandEnd).map((line) => {
     if (!/^\s*["{]/.test(line)) return line;
     try {
       return JSON.parse(line) as unknown;
