@@ -100,7 +100,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
         {isSolved ? (
           <b class="row outcome">
             <Icon name="check" size={14} />
-            <span class="clip">{areAllSolved ? w.allSolved : w.solved}</span>
+            <span class="clip">{areAllSolved && isLast ? w.allSolved : w.solved}</span>
           </b>
         ) : (
           all > 0 && (

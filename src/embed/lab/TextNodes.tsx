@@ -1,4 +1,4 @@
-import { createContext, h, type ComponentChildren, type JSX } from 'preact';
+import { createContext, h, type ComponentChildren, type JSX, type TargetedMouseEvent } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import { firstHost } from '../../lessons/actions.ts';
 import type { DocumentNode, ElementNode, OutputNode, TermNode } from '../../lessons/document.ts';
@@ -182,7 +182,7 @@ function Output({ node }: { node: OutputNode }): JSX.Element {
 function Term({ node }: { node: TermNode }): JSX.Element {
   const { text, locale } = useScope();
   const id = useId();
-  const press = (event: JSX.TargetedMouseEvent<HTMLElement>): void => {
+  const press = (event: TargetedMouseEvent<HTMLElement>): void => {
     event.preventDefault();
     event.currentTarget.setAttribute('aria-busy', 'true');
   };

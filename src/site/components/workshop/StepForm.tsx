@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
 import { fill } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
 import { ActionsField } from './ActionsField.tsx';
@@ -23,7 +23,7 @@ export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: 
     const options = { a: newOptions[0], b: newOptions[1] };
     return ['ask', { question: newQuestion, options, answer: 'a', reason: newReason }];
   };
-  const move = (to: number, { currentTarget }: JSX.TargetedMouseEvent<HTMLElement>): void => {
+  const move = (to: number, { currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     if (to < 0 || to >= count) return;
     change(['steps'], moved(form.draft['steps'] as unknown[], i, to));
     // The steps trade their forms, so the focus follows the step to the same button of the other form.
