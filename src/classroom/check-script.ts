@@ -5,6 +5,7 @@ import type { Lesson } from '../lessons/schema.ts';
 import type { Text } from '../lessons/text.ts';
 import { createTracker, type Tracker } from '../lessons/tracker.ts';
 import type { SharedLab } from '../sharing/index.ts';
+import { probeScript, type ProbedStep } from './probe-script.ts';
 
 /** What a replayed script shows of a learner's way through a lesson. */
 export interface CheckedScript {
@@ -28,7 +29,12 @@ const isByPage = ({ type }: Input): boolean => /^(exec|mark|terminal\.(open|resi
  * @param port of a lab that has no other user
  * @throws Error where the emulator fails
  */
-export function checkScript(lesson: Lesson, { script, until }: SharedLab, port: LabPort): Promise<CheckedScript> {
+export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort): Promise<CheckedScript> {
+  const { script, until } = lab;
+  const probedSteps = await probeScript(lesson, lab, port);
+  /** Set for a step that has probes: it is judged only at their moment. */
+  let probed: ProbedStep | undefined;
+  let lineCount = 0;
   let view: View | undefined;
   let tracker: Tracker | undefined;
   let step: string | undefined;
@@ -37,16 +43,25 @@ export function checkScript(lesson: Lesson, { script, until }: SharedLab, port: 
   let diverged = isOfOtherVersion(script.header);
   const solved = new Set<string>();
 
+  const judge = (): void => {
+    if (tracker && step !== undefined && isOwn && tracker.settled()) solved.add(step);
+  };
   const look = (now: View): void => {
     view = now;
     tracker?.update(now);
-    if (tracker && step !== undefined && isOwn && tracker.settled()) solved.add(step);
+    if (!probed) judge();
+  };
+  const judgeProbed = (): void => {
+    if (!view || probed?.at.lines !== lineCount) return;
+    tracker?.update({ ...view, clock: { ...view.clock, now: probed.at.now } });
+    judge();
   };
   const begin = (mark: string): void => {
     const next = lesson.steps.find(({ id }) => mark === `step ${id}`);
     if (!next || !view) return;
     step = next.id;
-    tracker = createTracker(next, view);
+    probed = probedSteps.get(lineCount);
+    tracker = createTracker(next, view, probed?.resultOf);
     isOwn = false;
   };
   const note = (input: Input): void => {
@@ -64,7 +79,10 @@ export function checkScript(lesson: Lesson, { script, until }: SharedLab, port: 
         case 'patch':
           return view && look(apply(view, message.patches));
         case 'script.line':
-          return note(message.line.input);
+          judgeProbed();
+          note(message.line.input);
+          lineCount++;
+          return;
         case 'diverged':
           diverged = true;
           return;
@@ -74,6 +92,7 @@ export function checkScript(lesson: Lesson, { script, until }: SharedLab, port: 
         case 'clock': {
           if (!view || message.now < until) return;
           stop();
+          judgeProbed();
           const standing = tracker?.standing;
           const missing = standing?.verdicts.findIndex((verdict) => !verdict.met) ?? -1;
           const text = standing?.verdicts[missing]?.message;

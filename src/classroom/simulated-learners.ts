@@ -107,7 +107,10 @@ class SimulatedLearner {
       await this.#wait(reading);
       if (this.#getsStuck && i === middle) await this.#beStuck();
       for (const action of step.solution) await this.#do(action, pace);
-      while (!this.#local.tracker.settled() && !this.#ended) await sleep(500);
+      while (!this.#local.tracker.settled() && !this.#ended) {
+        await sleep(500);
+        for (const lab of this.#local.probe()) await settleHolds(lab);
+      }
       if (this.#ended) break;
       this.#solved = [...this.#solved, step.id];
     }

@@ -449,7 +449,7 @@ export class LabController {
     return {
       messageCount: this.#transport.messageCount,
       now: this.#run?.now ?? 0,
-      isBusy: is === 'replaying' || is === 'preparing',
+      isBusy: is === 'replaying' || (is === 'preparing' && !this.#preparing?.preparation.isProbing),
       isExcused: this.time.isHidden || is === 'failed' || is === 'opening',
     };
   }

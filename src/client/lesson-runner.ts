@@ -174,7 +174,11 @@ export class LessonRunner {
       const last = this.#stepsIn(run.recording!.lines.filter(({ at }) => at <= phase.until)).at(-1);
       if (last !== undefined) this.#show(last);
     }
-    run.on('line', (line) => this.#readMark(run, line));
+    run.on('line', (line) => {
+      this.#attempt?.tracker.polling?.noteInput(line.input);
+      this.#readMark(run, line);
+      this.#probe();
+    });
     run.on('view', (view) => {
       this.#attempt?.tracker.update(view);
       this.#publish();
@@ -217,9 +221,18 @@ export class LessonRunner {
     if (!attempt || !this.#lab.isReady) return;
     const { step, tracker } = attempt;
     batch(() => {
-      if (tracker.standing.met && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
+      const isMet = tracker.standing.met && (tracker.polling?.isFresh ?? true);
+      if (isMet && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
       this.#results.value = { ...tracker.standing, step: step.id };
     });
+    this.#probe();
+  }
+
+  /** Asks the lab for the files and outputs that the step's checks need. */
+  #probe(): void {
+    const polling = this.#attempt?.tracker.polling;
+    if (polling && this.#lab.isReady)
+      for (const request of polling.due()) this.#lab.run?.probe(request, () => this.#publish());
   }
 
   #recordSolved(attempt: Attempt): void {

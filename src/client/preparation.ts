@@ -27,6 +27,9 @@ export class Preparation {
   readonly #commands = new Set<string>();
   /** The number of instructions that have begun, and the time at which the last one did. */
   #latest = { instructions: 0, since: 0 };
+  #pendingProbes = 0;
+  /** The stage for which the rate was last set. */
+  #lastStage: Preparation['stage'] = 'waiting';
 
   constructor(run: LabRun, walkthrough: (view: View) => Walkthrough<unknown>, options: Options) {
     this.#run = run;
@@ -34,9 +37,17 @@ export class Preparation {
     this.#options = options;
   }
 
-  /** `waiting` for the run's first view, `running` instructions, or `finishing`: the last inputs are on their way. */
+  /**
+   * `waiting` for the run's first view or for probes, during which the lab's clock stands still; `running` instructions; or
+   * `finishing`: the last inputs are on their way.
+   */
   get stage(): 'waiting' | 'running' | 'finishing' {
-    return !this.#progress ? 'waiting' : this.#progress.done ? 'finishing' : 'running';
+    if (!this.#progress) return 'waiting';
+    return this.#progress.done ? 'finishing' : this.isProbing ? 'waiting' : 'running';
+  }
+
+  get isProbing(): boolean {
+    return this.#pendingProbes > 0;
   }
 
   /** Call this at the start, and after each message of the run. Returns the outcome once there is one. */
@@ -48,10 +59,16 @@ export class Preparation {
     if (isCommandDone && this.#options.isStrict && message.exit !== 0 && this.#commands.has(message.id))
       return 'failed';
 
-    const [stage, commandsSent] = [this.stage, this.#commands.size];
+    const commandsSent = this.#commands.size;
     const progress = (this.#progress ??= this.#start(view));
     if (isCommandDone) progress.finished(message.id, view);
     else if (!progress.done) progress.changed(view);
+    for (const request of progress.dueProbes()) {
+      this.#pendingProbes++;
+      run.probe(request, () => this.#pendingProbes--);
+    }
+    const stage = this.#lastStage;
+    this.#lastStage = this.stage;
     // The next command restarts the clock by itself, so no time passes between two commands.
     if (this.stage !== stage || (isCommandDone && this.#commands.size === commandsSent)) this.#options.resumeClock();
 

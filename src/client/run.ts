@@ -1,5 +1,6 @@
 import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { apply } from '../lab/patch.ts';
+import type { ProbeRequest } from '../lessons/predicates/predicate.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner, sameInput } from './script.ts';
 import type { SavedLab } from './storage/saved-lab.ts';
@@ -63,6 +64,7 @@ export class LabRun {
   /** Each function takes a message, and returns whether it was waiting for it. Undefined means that the run is over. */
   readonly #waiting = new Set<(message: FromLab | undefined) => boolean>();
   #rate: number | undefined;
+  #probeCount = 0;
   #hasEnded = false;
 
   constructor(header: LabHeader, origin: RunOrigin, post: (message: ToLab) => void, recording?: SavedLab) {
@@ -112,6 +114,19 @@ export class LabRun {
       onAnswer(message);
       return true;
     });
+  }
+
+  /** Has the emulator carry out probes, resolves their request, and calls back unless the run has ended. */
+  probe({ probes, resolve }: ProbeRequest, onDone: () => void): void {
+    const id = ++this.#probeCount;
+    this.await(
+      (message) => message.type === 'probe.done' && message.id === id,
+      (message) => {
+        resolve(message?.type === 'probe.done' ? message.results : undefined);
+        if (message) onDone();
+      },
+    );
+    this.#post({ type: 'probe', id, probes });
   }
 
   /** The size of a terminal; undefined if it was never opened. */

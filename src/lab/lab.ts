@@ -35,6 +35,7 @@ export class Lab {
   readonly terminals: Terminals;
   readonly commands = new Commands();
   readonly output = new Signal<FromLab>();
+  readonly #options: LabOptions;
   readonly #observer: Observer;
   /** Inputs that wait for the current event or a hold to end, with the digest of a recorded one. */
   #inbox: { input: Input; digest?: string }[] = [];
@@ -45,6 +46,7 @@ export class Lab {
 
   constructor(header: LabHeader, options: LabOptions) {
     this.header = header;
+    this.#options = options;
     this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
@@ -114,6 +116,11 @@ export class Lab {
       if (error instanceof Errno) return undefined;
       throw error;
     }
+  }
+
+  /** A new lab with the same header and images, to which nothing has been done yet. */
+  blankCopy(): Lab {
+    return new Lab(this.header, this.#options);
   }
 
   script(): Script {

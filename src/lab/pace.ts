@@ -1,6 +1,7 @@
 import { hour, second, type Micros } from '../emulator/sim/index.ts';
 import type { Execution, ExecuteOptions } from './exec.ts';
 import type { Lab } from './lab.ts';
+import type { Probe, ProbeMoment, ProbeResult } from './port.ts';
 
 /* Below the site only this file, keeper.ts and the worker's read the real time or await promises. */
 
@@ -86,6 +87,33 @@ const sliceLimit = 8;
  */
 const fastRate = { page: 1, served: 60 };
 const idleLimit: Micros = hour;
+
+/**
+ * Carries out probes (see probe.ts) in slices, so that the lab and its messages go on meanwhile. Resolves to undefined if they
+ * fail, or if `isWanted` returns false before they are done.
+ */
+export async function probeInSlices(
+  lab: Lab,
+  { probes, at }: { readonly probes: readonly Probe[]; readonly at?: ProbeMoment },
+  isWanted: () => boolean = () => true,
+): Promise<ProbeResult[] | undefined> {
+  try {
+    const { runProbes } = await import('./probe.ts');
+    let began = performance.now();
+    const work = runProbes(lab, probes, at, () => performance.now() - began > sliceLimit);
+    while (isWanted()) {
+      began = performance.now();
+      const next = work.next();
+      if (next.done) return next.value;
+      // Without a part of the emulator, the second lab would not be a copy of the first.
+      if ((await settleHolds(next.value)).length > 0) break;
+      await new Promise((resume) => setTimeout(resume));
+    }
+  } catch {
+    // The learner's own lab is not affected, and the caller will ask again.
+  }
+  return undefined;
+}
 
 /**
  * Lets a lab's time follow the wall clock at a rate. If the machine is too slow for a while, the lab's clock falls

@@ -124,6 +124,24 @@ export interface Script {
   lines: readonly ScriptLine[];
 }
 
+/** A question about a lab that its view doesn't answer. Asking it has no effect on the lab or its script. */
+export type Probe =
+  | { readonly type: 'file'; readonly host: string; readonly path: string }
+  | { readonly type: 'command'; readonly host: string; readonly command: string };
+
+export interface ProbeResult {
+  /** The file's content, or the command's standard output followed by its standard error. Absent if there is no such file. */
+  readonly text?: string;
+  /** Absent for a file, and for a command that did not end in time. */
+  readonly exit?: number;
+}
+
+/** An earlier moment of a lab: its time, and the number of script lines that had been applied. */
+export interface ProbeMoment {
+  readonly now: Micros;
+  readonly lines: number;
+}
+
 /** Options of the messages that start a lab. */
 interface Start {
   /** Any number. `ready` and `failed` repeat it, so that messages of this lab can be told from those of earlier ones. */
@@ -160,6 +178,8 @@ export type ToLab =
   | { type: 'file.get'; host: string; path: string }
   /** Requests the names in a directory of a host, answered by `folder`. */
   | { type: 'folder.get'; host: string; path: string }
+  /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
+  | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
   /** Requests the script so far, answered by `script`. */
   | { type: 'script.get' };
 
@@ -185,6 +205,8 @@ export type FromLab =
   | { type: 'file'; host: string; path: string; content: string | undefined }
   /** The names in order, with a slash after those of directories. Undefined: there is no such directory. */
   | { type: 'folder'; host: string; path: string; names: readonly string[] | undefined }
+  /** One result for each probe. Undefined: they could not be carried out. */
+  | { type: 'probe.done'; id: number; results: readonly ProbeResult[] | undefined }
   | { type: 'script.line'; line: ScriptLine }
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }

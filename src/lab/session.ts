@@ -1,5 +1,6 @@
 import type { Micros } from '../emulator/sim/index.ts';
 import type { LabOptions } from './lab.ts';
+import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from './port.ts';
 import { Run } from './run.ts';
 
@@ -98,6 +99,15 @@ export class LabSession {
       case 'folder.get':
         this.#send({ ...message, type: 'folder', names: this.#run?.lab.folder(message.host, message.path) });
         return;
+      case 'probe': {
+        const run = this.#run;
+        const isWanted = (): boolean => this.#run === run;
+        if (!run) return;
+        void probeInSlices(run.lab, message, isWanted).then((results) => {
+          if (isWanted()) this.#send({ type: 'probe.done', id: message.id, results });
+        });
+        return;
+      }
       case 'script.get':
         if (this.#run) this.#send({ type: 'script', script: this.#run.lab.script() });
         return;

@@ -1,7 +1,8 @@
 import type { Lab, View } from '../lab/index.ts';
+import { runProbes } from '../lab/probe.ts';
 import type { Instruction, Walkthrough } from './walkthrough.ts';
 import { say, type Text } from './text.ts';
-import { condition, createTracker, type Tracker } from './tracker.ts';
+import { createTracker, type Tracker } from './tracker.ts';
 
 const second = 1_000_000;
 /** The longest virtual time that a command, or a step's checks after its solution, may take. */
@@ -49,7 +50,10 @@ export class LocalLab {
     this.lab = lab;
     lab.output.subscribe((message) => {
       if (message.type === 'patch') this.#tracker?.update(lab.view());
-      if (message.type === 'exec.done') this.#results.set(message.id, message);
+      if (message.type === 'script.line') this.#tracker?.polling?.noteInput(message.line.input);
+      if (message.type !== 'exec.done') return;
+      this.#results.set(message.id, message);
+      this.#tracker?.polling?.noteInput();
     });
   }
 
@@ -68,8 +72,24 @@ export class LocalLab {
 
   /** Advances by `span` virtual microseconds, or until `stop` returns true. The step's checks are updated every second. */
   *advance(span: number, stop: () => boolean = () => false): LabWork<void> {
+    yield* this.#advance(span, stop, this.#tracker);
+  }
+
+  /** Carries out the probes that are due, for callers that let the lab's time pass by other means than `advance`. */
+  *probe(tracker = this.#tracker): LabWork<void> {
+    if (!tracker?.polling) return;
+    tracker.update(this.view);
+    // What the files contain can make the commands due.
+    for (let due = tracker.polling.due(); due.length > 0; due = tracker.polling.due())
+      for (const { probes, resolve } of due) resolve(yield* runProbes(this.lab, probes));
+  }
+
+  /** @param probed the tracker whose probes are carried out on the way */
+  *#advance(span: number, stop: () => boolean, probed?: Tracker): LabWork<void> {
     const end = this.lab.now + span;
-    while (this.lab.now < end && !stop()) {
+    while (this.lab.now < end) {
+      if (probed) yield* this.probe(probed);
+      if (stop()) return;
       const reached = this.lab.advance(Math.min(end, this.lab.now + second), stop);
       if (reached === 'held') yield this.lab;
       this.#tracker?.update(this.view);
@@ -96,16 +116,16 @@ export class LocalLab {
   }
 
   *#waitUntil({ until, id }: Extract<Instruction, { type: 'wait' }>): LabWork<void> {
-    const holds = condition(until);
+    const waiting = createTracker({ checks: [until] }, this.view);
     let met = false;
-    yield* this.advance(timeout, () => (met = holds(this.view)));
+    yield* this.#advance(timeout, () => (met = waiting.update(this.view).met), waiting);
     if (!met) throw new UnendedError(id, say(vain, { what: until.name }));
   }
 
   *#resultOf(id: string): LabWork<CommandResult> {
     const { clock } = this.lab.cluster;
     const last = clock.steps + mostEvents;
-    yield* this.advance(timeout, () => this.#results.has(id) || clock.steps > last);
+    yield* this.#advance(timeout, () => this.#results.has(id) || clock.steps > last);
     const result = this.#results.get(id);
     if (!result) throw new UnendedError(id, endless);
     this.#results.delete(id);

@@ -1,6 +1,7 @@
 import type { Input, View } from '../lab/index.ts';
+import type { ProbeRequest } from './predicates/predicate.ts';
 import type { Walkthrough } from './walkthrough.ts';
-import { condition, createTracker, type Tracker } from './tracker.ts';
+import { createTracker, type Tracker } from './tracker.ts';
 
 /** A walkthrough that is running. The caller passes on the messages of its lab. */
 export interface WalkthroughRun {
@@ -13,6 +14,8 @@ export interface WalkthroughRun {
   readonly finished: (id: string, view: View) => void;
   /** Call this when the lab's view has changed, or time has passed. */
   readonly changed: (view: View) => void;
+  /** The probes that the walkthrough is waiting for. Carry them out, then call `changed`. */
+  readonly dueProbes: () => ProbeRequest[];
 }
 
 /**
@@ -31,6 +34,8 @@ export function runWalkthrough(
   let execution: string | undefined;
   /** The condition that must hold before it continues. */
   let pending: ((now: View) => boolean) | undefined;
+  /** The tracker of that condition. */
+  let awaited: Tracker | undefined;
   let done = false;
   let instructions = 0;
 
@@ -50,12 +55,15 @@ export function runWalkthrough(
       const instruction = next.value;
       if (instruction.type === 'begin') current = createTracker(instruction.step, now);
       else if (instruction.type === 'settle') {
+        awaited = current;
         const { settled } = current ?? { settled: () => true };
         if (!holds(() => settled(), now)) return;
       } else if (instruction.type === 'wait') {
-        if (!holds(condition(instruction.until), now)) return;
+        const waiting = (awaited = createTracker({ checks: [instruction.until] }, now));
+        if (!holds((later) => waiting.update(later).met, now)) return;
       } else {
         execution = instruction.input.type === 'exec' ? instruction.input.id : undefined;
+        current?.polling?.noteInput(instruction.input);
         send(instruction.input);
         if (execution !== undefined) return;
       }
@@ -79,6 +87,7 @@ export function runWalkthrough(
       execution = undefined;
       resume(now);
     },
+    dueProbes: () => (pending && awaited?.polling?.due()) ?? [],
     changed: (now) => {
       current?.update(now);
       if (pending && holds(pending, now)) resume(now);

@@ -28,6 +28,7 @@ export {
 export { delayed, pending } from '../predicates/pending.ts';
 export { moved, pinned } from '../predicates/pinned.ts';
 export { each, even, on } from '../predicates/placement.ts';
+export { hostFile, runs } from '../predicates/probes.ts';
 export { behind, redirects, tellsCaller, viaVip } from '../predicates/proxies.ts';
 export { released, underLoad } from '../predicates/releases.ts';
 export {

@@ -1,5 +1,5 @@
 import { isPlain, type Plain } from '../../lab/checks.ts';
-import type { CheckCall } from './call.ts';
+import { namesIn, type CheckCall } from './call.ts';
 import { readPositional } from './positional.ts';
 import type { Subject, Target } from './subject.ts';
 import { suggestion } from './suggestion.ts';
@@ -71,7 +71,7 @@ class CheckReader {
       calls = calls.map((call) => ['confirmed', call]);
     if (has(value, 'for')) {
       const seconds = this.#value(modifiers.for.type, value, 'for', path);
-      calls = together(calls).map((call) => ['lasting', call, seconds]);
+      calls = this.#overTime('for', calls, path).map((call) => ['lasting', call, seconds]);
     }
     return calls;
   }
@@ -87,7 +87,17 @@ class CheckReader {
       Array.isArray(value) && typeof value[0] !== 'string'
         ? value.flatMap((each, i) => this.check(each, [...at, i], depth + 1))
         : this.check(value, at, depth + 1);
-    return together(parts).map((call) => (key === 'all' ? call : [key, call]));
+    return key === 'all' ? together(parts) : this.#overTime(key, parts, path).map((call) => [key, call]);
+  }
+
+  /** Joins the checks that `key` watches over time. Probes are only samples, so they would miss moments. */
+  #overTime(key: string, calls: readonly CheckCall[], path: Path): CheckCall[] {
+    if (!calls.flatMap(namesIn).some((name) => name === 'runs' || name === 'hostFile')) return together(calls);
+    const why = 'because commands and files on hosts are only checked from time to time';
+    return this.#fail(
+      [...path, key],
+      `"${key}" can't be used with this check, ${why}. Check the present state instead.`,
+    );
   }
 
   #subject(fields: Plain, path: Path): CheckCall[] {

@@ -1,6 +1,6 @@
 import type { Subject } from './subject.ts';
 import { host, node, swarm } from './subjects/cluster.ts';
-import { config, container, database, file, network, secret, volume } from './subjects/resources.ts';
+import { config, container, database, file, network, run, secret, volume } from './subjects/resources.ts';
 import { service, stack, tasks } from './subjects/services.ts';
 import { port, proxy, requests } from './subjects/traffic.ts';
 import { seconds, yes } from './values.ts';
@@ -20,6 +20,7 @@ export const subjects: Readonly<Record<string, Subject>> = {
   secret,
   config,
   file,
+  run,
   port,
   requests,
   proxy,

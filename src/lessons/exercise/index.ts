@@ -1,9 +1,10 @@
+import { isPlain } from '../../lab/checks.ts';
 import { ownSchema } from '../../lab/own-images.ts';
 import { isInput } from '../../lab/valid.ts';
 import type { HostSpec, OwnRegistries, Topology } from '../../lab/index.ts';
 import type { Action, Lesson, MapAction, Step } from '../schema.ts';
 import type { Text } from '../text.ts';
-import { readCheck } from './checks.ts';
+import { readCheck, readChecks } from './checks.ts';
 import { hostNames, mostHosts, type HostCounts } from './hosts.ts';
 import { quoted, Reader } from './reader.ts';
 import { syntaxMistake } from './syntax.ts';
@@ -134,9 +135,10 @@ function readStep(reader: Reader, place: string, value: unknown, { i, hosts, tex
   if (given['text'] !== undefined) texts.set(id, reader.text(`${place}.text`, given['text']));
   const checks = reader.list(`${place}.checks`, given['checks'], limits.checks).flatMap((each, n) => {
     const at = `${place}.checks[${n}]`;
-    const own = Array.isArray(each) ? undefined : reader.object(at, each, ['check', 'text']);
-    const check = readCheck(reader, own ? `${at}.check` : at, own ? own['check'] : each, hosts);
-    if (check && own?.['text'] !== undefined) words.set(check.name, reader.text(`${at}.text`, own['text']));
+    if (!isPlain(each) || !('check' in each || 'text' in each)) return readChecks(reader, at, each, hosts);
+    const own = reader.object(at, each, ['check', 'text']);
+    const check = readCheck(reader, `${at}.check`, own['check'], hosts);
+    if (check && own['text'] !== undefined) words.set(check.name, reader.text(`${at}.text`, own['text']));
     return check ?? [];
   });
   const solution = readActions(reader, `${place}.solution`, given['solution'], hosts);

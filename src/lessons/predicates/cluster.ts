@@ -19,7 +19,8 @@ export function cluster(path: 'taskHistory' | 'autolock', operator: Comparison, 
     const have = now.swarm && fields[path](now.swarm);
     if (have === undefined) return unmet(messages.noLeader);
     if (compare(have, operator, want)) return met;
-    return path === 'autolock' ? unmet(messages.unlocked) : unmet(messages.cluster, { path: fieldWords[path]!, have });
+    if (path === 'autolock') return unmet(have ? messages.autolocked : messages.unlocked);
+    return unmet(messages.cluster, { path: fieldWords[path]!, have });
   });
 }
 

@@ -1,12 +1,12 @@
 import { serviceNamed, tasksOf } from './lookup.ts';
-import { messages } from './messages.ts';
+import { countMessage, messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
 
 /** Compares how many of a job's tasks run now. Their desired state is `complete`, so `running` does not count them. */
 export function atOnce(S: string, operator: Comparison, n: number): Predicate {
   return stateless(`atOnce(${S})${operator}${n}`, (now) => {
     const have = tasksOf(now, S).filter((task) => task.state === 'running').length;
-    return compare(have, operator, n) ? met : unmet(messages.running, { S, n, have });
+    return compare(have, operator, n) ? met : unmet(countMessage(operator), { S, n, have });
   });
 }
 
@@ -15,6 +15,8 @@ export function rerun(S: string, operator: Comparison, times: number): Predicate
   return stateless(`rerun(${S})${operator}${times}`, (now) => {
     const service = serviceNamed(now, S);
     if (!service) return unmet(messages.missing, { S });
-    return compare(service.jobIteration ?? 0, operator, times) ? met : unmet(messages.notRerun, { S });
+    const have = service.jobIteration ?? 0;
+    if (compare(have, operator, times)) return met;
+    return unmet(have === 0 ? messages.notRerun : messages.reruns, { S, have });
   });
 }

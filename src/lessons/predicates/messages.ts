@@ -27,6 +27,7 @@ export const messages = {
     'The number of tasks of {S} is set to {have}; it should be {n}.',
   ),
   running: text('{S}: {n}개 중 {have}개가 실행 중이에요.', 'Running tasks of {S}: {have} of {n}.'),
+  runningNow: text('{S}의 태스크 {have}개가 실행 중이에요.', 'Running tasks of {S}: {have}.'),
   renewed: text(
     '{S}: {n}개 중 {have}개가 새 설정으로 실행 중이에요.',
     'Tasks of {S} that run with the new settings: {have} of {n}.',
@@ -199,9 +200,11 @@ export const messages = {
   notLocked: text('{H|은/는} 잠겨 있지 않아요.', '{H} is not locked.'),
   sameLeader: text('{H|이/가} 아직 리더예요.', '{H} is still the leader.'),
   cluster: text('{path|이/가} 아직 {have|이에요/예요}.', 'The {path} is still {have}.'),
+  autolocked: text('자동 잠금이 아직 켜져 있어요.', 'Autolock is still on.'),
   unlocked: text('자동 잠금이 아직 꺼져 있어요.', 'Autolock is still off.'),
   unchanged: text('{path|이/가} 아직 그대로예요.', 'The {path} has not changed yet.'),
   job: text('{S}: {n}회 중 {have}회 끝났어요.', 'Completed runs of {S}: {have} of {n}.'),
+  reruns: text('{S|이/가} {have}회 다시 실행됐어요.', 'Reruns of {S}: {have}.'),
   notRerun: text('{S|이/가} 아직 다시 실행되지 않았어요.', '{S} has not been run again yet.'),
   rows: text(
     '노드 목록에 {H|이/가} {have}줄 있어요. {n}줄이어야 해요.',
@@ -247,3 +250,7 @@ export const messages = {
 
 /** Stands for a missing value. */
 export const none: Text = { ko: '없음', en: 'none' };
+
+/** The message about a number of running tasks. "2 of 3" only makes sense if 3 is the number to reach. */
+export const countMessage = (operator: string): Text =>
+  operator === '=' || operator === '>=' ? messages.running : messages.runningNow;

@@ -1,4 +1,4 @@
-import type { View } from '../../lab/index.ts';
+import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
 import type { Question } from '../question.ts';
 import { say, type Text, type Values } from '../text.ts';
 
@@ -13,6 +13,8 @@ export interface Verdict {
 export interface Moment {
   readonly now: View;
   readonly answers: ReadonlyMap<Question, string>;
+  /** The latest result of a predicate's `probe`; undefined until there is one. */
+  readonly resultOf?: (probe: Probe) => ProbeResult | undefined;
 }
 
 /** Evaluates a check each time the lab changes. It may keep state between calls. */
@@ -30,7 +32,42 @@ export interface Predicate {
   readonly what?: Text;
   /** Set for `ask`: the question to the learner. */
   readonly question?: Question;
+  /** Set for predicates that are made of others. */
+  readonly combination?: {
+    readonly type: 'both' | 'seen' | 'never' | 'lasting' | 'steady';
+    readonly parts: readonly Predicate[];
+    readonly seconds?: number;
+  };
+  /** Set for `hostFile` and `runs`: what the predicate needs to know besides the view. */
+  readonly probe?: Probe;
+  /** Set along with `probe`. The predicate brings this code with it, so that other lessons don't load it. */
+  readonly createPolling?: (checks: readonly Predicate[], start: View, onResults: () => void) => Polling;
 }
+
+/** Probes that are due. The caller has the lab carry them out, and passes on the results, or undefined if that failed. */
+export interface ProbeRequest {
+  readonly probes: readonly Probe[];
+  readonly resolve: (results: readonly ProbeResult[] | undefined) => void;
+}
+
+/** Keeps the results of a step's probes, and says when they should be carried out again. */
+export interface Polling {
+  /** Whether all results are from after the last input. */
+  readonly isFresh: boolean;
+  resultOf(probe: Probe): ProbeResult | undefined;
+  /** The tracker calls this after each evaluation. */
+  update(view: View, verdicts: readonly Verdict[]): void;
+  /** Call this for each input of the lab, and without one when the command of an `exec` has ended. */
+  noteInput(input?: Input): void;
+  /** Call this after each change or input. Every request must be resolved, or its probes never become due again. */
+  due(): ProbeRequest[];
+}
+
+/** A predicate and all those that it is made of. */
+export const withParts = (predicate: Predicate): Predicate[] => [
+  predicate,
+  ...(predicate.combination?.parts.flatMap(withParts) ?? []),
+];
 
 export const met: Verdict = { met: true };
 

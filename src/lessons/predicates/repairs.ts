@@ -48,6 +48,7 @@ const second = 1_000_000;
 export function steady(predicates: readonly Predicate[], seconds: number): Predicate {
   return {
     name: `steady=${seconds}s`,
+    combination: { type: 'steady', parts: predicates, seconds },
     begin: (start) => {
       const judges = predicates.map((predicate) => predicate.begin(start));
       let since: number | undefined;

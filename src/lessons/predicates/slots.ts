@@ -1,6 +1,6 @@
 import type { TaskView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed, tagged, tasksOf } from './lookup.ts';
-import { messages } from './messages.ts';
+import { countMessage, messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
 
 /* Checks on a service's slots, tasks and containers. */
@@ -25,7 +25,7 @@ export function slots(S: string, image: string, operator: Comparison, n: number)
 export function running(S: string, operator: Comparison, n: number): Predicate {
   return stateless(`running(${S})${operator}${n}`, (now) => {
     const have = runningTasks(now, S).length;
-    return compare(have, operator, n) ? met : unmet(messages.running, { S, n, have });
+    return compare(have, operator, n) ? met : unmet(countMessage(operator), { S, n, have });
   });
 }
 
@@ -53,6 +53,7 @@ export function bodies(S: string, H: string, operator: Comparison, n: number): P
 export function both(first: Predicate, second: Predicate): Predicate {
   return {
     name: `${first.name}&${second.name}`,
+    combination: { type: 'both', parts: [first, second] },
     begin: (start) => {
       const judges = [first.begin(start), second.begin(start)] as const;
       return (moment) => {

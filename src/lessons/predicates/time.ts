@@ -16,6 +16,7 @@ const second = 1_000_000;
 export function seen(predicate: Predicate, what?: Text): Predicate {
   return {
     name: `seen(${predicate.name})`,
+    combination: { type: 'seen', parts: [predicate] },
     ...(what && { what }),
     begin: (start) => {
       const judge = predicate.begin(start);
@@ -37,6 +38,7 @@ export function seen(predicate: Predicate, what?: Text): Predicate {
 export function never(predicate: Predicate, what?: Text): Predicate {
   return {
     name: `never(${predicate.name})`,
+    combination: { type: 'never', parts: [predicate] },
     ...(what && { what }),
     begin: (start) => {
       const judge = predicate.begin(start);
@@ -54,6 +56,7 @@ export function never(predicate: Predicate, what?: Text): Predicate {
 export function lasting(predicate: Predicate, seconds: number): Predicate {
   return {
     name: `lasting(${predicate.name},${seconds}s)`,
+    combination: { type: 'lasting', parts: [predicate], seconds },
     begin: (start) => {
       const judge = predicate.begin(start);
       let since: number | undefined;

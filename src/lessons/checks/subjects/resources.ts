@@ -73,19 +73,36 @@ export const config: Subject = {
 
 export const file: Subject = {
   type: is.path,
-  description: 'A file on a host, in the containers of a service, or in a volume.',
+  description:
+    'A file on a host, in the containers of a service, or in a volume. Without other fields: the first host has it.',
   example: '{ file: /root/shop.yml, contains: start-first }',
-  exclusive: ['service', 'volume'],
+  alone: ({ name, options, hosts }) => ['hostFile', options['host'] ?? hosts[0], name],
+  exclusive: ['host', 'service', 'volume'],
   fields: {
     contains: condition(
       is.text,
       'The file contains this text.',
-      ({ name, options: { service, volume } }, text) =>
-        service ? ['file', service, name, text] : ['stored', volume, name, text],
+      ({ name, options: { host, service, volume }, hosts }, text) => {
+        if (service) return ['file', service, name, text];
+        return volume ? ['stored', volume, name, text] : ['hostFile', host ?? hosts[0], name, text];
+      },
       { takes: ['service', 'volume'] },
     ),
+    host: option(is.host, "Looks on this host; the default is the lab's first host."),
     service: option(is.name, 'Looks in every running task of this service; the file must be a config or in a volume.'),
     volume: option(is.name, "Looks in this volume on any host; the path starts at the volume's root."),
+  },
+};
+
+export const run: Subject = {
+  type: is.text,
+  description: 'A shell command, which runs in a copy of the lab. Without other fields: it succeeds on the first host.',
+  example: '{ run: curl -s localhost, prints: Welcome }',
+  alone: ({ name, options: { host, ...expected }, hosts }) => ['runs', host ?? hosts[0], name, expected],
+  fields: {
+    prints: option(is.text, 'Its standard output or standard error contains this text.'),
+    exit: option(is.whole('number', 0, 255), 'Its exit code; the default is 0, or any code if you give `prints`.'),
+    host: option(is.host, "Runs it on this host; the default is the lab's first host."),
   },
 };
 

@@ -23,7 +23,7 @@ export function CheckForm(props: { form: Form; path: Path; place: string; value:
       <legend>{checkInWords(check, hosts, locale) ?? label}</legend>
       {name === 'ask' ? (
         <QuestionForm form={form} path={[...at, 1]} place={place} value={(values[0] ?? {}) as Json} />
-      ) : kinds.some(({ kind }) => kind === 'check') ? (
+      ) : !Array.isArray(check) || kinds.some(({ kind }) => kind === 'check') ? (
         <p class="mute">{w.asJson}</p>
       ) : (
         <>

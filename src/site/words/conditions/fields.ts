@@ -31,6 +31,7 @@ export const fieldRows: readonly ConditionRow[] = [
       en: `The ${field(path).en} of ${code(s)} is ${code(want)}${bounds[sign]!.en}`,
     }),
   ],
+  [/^cluster\(autolock=0\)$/, () => ({ ko: '자동 잠금이 꺼짐', en: 'Autolock is off' })],
   [/^cluster\(autolock=1\)$/, () => ({ ko: '자동 잠금이 켜짐', en: 'Autolock is on' })],
   [
     /^cluster\((\w+)([<>]?=)(.+)\)$/,

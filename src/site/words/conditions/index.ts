@@ -1,5 +1,6 @@
 import type { Locale } from '../index.ts';
 import type { Predicate } from '../../../lessons/predicates/predicate.ts';
+import { comparisonRows } from './comparisons.ts';
 import { fieldRows } from './fields.ts';
 import { repairRows } from './repairs.ts';
 import { stateRows } from './states.ts';
@@ -44,7 +45,7 @@ const rows: readonly (readonly [RegExp, MakeText])[] = [
     }),
   ],
   [
-    /^stable\(([^,]+),(\d+)s\)$/,
+    /^stable\(([^,]+),([\d.]+)s\)$/,
     (s, n) => ({ ko: `${withParticle(s, subject)} ${n}초 동안 안정됨`, en: `${code(s)} is stable for ${n} s` }),
   ],
   [
@@ -118,10 +119,7 @@ const rows: readonly (readonly [RegExp, MakeText])[] = [
     /^renewed\((.+)\)$/,
     (h) => ({ ko: `${withParticle(h, subject)} 새 노드로 참가함`, en: `${code(h)} has joined as a new node` }),
   ],
-  [
-    /^rerun\(([^)]+)\)>=\d+$/,
-    (s) => ({ ko: `${withParticle(s, subject)} 다시 실행됨`, en: `${code(s)} has run again` }),
-  ],
+  [/^rerun\(([^)]+)\)>=1$/, (s) => ({ ko: `${withParticle(s, subject)} 다시 실행됨`, en: `${code(s)} has run again` })],
   [
     /^rows\(([^)]+)\)=(\d+)$/,
     (h, n) => ({
@@ -178,11 +176,28 @@ const phrases = {
   never: { ko: (what: string) => `${what} 피하기`, en: (what: string) => `Never have ${what}` },
 } as const;
 
+/** Conditions that are made of others and have no words of their own. */
+const combined: Readonly<
+  Record<'both' | 'seen' | 'never' | 'lasting', (parts: string, seconds?: number) => Readonly<Record<Locale, string>>>
+> = {
+  both: (parts) => ({ ko: parts, en: parts }),
+  seen: (parts) => ({ ko: `한 번은 이 상태 만들기: ${parts}`, en: `At some point: ${parts}` }),
+  never: (parts) => ({ ko: `이 상태 피하기: ${parts}`, en: `At no point: ${parts}` }),
+  lasting: (parts, n = 0) => ({ ko: `${parts} (${n}초 동안 유지)`, en: `${parts} (for ${n} s)` }),
+};
+
 /** A check's condition in words, with code between backticks. */
-export function condition({ name, what, words }: Pick<Predicate, 'name' | 'what' | 'words'>, locale: Locale): string {
+export function condition(
+  { name, what, words, combination }: Pick<Predicate, 'name' | 'what' | 'words' | 'combination'>,
+  locale: Locale,
+): string {
   if (words) return words[locale];
   if (what) return phrases[name.startsWith('never') ? 'never' : 'seen'][locale](what[locale]);
-  for (const [pattern, say] of [...fieldRows, ...stateRows, ...repairRows, ...rows, ...thingRows]) {
+  if (combination && combination.type !== 'steady') {
+    const parts = combination.parts.map((part) => condition(part, locale)).join(locale === 'ko' ? ', ' : '; ');
+    return combined[combination.type](parts, combination.seconds)[locale];
+  }
+  for (const [pattern, say] of [...fieldRows, ...stateRows, ...repairRows, ...rows, ...thingRows, ...comparisonRows]) {
     const found = pattern.exec(name);
     if (found) return say(...found.slice(1))[locale];
   }

@@ -249,7 +249,7 @@ export const thingRows: readonly ConditionRow[] = [
     (s) => ({ ko: `${code(s)}의 로그 크기에 제한이 있음`, en: `The logs of ${code(s)} are limited` }),
   ],
   [
-    /^outlasts\((.+)\)>=(\d+)$/,
+    /^outlasts\((.+)\)>=([\d.]+)$/,
     (s, n) => ({
       ko: `${code(s)}의 연결이 ${n}분 동안 조용해도 유지됨`,
       en: `A connection of ${code(s)} survives ${n} quiet minutes`,

@@ -1,0 +1,127 @@
+import type { Probe, ProbeResult, View } from '../../lab/index.ts';
+import { say, type Text } from '../text.ts';
+import { StepPolling } from './polling.ts';
+import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+
+/* Checks on what the view doesn't show: the files of a host and the output of a command. */
+
+const text = (ko: string, en: string): Text => ({ ko, en });
+
+const words = {
+  exists: text('`{H}`에 `{path}` 파일이 있음', '`{path}` exists on `{H}`'),
+  contains: text('`{H}`의 `{path}` 파일에 `{want}` 포함', '`{path}` on `{H}` contains `{want}`'),
+  succeeds: text('`{H}`에서 `{command}` 명령이 성공함', '`{command}` succeeds on `{H}`'),
+  exits: text('`{H}`에서 `{command}` 명령의 종료 코드는 {exit}', '`{command}` on `{H}` exits with code {exit}'),
+  prints: text('`{H}`에서 `{command}` 명령의 출력에 `{want}` 포함', '`{command}` on `{H}` prints `{want}`'),
+  printsAndExits: text(
+    '`{H}`에서 `{command}` 명령의 출력에 `{want}` 포함, 종료 코드는 {exit}',
+    '`{command}` on `{H}` prints `{want}` and exits with code {exit}',
+  ),
+};
+
+export const probeMessages = {
+  reading: text('파일을 확인하고 있어요.', 'Checking the file.'),
+  noFile: text('{H}에 아직 {path} 파일이 없어요.', "{path} doesn't exist on {H} yet."),
+  lacks: text('파일에 아직 `{want}` 내용이 없어요.', "The file doesn't contain `{want}` yet."),
+  notRun: text(
+    '다른 조건이 모두 맞으면 이 명령을 자동으로 실행해서 확인해요.',
+    'This is checked for you as soon as everything else is in place.',
+  ),
+  hostOff: text(
+    '{H}의 전원이 꺼져 있어서 명령을 실행할 수 없어요.',
+    "The command can't run because {H} is switched off.",
+  ),
+  timedOut: text('명령이 30초 안에 끝나지 않았어요.', "The command didn't finish within 30 seconds."),
+  silent: text(
+    '명령이 아무것도 출력하지 않아요. 종료 코드는 {exit|이에요/예요}.',
+    'It prints nothing and exits with code {exit}.',
+  ),
+  otherOutput: text('지금은 `{have}` 내용이 출력돼요.', 'Right now it prints `{have}`.'),
+  otherExit: text(
+    '지금은 종료 코드가 {exit|이에요/예요}. `{have}` 내용이 출력돼요.',
+    'Right now it exits with code {exit} and prints `{have}`.',
+  ),
+} as const satisfies Readonly<Record<string, Text>>;
+
+/** Text on one line, to go between backticks. */
+function excerpt(whole: string, length = 120): string {
+  const line = whole
+    .slice(0, 20 * length)
+    .replace(/[\s\x00-\x1f]+/g, ' ')
+    .replaceAll('`', "'")
+    .trim();
+  return line.length > length ? `${line.slice(0, length)}…` : line;
+}
+
+/** Windows line endings match those of Unix, in both texts. */
+const includes = (whole: string, part: string): boolean =>
+  whole.replaceAll('\r\n', '\n').includes(part.replaceAll('\r\n', '\n'));
+
+function probing(
+  name: string,
+  description: Text,
+  probe: Probe,
+  judge: (result: ProbeResult | undefined, now: View) => Verdict,
+): Predicate {
+  return {
+    name,
+    words: description,
+    probe,
+    createPolling: (checks, start, onResults) => new StepPolling(checks, start, onResults),
+    begin: () => {
+      // Searching a long text on each change of the view would be slow.
+      let last: { result: ProbeResult | undefined; hosts: View['hosts']; verdict: Verdict } | undefined;
+      return ({ now, resultOf }) => {
+        const result = resultOf?.(probe);
+        if (!last || last.result !== result || last.hosts !== now.hosts)
+          last = { result, hosts: now.hosts, verdict: judge(result, now) };
+        return last.verdict;
+      };
+    },
+  };
+}
+
+/** A host has a file at this absolute path, which contains the text if one is given. */
+export function hostFile(H: string, path: string, contains?: string): Predicate {
+  const values = { H, path, want: excerpt(contains ?? '') };
+  return probing(
+    `hostFile(${H},${path}${contains === undefined ? '' : `~${contains}`})`,
+    say(contains === undefined ? words.exists : words.contains, values),
+    { type: 'file', host: H, path },
+    (result) => {
+      if (!result) return unmet(probeMessages.reading);
+      if (result.text === undefined) return unmet(probeMessages.noFile, values);
+      return includes(result.text, contains ?? '') ? met : unmet(probeMessages.lacks, values);
+    },
+  );
+}
+
+/**
+ * A command on a host gives the expected result. It runs in a replayed copy of the lab, so whatever it changes is lost.
+ * @param expected `prints`: part of the standard output or error. `exit`: by default any with `prints`, and 0 without
+ */
+export function runs(H: string, command: string, expected: { prints?: string; exit?: number } = {}): Predicate {
+  const { prints, exit = prints === undefined ? 0 : undefined } = expected;
+  const withoutOutput = exit === 0 ? words.succeeds : words.exits;
+  const withOutput = exit === undefined ? words.prints : words.printsAndExits;
+  return probing(
+    `runs(${H},${command}${prints === undefined ? '' : `~${prints}`})${exit === undefined ? '' : `=${exit}`}`,
+    say(prints === undefined ? withoutOutput : withOutput, {
+      H,
+      command: excerpt(command),
+      want: excerpt(prints ?? ''),
+      exit: exit ?? 0,
+    }),
+    { type: 'command', host: H, command },
+    (result, now) => {
+      if (now.hosts[H]?.powered === false) return unmet(probeMessages.hostOff, { H });
+      if (!result) return unmet(probeMessages.notRun);
+      if (result.exit === undefined) return unmet(probeMessages.timedOut);
+      const { text: output = '' } = result;
+      if (includes(output, prints ?? '') && result.exit === (exit ?? result.exit)) return met;
+      const values = { have: excerpt(output, 80), exit: result.exit };
+      if (values.have === '') return unmet(probeMessages.silent, values);
+      return unmet(result.exit === 0 && !exit ? probeMessages.otherOutput : probeMessages.otherExit, values);
+    },
+  );
+}
