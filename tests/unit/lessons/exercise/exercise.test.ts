@@ -238,14 +238,6 @@ it('knows every check of the lessons', async () => {
   ]);
 });
 
-it('has every check in docs/embedding.md', () => {
-  const [, section = ''] = readFileSync('docs/embedding.md', 'utf8').split(/^## (?:Checks|Messages)$/m);
-  const rows = section.matchAll(/^\| `(\w+)( [^`]+)?` +\| /gm);
-  const documented = Object.fromEntries([...rows].map(([, name, values]) => [name, values?.trim() ?? '']));
-  const known = Object.fromEntries(Object.entries(checks).map(([name, [, values]]) => [name, values]));
-  expect(documented).toEqual(known);
-});
-
 it('reads the exercise that docs/embedding.md shows', async () => {
   const [, example = ''] =
     /<script type="application\/json">([\s\S]*?)<\/script>/.exec(readFileSync('docs/embedding.md', 'utf8')) ?? [];

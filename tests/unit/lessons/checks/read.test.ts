@@ -1,0 +1,158 @@
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { checksDoc, checksDocPath } from '../../../../scripts/checks-doc.ts';
+import { equivalents } from '../../../../scripts/checks-equivalents.ts';
+import { checkSchema, makeCheck, namesIn, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
+import * as library from '../../../../src/lessons/checks/library.ts';
+import { signatures } from '../../../../src/lessons/checks/positional.ts';
+import { combinators, modifiers, subjects } from '../../../../src/lessons/checks/table.ts';
+import { condition } from '../../../../src/site/words/conditions/index.ts';
+import { view } from '../views.ts';
+
+const hosts = ['swarm-manager', 'swarm-worker1'];
+
+function read(value: unknown) {
+  const mistakes: string[] = [];
+  const calls = readNamedCheck(value, { hosts, report: (path, why) => mistakes.push(`${path.join('.')}: ${why}`) });
+  return { calls, mistakes };
+}
+
+const callsOf = (yaml: string) => read(parse(yaml)).calls;
+const predicateOf = (yaml: string) => makeCheck(callsOf(yaml)[0]!, library);
+
+describe('a named check', () => {
+  it.each([
+    ['{ service: shop, image: nginx:1.27, running: 6 }', '[[img, shop, nginx:1.27], [conv, shop, 6]]'],
+    ['{ network: back, service: web }', '[[joined, web, back]]'],
+    ["{ service: web, running: '>=2' }", "[[running, web, '>=', 2]]"],
+    ['{ service: web, update-delay: 1m30s }', "[[spec, web, update.delay, '=', 90000000000]]"],
+    ["{ service: web, limit-memory: '<= 1.5g' }", "[[spec, web, limits.memory, '<=', 1610612736]]"],
+    ['{ node: swarm-worker1, availability: Drain }', '[[node, swarm-worker1, AVAILABILITY, drain]]'],
+    ['{ swarm: { ready: 3, leader: true }, for: 15s }', '[[lasting, [both, [ready, 3], [leader]], 15]]'],
+    ['seen: [{ service: a }, [svc, b]]', '[[seen, [both, [svc, a], [svc, b]]]]'],
+    ['{ host: swarm-worker1, file: /a, contains: 200 }', "[[hostFile, swarm-worker1, /a, '200']]"],
+    ['{ run: ls, prints: a }', '[[runs, swarm-manager, ls, { prints: a }]]'],
+  ])('%s', (yaml, calls) => expect(callsOf(yaml)).toEqual(parse(calls)));
+
+  it.each([
+    ['{ service: web, runing: 3 }', 'runing: "service" has no field "runing". Did you mean "running"?'],
+    ['{ service: web, updateDelay: 3s }', 'Did you mean "update-delay"?'],
+    ['{ service: web, healthy: 3 }', 'It is a field of "tasks".'],
+    ['{ servce: web }', 'Did you mean "service"?'],
+    ['{ node: swarm-worker, idle: true }', 'Did you mean "swarm-worker1"?'],
+    ['{ node: swarm-worker1 }', 'Add a field that says what to check'],
+    ['{ service: web, for: 15 }', 'for: "for" must be a duration with its unit'],
+    ['{ service: web, volume: data }', '"volume" also needs "target".'],
+    ['{ service: web, target: /a }', '"target" only works together with "secret"'],
+    ['{ tasks: web, failed: 0 }', 'use "never"'],
+    ['{ config: a, contains: 1.10 }', 'put it in quotes'],
+    ['{ swarm: true, managers: 3 }', 'The fields of "swarm" go inside it'],
+    ['{ file: /a, contains: b, service: c, host: swarm-manager }', 'only one of them'],
+    ['never: { run: ls }', 'never: "never" can\'t be used with this check'],
+    ['all: [{ service: a }, [conv, web, x]]', 'all.1.2: must be a whole number'],
+    ['&a { all: [*a, *a, *a, *a] }', 'nested at most'],
+  ])('explains the mistake in %s', (yaml, message) => {
+    const { calls, mistakes } = read(parse(yaml, { maxAliasCount: -1 }));
+    expect(calls).toEqual([]);
+    expect(mistakes[0]).toContain(message);
+  });
+
+  it('has words of its own inside seen, never, all and for', () => {
+    const check = predicateOf('never: { all: [{ service: a }, { swarm: { managers: "< 3" } }], for: 5s }');
+    expect(condition(check, 'en')).toBe(
+      'At no point: `a` exists; The number of reachable managers is less than 3 (for 5 s)',
+    );
+  });
+});
+
+/** Values of every type. Each field accepts some of them. */
+const samples: readonly unknown[] = [
+  ...[true, false, 0, 2, 200, '> 1', '< 3', '<= 3', '!= 2', '1.5s', '>= 10s', '64M', 'web', 'nginx:1.27', '/a', 'a=b'],
+  ...['80:80', 'node.role==manager', '28.2.2', '10.0.9.0/24', 'swarm-worker1', hosts, 'all', 'odd', 'none'],
+];
+
+/** Each field of the table with each value that it accepts, and with the options that it needs. */
+function* validChecks(): Generator<[field: string, checks: unknown[]]> {
+  for (const [key, { type, fields }] of Object.entries(subjects)) {
+    const accepted = (of: NonNullable<typeof type> | (typeof fields)[string]['type']): unknown[] =>
+      [...((of.schema['enum'] as unknown[] | undefined) ?? samples)].filter(
+        (value) => of.read(value, { hosts, fail: () => undefined }) !== undefined,
+      );
+    const first = (name: string): [string, unknown] => [name, accepted(fields[name]!.type)[0]];
+    for (const [name, field] of Object.entries(fields)) {
+      const user = Object.keys(fields).find((each) => [fields[each]!.takes, fields[each]!.needs].flat().includes(name));
+      const others = Object.fromEntries([...(user ? [user] : []), ...(field.needs ?? [])].map(first));
+      const mappings = accepted(field.type).map((value) => ({ ...others, [name]: value }));
+      yield [`${key}.${name}`, mappings.map((own) => (type ? { [key]: accepted(type)[0], ...own } : { [key]: own }))];
+    }
+  }
+}
+
+it('gives every field a predicate that has words in both languages, and a message in an empty lab', () => {
+  for (const [field, checks] of validChecks()) {
+    expect(checks, field).not.toEqual([]);
+    for (const check of checks) {
+      const { calls, mistakes } = read(check);
+      expect(mistakes, field).toEqual([]);
+      const predicate = makeCheck(calls[0]!, library);
+      const { message } = predicate.begin(view())({ now: view(), answers: new Map() });
+      expect(condition(predicate, 'en'), field).not.toBe(`\`${predicate.name}\``);
+      const texts = [condition(predicate, 'ko'), condition(predicate, 'en'), message?.ko, message?.en];
+      expect(texts.join(' '), field).not.toMatch(/undefined|[{}]/);
+    }
+  }
+});
+
+it('either reports a mistake or returns JSON that makes predicates, whatever it is given', () => {
+  const fields = Object.values(subjects).flatMap((subject) => Object.keys(subject.fields));
+  const keys = [...[subjects, combinators, modifiers].flatMap(Object.keys), ...fields, '__proto__', 'constructor'];
+  const valid = fc.constantFrom(...[...validChecks()].flatMap(([, checks]) => checks));
+  const value = fc.oneof(fc.constantFrom(...samples), fc.jsonValue({ maxDepth: 1 }), valid);
+  const check = fc.oneof(
+    value,
+    fc
+      .tuple(valid, fc.constantFrom(...keys), value)
+      .map(([base, key, given]) => ({ ...(base as object), [key]: given })),
+    fc.dictionary(fc.constantFrom(...Object.keys(combinators)), fc.array(value, { maxLength: 3 }), { maxKeys: 1 }),
+    fc.tuple(fc.constantFrom(...Object.keys(signatures)), fc.array(value, { maxLength: 4 })).map(([a, b]) => [a, ...b]),
+  );
+  const property = fc.property(check, (given) => {
+    const { calls, mistakes } = read(given);
+    expect(calls.length > 0).toBe(mistakes.length === 0);
+    expect(JSON.parse(JSON.stringify(calls))).toStrictEqual(calls);
+    for (const call of calls) {
+      const needed = Object.fromEntries(Object.entries(library).filter(([name]) => namesIn(call).includes(name)));
+      expect(makeCheck(call, needed).name).not.toBe('');
+    }
+  });
+  fc.assert(property, { seed: 32, numRuns: 1000 });
+});
+
+describe('the reference', () => {
+  it('is current: run `node scripts/checks-doc.ts`', () => {
+    expect(readFileSync(checksDocPath, 'utf8')).toBe(checksDoc());
+  });
+
+  it('has only examples that are valid', () => {
+    const blocks = [...checksDoc().matchAll(/```yaml\n(?:checks:\n)?([^`]+)```/g)];
+    for (const check of blocks.flatMap(([, yaml]) => parse(yaml!) as unknown[]))
+      expect(read(check).mistakes).toEqual([]);
+  });
+
+  it('gives each positional check a named form with the same predicate', () => {
+    const names = equivalents.map(([positional]) => callsOf(positional)[0]![0]);
+    expect([...names, 'ask']).toEqual(Object.keys(signatures));
+    for (const [positional, named] of equivalents) {
+      expect(predicateOf(named).name).toBe(predicateOf(positional).name);
+      expect(callsOf(named).flatMap(namesIn)).toEqual(callsOf(positional).flatMap(namesIn));
+    }
+  });
+});
+
+it('describes every subject and combinator in the JSON Schema', () => {
+  const branches = checkSchema({ id: { type: 'string' } })['anyOf'] as { title?: string; properties?: object }[];
+  expect(branches.flatMap(({ title }) => title ?? [])).toEqual([subjects, combinators].flatMap(Object.keys));
+  expect(branches[0]!.properties).toMatchObject({ id: { type: 'string' }, mode: { description: expect.any(String) } });
+});
