@@ -1,4 +1,5 @@
 /* Reads courses from their folders. This needs Node, so pages get the result through `plugin.ts`. */
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Challenge } from '../lessons/challenge.ts';
 import type { LessonDocument } from '../lessons/document.ts';
@@ -45,6 +46,7 @@ export async function loadCourse(folder = contentFolder): Promise<Course> {
   const lessons = await loadAll(outline.lessons, (id) => loadLesson(folder.lesson(id, outline)));
   const guides = await loadAll(outline.guides, (id) => loadLesson(folder.lesson(id, outline)));
   const challenges = await loadAll(outline.challenges, (id) => loadChallenge(folder.challenge(id, outline)));
+  mistakes.push(...sharedNumbers(lessons, folder.root), ...sharedNumbers(challenges, join(folder.root, 'challenges')));
   if (mistakes.length > 0) throw new CourseError(mistakes);
   return {
     title: outline.title,
@@ -54,4 +56,14 @@ export async function loadCourse(folder = contentFolder): Promise<Course> {
     challenges: challenges.sort((a, b) => a.number - b.number),
     documents: new Map([...outline.lessons, ...outline.guides].map((id) => [id, folder.lesson(id, outline).documents])),
   };
+}
+
+/** Hand-in codes identify a lesson by its number, so no two may have the same. */
+function sharedNumbers(items: readonly { id: string; number: number }[], parent: string): Mistake[] {
+  const free = Math.max(...items.map(({ number }) => number)) + 1;
+  return items.flatMap(({ id, number }) => {
+    const other = items.find((each) => each.number === number && each.id !== id);
+    const message = `"${other?.id}" also has the number ${number}. Give the newer of the two "number: ${free}".`;
+    return other ? { file: relative('', join(parent, id, 'lab.yaml')), line: 1, message } : [];
+  });
 }

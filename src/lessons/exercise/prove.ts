@@ -23,7 +23,7 @@ const solvedBefore: Text = {
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
 /** Works through an exercise as a reader would, and finds steps that fail. */
-export function* prove(exercise: Exercise): LabWork<Problem[]> {
+export function* prove(exercise: Pick<Exercise, 'lesson' | 'run'>): LabWork<Problem[]> {
   const problems: Problem[] = [];
   try {
     yield* goThrough(exercise, problems);
@@ -49,7 +49,7 @@ function placeOf(id: string, { steps }: Lesson): string {
   return `steps[${step}].${list.endsWith('.setup') ? 'setup' : 'solution'}[${i}]`;
 }
 
-function* goThrough({ lesson, run }: Exercise, problems: Problem[]): LabWork<void> {
+function* goThrough({ lesson, run }: Pick<Exercise, 'lesson' | 'run'>, problems: Problem[]): LabWork<void> {
   const lab = localLabFor(lesson, lesson.id);
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {

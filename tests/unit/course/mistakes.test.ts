@@ -71,6 +71,13 @@ describe('a mistake in YAML names its line and what to do', () => {
   });
 });
 
+test('two lessons with the same number are told a free one', async () => {
+  expect(await mistakesOf({ 'other/en.mdx': text, 'other/lab.yaml': `number: 1\n${lab}` })).toEqual([
+    'scaling/lab.yaml:1: "other" also has the number 1. Give the newer of the two "number: 2".',
+    'other/lab.yaml:1: "scaling" also has the number 1. Give the newer of the two "number: 2".',
+  ]);
+});
+
 test('whatever is cut from a file or typed into it, the course loads or its mistakes have a place', async () => {
   const typed = fc.constantFrom('', '\n', '\n\n', '<', '{', '}', '"', ': ', '- ', '`', '*a', '</Step>', '<Goal>', '한');
   const edit = fc.tuple(fc.constantFrom(...Object.entries(sample)), fc.nat(500), fc.nat(30), typed);
