@@ -19,7 +19,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       matching: /uniq -c \| sed|^\$ docker node ps swarm-worker1$/,
       reason: {
         en: 'Two equally loaded nodes share seven tasks. The real swarm gives the extra one to either, usually swarm-worker1. The emulator always gives it to the node that joined first.',
-        ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 실제 스웜은 남는 하나를 어느 쪽에든 배치하지만 대개 swarm-worker1을 골라요. 에뮬레이터는 항상 먼저 합류한 노드를 골라요.',
+        ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 실제 스웜은 남는 하나를 어느 쪽에든 배치하지만 대개 swarm-worker1을 골라요. 에뮬레이터는 항상 먼저 참여한 노드를 골라요.',
       },
     },
   ],
@@ -77,6 +77,17 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       reason: {
         en: "The recorder's images are smaller than the lab's, so less space was reclaimed.",
         ko: '기록용 이미지가 더 작아서 확보한 공간도 더 적어요.',
+      },
+    },
+  ],
+  'network-faults': [
+    {
+      steps: ['on-your-own'],
+      matching: /wget/,
+      outcome: true,
+      reason: {
+        en: 'The name had not returned 15 seconds after port 7946 was opened. Real nodes can take half a minute to exchange their names again, while emulated ones do it at once.',
+        ko: '7946번 포트를 열고 15초가 지나도 이름이 조회되지 않았어요. 실제 노드는 이름을 다시 주고받는 데 30초쯤 걸리기도 하지만, 에뮬레이터에서는 바로 돼요.',
       },
     },
   ],

@@ -20,7 +20,8 @@ const stateCommands = [
 const changing =
   /\bdocker (--context \S+ )?(run|rm|kill|stop|restart|build|push|login|\w+ (create|update|scale|rm|deploy|rollback|init|join|leave|promote|demote))\b|\b(systemctl|scp|rm|touch|iptables -[ADI]) /;
 
-const request = /\bcurl\b/;
+/** Commands that send requests, or show those that were sent. */
+const requests = /\bcurl\b|\bservice logs\b/;
 
 const listing = /\bdocker (\w+ )?(ps|ls)\b/;
 
@@ -127,9 +128,9 @@ export const textsOf = (step: Step): string[] => [
   ...[...(step.expects ?? []).filter(isHarmless), ...Object.values(step.outputs ?? {})].map(({ run }) => lineOf(run)),
 ];
 
-/** Requests don't change the swarm, so a branch that doesn't end with one needs neither them nor the slow mesh. */
+/** Requests don't change the swarm, so a branch needs them, and the slow mesh, only if its last command shows one. */
 const planOfBranch = (plan: Plan, last: string): Scope =>
-  request.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: request }] };
+  requests.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: requests }] };
 
 /**
  * The scripts of a lesson. The first one goes through all steps. An output whose command changes the swarm would spoil

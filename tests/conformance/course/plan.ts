@@ -110,16 +110,12 @@ export const plans: Readonly<Record<string, Plan>> = {
   },
   'network-faults': {
     mesh: true,
-    omit: [
-      {
-        steps: ['idle'],
-        pending: true,
-        reason: {
-          en: 'The step leaves a connection idle for 20 minutes, twice.',
-          ko: '연결을 20분씩 두 번 유휴 상태로 둬야 하는 단계예요.',
-        },
+    caveats: {
+      idle: {
+        en: 'The recording shows the connection being reset after 20 minutes. It does not wait another 20 minutes to see the fix work.',
+        ko: '20분 뒤에 연결이 끊기는 것까지 기록했어요. 고친 뒤 20분을 더 기다려 보지는 않았어요.',
       },
-    ],
+    },
   },
   amnesia: { mesh: true },
   'bad-address': { mesh: true },

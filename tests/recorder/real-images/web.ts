@@ -7,6 +7,14 @@ import { plainEntrypoint, script, setOf, type Programs } from './programs.ts';
 const mainConfig = (logs: string, http: string): string =>
   `user nobody nogroup;\npid /run/nginx.pid;\nevents {}\n${logs}\nhttp {\n${http}\n}\n`;
 
+/** The settings of the official image that show in a recording. */
+const site = `log_format main '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
+  '"$http_referer" "$http_user_agent" "$http_x_forwarded_for"';
+access_log /dev/stdout main;
+keepalive_timeout 65;
+types { text/html html; text/plain txt; }
+include /etc/nginx/conf.d/*.conf;`;
+
 /** Answers like the emulator's `demo/web`. The version is in the file that the server includes. */
 const demoServer = `access_log off;
 default_type text/plain;
@@ -69,13 +77,12 @@ for (; ; sleep($ENV{EVERY} // 60)) {
 `;
 
 function sharedFiles(programs: Programs): ImageFile[] {
-  const site = 'access_log /dev/stdout;\ntypes { text/html html; text/plain txt; }\ninclude /etc/nginx/conf.d/*.conf;';
   return [
     ...programs.unpacked('/usr/sbin/nginx'),
     ...programs.installed('getent'),
     { path: '/var/lib/nginx', folder: true },
     { path: '/var/log/nginx/error.log', link: '/dev/stderr' },
-    { path: '/etc/nginx/nginx.conf', content: mainConfig('error_log stderr notice;', site) },
+    { path: '/etc/nginx/nginx.conf', content: mainConfig('error_log stderr notice;\nworker_processes 2;', site) },
     { path: '/etc/nginx/conf.d/default.conf', content: packaged },
     { path: '/etc/nginx/demo.conf', content: mainConfig('error_log stderr;', demoServer) },
     { path: '/usr/share/nginx/html/index.html', content: welcome },
