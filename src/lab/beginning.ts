@@ -1,10 +1,13 @@
 import type { Co } from '../emulator/sim/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { LabHeader, Topology, Twin } from './port.ts';
+import { currentTwin } from './stored-twin.ts';
 
 /* What few labs have at their start, once their swarm is formed. */
 
-export function* begin(cluster: Cluster, { topology, twin }: LabHeader): Co<void> {
+export function* begin(cluster: Cluster, header: LabHeader): Co<void> {
+  const { topology } = header;
+  const twin = currentTwin(header);
   if (topology.latency) spread(cluster, topology);
   if (twin) yield* copyTwin(cluster, topology, twin);
 }

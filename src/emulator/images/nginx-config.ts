@@ -1,5 +1,6 @@
 import type { FileSystem } from '../host/index.ts';
 import { emulatedNames } from './nginx-directives.ts';
+import { withoutPlaceholder } from './placeholders.ts';
 
 /* Reads nginx's configuration: directives in blocks, from several files. */
 
@@ -48,7 +49,7 @@ export function readConfiguration(files: FileSystem, path: string): Directive[] 
   if (!files.exists(path)) throw new BadConfiguration(`open() "${path}" failed (2: No such file or directory)`);
   if (files.stat(path).kind === 'directory')
     throw new BadConfiguration(`pread() "${path}" failed (21: Is a directory)`);
-  return parseConfiguration(files, files.readFile(path), (line) => `${path}:${line}`);
+  return parseConfiguration(files, withoutPlaceholder(files.readFile(path)), (line) => `${path}:${line}`);
 }
 
 /** Parses directives, and reads the files that they include. Throws BadConfiguration. */

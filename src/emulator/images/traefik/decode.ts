@@ -1,6 +1,7 @@
 import { parseToml } from '../../text/toml.ts';
 import { parseYaml } from '../../text/yaml/decode.ts';
 import { isDict, textOf, type Value } from '../../text/yaml/value.ts';
+import { isPlaceholder } from '../placeholders.ts';
 import { staticOptions } from './known-options.ts';
 import { BadOption, Options, typed, type Node } from './options.ts';
 import { childOf, type Schema } from './schema.ts';
@@ -26,9 +27,9 @@ function entriesOf(value: Value, path: readonly string[]): Entry[] {
 
 /** The entries of a YAML or TOML file. Throws BadOption. */
 export function fileEntries(path: string, text: string): Entry[] {
+  if (isPlaceholder(text) || text.split('\n').every((line) => /^\s*(#|$)/.test(line))) return [];
   const extension = /\.[^./]*$/.exec(path)?.[0].toLowerCase() ?? '';
   if (!/^\.(toml|ya?ml|json)$/.test(extension)) throw new BadOption(`unsupported file extension: ${extension}`);
-  if (text.split('\n').every((line) => /^\s*(#|$)/.test(line))) return [];
   try {
     return entriesOf(extension === '.toml' ? parseToml(text) : parseYaml(text), []).filter(([at]) => at.length > 0);
   } catch (error) {
@@ -89,7 +90,7 @@ export const withKnownRoot = (entries: readonly Entry[], schema: Schema, release
   entries.filter(([[root = '']]) => childOf(schema, root, release));
 
 /** The type of the static option at a path; undefined if there is none. */
-const typeAt = (path: readonly string[], release: number): Schema['type'] | undefined =>
+export const typeAt = (path: readonly string[], release: number): Schema['type'] | undefined =>
   path.reduce<Schema | undefined>(
     (schema, name) =>
       schema?.type === 'any' || (schema?.type === 'sections' && /^\d+$/.test(name))

@@ -1,5 +1,6 @@
 import { Errno, type Process } from '../../host/index.ts';
-import { decode, entry, fileEntries, flagEntries, withKnownRoot, type Entry } from './decode.ts';
+import { isPlaceholder } from '../placeholders.ts';
+import { decode, entry, fileEntries, flagEntries, typeAt, withKnownRoot, type Entry } from './decode.ts';
 import { staticOptions } from './known-options.ts';
 import { BadOption, type Options, type Unsupported } from './options.ts';
 import { removedOptions } from './removed-options.ts';
@@ -34,8 +35,12 @@ export class RemovedOptions extends BadOption {
   }
 }
 
-/** What replaces the values of variables in a copy of someone's swarm, and in a shared rehearsal. */
-const PLACEHOLDER = /^left-out(-\d+)?$/;
+/** What remains of an option whose value is a placeholder: it still turns on its section, such as a provider. */
+function sectionOf(path: Entry[0], release: number): Entry[] {
+  const section = path.slice(0, -1);
+  const own = [path, section].find((each) => typeAt(each, release) === 'optional section');
+  return own ? [[own, 'true']] : [];
+}
 
 /** The first static configuration file that exists. */
 function findFile(self: Process, given: string | undefined): string | undefined {
@@ -94,19 +99,21 @@ export function readSettings(self: Process, version: string, words: readonly str
       throw error instanceof BadOption ? new BadOption(context + error.message) : error;
     }
   };
+  const given = (name: string, [path, value]: Entry): Entry[] => {
+    if (!String(value).split(',').some(isPlaceholder)) return [[path, value]];
+    notices.push(`the value of ${name} was left out of this lab, so Swarmbox goes on without it`);
+    return sectionOf(path, release);
+  };
 
   const flagNames = words.map((word) => entry(word.replace(/^--?|=.*/gs, ''), ''));
   refuseRemoved(flagNames, 'FLAG', 'args');
-  const flags = flagEntries(words, release);
+  const flags = flagEntries(words, release).flatMap((flag) => given(`--${flag[0].join('.')}`, flag));
   const file = findFile(self, flags.find(([path]) => /^configfile$/i.test(path.join('.')))?.[1] as string | undefined);
   const inFile = file === undefined ? [] : fileEntries(file, readNamedFile(self, file));
   refuseRemoved(inFile, 'FILE', 'file');
-  const variables = [...self.env].flatMap(([name, value]): Entry[] => {
-    if (!name.startsWith('TRAEFIK_')) return [];
-    if (!PLACEHOLDER.test(value)) return [[name.toLowerCase().split('_').slice(1), value]];
-    notices.push(`the value of ${name} was left out of this lab, so Swarmbox goes on without it`);
-    return [];
-  });
+  const variables = [...self.env].flatMap(([name, value]) =>
+    name.startsWith('TRAEFIK_') ? given(name, [name.toLowerCase().split('_').slice(1), value]) : [],
+  );
   refuseRemoved(variables, 'ENV', 'env');
 
   if (file !== undefined && inFile.length > 0) {

@@ -1,4 +1,5 @@
 import type { Process } from '../../../host/index.ts';
+import { withoutPlaceholder } from '../../placeholders.ts';
 import { SettingsError } from './decode.ts';
 import { readRules, type RuleFile } from './rule-file.ts';
 import { readSettings, type Settings } from './settings.ts';
@@ -43,7 +44,7 @@ function rulesIn(file: string, content: string): RuleFile {
 /** Reads the configuration and its rules. Throws SettingsError and Errno. */
 export function loadConfiguration(self: Process, path: string): Configuration {
   const config = self.resolve(path);
-  const content = self.space.files.readFile(config);
+  const content = withoutPlaceholder(self.space.files.readFile(config));
   const settings = readSettings(content);
   const ruleFiles = settings.ruleFiles
     .flatMap((pattern) => filesOf(self, config, pattern))
