@@ -30,9 +30,20 @@ const types: Readonly<Record<string, string>> = {
   txt: 'text/plain',
 };
 
-const refusal = (unsupported: Unsupported): Reply => ({
-  response: { status: 501, headers: { 'content-type': 'text/plain' }, body: notEmulated(unsupported) },
+const plainText = (status: number, body: string): Reply => ({
+  response: { status, headers: { 'content-type': 'text/plain' }, body },
 });
+
+const refusal = (unsupported: Unsupported): Reply => plainText(501, notEmulated(unsupported));
+
+/** Models `ngx_http_stub_status_module`. In a lab, every request has a connection of its own. */
+function stubStatus({ request, traffic: { active, total } }: Visit): Reply {
+  if (!['GET', 'HEAD'].includes(request.method)) return page(405);
+  return plainText(
+    200,
+    `Active connections: ${active} \nserver accepts handled requests\n ${total} ${total} ${total} \nReading: 0 Writing: ${active} Waiting: 0 \n`,
+  );
+}
 
 /** Refuses a request that depends on a directive that is not emulated, unless an inner block overrides that one. */
 function blocked({ blocks }: Visit, { unsupported }: Configuration): Reply | undefined {
@@ -148,6 +159,11 @@ function* inLocation(visit: Visit, configuration: Configuration, site: Site): Co
   if (visit.uri !== before) visit.prefix = undefined;
   const step = blocked(visit, configuration) ?? checkSize(visit) ?? checkAccess(visit) ?? tryFiles(visit, own);
   if (step !== undefined) return step;
+  const standIn = [...(visit.blocks[0] ?? []), ...own]
+    .flatMap((directive) => configuration.unsupported.get(directive) ?? [])
+    .find(({ hasStandIn }) => hasStandIn);
+  if (standIn) return plainText(200, notEmulated(standIn));
+  if (find('stub_status', own)) return stubStatus(visit);
   const pass = find('proxy_pass', visit.blocks[0] ?? [], own);
   return pass ? yield* proxied(visit, configuration, pass.args[0] ?? '') : staticFile(visit);
 }

@@ -12,11 +12,15 @@ export interface Unsupported {
   readonly what: string;
   /** Whether requests must not pass without it. */
   readonly blocks: boolean;
+  /** Whether it would produce the response, so that a stand-in answers instead. */
+  readonly hasStandIn?: boolean;
 }
 
-/** The sentence about it, for the log and for the requests that it blocks. */
-export const notEmulated = ({ what, blocks }: Unsupported): string =>
-  `nginx: ${what} is not emulated by Swarmbox${blocks ? ', so requests that depend on it are refused' : ' and has no effect'}\n`;
+/** The sentence about it, for the log and for the requests that depend on it. */
+export function notEmulated({ what, blocks, hasStandIn }: Unsupported): string {
+  const effect = hasStandIn ? ', so a stand-in answers in its place' : ' and has no effect';
+  return `nginx: ${what} is not emulated by Swarmbox${blocks ? ', so requests that depend on it are refused' : effect}\n`;
+}
 
 /** The parameters of a directive that are emulated or have no effect in a lab, and those that are reported. */
 interface Parameters {
@@ -155,7 +159,12 @@ class Checker {
       seen.add(name);
       if (known.support === 'emulated') this.#checkArguments(directive);
       else if (known.support !== 'no effect' && args.join(' ') !== (known.harmlessValue ?? NaN))
-        this.#report(directive, `the directive "${name}"`, known.support === 'blocks requests');
+        this.#report(
+          directive,
+          `the directive "${name}"`,
+          known.support === 'blocks requests',
+          known.support === 'stand-in',
+        );
       const inner = name === 'if' ? (context === 's' ? 'i' : 'f') : opened[name];
       if (inner !== undefined) this.checkBlock(block, inner);
     }
@@ -185,9 +194,9 @@ class Checker {
     }
   }
 
-  #report(directive: Directive, what: string, blocks: boolean): void {
+  #report(directive: Directive, what: string, blocks: boolean, hasStandIn = false): void {
     const earlier = this.unsupported.get(directive) ?? [];
-    this.unsupported.set(directive, [...earlier, { what: `${what} in ${directive.place}`, blocks }]);
+    this.unsupported.set(directive, [...earlier, { what: `${what} in ${directive.place}`, blocks, hasStandIn }]);
   }
 }
 

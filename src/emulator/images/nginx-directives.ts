@@ -12,7 +12,7 @@
  *            nginx 1.25 on, and `name@-24` up to 1.24. `fastcgi_*` stands for all other names with this prefix
  */
 
-export type Support = 'emulated' | 'no effect' | 'not emulated' | 'blocks requests';
+export type Support = 'emulated' | 'no effect' | 'not emulated' | 'stand-in' | 'blocks requests';
 
 const emulated = `
   m 0{: events http
@@ -30,6 +30,7 @@ const emulated = `
   slif 12*: return
   slif 2*: set
   slif 23*: rewrite
+  sl 01: stub_status
   l 0: internal
   l 1: alias
   lfx 1: proxy_pass
@@ -125,15 +126,17 @@ const notEmulated = `
   hslf 12: expires=off
   hslf 23*: add_trailer`;
 
-/** Access control, and the directives that answer requests: without them, nginx would serve what it must not. */
+/** Directives that produce a location's response. Without a stand-in, nginx would serve the source of PHP scripts. */
+const standIns = `
+  l 0: empty_gif
+  lf 1: fastcgi_pass grpc_pass memcached_pass scgi_pass uwsgi_pass`;
+
+/** Access control: without it, nginx would serve what it must not. */
 const blocksRequests = `
   hs flag: ssl=off@-24 ssl_reject_handshake=off
   hs 1: ssl_verify_client=off
-  sl 01: stub_status
   sl 1+*: valid_referers
-  l 0: empty_gif
   l 1+{: limit_except
-  lf 1: fastcgi_pass grpc_pass memcached_pass scgi_pass uwsgi_pass
   hsl 1: auth_request=off secure_link secure_link_md5 secure_link_secret
   hsl 12: disable_symlinks=off`;
 
@@ -170,6 +173,7 @@ const knownDirectives: readonly (readonly [name: string, known: KnownDirective])
   ...rowsOf(emulated, 'emulated'),
   ...rowsOf(noEffect, 'no effect'),
   ...rowsOf(notEmulated, 'not emulated'),
+  ...rowsOf(standIns, 'stand-in'),
   ...rowsOf(blocksRequests, 'blocks requests'),
 ];
 

@@ -9,7 +9,7 @@ import { packaged } from './nginx-files.ts';
 import { all, BadConfiguration, find, parseConfiguration, readConfiguration, type Block } from './nginx-config.ts';
 import { parseOptions, USAGE, type Options } from './nginx-options.ts';
 import { page, plainRequest } from './nginx-pages.ts';
-import { Visit } from './nginx-variables.ts';
+import { Visit, type Traffic } from './nginx-variables.ts';
 import { checkWrites } from './nginx-writes.ts';
 import { isReadOnly } from './read-only.ts';
 import { byVersion, filesIn, isExecutable, runScript } from './start-files.ts';
@@ -107,6 +107,16 @@ function* giveUp(self: Process, ports: ReadonlySet<number>): Co<number> {
   return 1;
 }
 
+/** Counts a request as active while it is answered. */
+function* counted<T>(traffic: Traffic, answering: Co<T>): Co<T> {
+  traffic.active++;
+  try {
+    return yield* answering;
+  } finally {
+    traffic.active--;
+  }
+}
+
 /** nginx in the foreground. @param talks whether it logs notices when it starts */
 export function nginx(version: string, talks = false): Program {
   return function* (self) {
@@ -142,7 +152,7 @@ export function nginx(version: string, talks = false): Program {
         'nginx: running in the background is not emulated by Swarmbox: it acts as with "daemon off;"\n',
       );
     if (talks) yield* self.printError(started(self, version));
-    let count = 0;
+    const traffic = { active: 0, total: 0 };
     const ports = new Set<number>();
     const listen = (): void => {
       for (const port of configuration.sites.flatMap((site) => site.ports))
@@ -166,9 +176,9 @@ export function nginx(version: string, talks = false): Program {
       const host = request.headers['host'] ?? '';
       const site = siteFor(configuration, port, host.replace(/:\d+$/, ''));
       if (!site) return page(404).response;
-      const visit = new Visit(self, version, { request, from, port }, site.blocks);
-      const { response, error } = yield* answer(visit, configuration, site);
-      count++;
+      const visit = new Visit(self, version, { request, from, port }, site.blocks, traffic);
+      const count = ++traffic.total;
+      const { response, error } = yield* counted(traffic, answer(visit, configuration, site));
       if (error !== undefined)
         yield* self.printError(
           `${errorTime(self.clock.now)} [error] 29#29: *${count} ${error.text}, client: ${from}, server: ${site.names[0] ?? ''}, request: "${request.method} ${request.target} HTTP/1.1"${error.upstream ?? ''}, host: "${host}"\n`,

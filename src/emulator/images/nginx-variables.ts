@@ -76,12 +76,19 @@ function normalized(path: string): string {
   return `/${names.join('/')}${names.length > 0 && /\/\.{0,2}$/.test(decoded) ? '/' : ''}`;
 }
 
+/** The requests that a server is answering, and all that it has received. */
+export interface Traffic {
+  active: number;
+  total: number;
+}
+
 /** The state of a request while nginx works on it, and the values of variables that follow from it. */
 export class Visit implements Received {
   readonly self: Process;
   readonly version: string;
   readonly from: string;
   readonly port: number;
+  readonly traffic: Traffic;
   request: HttpRequest;
   uri: string;
   args: string;
@@ -97,13 +104,20 @@ export class Visit implements Received {
   readonly #values = new Map<string, string>();
   readonly #maps: readonly Directive[];
 
-  constructor(self: Process, version: string, { request, from, port }: Received, blocks: readonly Block[]) {
+  constructor(
+    self: Process,
+    version: string,
+    { request, from, port }: Received,
+    blocks: readonly Block[],
+    traffic: Traffic,
+  ) {
     const [, path = '', args = ''] = /^([^?#]*)\??([^#]*)/s.exec(request.target) ?? [];
     this.self = self;
     this.version = version;
     this.request = request;
     this.from = from;
     this.port = port;
+    this.traffic = traffic;
     this.uri = normalized(path);
     this.args = args;
     this.blocks = blocks;
