@@ -12,6 +12,7 @@ import { isUnnamed, mountsOf, servicesOf, type Stage } from './stage.ts';
 import { folder } from './supply/index.ts';
 import { lastWord, notUp } from './standing.ts';
 import type { Facts, Finding, Loss, NotUp, Rehearsal, RehearsalInput, Release } from './types.ts';
+import { splitFailures, type Failure } from './unchecked.ts';
 import { visitEvery } from './visitors.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
 
@@ -21,13 +22,14 @@ export const mostLosses = 7;
 const seconds = (time: number): number => Math.round(time / second);
 
 /** The services that are not up, with the last error of each. */
-async function behind(stage: Stage): Promise<NotUp[]> {
+async function behind(stage: Stage): Promise<Failure[]> {
   const run = (line: string) => stage.run(line);
-  const found: NotUp[] = [];
+  const found: Failure[] = [];
   for (const name of await notUp(run)) {
     if (!name.startsWith(`${stage.name}_`)) continue;
     const why = (await lastWord(stage.lab, run, name)).slice(name.length + 2);
-    found.push({ service: name.slice(stage.name.length + 1), why });
+    const { stdout: log } = await run(`docker service logs --raw ${name} 2>&1`);
+    found.push({ service: name.slice(stage.name.length + 1), why, log });
   }
   return found;
 }
@@ -77,7 +79,8 @@ async function deployOnce(scene: Scene): Promise<{
   });
   const { deployed, after, took } = result;
   const settled = lab.view();
-  const names = Object.keys(contentOf(deployed.printed, scene.lines).services ?? {});
+  const { services = {} } = contentOf(deployed.printed, scene.lines);
+  const names = Object.keys(services);
   const changes = changesOf(name, names, { before, after, settled }, deployed.output, scene);
   const error = deployed.refusal ?? (deployed.output.exit === 0 ? undefined : deployed.output.stderr.trim());
   const refusal = error?.replaceAll(`${folder}/`, './');
@@ -89,7 +92,8 @@ async function deployOnce(scene: Scene): Promise<{
       settled,
     };
   // The next release would replace the tasks that tell why.
-  const late = took === undefined ? await behind(stage) : [];
+  const failures = took === undefined ? await behind(stage) : [];
+  const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name);
   const ports = await answeringPorts(stage);
   const release: Release | undefined = ran
     ? { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: courses }
@@ -101,6 +105,7 @@ async function deployOnce(scene: Scene): Promise<{
       ...facts,
       ...(took === undefined ? {} : { upAfter: seconds(took) }),
       notUp: late,
+      ...(unchecked.length > 0 ? { unchecked } : {}),
       silentPorts: ports.silent,
       pathlessPorts: ports.pathless,
       unnamedVolumes: unnamedVolumes(settled, name),
@@ -137,12 +142,14 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
   };
   const content = contentOf(deployed.printed, scene.lines);
   const supplied = [...scene.suppliedBefore, ...deployed.supplied];
-  const { lines, showValues } = scene;
-  const findings = findingsOf({ facts, content, lines, files: input.stack.files, supplied, showValues });
+  const { lines, showValues, assumedVariables: variables } = scene;
+  const findings = findingsOf({ facts, content, lines, files: input.stack.files, supplied, variables, showValues });
+  const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: scene.quote(why) });
   return {
     ...facts,
     ...(facts.refusal === undefined ? {} : { refusal: scene.quote(facts.refusal) }),
-    notUp: facts.notUp.map(({ service, why }) => ({ service, why: scene.quote(why) })),
+    notUp: facts.notUp.map(quoted),
+    ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
     valuesHidden: !showValues,
     findings: findings.map((finding) => withExcerpt(scene, finding)),
     assumptions: assumptionsOf(scene, facts, supplied),

@@ -211,6 +211,8 @@ export interface Facts {
   /** Seconds until all services were up; absent: not all came up. */
   readonly upAfter?: number;
   readonly notUp: readonly NotUp[];
+  /** Services that did not come up only because of something that is not emulated, or of an invented value. */
+  readonly unchecked?: readonly NotUp[];
   /** Published ports that do not answer although their service runs. */
   readonly silentPorts: readonly number[];
   /** Published ports that answer a request for `/` with an error from 400 to 499. */

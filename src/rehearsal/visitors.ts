@@ -2,6 +2,7 @@ import type { Micros } from '../emulator/sim/index.ts';
 import { second } from '../emulator/sim/index.ts';
 import { openPorts, type FromLab, type Lab } from '../lab/index.ts';
 import type { PortCourse } from './types.ts';
+import { isRefusal } from './unchecked.ts';
 
 /** The time between two requests to each port. */
 export const visitEvery: Micros = second / 2;
@@ -52,10 +53,10 @@ export class Visitors {
   }
 
   /** An error of the server behind a proxy, or its silence, counts as lost. */
-  #receive({ id, status, took }: Done): void {
+  #receive({ id, status, body, took }: Done): void {
     const visit = this.#visits.get(id);
     if (!visit || status === undefined) return;
-    visit.answered = status < 500 && took <= patience;
+    visit.answered = (status < 500 || isRefusal(status, body)) && took <= patience;
     visit.status = status;
   }
 

@@ -111,12 +111,20 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
 
 export function untriedOf(
   scene: Scene,
-  { release, losses }: Facts,
+  { release, losses, unchecked = [] }: Facts,
   { services = {} }: StackContent,
   nodes: readonly StackNode[],
   most: number,
 ): Text[] {
-  const found: Text[] = [];
+  const found: Text[] = unchecked.map(({ service, why }) =>
+    say(
+      {
+        ko: '{service} 서비스는 확인하지 못했어요. Swarmbox가 에뮬레이션하지 않는 기능이나 여기서는 알 수 없는 변수 값이 있어야 실행되거든요. 실제 스웜에서는 정상일 수 있어요: {why}',
+        en: '{service} could not be checked, because it needs something that Swarmbox does not emulate, or the real value of a variable. It may well run on a real swarm: {why}',
+      },
+      { service, why: scene.quote(why) },
+    ),
+  );
   if (scene.ownImages.length > 0)
     found.push({
       ko: '직접 만든 이미지의 프로그램은 실행하지 않았어요. 실제 시작 시간과 메모리 사용량은 다를 수 있어요.',

@@ -4,6 +4,7 @@ import type { ReadFiles } from '../lines.ts';
 import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
 import type { Course, Cure, Facts, Finding, Place, StackFile } from '../types.ts';
+import type { AssumedVariable } from '../variables.ts';
 
 /** All that findings are derived from. */
 export interface Context {
@@ -13,6 +14,8 @@ export interface Context {
   readonly files: readonly StackFile[];
   /** What the files expect, and had to be made up. */
   readonly supplied: readonly Supplied[];
+  /** The variables that had no value. */
+  readonly variables?: readonly AssumedVariable[];
   /** Whether findings may contain free-form values. `facts`, `content` and `files` always have them. */
   readonly showValues?: boolean;
 }

@@ -1,6 +1,7 @@
 import { faultsOf } from '../../lab/compose-files.ts';
 import { say, type Text } from '../../lessons/text.ts';
 import type { Cure, Finding, Place } from '../types.ts';
+import { guessesIn } from '../unchecked.ts';
 import {
   at,
   buildFor,
@@ -241,6 +242,10 @@ const silence = {
     ko: '{S}의 {port}번 포트는 확인하지 못했어요. 마운트하는 설정 파일의 내용을 여기서는 알 수 없어요. 그 설정으로 프로그램이 컨테이너 안의 {target}번 포트에서 듣는지 확인하세요.',
     en: 'Port {port} of {S} could not be tried: what its mounted files say is unknown here. Check that they make its program listen on port {target} in the container.',
   },
+  guessed: {
+    ko: '{S}의 {port}번 포트는 확인하지 못했어요. 변수 {variable}의 값을 여기서는 알 수 없거든요. 그 값으로 프로그램이 컨테이너 안의 {target}번 포트에서 듣는지 확인하세요.',
+    en: 'Port {port} of {S} could not be checked, because the variable {variable} has no value here. Make sure that its program listens on port {target} in the container.',
+  },
 } as const;
 
 /** Published ports behind which nothing answers although the service runs. */
@@ -255,12 +260,15 @@ export const silentPorts: Rule = (context) =>
     const target = targetOf(context, service, String(port));
     // A program may listen where its own files say, which the rehearsal may not have, or not understand.
     const files = hasUnknownFiles(context, service) ? 'unknown' : hasFiles(context, service) ? 'known' : 'none';
+    const guesses = guessesIn(contentFor(context, service), context.variables ?? []);
+    const variable = guesses.find(({ name }) => /PORT|ADDR|LISTEN|BIND|ENTRY_?POINT/i.test(name))?.name;
+    const cause = variable === undefined ? files : 'guessed';
     return [
       {
         kind: 'silent-port',
-        weight: files === 'none' ? 'serious' : 'note',
+        weight: cause === 'none' ? 'serious' : 'note',
         ...at(context, service, `ports.${port}:`, 'ports'),
-        what: say(silence[files], { S: service, port, target }),
+        what: say(silence[cause], { S: service, port, target, variable: variable ?? '' }),
         lesson: 'ingress#publish',
         moment: { trial: 'release', at: context.facts.deployedAt },
       },

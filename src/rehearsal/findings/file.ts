@@ -271,9 +271,9 @@ export const unnamedData: Rule = (context) => {
 /** Databases without any volume. Their images name none either, so the folder of their data is unknown. */
 export const withoutVolume: Rule = (context) =>
   services(context).flatMap(([service, content]): Finding[] => {
-    const { refusal, notUp } = context.facts;
+    const { refusal, notUp, unchecked = [] } = context.facts;
     // Only a container that runs shows the volumes of its image.
-    if (refusal !== undefined || notUp.some((each) => each.service === service)) return [];
+    if (refusal !== undefined || [...notUp, ...unchecked].some((each) => each.service === service)) return [];
     if (!seemsDatabase(context, service) || runsOnce(context, service) || caches.test(content.image ?? '')) return [];
     // Tools are often named after the database that they serve.
     if (/exporter|admin|express|backup|migrat|proxy|[-_]ui\b/i.test(`${service} ${content.image ?? ''}`)) return [];

@@ -38,9 +38,12 @@ const rules: readonly Rule[] = [
 
 /** All findings, the serious ones first. */
 export function findingsOf(context: Context): Finding[] {
+  // The trials say nothing about a service that could not run here.
+  const isUntried = ({ service, moment }: Finding): boolean =>
+    moment !== undefined && (context.facts.unchecked ?? []).some((each) => each.service === service);
   const found = withVersion(
     context,
-    rules.flatMap((rule) => rule(context)),
+    rules.flatMap((rule) => rule(context)).filter((finding) => !isUntried(finding)),
   );
   return [...found.filter(({ weight }) => weight === 'serious'), ...found.filter(({ weight }) => weight === 'note')];
 }

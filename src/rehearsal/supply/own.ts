@@ -1,5 +1,6 @@
 import { parseDocument, type Document } from 'yaml';
 import { catalogue, isOneOff, isOpenRegistry } from '../../lab/image-names.ts';
+import { leftOut } from '../../twin/index.ts';
 import type { Beside } from './beside.ts';
 
 /* Replaces things that only the author of a stack file has: values of variables, and images that were built by hand.
@@ -41,6 +42,22 @@ const values: readonly (readonly [name: RegExp, value: string])[] = [
   [/DEBUG|ENABLE|INSECURE|DASHBOARD$|BY_?DEFAULT/, 'false'],
 ];
 
+/** Whether every use of a variable is the whole value of a flag or variable of Traefik, and the file runs Traefik. */
+function isOnlyForTraefik(text: string, name: string): boolean {
+  const use = String.raw`\$(?:\{${name}(?::?\?[^}]*)?\}|${name}\b)`;
+  const flags =
+    'accesslog|api|certificatesresolvers|entrypoints|global|log|metrics|ping|providers|serverstransport|tracing';
+  const option = new RegExp(
+    String.raw`(?:--|\bTRAEFIK_)(?:${flags})(?:[._][\w.-]+)?(?:=|: *["']?)${use}(?=["'\s,\]]|$)`,
+    'gi',
+  );
+  return (
+    /\bimage: *\S*traefik(?!\/)/.test(text) &&
+    text.match(option)?.length === text.match(new RegExp(use, 'g'))?.length &&
+    option.test(text)
+  );
+}
+
 /** Values for all variables of a stack file that have neither a value nor a default. All ports are different. */
 export function variablesOf(text: string, given: Readonly<Record<string, string>>): Record<string, string> {
   const found: Record<string, string> = { ...given };
@@ -56,6 +73,11 @@ export function variablesOf(text: string, given: Readonly<Record<string, string>
     const [, volume] = new RegExp(`\\$\\{?${name}\\}?([\\w-]+):/`).exec(uncommented) ?? [];
     if (volume !== undefined && new RegExp(`^ +${volume}:\\s*$`, 'm').test(uncommented)) {
       found[name] = '';
+      continue;
+    }
+    // Traefik checks the types of its options, and skips one whose value is this placeholder.
+    if (isOnlyForTraefik(uncommented, name)) {
+      found[name] = leftOut;
       continue;
     }
     // The source of a volume: `- ${DATA}:/data`.

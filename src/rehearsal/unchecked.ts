@@ -1,0 +1,70 @@
+import type { ServiceContent } from './stack-content.ts';
+import type { NotUp } from './types.ts';
+import type { AssumedVariable } from './variables.ts';
+
+/* Tells a stack's own failures from those that the rehearsal causes, by what it doesn't emulate or has made up. */
+
+/** A service that did not come up, with the log of its tasks. */
+export interface Failure extends NotUp {
+  readonly log: string;
+}
+
+/** How an emulated program says that it cannot go on. */
+const givesUp = /not emulated by Swarmbox(?!(, so| and has no effect|: it acts))|Swarmbox has no .* cannot run here/;
+
+/** How a server says that it answers some requests differently from the real one. */
+const answersDifferently = /not emulated by Swarmbox, so |Swarmbox has no .* a stand-in answers/;
+
+/** Whether a response is a server's refusal of a request that depends on something that is not emulated. */
+export const isRefusal = (status: number, body: string): boolean =>
+  status === 501 && body.includes('not emulated by Swarmbox');
+
+/** Whether a text contains a value as a word, rather than as a part of a name, a path or a time. */
+function mentions(text: string, value: string): boolean {
+  const literal = value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return value !== '' && new RegExp(`(?<![\\w.:/#-])${literal}(?![\\w/#-]|[.:]\\w)`).test(text);
+}
+
+/** The invented values in a service's command line, environment and health check. */
+export function guessesIn(
+  { command, entrypoint, environment = {}, healthcheck }: ServiceContent,
+  variables: readonly AssumedVariable[],
+): AssumedVariable[] {
+  const text = JSON.stringify([command, entrypoint, Object.values(environment), healthcheck]);
+  return variables.filter(({ value, isGuessed }) => isGuessed && value !== '' && text.includes(value));
+}
+
+/** What the program or its health check printed last; empty if the task failed before either ran. */
+const printedIn = (why: string): string =>
+  /(?:non-zero exit \(-?\d+\).*?|unhealthy container) \((.*)\)$/s.exec(why)?.[1] ?? '';
+
+/**
+ * Separates the services whose failure proves nothing about a real swarm, including those that fail for lack of such a
+ * service.
+ */
+export function splitFailures(
+  failures: readonly Failure[],
+  services: Readonly<Record<string, ServiceContent>>,
+  variables: readonly AssumedVariable[],
+  stack: string,
+): { readonly notUp: NotUp[]; readonly unchecked: NotUp[] } {
+  const unchecked = new Set(
+    failures.filter(
+      ({ service, why, log }) =>
+        givesUp.test(why) ||
+        (why.includes('non-zero exit') && givesUp.test(log.trim().split('\n').at(-1) ?? '')) ||
+        (why.includes('unhealthy') && answersDifferently.test(log)) ||
+        guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printedIn(why), value)),
+    ),
+  );
+  // The loop also visits the services that it adds.
+  for (const { service } of unchecked)
+    for (const other of failures) {
+      const words = printedIn(other.why).split(/[^\w-]+/);
+      const isLookup = /host not found|resolve|no such host|bad address/i.test(other.why);
+      if (isLookup && (words.includes(service) || words.includes(`${stack}_${service}`))) unchecked.add(other);
+    }
+  const listed = (wanted: boolean): NotUp[] =>
+    failures.filter((each) => unchecked.has(each) === wanted).map(({ service, why }) => ({ service, why }));
+  return { notUp: listed(false), unchecked: listed(true) };
+}
