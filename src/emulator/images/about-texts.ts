@@ -1,3 +1,5 @@
+export { helpText } from '../programs/languages/help.ts';
+
 /** The first line of a program's version output, where it is not `NAME version X`. `#` stands for the version. */
 const versionLines: Readonly<Record<string, string>> = {
   alertmanager: 'alertmanager, version #',
@@ -15,6 +17,3 @@ export function versionText(program: string, version: string): string {
   const line = Object.hasOwn(versionLines, program) ? versionLines[program] : undefined;
   return `${(line ?? `${program} version #`).replace('#', version || 'latest')}\n`;
 }
-
-export const helpText = (program: string): string =>
-  `Usage: ${program} [OPTIONS]\nThe full help of ${program} is not emulated by Swarmbox: see the program's own documentation.\n`;

@@ -12,6 +12,8 @@ const lowerCaseV =
 /** What the arguments of a program ask about it; undefined if they ask it to work. */
 export function questionIn(program: string, args: readonly string[]): Question | undefined {
   const line = args.join(' ');
+  // For many other programs, -h names a host.
+  if (program === 'traefik' && args.includes('-h')) return 'help';
   if (args.includes('--help') || /^(-h|-help|-\?|help)$/.test(line)) return 'help';
   if (/^-vv?$/.test(line)) return lowerCaseV.test(program) ? 'version' : undefined;
   // The -V of NATS turns on tracing.
@@ -42,7 +44,7 @@ export function withHelp({ Cmd = [] }: ImageConfig, files: TreeSource = {}): Tre
       // An entrypoint passes flags to its server, and runs anything else as a command.
       const [asked = '', ...rest] = names.includes(name)
         ? [name, ...args]
-        : args[0]?.startsWith('-')
+        : args[0]?.startsWith('-') || (main === 'traefik' && args[0] === 'healthcheck')
           ? [main, ...args]
           : args;
       const helps = names.includes(asked) && questionIn(asked, rest) === 'help';

@@ -1,6 +1,7 @@
 import type { Process, Program, Signal } from '../host/index.ts';
 import type { HttpHandler } from '../net/index.ts';
 import { untilSignal } from './daemon.ts';
+import { isPlaceholder } from './placeholders.ts';
 import { orTaken } from './port-taken.ts';
 import { isReadOnly } from './read-only.ts';
 
@@ -57,13 +58,53 @@ const headersOf = ({ headers }: Parameters<HttpHandler>[0]): string =>
     .map(([name, value]) => `${name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase())}: ${value}\n`)
     .join('');
 
-export const whoami = serving(
-  80,
-  (self, request, from) => {
-    const name = self.env.get('WHOAMI_NAME');
-    const addresses = [...self.space.interfaces.values()].map(({ address }) => `IP: ${address.replace(/\/.*/, '')}\n`);
-    return `${name ? `Name: ${name}\n` : ''}Hostname: ${self.space.hostname}\nIP: 127.0.0.1\nIP: ::1\n${addresses.join('')}RemoteAddr: ${from}:${self.chance.between('port', 'client', 32_768, 60_999)}\n${request.method} ${request.target} HTTP/1.1\n${headersOf(request)}\n`;
-  },
-  '',
-  'text/plain; charset=utf-8',
-);
+const whoamiFlags: Readonly<Record<string, string>> = {
+  cacert: 'string',
+  cert: 'string',
+  key: 'string',
+  name: 'string',
+  port: 'string',
+  verbose: '',
+};
+
+/** Parses a command line as Go's `flag` package does. Returns its error if the line is invalid. */
+function goFlags(words: readonly string[], types: typeof whoamiFlags): Map<string, string> | string {
+  const flags = new Map<string, string>();
+  const rest = [...words];
+  for (let word = rest.shift(); word !== undefined && /^-(?!-?$)/.test(word); word = rest.shift()) {
+    const [, name = '', given] = /^--?([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    if (!Object.hasOwn(types, name)) return `flag provided but not defined: -${name}`;
+    const value = given ?? (types[name] === '' ? 'true' : rest.shift());
+    if (value === undefined) return `flag needs an argument: -${name}`;
+    flags.set(name, value);
+  }
+  return flags;
+}
+
+export const whoami: Program = function* (self) {
+  const flags = goFlags(self.argv.slice(1), whoamiFlags);
+  if (typeof flags === 'string') {
+    const usage = Object.entries(whoamiFlags).map(([name, type]) => `  -${`${name} ${type}`.trim()}\n`);
+    yield* self.printError(`${flags}\nUsage of ${self.argv[0] ?? ''}:\n${usage.join('')}`);
+    return 2;
+  }
+  const name = flags.get('name') ?? self.env.get('WHOAMI_NAME');
+  const port = flags.get('port') ?? self.env.get('WHOAMI_PORT_NUMBER') ?? '';
+  const isDefault = port === '' || isPlaceholder(port);
+  if (!isDefault && (!/^\d+$/.test(port) || Number(port) > 65_535)) {
+    yield* self.printError(`listen tcp: address ${port}: invalid port\n`);
+    return 1;
+  }
+  const ignored = [...flags.keys()].filter((flag) => flag !== 'name' && flag !== 'port');
+  return yield* serving(
+    isDefault ? 80 : Number(port),
+    (_, request, from) => {
+      const addresses = [...self.space.interfaces.values()].map(
+        ({ address }) => `IP: ${address.replace(/\/.*/, '')}\n`,
+      );
+      return `${name ? `Name: ${name}\n` : ''}Hostname: ${self.space.hostname}\nIP: 127.0.0.1\nIP: ::1\n${addresses.join('')}RemoteAddr: ${from}:${self.chance.between('port', 'client', 32_768, 60_999)}\n${request.method} ${request.target} HTTP/1.1\n${headersOf(request)}\n`;
+    },
+    ignored.map((flag) => `whoami: -${flag} is not emulated by Swarmbox and has no effect\n`).join(''),
+    'text/plain; charset=utf-8',
+  )(self);
+};

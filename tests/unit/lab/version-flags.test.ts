@@ -20,7 +20,15 @@ it.each([
   ['dockersamples/examplevotingapp_vote gunicorn --help', /^Usage: gunicorn /],
   ['redis --help', /^Usage: redis-server /],
   ['traefik:v3.5 --help', /^Usage: traefik /],
+  ['traefik:v3.5 healthcheck -h', /^Usage: traefik /],
   ['prom/prometheus -h', /^Usage: prometheus /],
+  ['node --help', /^Usage: node /],
+  ['node:22 --version', /^v22\./],
+  ['node npm --help', /^Usage: npm /],
+  ['python python3 --help', /^Usage: python3 /],
+  ['python pip -h', /^Usage: pip /],
+  ['golang go help', /^Usage: go /],
+  ['ruby ruby --help', /^Usage: ruby /],
 ])('docker run %s answers and exits', async (line, wanted) => {
   const { stdout, exit } = await runCommand(lab, 'node1', `timeout 60 docker run -q --rm ${line} 2>&1`);
   expect(stdout).toMatch(wanted);
@@ -34,4 +42,22 @@ it.each([
   ['postgres', '-h localhost'],
 ])('%s %s starts the server', (program, args) => {
   expect(questionIn(program, args.split(' '))).toBeUndefined();
+});
+
+it('whoami has no --version, and refuses it as any Go program does', async () => {
+  const { stderr, exit } = await runCommand(lab, 'node1', 'timeout 60 docker run -q --rm traefik/whoami --version');
+  expect(stderr).toMatch(/^flag provided but not defined: -version\nUsage of \/whoami:\n/);
+  expect(exit).toBe(2);
+});
+
+it.each([
+  ['traefik/whoami --port 2001 -name=a --verbose', 2001],
+  ['-e WHOAMI_PORT_NUMBER=2002 -e WHOAMI_NAME=a traefik/whoami', 2002],
+])('docker run %s sets the port and the name', async (line, port) => {
+  const start = `docker run -qd -p ${port}:${port} ${line} >/dev/null; sleep 1`;
+  expect((await runCommand(lab, 'node1', `${start}; curl -s localhost:${port}`)).stdout).toMatch(/^Name: a\n/);
+});
+
+it('an image whose command is the folder of its volume starts', async () => {
+  expect((await runCommand(lab, 'node1', 'docker run -qd technitium/dns-server')).exit).toBe(0);
 });

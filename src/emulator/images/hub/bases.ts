@@ -1,6 +1,7 @@
 import type { ImageConfig, Program } from '../../host/index.ts';
 import { programs } from '../../programs/all.ts';
 import { userland } from '../../programs/index.ts';
+import { helping } from '../../programs/languages/help.ts';
 import type { ImageOptions } from '../define.ts';
 import { osRelease } from '../bases.ts';
 import { execRest } from '../daemon.ts';
@@ -49,6 +50,14 @@ const refusing = (name: string, version = ''): Program =>
     return 1;
   };
 
+/** An entrypoint that passes flags to the image's interpreter, as in `docker run node --version`. */
+const startingWith = (interpreter: string): Program =>
+  function* (self) {
+    const [script = '', ...args] = self.argv;
+    if (args[0]?.startsWith('-')) self.argv = [script, interpreter, ...args];
+    return yield* execRest(self);
+  };
+
 interface Language extends Omit<Repository, 'make' | 'variants'> {
   readonly variants?: string;
   readonly variable: string;
@@ -69,9 +78,11 @@ const language = ({ variable, commands, config, size, user, ...repository }: Lan
     ...(user ? { user } : {}),
     files: {
       ...(user ? { [`/home/${user[0]}`]: { directory: true as const, uid: user[1], gid: user[1] } } : {}),
-      '/usr/local/bin/docker-entrypoint.sh': execRest,
+      '/usr/local/bin/docker-entrypoint.sh': startingWith(config.Cmd?.[0] ?? ''),
       ...Object.fromEntries(
-        commands.split(' ').map((name) => [`/usr/local/bin/${name}`, programs[name] ?? refusing(name, version)]),
+        commands
+          .split(' ')
+          .map((name) => [`/usr/local/bin/${name}`, programs[name] ?? helping(refusing(name, version))]),
       ),
     },
   }),

@@ -66,9 +66,12 @@ function filesOf(app: App, facts: Facts | undefined, image: string, use: ImageUs
   const own = programOf(app);
   const { entrypoint, cmd, workdir, tools = [], healthcheck } = facts ?? {};
   const main = filledIn((entrypoint ?? cmd ?? [])[0] ?? standIn, app.version);
+  // After an entrypoint, the command may be a folder for its data.
+  const isFolder = (word: string): boolean =>
+    [workdir, ...(facts?.volumes ?? [])].some((path) => `${path ?? ''}/`.startsWith(`${word}/`));
   // Users' own scripts start the same programs as the entrypoint: `exec minio server`.
   const started = [...(entrypoint ?? []).slice(1), ...(cmd ?? []).slice(0, 1)].filter(
-    (word) => /^[\w./-]*\w$/.test(word) && !word.startsWith('-') && !Object.hasOwn(programs, word),
+    (word) => /^[\w./-]*\w$/.test(word) && !word.startsWith('-') && !Object.hasOwn(programs, word) && !isFolder(word),
   );
   const checks = healthcheck
     ? wantedBy(

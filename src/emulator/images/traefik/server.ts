@@ -114,12 +114,6 @@ export const traefik = (version: string): Program =>
       yield* self.print(`Version:      ${version}\nOS/Arch:      linux/amd64\n`);
       return 0;
     }
-    if (words.includes('--help') || words.includes('-h')) {
-      yield* self.print(
-        'Usage: traefik [command] [flags] [arguments]\n\nThe list of flags is not emulated by Swarmbox.\n',
-      );
-      return 0;
-    }
     let settings: Settings | undefined;
     try {
       if (first === 'healthcheck') return yield* healthcheck(self, readSettings(self, version, words.slice(1)));

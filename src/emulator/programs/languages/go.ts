@@ -1,5 +1,6 @@
 import type { Process, Program } from '../../host/index.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
+import { helping } from './help.ts';
 import { standIn, textOf, type Script } from './stand-in.ts';
 
 /** The sources of a package: the files named, or those of a directory. */
@@ -36,7 +37,7 @@ function* build(self: Process, args: readonly string[], install: boolean): Co<nu
 }
 
 /** There is no Go compiler: `go build` creates a stand-in for the program. */
-export const main: Program = function* (self) {
+export const main: Program = helping(function* (self) {
   const [verb = '', ...args] = self.argv.slice(1);
   if (verb === 'version') {
     yield* self.print(`go version go${self.env.get('GOLANG_VERSION') ?? '1.25.4'} linux/amd64\n`);
@@ -54,4 +55,4 @@ export const main: Program = function* (self) {
   if (['mod', 'get', 'env', 'vet', 'fmt', 'generate'].includes(verb)) return 0;
   yield* self.printError(`'go ${verb}' is not emulated by Swarmbox\n`);
   return 2;
-};
+}, true);

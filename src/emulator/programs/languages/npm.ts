@@ -1,5 +1,6 @@
 import type { Process, Program } from '../../host/index.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
+import { helping } from './help.ts';
 import { installTools } from './node-tools.ts';
 import { textOf } from './stand-in.ts';
 import { main as node } from './node.ts';
@@ -39,7 +40,7 @@ const addManager = ({ space: { files } }: Process, name: string): void =>
  * `npm`, `yarn` and `pnpm`: record the names of packages, and run the scripts of package.json. `corepack` installs the
  * latter two.
  */
-export const main: Program = function* (self) {
+export const main: Program = helping(function* (self) {
   const manager = self.argv[0]?.split('/').pop();
   if (manager === 'corepack') {
     for (const name of ['pnpm', 'yarn']) addManager(self, name);
@@ -76,7 +77,7 @@ export const main: Program = function* (self) {
   if (verb !== script || yarn || ['start', 'test', 'stop'].includes(verb)) return yield* runScript(self, script);
   yield* self.printError(`'npm ${verb}' is not emulated by Swarmbox\n`);
   return 1;
-};
+}, true);
 
 function* runScript(self: Process, script: string): Co<number> {
   const known = yield* packageOf(self);

@@ -1,5 +1,6 @@
 import type { Program } from '../../host/index.ts';
 import { pipInstall } from '../python/packages.ts';
+import { helping } from './help.ts';
 
 /** Python's package manager: records the names of packages, and installs the programs of some. */
-export const main: Program = (self) => pipInstall(self, self.argv.slice(1));
+export const main: Program = helping((self) => pipInstall(self, self.argv.slice(1)), true);

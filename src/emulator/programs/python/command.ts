@@ -1,9 +1,10 @@
 import type { Process, Program } from '../../host/index.ts';
 import { civil, load, type Co } from '../../sim/index.ts';
+import { helping } from '../languages/help.ts';
 import { serve, standIn, textOf } from '../languages/stand-in.ts';
 import { pipInstall, serverProgram, interpreter, pythonVersion } from './packages.ts';
 
-export const main: Program = function* (self) {
+export const main: Program = helping(function* (self) {
   const args = self.argv.slice(1).filter((word) => !/^-[uBEsSO]+$/.test(word));
   const [first, ...rest] = args;
   if (first === '--version' || first === '-V') {
@@ -37,7 +38,7 @@ export const main: Program = function* (self) {
   const [, given] = /^(?:\S*:)?(\d+)$/.exec(rest.at(-1) ?? '') ?? [];
   const port = rest[0] === 'runserver' ? Number(given ?? 8000) : /\bflask\b/i.test(text) ? 5000 : undefined;
   return yield* standIn(self, { language: 'Python', name: first, text: rest[0] === 'runserver' ? '' : text, port });
-};
+});
 
 function* runModule(self: Process, [name = '', ...args]: readonly string[]): Co<number> {
   if (name === 'pip') return yield* pipInstall(self, args);
