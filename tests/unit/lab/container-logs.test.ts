@@ -24,7 +24,7 @@ describe('a container’s log', () => {
   it('is a file of JSON lines, as large as its text', async () => {
     await typed('docker run --name app alpine sh -c \'echo "1 < 2"; echo 한글 >&2\'');
     expect(await typed(`cat ${log}`)).toMatch(
-      /^{"log":"1 \\u003c 2\\n","stream":"stdout","time":"[^"]+Z"}\n{"log":"한글\\n","stream":"stderr","time":"[^"]+Z"}\n$/,
+      /^{"log":"1 \\u003c 2\\n","stream":"stdout","time":"[^"]+\.\d{9}Z"}\n{"log":"한글\\n","stream":"stderr","time":"[^"]+Z"}\n$/,
     );
     expect(await size()).toBe(Number(await typed(`cat ${log} | wc -c`)));
     expect(await typed(`tail -n 1 ${log}`)).toContain('한글');

@@ -54,7 +54,7 @@ const notice = 'Swarmbox keeps only the end of this log.\n';
 
 /** A line of the driver `json-file`. Go writes three characters as escapes. */
 const jsonOf = ({ at, stream, text }: LogLine): string =>
-  `{"log":${JSON.stringify(text).replace(/[<>&]/g, (c) => `\\u00${c.charCodeAt(0).toString(16)}`)},"stream":"${stream}","time":"${rfc3339(at)}"}\n`;
+  `{"log":${JSON.stringify(text).replace(/[<>&]/g, (c) => `\\u00${c.charCodeAt(0).toString(16)}`)},"stream":"${stream}","time":"${fixedNano(at)}"}\n`;
 
 const newFile = (): LogFile => ({ bytes: 0, entries: [], cut: false });
 

@@ -2,7 +2,7 @@ import type { ContainerSummary, EndpointSettings, HostConfig } from '../../api/i
 import { rfc3339, type Micros } from '../../sim/index.ts';
 import type { Daemon } from '../daemon.ts';
 import { networkMode } from '../networks/attach.ts';
-import { ownAliases, ownNames } from '../networks/names.ts';
+import { ownNames } from '../networks/names.ts';
 import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
 import type { Container } from './container.ts';
@@ -75,11 +75,12 @@ function networksOf(container: Container, omitted: Partial<EndpointSettings> = {
 
 function endpointSettings(container: Container, endpoint: Endpoint): EndpointSettings {
   const custom = !predefined.includes(endpoint.network);
-  const aliases = ownAliases(container, endpoint);
+  // The aliases of a task are its service's.
+  const aliases = container.task ? null : endpoint.aliases;
   return {
     IPAMConfig: endpoint.fixed ? { IPv4Address: endpoint.fixed } : null,
     Links: null,
-    Aliases: aliases.length > 0 ? [...aliases] : null,
+    Aliases: aliases && [...aliases],
     MacAddress: endpoint.mac,
     DriverOpts: endpoint.driverOpts,
     GwPriority: 0,

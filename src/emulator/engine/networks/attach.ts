@@ -14,7 +14,7 @@ import { isShared } from './shared.ts';
 export function planAsked(
   network: NodeNetwork | undefined,
   name: string,
-  aliases: readonly string[],
+  aliases: Endpoint['aliases'],
   fixed: string | undefined,
 ): Endpoint {
   const known = network?.scope === 'local' ? network : { name: network?.name ?? name, id: '' };
@@ -66,7 +66,7 @@ export function planEndpoints(daemon: Daemon, container: Container, body: Contai
     const config = configs[name] ?? (name === mode ? configs[body.HostConfig?.NetworkMode ?? ''] : undefined);
     const fixed = config?.IPAMConfig?.IPv4Address || undefined;
     const key = network?.name ?? name;
-    const planned = planAsked(network, name, config?.Aliases ?? [], fixed);
+    const planned = planAsked(network, name, config?.Aliases ?? null, fixed);
     planned.requestedMac = config?.MacAddress?.toLowerCase().replaceAll('-', ':') || undefined;
     planned.driverOpts = config?.DriverOpts ?? null;
     container.endpoints.set(key, planned);

@@ -54,7 +54,7 @@ const isNamed = ({ name, spec }: NodeNetwork): boolean =>
 const inService = ({ serving, space }: Container): boolean => space !== undefined && serving === space.plug;
 
 /** A container's own aliases at an endpoint. Those of a task are its service's. */
-export const ownAliases = ({ task }: Container, endpoint: Endpoint | undefined): readonly string[] =>
+const ownAliases = ({ task }: Container, endpoint: Endpoint | undefined): readonly string[] =>
   task ? [] : (endpoint?.aliases ?? []);
 
 /** The names that a container answers to at an endpoint (models moby daemon buildEndpointDNSNames). */

@@ -7,7 +7,8 @@ import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
 export interface Endpoint {
   readonly network: string;
   readonly networkId: string;
-  readonly aliases: readonly string[];
+  /** As the client sent them: `docker inspect` tells an empty list from none. */
+  readonly aliases: readonly string[] | null;
   /** The address that the user requested with `--ip`, or that the swarm has assigned. */
   readonly fixed: string | undefined;
   /** The address that the user requested. The swarm may assign another one at each start. */
@@ -55,7 +56,7 @@ export const predefined: readonly string[] = ['bridge', 'host', 'none'];
 /** A new endpoint, whose address is set when the container starts. */
 export function planEndpoint(
   network: { name: string; id: string },
-  aliases: readonly string[] = [],
+  aliases: Endpoint['aliases'] = null,
   fixed?: string,
 ): Endpoint {
   return {

@@ -153,7 +153,7 @@ export function routes(daemon: Daemon): Route[] {
     const requested = body.EndpointConfig?.IPAMConfig?.IPv4Address || undefined;
     const { verifyConnect } = yield* load(onDemand.verify);
     verifyConnect(container, local, name, body.EndpointConfig ?? {});
-    const planned = planAsked(local, name, body.EndpointConfig?.Aliases ?? [], requested);
+    const planned = planAsked(local, name, body.EndpointConfig?.Aliases ?? null, requested);
     planned.driverOpts = body.EndpointConfig?.DriverOpts ?? null;
     const endpoint = overlay && container.space ? yield* attachContainer(daemon, container, planned) : planned;
     if (endpoint === planned) container.endpoints.set(name, endpoint);
