@@ -20,6 +20,11 @@ const ASSIGNMENT_BATCH = 100 * millisecond;
 /** How often a node may register again, each time within RATE_PERIOD of the previous time. */
 const RATE_LIMIT = 3;
 const RATE_PERIOD = 8 * second;
+/**
+ * How long the connection of a node that has gone silent outlives its session: gRPC closes it when data has been
+ * unacknowledged for this long. Until then, the node is asked for logs (recording 09).
+ */
+const UNACKNOWLEDGED = 20 * second;
 
 /** The leader's part of the sessions with all agents (models moby/swarmkit manager/dispatcher). */
 export class Dispatcher {
@@ -28,6 +33,8 @@ export class Dispatcher {
   readonly #managers: () => readonly Peer[];
   readonly #liveness: Liveness;
   #sessions = new Map<string, Session>();
+  /** The lifetimes of connections whose nodes were marked down without closing them. */
+  #silent = new Map<string, Scope>();
   /** When each node last registered, and how many times in quick succession. Nodes that are down are not counted. */
   #rates = new Map<string, { at: Micros; attempts: number }>();
   /** Reports that are not written yet: registrations by node, statuses by task. */
@@ -42,6 +49,7 @@ export class Dispatcher {
     this.#managers = managers;
     this.#liveness = new Liveness(leader, (nodeId) => {
       this.#rates.delete(nodeId);
+      if (this.#sessions.has(nodeId)) this.#linger(nodeId);
       this.#close(nodeId);
     });
     this.#liveness.start(leader.store.all('node'));
@@ -67,6 +75,7 @@ export class Dispatcher {
       connection.close();
       return;
     }
+    this.#silent.get(nodeId)?.end();
     this.#close(nodeId);
     const session = new Session(this.#leader, nodeId, connection, this.#managers);
     this.#sessions.set(nodeId, session);
@@ -149,7 +158,21 @@ export class Dispatcher {
 
   /** The part that collects logs. Its code is fetched with the first request for logs. */
   logs(Broker: typeof LogBroker): LogBroker {
-    return (this.#logs ??= new Broker(this.#leader, (nodeId) => this.#sessions.get(nodeId)));
+    const unheard = { send: (): void => undefined };
+    return (this.#logs ??= new Broker(
+      this.#leader,
+      (nodeId) => this.#sessions.get(nodeId) ?? (this.#silent.has(nodeId) ? unheard : undefined),
+    ));
+  }
+
+  #linger(nodeId: string): void {
+    const scope = this.#leader.scope.child();
+    this.#silent.set(nodeId, scope);
+    scope.after(UNACKNOWLEDGED, () => scope.end());
+    scope.adopt(() => {
+      this.#silent.delete(nodeId);
+      this.#logs?.lost(nodeId);
+    });
   }
 
   #close(nodeId: string): void {
@@ -160,7 +183,7 @@ export class Dispatcher {
   #drop(session: Session): void {
     if (this.#sessions.get(session.nodeId) === session) {
       this.#sessions.delete(session.nodeId);
-      this.#logs?.lost(session.nodeId);
+      if (!this.#silent.has(session.nodeId)) this.#logs?.lost(session.nodeId);
     }
     session.scope.end();
   }

@@ -1,5 +1,5 @@
-import type { Connection } from '../../net/index.ts';
-import { fromNanoseconds, second, wait, type Chance, type Co } from '../../sim/index.ts';
+import { NetError, type Connection } from '../../net/index.ts';
+import { fromNanoseconds, second, sleep, wait, within, type Chance, type Co, type Micros } from '../../sim/index.ts';
 import { allocate, DEFAULT_POOL } from '../allocator/allocator.ts';
 import { attachNetwork, detachNetwork, type AttachRequest, type DetachRequest } from '../allocator/attach.ts';
 import { clusterTls } from '../ca/root.ts';
@@ -16,7 +16,7 @@ import { reap } from '../orchestrator/reaper.ts';
 import type { Message, Peer, Voter } from '../raft/messages.ts';
 import { Raft } from '../raft/raft.ts';
 import { REMOVED, Transport } from '../raft/transport.ts';
-import { ask, open, relay, serve, type Caller, type Method, type Stream } from '../rpc.ts';
+import { ask, endpoint, open, relay, serve, type Caller, type Method, type Stream } from '../rpc.ts';
 import { schedule } from '../scheduler/scheduler.ts';
 import type { Scope } from '../scope.ts';
 import type { Leader } from '../store/store.ts';
@@ -27,6 +27,10 @@ import { manageRoles } from './roles.ts';
 
 /** How long the leader may need for a call that another manager forwards. */
 const REQUEST_LIMIT = 20 * second;
+/** How long a gRPC server that stops waits for a client that doesn't acknowledge it (recording 33). */
+const GRACEFUL_STOP = 6 * second;
+/** After how long without a packet the kernel closes a client's connection. */
+const KEEPALIVE_LIMIT = 30 * second;
 
 interface ManagerOptions {
   readonly scope: Scope;
@@ -50,6 +54,8 @@ export class Manager {
   /** Undefined unless this manager leads. */
   #dispatcher: Dispatcher | undefined;
   #leadership: Scope | undefined;
+  /** When the last message arrived from each other manager, by node ID. */
+  readonly #heard = new Map<string, Micros>();
 
   constructor(options: ManagerOptions) {
     this.#o = options;
@@ -89,6 +95,25 @@ export class Manager {
     return this.#dispatcher !== undefined || (this.raft.leader !== undefined && !this.raft.leading);
   }
 
+  /** The time that this manager's server takes to stop: it waits for other managers that have just gone silent. */
+  *drain(): Co<void> {
+    const { caller } = this.#o;
+    const { clock } = caller;
+    const clients = [...this.raft.members.values()].filter(
+      ({ id }) => clock.now - (this.#heard.get(id) ?? -Infinity) < KEEPALIVE_LIMIT,
+    );
+    function* acknowledged(): Co<void> {
+      for (const { addr } of clients)
+        try {
+          (yield* caller.plug.dial(...endpoint(addr))).close();
+        } catch (error) {
+          if (!(error instanceof NetError)) throw error;
+          if (error.fault !== 'connection refused') yield* sleep(clock, GRACEFUL_STOP);
+        }
+    }
+    if (clients.length > 0) yield* within(clock, acknowledged(), GRACEFUL_STOP, () => undefined);
+  }
+
   #serve(): void {
     const { scope, caller, port } = this.#o;
     const atLeader =
@@ -117,6 +142,7 @@ export class Manager {
    * ErrMemberRemoved).
    */
   #receive(connection: Connection, message: Message): void {
+    this.#heard.set(message.from, this.#o.scope.clock.now);
     if (this.raft.expelled(message)) connection.send(REMOVED);
     else if (message.type === 'vote') this.#o.scope.run(this.#hearCandidate(message));
     else this.raft.receive(message);

@@ -153,8 +153,10 @@ class SwarmNode implements Member {
     this.#state = 'joining';
     if (old?.manager) {
       yield* this.finish();
+      if (this.#manager) yield* this.#manager.manager.drain();
       this.#halt();
       const { nodeId } = old.identity;
+      old.manager.log.forced = old.manager.members.size > 1;
       const since = old.manager.members.get(nodeId)?.since ?? FIRST;
       old.manager.members.clear();
       old.manager.members.set(nodeId, { id: nodeId, addr: address, since });
@@ -175,7 +177,7 @@ class SwarmNode implements Member {
         throw error;
       }
     }
-    yield* this.#until(() => this.#isUp());
+    yield* this.#until(() => this.#isUp() || !this.#scope);
     return this.nodeId;
   }
 
@@ -222,9 +224,11 @@ class SwarmNode implements Member {
 
   /** The tasks get no grace period: the executor kills them. */
   *leave(): Co<void> {
+    const manager = this.#manager?.manager;
     this.#halt();
     this.#forget();
     yield* this.#o.executor.leave();
+    if (manager) yield* manager.drain();
   }
 
   /** This machine is in no swarm. */

@@ -3,6 +3,9 @@ import type { Entry, Snapshot } from './messages.ts';
 /** How many entries before the last applied one are kept for slow followers (LogEntriesForSlowFollowers). */
 const KEEP = 500;
 
+/** About how many entries fit into the 64 KB that raft applies in one batch when it starts. */
+const FIRST_BATCH = 40;
+
 /** A member's log and vote, as they are on disk. Entries up to `offset` remain only in the store. */
 export class RaftLog {
   term = 0;
@@ -16,7 +19,17 @@ export class RaftLog {
    * --force-new-cluster adds none to this set.
    */
   readonly removed = new Set<number>();
+  /** Whether --force-new-cluster has removed other members, and there has been no leader since. */
+  forced = false;
   #entries: Entry[] = [];
+
+  /**
+   * Whether the only member of a group knows that when it starts, and so elects itself at once. SwarmKit decides after
+   * the first batch of entries, so in a longer log it misses the removal of the others (recordings 20 and 90).
+   */
+  get showsOnlyMember(): boolean {
+    return !this.forced || this.applied <= FIRST_BATCH;
+  }
 
   get lastIndex(): number {
     return this.offset + this.#entries.length;

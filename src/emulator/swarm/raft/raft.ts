@@ -81,7 +81,7 @@ export class Raft implements Proposer {
     this.#leaderlessSince = options.scope.clock.now;
     this.#rest();
     this.#tick();
-    if (options.members.size === 1 && options.members.has(options.id))
+    if (options.members.size === 1 && options.members.has(options.id) && options.log.showsOnlyMember)
       options.scope.after(millisecond, () => this.#campaign(false));
   }
 
@@ -286,6 +286,7 @@ export class Raft implements Proposer {
     const { id, log, members, scope } = this.#o;
     this.#state = 'leader';
     this.#leader = id;
+    log.forced = false;
     const { now } = scope.clock;
     this.#progress = new Map(
       [...members.keys()].map((peer) => [peer, { next: log.lastIndex + 1, match: 0, lastContact: now - SILENT }]),
