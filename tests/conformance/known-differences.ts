@@ -18,29 +18,6 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'not emulated',
-    steps: { '09': [24] },
-    reason:
-      '`docker service logs` waits about 18 seconds for a node that has just lost power, and then says that it disconnected. Swarmbox says at once that the node is not available.',
-  },
-  {
-    cause: 'not emulated',
-    steps: { '20': [35, 38, 40, 41] },
-    reason:
-      '`docker swarm init --force-new-cluster` takes 12 seconds or more on a running manager that has lost its quorum. Swarmbox takes less than one, so the following steps see the recovery further along.',
-  },
-  {
-    cause: 'not emulated',
-    steps: { '15': [56] },
-    reason: 'After `docker network connect` without `--alias`, `Aliases` is `[]`. Swarmbox shows `null`.',
-  },
-  {
-    cause: 'not emulated',
-    steps: { '36': [37] },
-    reason:
-      'Timestamps in a log file have nine decimal places. Swarmbox writes six, so more lines fit into a file before it is rotated.',
-  },
-  {
-    cause: 'not emulated',
     steps: { '39': [25] },
     reason:
       '`docker stack rm --detach=false` hung, which is a [bug in the client](#bugs-of-docker-28-that-are-not-emulated).',
@@ -86,6 +63,12 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'chance',
+    steps: { '20': [41] },
+    reason:
+      'A new leader marks a missing node `Down` after 27 to 33 seconds, and this step comes after 28. One of two nodes was down by then in a second recording.',
+  },
+  {
+    cause: 'chance',
     steps: { '25': [17] },
     reason: '`docker ps` shows whichever services happened to get a task on this node.',
   },
@@ -104,25 +87,19 @@ export const knownDifferences: readonly KnownDifference[] = [
     cause: 'chance',
     steps: { '42': [50] },
     reason:
-      'After a restart, a manager may report some of its earlier service events again: none in two recordings, ten in this one. Swarmbox reports none.',
+      'After a restart, a manager may report some of its earlier service events again: 10 in this recording and 15 in another, and none or 2 in two recordings of scenario 63. Swarmbox reports none.',
   },
   {
     cause: 'chance',
     steps: { '62': [10] },
     reason:
-      'Once its port is open again, a manager rejoins at its next attempt to connect, after a randomized backoff.',
+      'Once its port is open again, a manager rejoins at its next attempt to connect, after a randomized backoff: 45 seconds in this recording and 4 in another.',
   },
   {
     cause: 'timing',
     steps: { '46': [43] },
     reason:
       'Once port 7946 is open again, nodes find each other at their next attempt, after 1 second in one recording and 31 in this one. In Swarmbox they do so at once.',
-  },
-  {
-    cause: 'timing',
-    steps: { '33': [17] },
-    reason:
-      '`docker swarm leave --force` took 7 seconds on a manager that had just lost its quorum. It was quick in another recording.',
   },
   {
     cause: 'timing',
