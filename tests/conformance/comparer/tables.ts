@@ -4,6 +4,12 @@ export interface Table {
   rows: string[][];
 }
 
+/** The lines of a table with these cells. */
+export function layOut(table: readonly (readonly string[])[]): string[] {
+  const widths = (table[0] ?? []).map((_, i) => Math.max(10, ...table.map((row) => row[i]!.length + 3)));
+  return table.map((row) => row.map((cell, i) => (i === row.length - 1 ? cell : cell.padEnd(widths[i]!))).join(''));
+}
+
 /** Reads a table. Undefined if the text is no table, or its columns have the wrong width. */
 export function readTable(text: string): Table | undefined {
   const lines = text.split('\n');
@@ -12,11 +18,8 @@ export function readTable(text: string): Table | undefined {
   if (!/^[A-Z][A-Z ]*( {3,}[A-Z][A-Z ]*)+$/.test(first)) return undefined;
   const starts = [...first.matchAll(/(?:^| {3,})(?=[A-Z])/g)].map((match) => match.index + match[0].length);
   const cells = lines.map((line) => starts.map((start, i) => [...line].slice(start, starts[i + 1]).join('')));
-  const widths = starts.map((_, i) => Math.max(10, ...cells.map((row) => row[i]!.trimEnd().length + 3)));
   const table = cells.map((row) => row.map((cell) => cell.trimEnd()));
-  const laidOut = table.map((row) =>
-    row.map((cell, i) => (i === row.length - 1 ? cell : cell.padEnd(widths[i]!))).join(''),
-  );
+  const laidOut = layOut(table);
   if (laidOut.some((line, i) => line.trimEnd() !== lines[i]!.trimEnd())) return undefined;
   return { header: table[0]!, rows: table.slice(1) };
 }

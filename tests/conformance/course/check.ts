@@ -2,7 +2,7 @@ import { replay } from '../../../src/bin/transcript.ts';
 import type { Expectation } from '../../../src/lessons/index.ts';
 import { compareTranscript } from '../compare.ts';
 import type { AnsweredStep } from '../comparer/scenario.ts';
-import { readTable } from '../comparer/tables.ts';
+import { layOut, readTable } from '../comparer/tables.ts';
 import type { Recording } from '../recordings.ts';
 import type { Difference } from './differences.ts';
 import { lineOf, type Entry, type Script } from './script.ts';
@@ -63,18 +63,21 @@ const keySearch = /^[.+*]{20,}$/gm;
 const transferMeter =
   /^ {2}% Total .*\n|^ +Dload .*\n|\r *\d+(?: +[\d.]+[kM]?){7}(?: +[-\d]+:[-\d]+:[-\d]+){3} +[\d.]+[kM]?\n?/gm;
 
+const withoutTimes = (text: string): string =>
+  text.replace(age, '<age>').replace(starting, '<start>').replace(transferMeter, '');
+
 /**
- * Hides what depends on how long something took: ages such as `5 seconds ago`, how far a starting task has come, and
- * the progress of openssl and curl. The cells of a table keep their widths, because columns are found by position.
+ * Hides what depends on how long something took: ages such as `5 seconds ago`, how far a starting task has come, and the
+ * progress of openssl and curl. A table is laid out again, because the comparer only recognizes correct column widths.
  */
 function untimed<T extends { stdout?: string; stderr?: string }>(answer: T): T {
   const { stdout = '', stderr = '' } = answer;
-  const isTable = readTable(stdout) !== undefined;
-  const hide = (text: string, pattern: RegExp, kind: string): string =>
-    text.replace(pattern, (words) => kind.padEnd(isTable ? words.length : 0));
+  const table = readTable(stdout);
   return {
     ...answer,
-    stdout: hide(hide(stdout, age, '<age>'), starting, '<start>').replace(transferMeter, ''),
+    stdout: table
+      ? `${layOut([table.header, ...table.rows.map((row) => row.map(withoutTimes))]).join('\n')}\n`
+      : withoutTimes(stdout),
     stderr: stderr.replace(keySearch, '<progress>').replace(transferMeter, ''),
   };
 }

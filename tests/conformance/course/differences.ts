@@ -11,6 +11,11 @@ export interface Difference {
   reason: Text;
 }
 
+const stillStarting: Text = {
+  en: 'Tasks were still starting when they were listed, because the virtual machine that provides the routing mesh is slow.',
+  ko: '라우팅 메시를 제공하는 가상 머신이 느려서, 목록을 조회할 때 태스크가 아직 시작 중이었어요.',
+};
+
 /** By lesson or challenge. */
 export const differences: Readonly<Record<string, readonly Difference[]>> = {
   nodes: [
@@ -25,20 +30,21 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   operations: [
     {
-      steps: ['events'],
-      matching: /--since 1m/,
-      outcome: true,
+      steps: ['logs'],
+      matching: /service logs --tail/,
       reason: {
-        en: "Without the set-up's nine seconds of requests, the last event was only just a minute old, so --since 1m still listed it.",
-        ko: '준비 과정에서 9초 동안 보내는 요청을 빼고 기록해서, 막 1분이 지난 마지막 이벤트가 --since 1m에 잡혔어요.',
+        en: 'For a failed request, nginx writes one line to standard output and one to standard error. The real engine logged them in the opposite order, so --tail selected other lines.',
+        ko: '요청이 실패하면 nginx는 표준 출력과 표준 오류에 한 줄씩 남겨요. 실제 엔진은 이 두 줄을 반대 순서로 기록해서, --tail이 고른 줄이 달랐어요.',
       },
     },
+    { steps: ['logs'], matching: /^\$ docker service ps web$/, reason: stillStarting },
+    { steps: ['autolock'], matching: /docker service ls/, reason: stillStarting },
     {
       steps: ['history'],
       matching: /^\$ docker info$/,
       reason: {
-        en: "docker info counts the host's images, and the recorder's hosts have fewer than the lab's.",
-        ko: 'docker info에 나오는 이미지 수가 달라요. 기록용 호스트에는 이미지가 더 적거든요.',
+        en: "docker info describes the host, and the recorder's hosts differ from the lab's, for example in their number of images.",
+        ko: 'docker info는 호스트 정보를 보여 주는데, 기록용 호스트는 이미지 수 같은 것이 실습 호스트와 달라요.',
       },
     },
   ],
@@ -86,8 +92,8 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       matching: /wget/,
       outcome: true,
       reason: {
-        en: 'The name had not returned 15 seconds after port 7946 was opened. Real nodes can take half a minute to exchange their names again, while emulated ones do it at once.',
-        ko: '7946번 포트를 열고 15초가 지나도 이름이 조회되지 않았어요. 실제 노드는 이름을 다시 주고받는 데 30초쯤 걸리기도 하지만, 에뮬레이터에서는 바로 돼요.',
+        en: 'The name had not returned 15 seconds after port 7946 was opened. Real nodes can take up to a minute to exchange their names again, while emulated ones do it at once.',
+        ko: '7946번 포트를 열고 15초가 지나도 이름이 조회되지 않았어요. 실제 노드는 이름을 다시 주고받는 데 1분까지 걸리기도 하지만, 에뮬레이터에서는 바로 돼요.',
       },
     },
   ],

@@ -72,16 +72,13 @@ export const plans: Readonly<Record<string, Plan>> = {
   jobs: {},
   quorum: { omit: [requests] },
   operations: {
+    mesh: true,
     omit: [
-      requests,
-      { ...requests, steps: ['logs'], matching: /service logs/ },
       {
-        steps: ['autolock'],
-        matching: /autolock=true .*docker node ls/,
-        pending: true,
+        matching: /^sleep 240$/,
         reason: {
-          en: 'The error message of the locked manager is not recorded yet.',
-          ko: '잠긴 매니저가 내는 오류 메시지는 아직 기록하지 않았어요.',
+          en: 'These pauses only spread out the times of the events.',
+          ko: '이벤트가 생긴 시각을 벌려 놓기만 하는 대기예요.',
         },
       },
     ],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../src/bin/transcript.ts';
 import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
+import { layOut, readTable } from '../../conformance/comparer/tables.ts';
 import { drift, findings } from '../../conformance/course/check.ts';
 import { conditionFor } from '../../conformance/course/conditions.ts';
 import { coverageOf } from '../../conformance/course/coverage.ts';
@@ -116,6 +117,16 @@ describe('a recording', () => {
     const changed = scriptOf(lessonWith({ ...lesson.steps[0], solution: [`${create}:1.25`] }));
     expect(drift(changed, recording)).toContain(`now:      @swarm-manager $ ${create}:1.25`);
     expect(drift(scriptOf(lessonWith(lesson.steps[0]!, {})), recording)).toContain('recorded: (nothing)');
+  });
+
+  it('matches when only the ages in a table differ, whatever their width', async () => {
+    const listing = scriptOf(lessonWith({ outputs: { shown: { run: 'docker service ps web' } } }));
+    const recording = await recordingOf(listing);
+    const step = recording.steps.find(({ cmd }) => cmd === 'docker service ps web')!;
+    const { header, rows } = readTable(step.stdout!)!;
+    const later = rows.map((row) => row.with(header.indexOf('CURRENT STATE'), 'Running 2 hours ago'));
+    step.stdout = `${layOut([header, ...later]).join('\n')}\n`;
+    expect(await findings(listing, recording, [])).toEqual([]);
   });
 
   it('has findings where it contradicts the lesson, which a difference in text does not excuse', async () => {
