@@ -11,7 +11,7 @@ export default {
         'src/lab/worker.ts',
         'src/rehearsal/worker.ts',
         'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
-        'src/embed/frame/Frame.astro',
+        'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,stacks,way}.ts',

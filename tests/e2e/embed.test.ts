@@ -305,6 +305,29 @@ test('an exercise starts at the step that the page names, and an unknown step is
   await expect(lab!.frame.getByRole('heading', { name: 'Second' })).toBeVisible();
 });
 
+test('on request, a lab shows the whole lesson: commands, predictions, outputs and terms', async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  const errors = errorsOf(page);
+  await host(element(baseURL, '', 'lesson="secrets" text="full"'));
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  const step = lab!.frame.locator('.step[data-now]');
+  await step.locator('dfn > a').first().click();
+  await expect(step.locator('.means').first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  const output = step.locator('.quiz ~ .recorded pre').first();
+  await expect(output).toBeHidden();
+  await step.locator('.quiz label').first().click();
+  await expect(output).toContainText('my_mysql_password');
+  await step.locator('[data-run]').first().click();
+  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
+  await expect(step.locator('.quiz .because')).toBeVisible();
+  expect(errors).toEqual([]);
+});
+
 test('a set-up that never ends is stopped with a message', async ({ page, host, baseURL }) => {
   await host(element(baseURL, json(JSON.stringify({ setup: ['tail -f /dev/null'] }))));
   const [lab] = await EmbeddedLab.all(page);

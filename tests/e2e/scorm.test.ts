@@ -101,6 +101,7 @@ test('without a learning system it works, and says that nothing is recorded', as
   const full = await lab!.frame.locator('#full').evaluate((link) => (link as HTMLAnchorElement).href);
   expect((await page.request.get(full)).status()).toBe(200);
   await lab!.start();
+  await expect(lab!.frame.locator('.step[data-now] [data-run]').first()).toBeVisible();
 });
 
 test('a lesson’s own page makes the same package', async ({ page }) => {

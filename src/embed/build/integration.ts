@@ -16,13 +16,15 @@ export function embeddedLabs(): AstroIntegration {
   return {
     name: 'swarmbox:embedded-labs',
     hooks: {
-      'astro:config:setup': ({ injectRoute }) =>
-        injectRoute({ pattern: `/${folder}[locale]/[...lesson]`, entrypoint: './src/embed/frame/Frame.astro' }),
+      'astro:config:setup': ({ injectRoute }) => {
+        injectRoute({ pattern: `/${folder}[locale]/[...lesson]`, entrypoint: './src/embed/frame/Frame.astro' });
+        injectRoute({ pattern: `/${folder}texts/[lesson].js`, entrypoint: './src/embed/build/text-route.ts' });
+      },
       'astro:server:setup': ({ server }) => {
         let built: Promise<BuiltFiles> | undefined;
         server.middlewares.use(`/${folder}`, (request, response, next) => {
           const name = (request.url ?? '').slice(1).replace(/\?.*/, '');
-          if (!(extname(name) in types)) return next();
+          if (!(extname(name) in types) || name.startsWith('texts/')) return next();
           void (built ??= buildScripts()).then((files) => {
             const file = files.get(name);
             response.writeHead(file ? 200 : 404, { 'content-type': types[extname(name)] }).end(file);
@@ -62,8 +64,11 @@ function filesOf(files: BuiltFiles, out: string): FrameFiles {
   const size = (contents: readonly (string | Uint8Array)[]): number =>
     Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1000);
   const both = [files.get('lab.js')!, files.get('lab.css')!];
+  const texts = globSync('texts/*.js', { cwd: `${out}${folder}` })
+    .sort()
+    .map((name) => [name, readFileSync(`${out}${folder}${name}`)] as const);
   return {
-    version: versionOf(files),
+    version: versionOf(new Map([...files, ...texts])),
     worker,
     sizes: [size([...both, ...parts.map((name) => readFileSync(name))]), size([...both, files.get('emulator.js')!])],
   };

@@ -7,6 +7,7 @@
 export const attributes = [
   'lesson',
   'step',
+  'text',
   'src',
   'exercise',
   'hosts',

@@ -82,7 +82,7 @@ class SwarmLab extends HTMLElement {
     return this.request({ type: 'script', script }) as Promise<void>;
   }
 
-  /** Sends any request of docs/embedding.md. */
+  /** Sends any request of docs/embedding-api.md. */
   request(request: LabRequest): Promise<unknown> {
     this.#update();
     // A frame below the visible part of the page would not load before the reader scrolls there.
@@ -115,7 +115,7 @@ class SwarmLab extends HTMLElement {
     this.#isOutdated = false;
     const lesson = this.getAttribute('lesson');
     const query: Record<string, string> = {};
-    for (const name of ['step', 'view', 'controls']) {
+    for (const name of ['step', 'text', 'view', 'controls']) {
       const value = this.getAttribute(name);
       if (value) query[name] = value;
     }

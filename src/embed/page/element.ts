@@ -6,6 +6,8 @@ import type { LabRequest, SolvedStep, Theme } from '../messages.ts';
 export interface SwarmLabAttributes {
   lesson?: string | undefined;
   step?: string | undefined;
+  /** Shows the lesson's whole text, not only the title and the goal of each step. */
+  text?: 'full' | undefined;
   src?: string | undefined;
   /** An exercise: JSON text, or an object. */
   exercise?: string | object | undefined;
@@ -35,6 +37,7 @@ export interface SwarmLabEvents {
 export interface SwarmLabElement extends HTMLElement {
   lesson: string;
   step: string;
+  text: string;
   src: string;
   view: string;
   theme: string;

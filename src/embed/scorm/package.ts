@@ -100,7 +100,9 @@ export async function makePackage(
 ): Promise<Uint8Array> {
   const [first] = lessons;
   const files: Zippable = {};
-  const scripts = lessons.flatMap(({ id, exercise }) => (exercise === undefined ? [`lessons/${id}.js`] : forExercises));
+  const scripts = lessons.flatMap(({ id, exercise }) =>
+    exercise === undefined ? [`lessons/${id}.js`, `texts/${id}.js`] : forExercises,
+  );
   for (const file of new Set([...shared, ...scripts])) files[folder + file] = await read(file);
   files[folder + fonts] = text.encode('');
   for (const lesson of lessons) {

@@ -51,7 +51,11 @@ const before = api ? resume(api) : { progress: readProgress('', steps), step: un
 const solved = new Set(before.progress.solved);
 const shown = new Set(before.progress.shown);
 
-const query = new URLSearchParams({ theme: 'auto', ...(before.step === undefined ? {} : { step: before.step }) });
+const query = new URLSearchParams({
+  theme: 'auto',
+  text: 'full',
+  ...(before.step === undefined ? {} : { step: before.step }),
+});
 const frame = document.querySelector('iframe')!;
 frame.src = `${address}?${query}${exercise}`;
 document.getElementById('unrecorded')!.hidden = api !== undefined;

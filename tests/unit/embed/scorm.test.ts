@@ -4,6 +4,7 @@ import { findApi } from '../../../src/embed/scorm/api.ts';
 import { identifierOf } from '../../../src/embed/scorm/names.ts';
 import { makePackage, packedExercise, type Packed } from '../../../src/embed/scorm/package.ts';
 import { readProgress, scoreOf, stepToOpen, timespan, writeProgress } from '../../../src/embed/scorm/progress.ts';
+import { readExercise, type Exercise } from '../../../src/lessons/exercise/index.ts';
 
 const steps = ['a', 'b', 'c', 'd'];
 
@@ -85,6 +86,11 @@ test('each course has an identifier of its own, and no title breaks the manifest
   expect(files['imsmanifest.xml']).toMatch(/"swarmbox-ops-101-en".*<title>Ops 101<.*<title>Say &quot;hi&quot;</s);
   expect(files['odd.html']).toContain('<iframe title="Say &quot;hi&quot;" ');
   expect(identifierOf('운영')).not.toBe(identifierOf('배포'));
+});
+
+test('a lesson’s package contains its text', async () => {
+  const files = await unpacked([{ ...(readExercise(json) as Exercise).lesson, id: 'nodes' }]);
+  expect(files['imsmanifest.xml']).toMatch(/"swarmbox-nodes-en".*<file href="embed\/v1\/texts\/nodes.js"/s);
 });
 
 test('an exercise with mistakes gives no package', () => {

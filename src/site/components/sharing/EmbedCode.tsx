@@ -16,19 +16,21 @@ const escape = (text: string): string =>
 export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesson; t: Messages }): JSX.Element {
   const w = sharingWords[locale];
   const [state, setState] = useState<'' | 'making' | 'failed'>('');
+  const [hasText, setHasText] = useState(false);
   const root = siteRoot().href;
   const embed = `${root}embed/v1/`;
   const { id } = lesson;
   const title = escape(lesson.title[locale]);
   const shownStep = useLesson()?.shownStep ?? '';
   const step = shownStep === lesson.steps[0]!.id ? '' : shownStep;
+  const query = new URLSearchParams({ ...(step && { step }), ...(hasText && { text: 'full' }) }).toString();
   const codes = {
     element: `<script src="${embed}embed.js" async></script>
-<swarm-lab lesson="${id}"${step && ` step="${step}"`} lang="${locale}">
+<swarm-lab lesson="${id}"${step && ` step="${step}"`}${hasText ? ' text="full"' : ''} lang="${locale}">
   <a href="${root}${locale}/${id}/">${title}</a>
 </swarm-lab>`,
-    frame: `<iframe src="${embed}${locale}/${id}/${step && `?step=${step}`}" title="${title}"
-  width="100%" height="420" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
+    frame: `<iframe src="${embed}${locale}/${id}/${query && escape(`?${query}`)}" title="${title}"
+  width="100%" height="${hasText ? 580 : 420}" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
   };
   const save = async (): Promise<void> => {
     setState('making');
@@ -44,6 +46,10 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
     <details>
       <summary>{w.embed}</summary>
       <p>{w.embedText}</p>
+      <label class="tick">
+        <input type="checkbox" checked={hasText} onChange={(event) => setHasText(event.currentTarget.checked)} />
+        {w.withText}
+      </label>
       {(['element', 'frame'] as const).map((kind) => (
         <CodeToCopy key={kind} label={w[kind]} code={codes[kind]} t={t} />
       ))}

@@ -1,0 +1,27 @@
+import { expect, test, vi } from 'vitest';
+import { lessonText, textScript } from '../../../src/embed/build/lesson-text.ts';
+import type { DocumentNode, LessonDocument } from '../../../src/lessons/document.ts';
+import { termNamed } from '../../../src/site/words/glossary.ts';
+
+const document = (term: string): LessonDocument => {
+  const output: DocumentNode = { type: 'note', kind: 'note', children: [{ type: 'output', of: 'nodes' }] };
+  return {
+    description: 'Only for the search',
+    keywords: [],
+    introduction: [{ type: 'term', id: term, children: [term] }],
+    steps: [{ id: 'join', keywords: [], body: ['Join.'], afterwards: [output] }],
+    recap: [],
+    usages: [],
+  };
+};
+
+test('a lesson’s text brings its outputs and the terms of both languages, and nothing that a frame does not show', async () => {
+  const lines = [{ marked: false, parts: [{ text: 'Ready', dim: false }] }];
+  const record = vi.fn(() => Promise.resolve(lines));
+  const text = await lessonText({ en: document('swarm'), ko: document('node') }, record);
+  expect(record.mock.calls).toEqual([['join', 'nodes']]);
+  expect(text.outputs).toEqual({ 'join/nodes': lines });
+  expect(text.terms).toEqual({ swarm: termNamed('swarm').means, node: termNamed('node').means });
+  expect(textScript(text)).toContain('Join.');
+  expect(textScript(text)).not.toContain('Only for the search');
+});
