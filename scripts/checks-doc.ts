@@ -46,7 +46,7 @@ checks:
   - { run: curl -s localhost, prints: Welcome }
 \`\`\`
 
-Each check names one subject and has any number of that subject's fields. Most fields are conditions: learners see each as a line of its own, in Korean or English, with the current state while it doesn't hold. The other fields are options, which refine the conditions next to them. You can also wait for a check in a set-up or a solution, with \`until\`. In a [JSON exercise](embedding.md), write the same mappings as JSON: \`{ "service": "shop", "running": 6 }\`.
+Each check names one subject and has any number of that subject's fields. Most fields are conditions: learners see each as a line of its own, in Korean or English, with the current state while it doesn't hold. The other fields are options, which refine the conditions next to them. You can also wait for a check in a set-up or a solution, with \`until\`. In a [JSON exercise](exercises.md), write the same mappings as JSON: \`{ "service": "shop", "running": 6 }\`.
 
 Subjects: ${Object.keys(subjects)
     .map((key) => `[${key}](#${key})`)

@@ -10,7 +10,7 @@ import { quoted, Reader } from './reader.ts';
 import { syntaxMistake } from './syntax.ts';
 
 /*
- * Reads exercises that other sites write as JSON, for labs in their own pages. docs/embedding.md describes the format.
+ * Reads exercises that other sites write as JSON, for labs in their own pages. docs/exercises.md describes the format.
  */
 
 /** An exercise, converted for the lab. */
