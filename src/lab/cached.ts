@@ -12,10 +12,17 @@ export class Cached<T, V> {
 
   of(items: readonly T[]): V {
     const last = this.#last;
-    if (last?.items.length === items.length && items.every((item, i) => this.#same(item, last.items[i] as T)))
-      return last.value;
+    if (last && this.#areEqual(items, last.items)) return last.value;
     const value = this.#make(items);
     this.#last = { items, value };
     return value;
+  }
+
+  // A plain loop, because this runs dozens of times after every event.
+  #areEqual(items: readonly T[], old: readonly T[]): boolean {
+    if (items.length !== old.length) return false;
+    for (let i = 0; i < items.length; i++)
+      if (items[i] !== old[i] && !this.#same(items[i] as T, old[i] as T)) return false;
+    return true;
   }
 }

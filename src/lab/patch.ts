@@ -19,9 +19,12 @@ export function diff(before: unknown, after: unknown, path: Patch['path'] = []):
   if (!comparable) return after === undefined ? [{ path }] : [{ path, value: after }];
   const patches: Patch[] = [];
   for (const key of Object.keys(before))
-    if (own(before, key) !== undefined && own(after, key) === undefined) patches.push({ path: [...path, key] });
-  for (const [key, value] of Object.entries(after))
-    if (value !== undefined) for (const patch of diff(own(before, key), value, [...path, key])) patches.push(patch);
+    if (own(after, key) === undefined && before[key] !== undefined) patches.push({ path: [...path, key] });
+  for (const key of Object.keys(after)) {
+    const value = after[key];
+    const old = own(before, key);
+    if (value !== undefined && value !== old) for (const patch of diff(old, value, [...path, key])) patches.push(patch);
+  }
   return patches;
 }
 

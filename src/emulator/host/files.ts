@@ -1,6 +1,7 @@
 import type { HttpHandler } from '../net/index.ts';
 import type { Micros } from '../sim/index.ts';
 import {
+  isSmallFile,
   rootOf,
   statOf,
   treeOf,
@@ -72,10 +73,14 @@ export class Files implements FileSystem {
   }
 
   exists(path: string): boolean {
+    return this.#find(path) !== undefined;
+  }
+
+  #find(path: string): Inode | undefined {
     try {
-      return this.spot(path).node !== undefined;
+      return this.spot(path).node;
     } catch (error) {
-      if (error instanceof Errno) return false;
+      if (error instanceof Errno) return undefined;
       throw error;
     }
   }
@@ -147,6 +152,23 @@ export class Files implements FileSystem {
     const node = this.node(path);
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
     return [...node.entries.keys()].sort();
+  }
+
+  smallFiles(path: string, most: number, longest: number): (readonly [string, string])[] {
+    const found: (readonly [string, string])[] = [];
+    const look = ({ entries }: Directory, below: string): void => {
+      for (const name of [...entries.keys()].sort()) {
+        if (found.length === most) return;
+        const inside = `${below}/${name}`;
+        const entry = entries.get(name)!;
+        const node = this.#covers.has(entry) ? this.node(path + inside, false) : entry;
+        if (node.kind === 'directory') look(node, inside);
+        else if (isSmallFile(node, longest)) found.push([inside, contentOf(node)]);
+      }
+    };
+    const top = this.#find(path);
+    if (top?.kind === 'directory') look(top, '');
+    return found;
   }
 
   mkdir(path: string, options: { parents?: boolean; mode?: number } = {}): void {

@@ -129,3 +129,11 @@ function sizeOf(node: Inode): number {
   if (node.kind === 'generated') return node.size?.() ?? 0;
   return node.kind === 'program' ? PROGRAM_SIZE : 0;
 }
+
+/** Whether an inode is a file of at most this many bytes. */
+export function isSmallFile(node: Inode, bytes: number): boolean {
+  if (node.kind !== 'file') return node.kind === 'generated' && sizeOf(node) <= bytes;
+  // A character takes one to three bytes, so most files need no counting.
+  const { length } = node.content;
+  return length * 3 <= bytes || (length <= bytes && sizeOf(node) <= bytes);
+}

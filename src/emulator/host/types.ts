@@ -198,6 +198,11 @@ export interface FileSystem {
   /** The program of an executable; undefined for a plain file, which may be a script. */
   program: (path: string) => Program | undefined;
   list: (path: string) => string[];
+  /**
+   * The first `most` files below a directory that have at most `longest` bytes, as relative path and content, sorted by
+   * name. None if there is no such directory. Faster than `list`, `stat` and `readFile`, which resolve every path.
+   */
+  smallFiles: (path: string, most: number, longest: number) => (readonly [string, string])[];
   mkdir: (path: string, options?: { parents?: boolean; mode?: number }) => void;
   symlink: (target: string, path: string) => void;
   rename: (from: string, to: string) => void;

@@ -12,18 +12,5 @@ export function textsIn(
   directory: string,
   labels?: Readonly<Record<string, string>> | null,
 ): (readonly [string, string])[] {
-  const longest = Number(labels?.['shown'] ?? most.characters);
-  const found: (readonly [string, string])[] = [];
-  const look = (below: string): void => {
-    for (const name of files.list(directory + below)) {
-      if (found.length === most.files) return;
-      const path = `${below}/${name}`;
-      const { kind, size } = files.stat(directory + path, { followLink: false });
-      if (kind === 'directory') look(path);
-      else if (kind === 'file' && size <= longest) found.push([path, files.readFile(directory + path)]);
-    }
-  };
-  // A user may have removed the directory.
-  if (files.exists(directory)) look('');
-  return found;
+  return files.smallFiles(directory, most.files, Number(labels?.['shown'] ?? most.characters));
 }

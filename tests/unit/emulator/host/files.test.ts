@@ -298,3 +298,21 @@ describe('pipes', () => {
     expect(ran.exit).toBe(141);
   });
 });
+
+describe('smallFiles', () => {
+  it('lists the files up to a size in bytes, through mounts but not through links', () => {
+    const files = fresh();
+    const contents = { '/d/z': 'last', '/d/a/b': '한글', '/d/long': '한글글', '/other/m': 'there' };
+    for (const [path, content] of Object.entries(contents)) files.writeFile(path, content, { parents: true });
+    files.symlink('/d/z', '/d/link');
+    files.mount({ target: '/d/mount', source: '', type: '', readOnly: false, tree: files.subtree('/other') });
+    const all = [
+      ['/a/b', '한글'],
+      ['/mount/m', 'there'],
+      ['/z', 'last'],
+    ];
+    expect(files.smallFiles('/d', 9, 6)).toEqual(all);
+    expect(files.smallFiles('/d', 2, 6)).toEqual(all.slice(0, 2));
+    for (const path of ['/d/z', '/missing/d']) expect(files.smallFiles(path, 9, 6)).toEqual([]);
+  });
+});
