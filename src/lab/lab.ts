@@ -16,6 +16,8 @@ export interface LabOptions {
   cached?: 'all' | readonly string[];
   /** Further images, which can be pulled. */
   hub?: HubLoader | undefined;
+  /** False for a lab that only runs commands. It is faster, because it computes no patches of its view. */
+  publishes?: boolean;
 }
 
 const begin = lazy(() => import('./beginning.ts'), 'begin');
@@ -186,6 +188,7 @@ export class Lab {
 
   /** Sends the changes of the view since the last call. */
   publish(): void {
+    if (this.#options.publishes === false) return;
     const patches = this.#observer.changes();
     if (patches.length > 0) this.output.emit({ type: 'patch', patches });
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { begin, perform } from '../../src/lessons/index.ts';
-import { outputsOf } from '../../src/lessons/outputs.ts';
+import { recordOutputs, type StepOutputs } from '../../src/lessons/outputs.ts';
 import { attempt } from './attempt.ts';
 import { lessons } from './lessons.ts';
 import { allHold, labAt, rulesFor, runWork, second, solveStep, checkResults } from './lesson-lab.ts';
@@ -8,6 +8,9 @@ import { allHold, labAt, rulesFor, runWork, second, solveStep, checkResults } fr
 /* Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. */
 
 describe.each(lessons)('$lesson.id', ({ lesson }) => {
+  /** Recorded once for all steps, as the site's build does. */
+  let outputs: Promise<Map<string, StepOutputs>> | undefined;
+
   describe.each(lesson.steps)('$id', (step) => {
     it.each(step.alternatives ?? [])('is solved by alternative %#: %j', async (...actions) => {
       const lab = await labAt(lesson, step);
@@ -56,8 +59,8 @@ describe.each(lessons)('$lesson.id', ({ lesson }) => {
     });
 
     it('can record its outputs', async () => {
-      const shown = await runWork(outputsOf(lesson, step));
-      expect([...shown.keys()]).toEqual(Object.keys(step.outputs ?? {}));
+      const shown = (await (outputs ??= runWork(recordOutputs(lesson)))).get(step.id)!;
+      expect([...shown.keys()].sort()).toEqual(Object.keys(step.outputs ?? {}).sort());
       for (const [name, lines] of shown) {
         expect(lines.length, name).toBeGreaterThan(0);
         expect(lines.length, name).toBeLessThanOrEqual(8);
