@@ -12,6 +12,7 @@ import { finishPages } from './src/site/build/finish-pages.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { offline } from './src/site/build/offline.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
+import { lessonRecordings } from './src/site/build/recordings/integration.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { searchIndex } from './src/site/build/search-index.ts';
 import { siteMap } from './src/site/build/sitemap.ts';
@@ -27,8 +28,10 @@ export default defineConfig({
   // Commands have a component of their own, without syntax colours.
   markdown: { syntaxHighlight: false },
   integrations: [
-    preact({ compat: true }),
+    // Without `include`, Babel would also search the whole emulator for JSX.
+    preact({ compat: true, include: [/\.tsx$/] }),
     mdx(),
+    lessonRecordings(),
     afterPrompt(),
     embeddedLabs(),
     finishPages(),

@@ -13,9 +13,10 @@ export default {
         'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
+        'src/site/build/recordings/worker.ts', // started by recorder.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,stacks,way}.ts',
-        'bench/{index,page,map,class,emulator,offline}.ts',
+        'bench/{index,page,map,class,emulator,offline,build}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts

@@ -16,6 +16,9 @@ import { TestFile } from './test-file.ts';
 
 /* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */
 
+/** What it takes to run a lesson. It is plain data, so it can be sent to another thread. */
+export type LessonDefinition = Pick<LessonSource, 'folder' | 'data'>;
+
 async function importLogic(folder: string): Promise<LessonLogic & { default?: Lesson }> {
   const path = logicPath(folder);
   if (path === undefined) return {};
@@ -35,8 +38,7 @@ function withLogic<T>(folder: string, build: () => T): T {
   }
 }
 
-/** @throws CourseError */
-export async function loadLesson({ folder, data, steps: sources }: LessonSource): Promise<Lesson> {
+async function buildLesson({ folder, data }: LessonDefinition): Promise<{ lesson: Lesson; builder: LessonBuilder }> {
   const logic = await importLogic(folder);
   const builder = new LessonBuilder(library, logic);
   const lesson = withLogic(folder, () => {
@@ -44,6 +46,15 @@ export async function loadLesson({ folder, data, steps: sources }: LessonSource)
     if (logic.default) return logic.default;
     throw new Error('Add a lab.yaml beside this file, or export the whole lesson as its default.');
   });
+  return { lesson, builder };
+}
+
+/** @throws CourseError */
+export const loadWithoutTests = async (source: LessonDefinition): Promise<Lesson> => (await buildLesson(source)).lesson;
+
+/** @throws CourseError */
+export async function loadLesson({ folder, data, steps: sources }: LessonSource): Promise<Lesson> {
+  const { lesson, builder } = await buildLesson({ folder, data });
   if (!data) return lesson;
 
   const { steps } = lesson;

@@ -13,6 +13,7 @@ const folder = 'embed/v1/';
 
 /** The pages of embedded labs, and the scripts that they load. */
 export function embeddedLabs(): AstroIntegration {
+  let scripts: Promise<BuiltFiles>;
   return {
     name: 'swarmbox:embedded-labs',
     hooks: {
@@ -31,9 +32,14 @@ export function embeddedLabs(): AstroIntegration {
           }, next);
         });
       },
+      // The bundler has threads of its own, so it can work while Astro builds the pages.
+      'astro:build:start': () => {
+        scripts = buildScripts();
+        scripts.catch(() => undefined); // reported when the build is done
+      },
       'astro:build:done': async ({ dir }) => {
         const out = fileURLToPath(dir);
-        const files = await buildScripts();
+        const files = await scripts;
         await mkdir(`${out}${folder}lessons`, { recursive: true });
         for (const [name, content] of files) await writeFile(`${out}${folder}${name}`, content);
         const known = filesOf(files, out);

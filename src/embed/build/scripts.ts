@@ -28,7 +28,7 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
       // A classic script has no `import.meta`.
       define: { 'import.meta.env.SSR': 'false', 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
     },
-    checks: { missingNameOptionForIifeExport: false },
+    checks: { missingNameOptionForIifeExport: false, bundlerTimings: false },
   });
   const { output: files } = await built.generate({ format: 'iife', codeSplitting: false, minify: true, ...output });
   await built.close();
