@@ -25,6 +25,7 @@ export default defineConfig(
     rules: {
       '@typescript-eslint/consistent-type-imports': ['error', { fixStyle: 'separate-type-imports' }],
       '@typescript-eslint/no-confusing-void-expression': 'off',
+      '@typescript-eslint/no-deprecated': 'off', // `npm run check` fails on deprecated names already
       '@typescript-eslint/no-unnecessary-condition': 'off', // reports conditions that a call in between can change
       '@typescript-eslint/no-invalid-void-type': 'off', // wait<void>(…)
       '@typescript-eslint/no-meaningless-void-operator': 'off',

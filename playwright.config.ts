@@ -19,7 +19,7 @@ export default defineConfig({
   workers: 3,
   projects: [
     { name: 'pages', testIgnore: [walks, halfDay, offline], use: launch(await findShell()) },
-    { name: 'walks', testMatch: walks, workers: 2, use: launch(await findBrowser()) },
+    { name: 'walks', testMatch: walks, use: launch(await findBrowser()) },
     { name: 'half-day', testMatch: halfDay, use: launch(await findBrowser()) },
     { name: 'offline', testMatch: offline, workers: 1, use: launch(await findBrowser()) },
   ],

@@ -8,6 +8,8 @@ import { stages } from './stages.mjs';
 
 /** These keep one core busy: two run at a time, the longest first, their output held back until they end. */
 const inPairs = ['lint', 'check', 'build', 'conformance', 'recorded', 'format', 'unused'];
+/** Further stages that mostly wait, for a browser, a download or a server: these run two at a time too. */
+const waiting = ['browsers', 'package', 'class'];
 /** These keep all cores busy, or need the built site. */
 const inTurn = ['size', 'units', 'pages'];
 
@@ -19,14 +21,21 @@ if (unknown !== undefined || (isOnly && named.length === 0)) {
   console.error(`There is no stage ${unknown ?? 'without a name'}: ${Object.keys(stages).join(', ')}`);
   process.exit(2);
 }
-if (!isOnly) {
-  await run('sync'); // types, made of the content and the configuration, come before all that reads them
-  const queue = inPairs.values();
+
+/** @param {readonly string[]} names */
+async function runInPairs(names) {
+  const queue = names.values();
   const worker = async () => {
-    for (const name of queue) await run(name, true);
+    for (const name of queue) await run(name, names.length > 1);
   };
   await Promise.all([worker(), worker()]);
+}
+
+if (!isOnly) {
+  await run('sync'); // types, made of the content and the configuration, come before all that reads them
+  await runInPairs(inPairs);
   for (const name of inTurn) await run(name);
 }
-for (const name of named) await run(name);
+for (const name of named) if (!waiting.includes(name)) await run(name);
+await runInPairs(named.filter((name) => waiting.includes(name)));
 close();
