@@ -70,7 +70,7 @@ export const plans: Readonly<Record<string, Plan>> = {
     ],
   },
   jobs: {},
-  quorum: { omit: [requests] },
+  quorum: { mesh: true },
   operations: {
     mesh: true,
     omit: [
