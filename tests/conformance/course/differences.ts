@@ -28,6 +28,16 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  'stack-data': [
+    {
+      steps: ['deploy', 'remove'],
+      matching: /docker volume ls -q\); done$/,
+      reason: {
+        en: 'The volume was on the other worker: a real swarm leaves the choice among equally loaded nodes to chance.',
+        ko: '볼륨이 다른 워커에 생겼어요. 실제 스웜은 조건이 같은 노드 중 하나를 무작위로 고르거든요.',
+      },
+    },
+  ],
   operations: [
     {
       steps: ['logs'],

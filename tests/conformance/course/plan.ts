@@ -56,19 +56,7 @@ const standIn = (program: string): Text => ({
 export const plans: Readonly<Record<string, Plan>> = {
   nodes: {},
   placement: { caveats: { role: standIn('Portainer') } },
-  'stack-data': {
-    omit: [
-      requests,
-      {
-        matching: /^conv\(notes_redis/,
-        pending: true,
-        reason: {
-          en: 'The wait for the task is not recorded yet.',
-          ko: '태스크를 기다리는 부분은 아직 기록하지 않았어요.',
-        },
-      },
-    ],
-  },
+  'stack-data': { mesh: true },
   jobs: {},
   quorum: { mesh: true },
   operations: {
