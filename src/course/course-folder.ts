@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Text } from '../lessons/text.ts';
 import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts';
+import { filesIn } from './files-in.ts';
 import { openYaml } from './lab/lab-file.ts';
 import { courseFile, identifier, type TextEntry } from './lab/schemas.ts';
 import { readLessonFolder, type LessonSource } from './lesson-folder.ts';
@@ -92,12 +93,6 @@ export class CourseFolder {
     return source;
   }
 }
-
-/** The paths of all files in and below a folder. */
-export const filesIn = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name));
 
 /** `pages` holds the site's other texts. */
 function lessonFoldersIn(parent: string): string[] {

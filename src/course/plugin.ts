@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
-import { filesIn, type Outline } from './course-folder.ts';
+import type { Outline } from './course-folder.ts';
+import { filesIn } from './files-in.ts';
 import { contentFolder, loadCourse } from './index.ts';
 import { challengeModule, lessonModule } from './module-code.ts';
 

@@ -1,6 +1,7 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, relative, sep } from 'node:path';
 import type { ActionData } from '../../lessons/data.ts';
+import { filesIn } from '../files-in.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';
 
@@ -18,10 +19,9 @@ export class HostFiles {
   constructor(lessonFolder: string, mistakes: Mistakes) {
     this.#folder = join(lessonFolder, 'files');
     this.#mistakes = mistakes;
-    const entries = existsSync(this.#folder) ? readdirSync(this.#folder, { recursive: true, withFileTypes: true }) : [];
-    this.names = entries
-      .filter((entry) => entry.isFile() && !clutter.test(entry.name))
-      .map((entry) => relative(this.#folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
+    this.names = (existsSync(this.#folder) ? filesIn(this.#folder) : [])
+      .filter((path) => !clutter.test(basename(path)))
+      .map((path) => relative(this.#folder, path).replaceAll(sep, '/'))
       .sort();
   }
 
