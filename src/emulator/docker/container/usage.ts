@@ -14,8 +14,8 @@ const creating: FlagTable = {
     'Block IO (relative weight), between 10 and 1000, or 0 to disable (default 0)',
   ),
   '--blkio-weight-device list': withoutEffect('Block IO weight (relative device weight) (default [])'),
-  '--cap-add list': withoutEffect('Add Linux capabilities'),
-  '--cap-drop list': withoutEffect('Drop Linux capabilities'),
+  '--cap-add list': 'Add Linux capabilities',
+  '--cap-drop list': 'Drop Linux capabilities',
   '--cgroup-parent string': withoutEffect('Optional parent cgroup for the container'),
   '--cgroupns string': withoutEffect(
     "Cgroup namespace to use (host|private)\n'host':    Run the container in the Docker host's cgroup namespace\n'private': Run the container in its own private cgroup namespace\n'':        Use the cgroup namespace as configured by the\n           default-cgroupns-mode option on the daemon (default)",

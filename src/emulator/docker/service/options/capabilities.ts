@@ -1,12 +1,11 @@
 import type { ContainerSpec } from '../../../api/index.ts';
-import { withoutEffect } from '../../flags/declare.ts';
 import type { Flags } from '../../flags/flags.ts';
 import type { ServiceFlags } from './flags.ts';
 
 export const capabilityFlags: ServiceFlags = {
   both: {
-    '--cap-add list': withoutEffect('Add Linux capabilities'),
-    '--cap-drop list': withoutEffect('Drop Linux capabilities'),
+    '--cap-add list': 'Add Linux capabilities',
+    '--cap-drop list': 'Drop Linux capabilities',
   },
 };
 
