@@ -41,6 +41,7 @@ export const stages = {
   ],
   simulation: ['vitest run --project simulation', 'a lab loses no work in many more random orders of events'],
   skipping: ['playwright test --project=walks -g skipping.through', 'skipping solves no step of any lesson'],
+  example: ['node src/bin/swarmbox.ts prove examples', 'the example course can be solved, and its tests pass'],
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],
   seeds: ['node tests/conformance/seeds.ts', 'recordings of a real swarm, on other seeds'],

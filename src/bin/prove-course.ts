@@ -1,22 +1,33 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { CourseError, CourseFolder, loadCourse } from '../course/index.ts';
 import { proveLesson } from '../course/prove.ts';
-import { asLesson } from '../lessons/challenge.ts';
+import { withHealthyClaims } from '../lessons/challenge.ts';
 
-export const isCourse = (path: string): boolean => existsSync(join(path, 'course.yaml'));
+const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));
 
-/** Proves every lesson and challenge of a course, and prints a line for each. Returns whether they all passed. */
-export async function proveCourse(root: string): Promise<boolean> {
+/** The course that a folder is, or is a lesson or challenge of; undefined for any other path. */
+export function courseOf(path: string): string | undefined {
+  if (hasCourseFile(path)) return path;
+  return existsSync(join(path, 'lab.yaml')) ? [join(path, '..'), join(path, '../..')].find(hasCourseFile) : undefined;
+}
+
+/** Proves a course, or one folder in it, and prints a line for each lesson. Returns whether they all passed. */
+export async function proveCourse(path: string, root: string): Promise<boolean> {
   const course = await printMistakes(() => loadCourse(new CourseFolder(root)));
   if (!course) return false;
-  let allPassed = true;
-  for (const lesson of [...course.lessons, ...course.guides, ...course.challenges.map(asLesson)]) {
-    const folder = join(
-      root,
-      { guide: 'guide', challenge: 'challenges', lesson: '' }[lesson.kind ?? 'lesson'],
-      lesson.id,
-    );
+  const all = [
+    ...course.lessons.map((lesson) => ({ lesson, folder: join(root, lesson.id) })),
+    ...course.guides.map((lesson) => ({ lesson, folder: join(root, 'guide', lesson.id) })),
+    ...course.challenges.map((each) => ({
+      lesson: withHealthyClaims(each),
+      folder: join(root, 'challenges', each.id),
+    })),
+  ];
+  const chosen = all.filter(({ folder }) => path === root || resolve(folder) === resolve(path));
+  if (chosen.length === 0) process.stdout.write(`${path}: a lesson needs a text, such as en.mdx\n`);
+  let allPassed = chosen.length > 0;
+  for (const { lesson, folder } of chosen) {
     const passed = await printMistakes(() => proveLesson(lesson, folder).then(() => true));
     if (passed) process.stdout.write(`${folder}: every step starts unsolved and can be solved\n`);
     else allPassed = false;

@@ -73,7 +73,7 @@ export class YamlFile {
 }
 
 function explainSyntax({ code, message }: YAMLError): string {
-  const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
+  const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BLOCK_IN_FLOW', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
   return `${message}.${needsQuotes ? ' If this is a command or other text, put it in quotes.' : ''}`;
 }
 

@@ -94,3 +94,13 @@ export function asLesson(challenge: Challenge): Lesson {
     ],
   };
 }
+
+/** A challenge as a lesson of one step, which ends with the commands that show a healthy swarm. */
+export function withHealthyClaims(challenge: Challenge): Lesson {
+  const lesson = asLesson(challenge);
+  const steps = lesson.steps.map((step) => ({
+    ...step,
+    expects: [...(step.expects ?? []), ...(challenge.healthy ?? [])],
+  }));
+  return { ...lesson, steps };
+}

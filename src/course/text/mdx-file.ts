@@ -137,6 +137,7 @@ function literalOf(expression: Expression): string | undefined {
 function explain(message: string): string {
   if (/acorn|closing brace/.test(message)) return noCode;
   if (message.includes('`!`')) return 'MDX has no HTML comments. Write {/* a comment */} instead.';
+  if (/closing tag for `<[a-z]/.test(message)) return `${message}. If it is a placeholder, put it in backticks.`;
   if (message.includes('before the end of `paragraph`'))
     return `${message}. If a tag holds more than one paragraph, give its opening and closing tags lines of their own.`;
   return `${message}.${message.startsWith('Unexpected character') ? ' To show a "<", write \\< or put it in backticks.' : ''}`;

@@ -1,5 +1,6 @@
 import { UnendedError, type CommandResult, type LabWork } from '../local-lab.ts';
 import { localLabFor } from '../outputs.ts';
+import { probeMessages } from '../predicates/probes.ts';
 import type { Action, Lesson } from '../schema.ts';
 import { say, type Text } from '../text.ts';
 import { begin, perform, solve } from '../walkthrough.ts';
@@ -79,7 +80,8 @@ function* goThrough({ lesson, run }: Pick<Exercise, 'lesson' | 'run'>, problems:
     // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
     note(`${place}.solution`, step.solution, results);
     for (const [n, verdict] of verdicts.entries())
-      if (!verdict.met)
+      // A command that a check runs isn't tried while other checks fail, so it has nothing to say yet.
+      if (!verdict.met && verdict.message?.en !== probeMessages.notRun.en)
         problems.push({
           place: `${place}.checks[${n}]`,
           what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),

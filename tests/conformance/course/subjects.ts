@@ -1,16 +1,6 @@
 import { loadCourse as loadContent } from '../../../src/course/index.ts';
-import { asLesson, type Challenge } from '../../../src/lessons/challenge.ts';
+import { withHealthyClaims } from '../../../src/lessons/challenge.ts';
 import type { Lesson } from '../../../src/lessons/index.ts';
-
-/** A challenge as a lesson of one step, which ends with the commands that show a healthy swarm. */
-function withHealthyClaims(challenge: Challenge): Lesson {
-  const lesson = asLesson(challenge);
-  const steps = lesson.steps.map((step) => ({
-    ...step,
-    expects: [...(step.expects ?? []), ...(challenge.healthy ?? [])],
-  }));
-  return { ...lesson, steps };
-}
 
 /** Loads all lessons in the order of the course, followed by the challenges. */
 export async function loadCourse(): Promise<Lesson[]> {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadCourse } from '../../../src/course/index.ts';
+import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
 import { proveLesson } from '../../../src/course/prove.ts';
 import { lab, text, writeCourse, type Files } from './sample.ts';
 
@@ -22,12 +22,48 @@ test('a step that is solved on arrival fails', async () => {
 
 test('a step that its commands leave unsolved fails, with their error', async () => {
   await expect(prove({ 'scaling/en.mdx': text.replace('--replicas 2', '--replica 2') })).rejects.toThrow(
-    /lab\.yaml:3: step "create", solution action 1: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*does not exist/,
+    /lab\.yaml:3: step "create", solution `docker service create .*`: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*does not exist/,
   );
 });
 
 test('a set-up that fails is reported at its line', async () => {
   await expect(prove({ 'scaling/lab.yaml': `${lab}setup:\n  - docker node rm nobody\n` })).rejects.toThrow(
-    /lab\.yaml:10: setup action 1: exit 1: .*nobody/,
+    /lab\.yaml:10: setup `docker node rm nobody`: exit 1: .*nobody/,
   );
+});
+
+test('each test that fails is reported at its line', async () => {
+  const create = (replicas: number): string => `docker service create --name web --replicas ${replicas} nginx`;
+  const unmet = 'unmet: { service: web, running: 2 }';
+  const tests = `create:
+  nearMisses:
+    - { actions: [${create(1)}], ${unmet} }
+    - { actions: [${create(2)}, docker service rm web], ${unmet} }
+  alternatives:
+    - [${create(3)}]
+  expects:
+    - { run: docker service ls, stdout: 2/2 }
+    - { run: docker service ls, stdout: 9/9 }
+`;
+  const lines = [
+    /tests\.yaml:4: This solves the step, at least for a moment.*/,
+    /.*tests\.yaml:6: This doesn't solve the step.*/,
+    /.*tests\.yaml:9: Its stdout is .*2\/2.*$/,
+  ];
+  await expect(prove({ 'scaling/tests.yaml': tests })).rejects.toThrow(
+    new RegExp(`^.*${lines.map(({ source }) => source).join('\n')}`),
+  );
+});
+
+test.each([
+  ['mark: Running', 'mark: Nothing', /lab\.yaml:7: "mark" matches no line/],
+  ['mark: Running', 'keep: Nothing', /lab\.yaml:7: "keep" matches no line/],
+  ['run: docker', 'run: dokcer', /lab\.yaml:7: bash: .*dokcer: command not found/],
+])('an output with %s → %s fails', async (before, after, message) => {
+  await expect(prove({ 'scaling/lab.yaml': lab.replace(before, after) })).rejects.toThrow(message);
+});
+
+test('the example course has no mistakes', async () => {
+  const { lessons } = await loadCourse(new CourseFolder('examples'));
+  expect(lessons.map(({ id }) => id)).toEqual(['non-root', 'read-only', 'limits']);
 });

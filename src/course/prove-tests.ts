@@ -1,0 +1,91 @@
+import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../lessons/local-lab.ts';
+import { localLabFor, outputsOf } from '../lessons/outputs.ts';
+import type { Action, Expectation, Lesson, NearMiss, Step } from '../lessons/schema.ts';
+import { perform, solve, walkthroughTo } from '../lessons/walkthrough.ts';
+
+/** A case of a step that failed: the list that it is in, its key there, and what went wrong. */
+export interface Failure {
+  readonly list: 'alternatives' | 'nearMisses' | 'expects' | 'outputs';
+  readonly key: string | number;
+  readonly message: string;
+}
+
+/** How long a near miss is watched after its last action, in virtual microseconds. */
+const watched = 20_000_000;
+
+/** Runs a step's alternatives, near misses, claims and outputs. The lesson's solutions must be known to work. */
+export function* testStep(lesson: Lesson, step: Step): LabWork<Failure[]> {
+  const failures: Failure[] = [];
+  function* test(list: Failure['list'], key: Failure['key'], work: LabWork<string | undefined>): LabWork<void> {
+    try {
+      const message = yield* work;
+      if (message !== undefined) failures.push({ list, key, message });
+    } catch (error) {
+      if (!(error instanceof UnendedError)) throw error;
+      failures.push({ list, key, message: error.what.en });
+    }
+  }
+  for (const [i, each] of (step.alternatives ?? []).entries())
+    yield* test('alternatives', i, testAlternative(lesson, step, each));
+  for (const [i, each] of (step.nearMisses ?? []).entries())
+    yield* test('nearMisses', i, testNearMiss(lesson, step, each));
+
+  // The claims for the end of a step share a lab, so that one can prepare the next.
+  let solved: LocalLab | undefined;
+  for (const [i, claim] of (step.expects ?? []).entries()) {
+    const lab = claim.at === 'start' ? yield* labAt(lesson, step) : (solved ??= yield* labAfter(lesson, step));
+    yield* test('expects', i, testClaim(lesson, lab, claim, `claim${i}`));
+  }
+  for (const name of Object.keys(step.outputs ?? {})) yield* test('outputs', name, testOutput(lesson, step, name));
+  return failures;
+}
+
+function* labAt(lesson: Lesson, step: Step): LabWork<LocalLab> {
+  const lab = localLabFor(lesson, 'proof');
+  yield* lab.run(walkthroughTo(lesson, step.id, lab.view));
+  return lab;
+}
+
+function* labAfter(lesson: Lesson, step: Step, actions = step.solution): LabWork<LocalLab> {
+  const lab = yield* labAt(lesson, step);
+  yield* lab.run(solve(lesson, step, lab.view, actions));
+  return lab;
+}
+
+function* testAlternative(lesson: Lesson, step: Step, actions: readonly Action[]): LabWork<string | undefined> {
+  const { standing } = (yield* labAfter(lesson, step, actions)).tracker;
+  const missing = standing.verdicts.find((verdict) => !verdict.met);
+  return missing && `This doesn't solve the step. ${missing.message?.en ?? ''}`.trim();
+}
+
+function* testNearMiss(lesson: Lesson, step: Step, miss: NearMiss): LabWork<string | undefined> {
+  const lab = yield* labAt(lesson, step);
+  // The page marks a step as solved for good at the first moment when its checks hold.
+  let wasSolved = false;
+  const watch = (): boolean => (wasSolved ||= lab.tracker.standing.met);
+  lab.lab.output.subscribe(() => void watch());
+  yield* lab.run(perform(lesson, miss.actions, 'attempt', lab.view));
+  yield* lab.advance(watched, watch);
+  if (watch()) return 'This solves the step, at least for a moment. Add a check that rules it out.';
+  const verdict = lab.tracker.standing.verdicts[step.checks.findIndex(({ name }) => name === miss.unmet)]!;
+  if (verdict.met) return 'The check in "unmet" holds after these actions. Name one that fails.';
+  const isAsExpected = !miss.message || miss.message.en === verdict.message?.en;
+  return isAsExpected ? undefined : `The check says "${verdict.message?.en ?? ''}" instead of this message.`;
+}
+
+function* testClaim(lesson: Lesson, lab: LocalLab, claim: Expectation, id: string): LabWork<string | undefined> {
+  const [result] = (yield* lab.run(perform(lesson, [claim.run], id, lab.view))) as [CommandResult];
+  const printed = (text: string): string => JSON.stringify(text.trim().slice(0, 200));
+  for (const stream of ['stdout', 'stderr'] as const)
+    if (!result[stream].includes(claim[stream] ?? '')) return `Its ${stream} is ${printed(result[stream])}.`;
+  return result.exit === (claim.exit ?? 0) ? undefined : `It exits with ${result.exit}: ${printed(result.stderr)}.`;
+}
+
+function* testOutput(lesson: Lesson, step: Step, name: string): LabWork<string | undefined> {
+  const source = step.outputs![name]!;
+  const lines = (yield* outputsOf(lesson, { ...step, outputs: { [name]: source } })).get(name) ?? [];
+  const text = lines.map(({ parts }) => parts.map((part) => part.text).join('')).join('\n');
+  if (/^…?$/.test(text)) return source.keep ? '"keep" matches no line of the output.' : 'The command prints nothing.';
+  if (/^bash: .*: command not found$/.test(text)) return text;
+  return source.mark && !lines.some(({ marked }) => marked) ? '"mark" matches no line that is shown.' : undefined;
+}
