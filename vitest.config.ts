@@ -1,5 +1,13 @@
 import { defineConfig } from 'vitest/config';
 
+/**
+ * Node imports the emulator itself, which then runs a quarter faster than after Vite's transform. Coverage needs that
+ * transform, and so do unit tests that reset modules.
+ */
+const native = process.argv.includes('--coverage')
+  ? {}
+  : { server: { deps: { external: [/\/src\/(emulator|lab|lessons)\//] } } };
+
 export default defineConfig({
   test: {
     // Machines are shared: how long a test takes says nothing.
@@ -13,9 +21,9 @@ export default defineConfig({
     reporters: ['default'],
     projects: [
       { extends: true, test: { name: 'unit', include: ['tests/unit/**/*.test.ts'] } },
-      { extends: true, test: { name: 'fuzz', testTimeout: 300_000, include: ['tests/fuzz/**/*.test.ts'] } },
-      { extends: true, test: { name: 'lessons', include: ['tests/lessons/**/*.test.ts'] } },
-      { extends: true, test: { name: 'simulation', include: ['tests/simulation/*.test.ts'] } },
+      { extends: true, test: { ...native, name: 'fuzz', testTimeout: 300_000, include: ['tests/fuzz/**/*.test.ts'] } },
+      { extends: true, test: { ...native, name: 'lessons', include: ['tests/lessons/**/*.test.ts'] } },
+      { extends: true, test: { ...native, name: 'simulation', include: ['tests/simulation/*.test.ts'] } },
       {
         extends: true,
         test: {
