@@ -47,6 +47,9 @@ export const images = Object.keys(behaviours) as Image[];
 /** Images whose tasks run until they are stopped. */
 export const longRunning: ReadonlySet<string> = new Set<Image>(['steady', 'slow', 'stubborn', 'hiccup']);
 
+/** The memory of each machine, in bytes. */
+export const machineMemory = 2 * 1024 ** 3;
+
 interface Container {
   readonly task: Task;
   state: 'created' | 'running' | 'exited';

@@ -40,8 +40,9 @@ export type Operation =
 const index = fc.nat(20);
 const seconds = (...choices: number[]): fc.Arbitrary<number> =>
   fc.constantFrom(...choices).map((value) => value * NANO);
-const maybe = <T>(arbitrary: fc.Arbitrary<T>, nil = 1): fc.Arbitrary<T | undefined> =>
-  fc.option(arbitrary, { nil: undefined, freq: nil });
+/** Undefined in one of two cases. */
+const maybe = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
+  fc.option(arbitrary, { nil: undefined, freq: 2 });
 
 /** Removes undefined properties, which specs never have. */
 function given<T extends object>(record: T): { [K in keyof T]: Exclude<T[K], undefined> } {

@@ -11,14 +11,12 @@ import type { Machine, World } from './world.ts';
 
 const imageOf = (spec: Service['spec']): string => spec.TaskTemplate.ContainerSpec?.Image ?? '';
 
+const alwaysRestarts = ({ RestartPolicy }: Task['spec']): boolean =>
+  (RestartPolicy?.Condition ?? 'any') === 'any' && !RestartPolicy?.MaxAttempts;
+
 /** Whether a service's tasks run until they are stopped, and are always replaced when they fail. */
 function isLongRunning({ spec, previousSpec }: Service): boolean {
-  return [spec, previousSpec ?? spec].every(
-    (one) =>
-      longRunning.has(imageOf(one)) &&
-      (one.TaskTemplate.RestartPolicy?.Condition ?? 'any') === 'any' &&
-      !one.TaskTemplate.RestartPolicy?.MaxAttempts,
-  );
+  return [spec, previousSpec ?? spec].every((one) => longRunning.has(imageOf(one)) && alwaysRestarts(one.TaskTemplate));
 }
 
 const usable = ({ status, spec }: Node): boolean => status.state === 'ready' && spec.Availability === 'active';
@@ -59,10 +57,18 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
   const where = `task ${task.id} of ${service.spec.Name} stays ${state}`;
   if (state === 'new') return portsTaken(ledger, service) ? undefined : where;
   if (state !== 'pending') return where;
+  // The scheduler gives up on a task of an earlier spec (recording 74).
+  if (task.nodeId === '' && task.specVersion < service.specVersion) return undefined;
   const nodes = ledger.nodes.filter(({ id }) => task.nodeId === '' || task.nodeId === id);
   const free = nodes.find((node) => couldTake(ledger, node, task));
   return free && `${where}, although node ${free.id} could run it: ${task.status.err}`;
 }
+
+const isUpdateComplete = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('completed') ?? false;
+
+/** The tasks of older specs that may have ended without a successor. Each keeps its place until an update reaches it. */
+const abandoned = (ledger: Ledger, service: Service): Task[] =>
+  isUpdateComplete(service) ? [] : ledger.tasksOf(service.id).filter(({ spec }) => !alwaysRestarts(spec));
 
 function replicated(ledger: Ledger, service: Service): string[] {
   const slots = ledger
@@ -71,7 +77,8 @@ function replicated(ledger: Ledger, service: Service): string[] {
     .map(({ slot }) => slot);
   const problems: string[] = [];
   const replicas = replicasOf(service);
-  if (new Set(slots).size !== replicas)
+  const held = new Set([...slots, ...abandoned(ledger, service).map(({ slot }) => slot)]);
+  if (new Set(slots).size > replicas || held.size < replicas)
     problems.push(`${service.spec.Name} has ${String(new Set(slots).size)} slots instead of ${String(replicas)}`);
   return problems;
 }
@@ -84,7 +91,8 @@ function global(ledger: Ledger, service: Service): string[] {
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its tasks. One that got a certificate but never reported has a task that waits for it.
     const mayHaveOne = node.spec.Availability === 'pause' || !node.description;
-    if (length === expected || (length <= 1 && fit && mayHaveOne)) return [];
+    const isAbandoned = abandoned(ledger, service).some(({ nodeId }) => nodeId === node.id);
+    if (length === expected || (length === 0 && isAbandoned) || (length <= 1 && fit && mayHaveOne)) return [];
     return [`${service.spec.Name} has ${String(length)} tasks on node ${node.id} instead of ${String(expected)}`];
   });
 }
@@ -97,7 +105,8 @@ function longRunningService({ ledger, strandedUpdates }: World, service: Service
     const problem = stuck(ledger, service, task);
     if (problem !== undefined) problems.push(problem);
     const node = ledger.tables.node.get(task.nodeId);
-    if (task.status.state !== 'running' || !node) continue;
+    // An update that waits for a pending task, or has paused, leaves the remaining old tasks where they are.
+    if (task.status.state !== 'running' || !node || isOutdated(service, task, node)) continue;
     if (
       node.spec.Availability === 'active' &&
       !meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node)
@@ -111,7 +120,7 @@ function longRunningService({ ledger, strandedUpdates }: World, service: Service
   if (mustEnd && !waits && isUpdating(service)) problems.push(`${service.spec.Name} stays ${String(state)}`);
   // Only check this if there is a status: a second update clears the status of the first, which may then stop
   // unnoticed, as in SwarmKit.
-  if (state?.endsWith('completed'))
+  if (isUpdateComplete(service))
     for (const task of live.filter(isUpdated(ledger, service)))
       if (isOutdated(service, task, ledger.tables.node.get(task.nodeId)))
         problems.push(`task ${task.id} of ${service.spec.Name} is of an old version`);

@@ -11,7 +11,7 @@ import {
 } from '../../../src/emulator/swarm/index.ts';
 import type { Message } from '../../../src/emulator/swarm/raft/messages.ts';
 import { clusterSpec, START } from '../../unit/emulator/swarm/cluster.ts';
-import { FuzzEngine } from './engine.ts';
+import { FuzzEngine, machineMemory } from './engine.ts';
 import { invariants } from './invariants.ts';
 import { StoreCopy, Ledger } from './ledger.ts';
 import { StrandedUpdates } from './stranded-updates.ts';
@@ -40,8 +40,6 @@ export interface Machine {
   /** The machine was stopped while it was a manager, and will have the same store when it starts again. */
   keepsStore: boolean;
 }
-
-const MEMORY = 2 * 1024 ** 3;
 
 /** A cluster of machines in virtual time, and a ledger of everything that their managers commit. */
 export class World {
@@ -93,7 +91,7 @@ export class World {
     const { clock, chance } = this;
     const name = `host${String(number)}`;
     const address = `192.168.99.${String(100 + number)}`;
-    const engine = new FuzzEngine(clock, chance, name, MEMORY);
+    const engine = new FuzzEngine(clock, chance, name, machineMemory);
     const plug = new ObservedPlug(this.fabric.plug(name, address), {
       onSend: (message) => this.#checkLeader(message as Partial<Message>),
       onListen: () => clock.soon(() => this.#subscribe(machine)),

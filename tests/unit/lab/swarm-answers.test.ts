@@ -145,7 +145,7 @@ it('a new cluster keeps the address of the old one, and a join under way is show
 it('a manager leaves a swarm that has lost its quorum', async () => {
   const lab = createLab(headerOf(topologyOf({ nodes: 3, managers: 3, swarm: true }), 'answers'));
   for (const other of ['swarm-manager2', 'swarm-manager3']) await runCommand(lab, other, 'systemctl stop docker');
-  const lost = await runCommand(lab, host, 'sleep 20; docker node ls');
+  const lost = await runCommand(lab, host, 'sleep 31; docker node ls');
   expect(lost.stderr).toContain('The swarm does not have a leader');
   const plain = await runCommand(lab, host, 'docker swarm leave');
   expect(plain.stderr).toMatch(

@@ -11,7 +11,7 @@ import {
   type Micros,
   type Source,
 } from '../../sim/index.ts';
-import { SwarmError, type Code, type Control, type Kinds } from '../control.ts';
+import { SwarmError, type Control, type Kinds } from '../control.ts';
 import type { Dispatcher } from '../dispatcher/dispatcher.ts';
 import type { LogItem, LogSelector } from '../dispatcher/logs.ts';
 import type { LogQuery } from '../executor.ts';
@@ -33,6 +33,11 @@ const LOST_QUORUM = 10 * second;
 const RETRY = 200 * millisecond;
 const NO_LEADER =
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
+
+/** Refuses a request if this manager has been without a leader for too long. */
+export function needQuorum(raft: Raft): void {
+  if (raft.leaderless > LOST_QUORUM) fail('Unknown', NO_LEADER);
+}
 
 const methods = [
   'list',
@@ -103,10 +108,8 @@ export class ControlServer {
   /** Handles a request of this node's clients. While there is no leader, the request is repeated. */
   *#call(call: ControlCall): Co<unknown> {
     const { clock, raft, forward } = this.#o;
-    if (raft.leaderless > LOST_QUORUM) fail('Unknown', NO_LEADER);
+    needQuorum(raft);
     const deadline = clock.now + REQUEST_LIMIT;
-    // The code tells whether the manager knew a leader and waited for its answer, or found none.
-    const code: Code = raft.leader === undefined ? 'Unknown' : 'DeadlineExceeded';
     for (;;) {
       try {
         if (this.#leader && reads.has(call.method)) return yield* this.execute(call);
@@ -115,17 +118,17 @@ export class ControlServer {
       } catch (error) {
         if (!isTransient(error)) throw error;
       }
-      if (clock.now >= deadline) fail(code, 'context deadline exceeded');
+      if (clock.now >= deadline) tooLate();
       yield* sleep(clock, Math.min(RETRY, deadline - clock.now));
     }
   }
 }
 
-/** Whether a request failed because the leader changed, so that another attempt may succeed. */
+/** Whether a request didn't reach a leader. One that did isn't repeated, because it may have taken effect. */
 function isTransient(error: unknown): boolean {
   if (error instanceof NetError) return true;
   if (!(error instanceof SwarmError)) return false;
-  return error.code === 'Unavailable' || error.message.startsWith('raft: ');
+  return error.code === 'Unavailable' || error.message === 'raft: no elected cluster leader';
 }
 
 type Removable = 'service' | 'network' | 'secret' | 'config';

@@ -6,7 +6,7 @@ import { clusterTls } from '../ca/root.ts';
 import { rotateRoots, rotateKeys } from '../ca/rotation.ts';
 import { certify, renew, signCertificates, type Admission, type Application } from '../ca/server.ts';
 import type { Control } from '../control.ts';
-import { ControlServer, LeaderControl, type ControlCall } from '../control/control.ts';
+import { ControlServer, LeaderControl, needQuorum, type ControlCall } from '../control/control.ts';
 import { fail, need } from '../errors.ts';
 import { Dispatcher } from '../dispatcher/dispatcher.ts';
 import type { Registration } from '../dispatcher/messages.ts';
@@ -220,6 +220,7 @@ export class Manager {
 
   *#forward(name: string, payload: unknown, limit = REQUEST_LIMIT): Co<unknown> {
     const { caller } = this.#o;
+    needQuorum(this.raft);
     const address = this.#leaderAddress ?? fail('Unknown', 'raft: no elected cluster leader');
     return yield* ask(caller, address, name, payload, limit);
   }

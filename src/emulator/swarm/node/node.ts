@@ -270,7 +270,7 @@ class SwarmNode implements Member {
 
   stop(): void {
     this.#agent?.leave();
-    this.#halt();
+    this.powerLost();
   }
 
   /** Ends the tasks while this node can still act as a manager (models SwarmKit node.Stop and agent.Leave). */
@@ -280,6 +280,9 @@ class SwarmNode implements Member {
 
   powerLost(): void {
     this.#halt();
+    // A join ends with the daemon. Without a certificate, nothing of it remains, not even its error (recording 73).
+    this.#attempt = undefined;
+    if (!this.#disk) this.#forget();
   }
 
   #blank(

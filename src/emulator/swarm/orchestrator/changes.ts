@@ -1,6 +1,6 @@
 import type { Service, Task } from '../objects.ts';
 import { restartOf } from '../service.ts';
-import { before } from '../states.ts';
+import { before, wanted } from '../states.ts';
 import type { Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Attempts } from './attempts.ts';
@@ -47,7 +47,8 @@ export class Changes {
     this.#leader.store.update((tx) => {
       const task = tx.get('task', id);
       const service = task && tx.get('service', task.serviceId);
-      if (service) this.#replace(tx, service, task);
+      // A job's next plan replaces its task, unless the task belongs to an earlier run (recording 75).
+      if (service && wanted(task)) this.#replace(tx, service, task);
     });
   }
 }

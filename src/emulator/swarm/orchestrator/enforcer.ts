@@ -19,7 +19,8 @@ function enforce(tx: Transaction, nodeId: string): void {
   const node = tx.get('node', nodeId);
   if (node?.spec.Availability !== 'active') return;
   let { MemoryBytes: memory = 0, NanoCPUs: cpus = 0 } = node.description?.Resources ?? {};
-  for (const task of tx.tasksOn(nodeId)) {
+  // SwarmKit's store lists tasks by ID, so it is chance which ones are too many for the node.
+  for (const task of tx.tasksOn(nodeId).toSorted((a, b) => (a.id < b.id ? -1 : 1))) {
     if (!active(task) || !before(task.status.state, 'complete')) continue;
     const claim = claimOf(task);
     // The service's constraints may be newer than the task's.

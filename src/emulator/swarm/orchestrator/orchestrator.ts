@@ -89,11 +89,11 @@ export function orchestrate(leader: Leader): void {
   for (const task of store.all('task')) inspect(task);
 }
 
-/** Deletes the tasks that a node which has left had for global services: they belong nowhere else. */
+/** Deletes the tasks that a node which has left had for global services: they belong nowhere else. Jobs keep theirs. */
 function clear(tx: Transaction, nodeId: string): void {
   for (const task of tx.tasksOn(nodeId)) {
     const service = tx.get('service', task.serviceId);
-    if (service && modeOf(service.spec).startsWith('global')) tx.remove('task', task.id);
+    if (service && modeOf(service.spec) === 'global') tx.remove('task', task.id);
   }
 }
 

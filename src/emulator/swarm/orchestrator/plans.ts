@@ -108,9 +108,9 @@ const global: Planner = (view, service, attempts) => {
 export function planNode(view: View, service: Service, node: Node, attempts: Attempts): Step[] {
   const tasks = view.tasksOn(node.id).filter(({ serviceId }) => serviceId === service.id);
   if (isLost(node)) return each('shutdown', tasks);
-  if (node.spec.Availability === 'pause') return [];
+  // The constraint enforcer rejects the task on a node that no longer suits it (recording 72).
+  if (node.spec.Availability === 'pause' || !suits(node, service.spec.TaskTemplate)) return [];
   const slot = holders(tasks, service, attempts);
-  if (!suits(node, service.spec.TaskTemplate)) return each('shutdown', slot);
   const kept = slot.find((task) => !isOutdated(service, task, node));
   const others = each(
     'shutdown',

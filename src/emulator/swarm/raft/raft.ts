@@ -1,7 +1,7 @@
 import { millisecond, second, type Cancel, type Chance, type Micros } from '../../sim/index.ts';
 import { SwarmError } from '../control.ts';
 import type { Scope } from '../scope.ts';
-import type { Proposer, Store } from '../store/store.ts';
+import { lostLeadership, type Proposer, type Store } from '../store/store.ts';
 import type { StoreChange } from '../store/tables.ts';
 import type { RaftLog } from './log.ts';
 import type { Body, Entry, Message, Peer, Voter } from './messages.ts';
@@ -61,6 +61,7 @@ export class Raft implements Proposer {
   #leader: string | undefined;
   #leaderlessSince: Micros;
   #commit: number;
+  /** Ticks since the last message from the leader. The leader counts those since it last checked its quorum. */
   #silence = 0;
   #timeout = 0;
   #votes = new Set<string>();
@@ -232,18 +233,24 @@ export class Raft implements Proposer {
     this.#ticking = this.#o.scope.after(TICK, () => {
       this.#tick();
       if (this.leading) {
-        const { now } = this.#o.scope.clock;
-        const lastContact = [...this.#progress.values()].filter(
-          (peer) => now - peer.lastContact < ELECTION_TICKS * TICK,
-        ).length;
         if (this.#transfer && ++this.#transfer.ticks > ELECTION_TICKS) this.#stay();
-        if (this.#quorum(lastContact)) this.#replicate();
+        if (++this.#silence < ELECTION_TICKS || this.#checkQuorum()) this.#replicate();
         else this.#become('follower', this.#o.log.term);
       } else if (++this.#silence >= this.#timeout) {
         this.#loseLeader();
         this.#campaign(false);
       }
     });
+  }
+
+  /**
+   * Whether a majority has answered the leader since it last checked. It checks only once in each election timeout, so
+   * it steps down 10 to 20 seconds after it has lost the quorum (recording 71).
+   */
+  #checkQuorum(): boolean {
+    this.#silence = 0;
+    const since = this.#o.scope.clock.now - ELECTION_TICKS * TICK;
+    return this.#quorum([...this.#progress.values()].filter(({ lastContact }) => lastContact > since).length);
   }
 
   #rest(): void {
@@ -264,11 +271,12 @@ export class Raft implements Proposer {
     if (!led) return;
     this.#rest();
     this.#o.onLead(false);
-    const lost = [...this.#waiting.values(), ...(this.#transfer?.held.map(({ done }) => done) ?? [])];
+    const [lost, held] = [[...this.#waiting.values()], this.#transfer?.held ?? []];
     this.#transfer = undefined;
     this.#waiting.clear();
-    for (const done of lost)
-      done(new SwarmError('Unavailable', 'raft: failed to process the request: node lost leader status'));
+    for (const done of lost) done(lostLeadership());
+    // These never entered the log, so they can be sent to the successor.
+    for (const { done } of held) done(new SwarmError('Unavailable', lostLeadership().message));
   }
 
   #campaign(transfer: boolean): void {
@@ -287,6 +295,7 @@ export class Raft implements Proposer {
     this.#state = 'leader';
     this.#leader = id;
     log.forced = false;
+    this.#silence = 0;
     const { now } = scope.clock;
     this.#progress = new Map(
       [...members.keys()].map((peer) => [peer, { next: log.lastIndex + 1, match: 0, lastContact: now - SILENT }]),
@@ -301,7 +310,7 @@ export class Raft implements Proposer {
   #append(body: Proposal['body'], done: Done): void {
     const { id, log, scope, chance } = this.#o;
     if (!this.leading) {
-      done(new SwarmError('Unavailable', 'raft: failed to process the request: node lost leader status'));
+      done(lostLeadership());
       return;
     }
     if (this.#transfer) {

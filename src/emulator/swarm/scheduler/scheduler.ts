@@ -16,7 +16,7 @@ export function schedule(leader: Leader): void {
   const { scope, store } = leader;
   const loads = new Loads(store.all('task'));
   const failures = new Failures();
-  /** Pending tasks that a former leader had already given up: they are left alone while nothing changes them. */
+  /** Pending tasks that this leader or a former one has given up: they are left alone while nothing changes them. */
   const left = new Set(store.tasksIn('pending').flatMap((task) => (active(task) ? [] : [task.id])));
   const waiting = (view: View): Task[] => view.tasksIn('pending').filter(({ id }) => !left.has(id));
 
@@ -25,7 +25,7 @@ export function schedule(leader: Leader): void {
     // Only an agent can report the end of a task, so even one that is given up needs a node, unless it is to be deleted.
     const tasks = waiting(tx).filter(({ desiredState }) => desiredState !== 'remove');
     for (const placement of place(tasks, sites, (nodeId, task) => failures.against(nodeId, task, tx.now)))
-      write(tx, placement);
+      if (!write(tx, placement)) left.add(placement.task.id);
   };
 
   let round: { readonly asked: Micros; readonly cancel: Cancel } | undefined;
@@ -50,7 +50,8 @@ export function schedule(leader: Leader): void {
   ask();
 }
 
-function write(tx: Transaction, placement: Placement): void {
+/** Returns false if the scheduler gives up on the task. */
+function write(tx: Transaction, placement: Placement): boolean {
   const { task } = placement;
   if ('nodeId' in placement) {
     const message = task.nodeId
@@ -58,14 +59,16 @@ function write(tx: Transaction, placement: Placement): void {
       : 'scheduler assigned task to node';
     const status = moved(task.status, 'assigned', message, tx.now);
     tx.update('task', { ...task, nodeId: placement.nodeId, status });
-    return;
+    return true;
   }
   const status = { ...task.status, timestamp: tx.now };
   const service = tx.get('service', task.serviceId);
   if (!task.nodeId && service && service.specVersion > task.specVersion) {
-    // A newer version replaces this task: it needs no reason, and has stopped if it is to stop.
-    if (!before(task.desiredState, 'shutdown'))
-      tx.update('task', { ...task, status: { ...status, state: 'shutdown', err: '' } });
+    // SwarmKit expects an update to replace this task, and doesn't try it again. If the service was only scaled, no
+    // update comes, and the task stays pending even when a node has room (recording 74).
+    if (before(task.desiredState, 'shutdown')) return false;
+    tx.update('task', { ...task, status: { ...status, state: 'shutdown', err: '' } });
   } else if (task.status.err !== placement.reason)
     tx.update('task', { ...task, status: { ...status, err: placement.reason } });
+  return true;
 }

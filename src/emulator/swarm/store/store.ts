@@ -181,8 +181,9 @@ export class Store implements View {
   }
 }
 
-const lostLeadership = (): SwarmError =>
-  new SwarmError('Unavailable', 'raft: failed to process the request: node lost leader status');
+/** The error of a write whose manager no longer leads. The write may still be committed by the next leader. */
+export const lostLeadership = (): SwarmError =>
+  new SwarmError('Unknown', 'raft: failed to process the request: node lost leader status');
 
 /** What the parts of the leader work with. The scope ends when this manager no longer leads. */
 export interface Leader {

@@ -88,7 +88,7 @@ describe('three managers', () => {
     lab.settle('web', 4);
     cut(lab, 2);
     cut(lab, 3);
-    lab.pass(12 * second);
+    lab.pass(20 * second);
     expect(() => nodes(lab, 1)).toThrow('context deadline exceeded');
     expect(() => nodes(lab, 1)).toThrow(
       "The swarm does not have a leader. It's possible that too few managers are online.",

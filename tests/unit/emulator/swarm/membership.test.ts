@@ -203,7 +203,7 @@ describe('a daemon that is stopped', () => {
     const two = formed(2, 0);
     two.machine(1).member.stop();
     two.pass(5 * second);
-    // This manager still trusts its leader. Without a leader, the answer would be `Unknown`.
+    // This manager still trusts its leader.
     expect(() => two.do(control(two, 2).list('node'))).toThrow(
       expect.objectContaining({ code: 'DeadlineExceeded', message: 'context deadline exceeded' }),
     );
@@ -211,14 +211,14 @@ describe('a daemon that is stopped', () => {
 });
 
 describe('a request without a leader', () => {
-  it('times out as Unknown if no leader is known, and is refused at once after ten seconds', () => {
+  it('times out at first, and is refused at once after ten seconds', () => {
     const lab = formed(3, 0);
     lose(lab, 2);
     lose(lab, 3);
-    lab.pass(16 * second);
+    lab.pass(20 * second);
     const began = lab.clock.now;
     const asked = (): unknown => lab.do(control(lab, 1).list('node'));
-    expect(asked).toThrow(expect.objectContaining({ code: 'Unknown', message: 'context deadline exceeded' }));
+    expect(asked).toThrow(expect.objectContaining({ code: 'DeadlineExceeded', message: 'context deadline exceeded' }));
     expect((lab.clock.now - began) / second).toBe(20);
     expect(asked).toThrow('The swarm does not have a leader.');
     expect((lab.clock.now - began) / second).toBe(20);
