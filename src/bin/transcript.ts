@@ -83,7 +83,7 @@ export async function replay(
   seed = 'conformance',
 ): Promise<Answer[]> {
   const hosts = transcript.nodes.map(({ host, addr }) => ({ name: host, address: addr }));
-  const lab = createLab(headerOf({ hosts }, seed), options);
+  const lab = createLab(headerOf({ hosts }, seed), { ...options, publishes: false });
   const answers: Answer[] = [];
   const captured = new Map<string, string>();
   for (const step of transcript.steps) {
