@@ -26,7 +26,7 @@ export default {
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
       ],
-      project: ['{src,content,tests,scripts,bench,eslint}/**/*.{ts,tsx,astro,mdx,js,mjs}'],
+      project: ['{src,content,tests,scripts,bench,eslint}/**/*.{ts,tsx,astro,js,mjs}', 'content/pages/**/*.mdx'],
     },
   },
   ignoreWorkspaces: ['scripts/node'], // brings programs, no code

@@ -9,7 +9,7 @@ import { loadChallenge, loadLesson } from './load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
 import type { Translations } from './text/translations.ts';
 
-export { CourseFolder, type Part } from './course-folder.ts';
+export { CourseFolder } from './course-folder.ts';
 export { CourseError } from './mistakes.ts';
 
 export interface Course extends Pick<Outline, 'title' | 'parts'> {

@@ -51,11 +51,6 @@ export interface Challenge {
   readonly why: Text;
 }
 
-/** Returns the challenge unchanged; the parameter's type checks it. */
-export function defineChallenge(challenge: Challenge): Challenge {
-  return challenge;
-}
-
 /** How many virtual seconds a repaired swarm has to stay healthy. */
 export const healthyFor = 15;
 

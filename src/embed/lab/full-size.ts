@@ -5,7 +5,7 @@ import { words, type Words } from '../words.ts';
 import type { LabPage } from '../../site/state/lab-page.ts';
 
 /** A lab in its present state, packed for an address; undefined if it does not fit into one. */
-function pack({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {
+async function pack({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {
   const script = { header: lab.header, lines: lab.lines };
   return toText({ script, until: timeline.end, ...(exercise === undefined ? {} : { exercise }) }).catch(
     () => undefined,

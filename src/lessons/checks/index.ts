@@ -3,4 +3,4 @@
 export { namesIn, type CheckCall } from './call.ts';
 export { checkSchema } from './json-schema.ts';
 export { makeCheck } from './make.ts';
-export { readNamedCheck, type CheckContext } from './read.ts';
+export { readNamedCheck } from './read.ts';

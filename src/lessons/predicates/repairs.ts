@@ -6,8 +6,6 @@ import { watchRequests } from './requests.ts';
 import { conv } from './services.ts';
 import type { Text } from '../text.ts';
 
-export { worded } from './worded.ts';
-
 /* Checks on a swarm that the learner repairs: their messages tell what is still wrong, and never why. */
 
 const text = (ko: string, en: string): Text => ({ ko, en });
