@@ -2,6 +2,7 @@ import { isPlain } from '../../lab/checks.ts';
 import { ownSchema } from '../../lab/own-images.ts';
 import { isInput } from '../../lab/valid.ts';
 import type { HostSpec, OwnRegistries, Topology } from '../../lab/index.ts';
+import type { Predicate } from '../predicates/predicate.ts';
 import type { Action, Lesson, MapAction, Step } from '../schema.ts';
 import type { Text } from '../text.ts';
 import { readCheck, readChecks } from './checks.ts';
@@ -24,6 +25,8 @@ export interface Exercise {
   texts: ReadonlyMap<string, Text>;
   /** The author's own words for checks, by the check's name. */
   words: ReadonlyMap<string, Text>;
+  /** The place of each check in the JSON, such as `steps[0].checks[1]`. One named check can have several predicates. */
+  places?: ReadonlyMap<Predicate, string>;
 }
 
 /** Far more than any author needs. Larger exercises would block the page or tire the reader. */
@@ -62,9 +65,10 @@ function readAll(reader: Reader, value: unknown): Exercise {
   const hosts = start.hosts.map(({ name }) => name);
   const texts = new Map<string, Text>();
   const words = new Map<string, Text>();
+  const places = new Map<Predicate, string>();
   const steps = reader
     .list('steps', given['steps'], limits.steps)
-    .map((each, i) => readStep(reader, `steps[${i}]`, each, { i, hosts, texts, words }));
+    .map((each, i) => readStep(reader, `steps[${i}]`, each, { i, hosts, texts, words, places }));
   for (const [i, { id }] of steps.entries())
     if (steps.findIndex((each) => each.id === id) < i) reader.mistake(`steps[${i}].id`, `${quoted(id)} occurs twice`);
   const title: Text =
@@ -86,6 +90,7 @@ function readAll(reader: Reader, value: unknown): Exercise {
     run: reader.list('run', given['run'], limits.actions).map((line, i) => reader.string(`run[${i}]`, line)),
     texts,
     words,
+    places,
   };
 }
 
@@ -122,24 +127,33 @@ interface StepContext {
   hosts: readonly string[];
   texts: Map<string, Text>;
   words: Map<string, Text>;
+  places: Map<Predicate, string>;
 }
 
 const stepFields = ['id', 'title', 'text', 'goal', 'setup', 'checks', 'hint', 'solution'];
 
-function readStep(reader: Reader, place: string, value: unknown, { i, hosts, texts, words }: StepContext): Step {
+function readStep(reader: Reader, place: string, value: unknown, context: StepContext): Step {
+  const { i, hosts, texts, words, places } = context;
   const given = reader.object(place, value, stepFields);
   const id = given['id'] === undefined ? `step-${i + 1}` : reader.string(`${place}.id`, given['id'], 60);
   if (!/^[a-z\d]+(?:-[a-z\d]+)*$/.test(id))
     reader.mistake(`${place}.id`, `${quoted(id)} must have small letters, digits and hyphens only`);
   const title = reader.text(`${place}.title`, given['title']);
   if (given['text'] !== undefined) texts.set(id, reader.text(`${place}.text`, given['text']));
+  /** Copies the predicates, because those without arguments, such as `leader`, are shared by all steps. */
+  const placed = (at: string, found: readonly Predicate[]): Predicate[] =>
+    found.map((each) => {
+      const own = { ...each };
+      places.set(own, at);
+      return own;
+    });
   const checks = reader.list(`${place}.checks`, given['checks'], limits.checks).flatMap((each, n) => {
     const at = `${place}.checks[${n}]`;
-    if (!isPlain(each) || !('check' in each || 'text' in each)) return readChecks(reader, at, each, hosts);
+    if (!isPlain(each) || !('check' in each || 'text' in each)) return placed(at, readChecks(reader, at, each, hosts));
     const own = reader.object(at, each, ['check', 'text']);
     const check = readCheck(reader, `${at}.check`, own['check'], hosts);
     if (check && own['text'] !== undefined) words.set(check.name, reader.text(`${at}.text`, own['text']));
-    return check ?? [];
+    return placed(at, check ? [check] : []);
   });
   const solution = readActions(reader, `${place}.solution`, given['solution'], hosts);
   if (checks.some(({ question }) => !question) && solution.length === 0)

@@ -10,6 +10,8 @@ const second = 1_000_000;
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
 const idle = 60 * second;
 
+type Provable = Pick<Exercise, 'lesson' | 'run' | 'places'>;
+
 export interface Problem {
   /** The place in the JSON, such as `steps[0].solution[1]`. */
   readonly place: string;
@@ -24,7 +26,7 @@ const solvedBefore: Text = {
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
 /** Works through an exercise as a reader would, and finds steps that fail. */
-export function* prove(exercise: Pick<Exercise, 'lesson' | 'run'>): LabWork<Problem[]> {
+export function* prove(exercise: Provable): LabWork<Problem[]> {
   const problems: Problem[] = [];
   try {
     yield* goThrough(exercise, problems);
@@ -50,7 +52,7 @@ function placeOf(id: string, { steps }: Lesson): string {
   return `steps[${step}].${list.endsWith('.setup') ? 'setup' : 'solution'}[${i}]`;
 }
 
-function* goThrough({ lesson, run }: Pick<Exercise, 'lesson' | 'run'>, problems: Problem[]): LabWork<void> {
+function* goThrough({ lesson, run, places }: Provable, problems: Problem[]): LabWork<void> {
   const lab = localLabFor(lesson, lesson.id);
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
@@ -83,7 +85,7 @@ function* goThrough({ lesson, run }: Pick<Exercise, 'lesson' | 'run'>, problems:
       // A command that a check runs isn't tried while other checks fail, so it has nothing to say yet.
       if (!verdict.met && verdict.message?.en !== probeMessages.notRun.en)
         problems.push({
-          place: `${place}.checks[${n}]`,
+          place: places?.get(step.checks[n]!) ?? `${place}.checks[${n}]`,
           what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),
         });
   }

@@ -65,6 +65,13 @@ describe('prove', () => {
     ]);
   });
 
+  it('reports each condition at the place of its check in the JSON', async () => {
+    const checks = [{ swarm: { ready: 1, managers: 1 } }, { file: '/root/a' }];
+    expect(await problems({ checks, solution: ['true'] })).toEqual([
+      "steps[0].checks[1]: not met by the solution: /root/a doesn't exist on swarm-manager yet.",
+    ]);
+  });
+
   it('says why commands do not pass', async () => {
     const checks = [{ run: 'echo no', prints: 'yes' }, { run: 'sleep 1h' }];
     expect(await problems({ checks, solution: ['true'] })).toEqual([
