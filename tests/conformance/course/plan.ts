@@ -74,8 +74,8 @@ export const plans: Readonly<Record<string, Plan>> = {
   'front-door': { mesh: true },
   delivery: { omit: [requests] },
   upgrades: {
+    mesh: true,
     omit: [
-      requests,
       {
         steps: ['roll', 'on-your-own'],
         reason: {
