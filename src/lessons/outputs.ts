@@ -36,7 +36,7 @@ function* copyOf(original: Lab): LabWork<LocalLab> {
 export function* recordOutputs(lesson: Lesson, steps = lesson.steps): LabWork<Map<string, StepOutputs>> {
   const unknown = steps.find(({ id }) => !lesson.steps.some((step) => step.id === id));
   if (unknown) throw new Error(`${lesson.id} has no step ${unknown.id}`);
-  const recorded = new Map(steps.map(({ id }): [string, StepOutputs] => [id, new Map()]));
+  const recorded = new Map(steps.map(({ id }): [string, StepOutputs] => [id, new Map<string, readonly ShownLine[]>()]));
   const wanted = steps.flatMap(({ id, outputs }) =>
     Object.entries<OutputSource>(outputs ?? {}).map(([name, source]) => ({ id, name, source })),
   );

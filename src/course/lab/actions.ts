@@ -67,7 +67,7 @@ export class ActionReader {
     const input = this.#input(path, entry);
     const named = 'host' in input ? [input.host] : 'between' in input ? input.between : [];
     for (const host of named.filter((each) => each !== undefined && !this.#hosts.includes(each)))
-      this.#file.report(path, `There is no host "${host}". ${suggest(host!, this.#hosts)}`);
+      this.#file.report(path, `There is no host "${host}". ${suggest(host, this.#hosts)}`);
     return isInput(input) ? input : this.#file.report(path, `A value of this "${kind}" is too large or too small.`);
   }
 

@@ -103,7 +103,7 @@ export class MdxFile {
         default:
           return [node];
       }
-    }) as typeof parent.children;
+    });
   }
 }
 

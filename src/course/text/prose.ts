@@ -46,7 +46,7 @@ export class Prose {
     const root = { type: 'root' as const, children: blocks.map((block) => structuredClone(block)) };
     // Questions are plain text, which keeps its straight quotes.
     for (const block of root.children)
-      if (!('name' in block && block.name === 'Predict') && hasPunctuation(block)) typography.runSync(block as never);
+      if (!('name' in block && block.name === 'Predict') && hasPunctuation(block)) typography.runSync(block);
     return this.convert(root.children);
   }
 
