@@ -124,4 +124,16 @@ export const knownDifferences: readonly KnownDifference[] = [
     reason:
       '`docker events --until` rounds down to a whole second, which cuts off the latest events at a different point in every run.',
   },
+  {
+    cause: 'installation',
+    steps: { '82': [7], '83': [27] },
+    reason:
+      "The recorder's stand-in images have Debian's BusyBox, which lacks `printenv`, and call group 65534 `nogroup`. Their emulated counterparts have `printenv` and call it `nobody`.",
+  },
+  {
+    cause: 'timing',
+    steps: { '82': [4], '83': [23], '84': [3, 14] },
+    reason:
+      'A task took 5 to 11 seconds to start or finish, because these scenarios were recorded on a busy machine. They have not been recorded on an idle one yet.',
+  },
 ];
