@@ -70,6 +70,14 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   delivery: [
     {
+      steps: ['who-pulls'],
+      matching: /^\$ docker service update --with-registry-auth/,
+      reason: {
+        en: 'The update completed while tasks were still starting in the slow virtual machine, so the client stopped showing progress early.',
+        ko: '느린 가상 머신에서 태스크가 아직 시작 중일 때 업데이트가 끝나서, 클라이언트가 진행 상황 표시를 일찍 마쳤어요.',
+      },
+    },
+    {
       steps: ['push', 'verdict', 'same-tag', 'on-your-own'],
       matching: /docker build/,
       reason: {

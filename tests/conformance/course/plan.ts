@@ -29,15 +29,6 @@ export interface Scope<O = Pick<Omission, 'steps' | 'matching'>> {
   omit?: readonly O[];
 }
 
-const requests: Omission = {
-  matching: /\bcurl\b/,
-  pending: true,
-  reason: {
-    en: 'Requests through the routing mesh are not recorded yet.',
-    ko: '라우팅 메시를 거치는 요청은 아직 기록하지 않았어요.',
-  },
-};
-
 const fullDisk: Text = {
   en: "The step fills a host's disk with logs, but the recorder's hosts share the disk of the machine they run on.",
   ko: '로그로 호스트의 디스크를 가득 채우는 단계인데, 기록용 호스트는 한 머신의 디스크를 함께 써요.',
@@ -72,7 +63,7 @@ export const plans: Readonly<Record<string, Plan>> = {
     ],
   },
   'front-door': { mesh: true },
-  delivery: { omit: [requests] },
+  delivery: { mesh: true },
   upgrades: {
     mesh: true,
     omit: [
