@@ -31,7 +31,6 @@ const ko = {
   stepOf: '{n}/{all}단계',
   solved: '완료',
   allSolved: '모두 완료',
-  recap: '정리',
 };
 
 const en: typeof ko = {
@@ -65,7 +64,6 @@ const en: typeof ko = {
   stepOf: 'Step {n} of {all}',
   solved: 'Solved',
   allSolved: 'All solved',
-  recap: 'Recap',
 };
 
 /** The words of embedded labs, beside those of the site. */

@@ -71,7 +71,7 @@ function StepSection({ exercise, scope, step, runner }: Props & { step: Step; ru
       {own && isDone && <TextNodes nodes={own.afterwards} scope={inStep} />}
       {step === lesson.steps.at(-1) && isDone && recap.length > 0 && (
         <>
-          <h3>{words[locale].recap}</h3>
+          <h3>{recallWords.recap[locale]}</h3>
           <TextNodes nodes={recap} scope={scope} />
         </>
       )}
