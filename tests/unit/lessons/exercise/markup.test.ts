@@ -101,6 +101,14 @@ describe('warnings', () => {
     ]);
   });
 
+  test('name a check by its place in the JSON, even after one with several conditions', () => {
+    const checks = [
+      { service: 'web', running: 2, image: 'nginx:1.27' },
+      { check: ['svc', 'db'], text: 'A _database_' },
+    ];
+    expect(warnings({ checks, solution: ['true'] })).toEqual([expect.stringContaining('steps[0].checks[1]: ')]);
+  });
+
   test('leave code and ordinary text alone', () => {
     const text = 'Run `a </b> _c_` on <node> for my_db_password, see [docs](https://a.example).\n```\n---\n> a\n```';
     expect(warnings({ text })).toEqual([]);
