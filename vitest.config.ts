@@ -17,6 +17,8 @@ export default defineConfig({
     maxWorkers: 2,
     // Loading the emulator costs more than most files of tests: each worker does it once. So a file cleans up what it mocks.
     isolate: false,
+    // A shared server would remember from one project that the emulator is imported natively, and do so in all.
+    sharedViteServer: false,
     setupFiles: ['tests/preload.ts'],
     reporters: ['default'],
     projects: [

@@ -14,6 +14,11 @@ export const checks: Readonly<Record<string, readonly [predicate: unknown, value
 
 /** Reads a check of an exercise, named or positional. Returns a predicate for each of its conditions, or none after a mistake. */
 export function readChecks(reader: Reader, place: string, value: unknown, hosts: readonly string[]): Predicate[] {
+  if (typeof value !== 'object') {
+    // The reader's own message has a Korean translation.
+    reader.object(place, value, []);
+    return [];
+  }
   const report = (path: readonly (string | number)[], message: string): void =>
     reader.mistake(place + path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join(''), message);
   return readNamedCheck(value, { hosts, report }).map((call) => makeCheck(call, library));
