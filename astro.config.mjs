@@ -47,8 +47,10 @@ export default defineConfig({
       rolldownOptions: { output: { codeSplitting: workerChunks() } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
-    // A font inside the style sheet would be loaded by everybody, also where it is not needed.
     build: {
+      // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.
+      rolldownOptions: { checks: { moduleLevelDirective: false } },
+      // A font inside the style sheet would be loaded by everybody, also where it is not needed.
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
       // Without these Vite adds no prefixes. Safari still needs some: for `text-decoration` with a style, and `user-select`.
       cssTarget: ['chrome111', 'firefox114', 'safari16.4'],

@@ -9,11 +9,11 @@ import { challengeModule, lessonModule } from './module-code.ts';
 const ownFile = (name: string): string => normalizePath(fileURLToPath(new URL(name, import.meta.url)));
 const quote = JSON.stringify;
 
-/** The name by which a bundle imports a lesson or guide, or a challenge. */
-export const moduleName = (kind: 'lesson' | 'challenge', id: string): string => `virtual:${kind}/${id}`;
+/** The name by which a bundle imports a lesson, guide or challenge. Its last part names the script: `lab.HASH.js`. */
+export const moduleName = (kind: 'lesson' | 'challenge', id: string): string => `virtual:${kind}/${id}/lab`;
 
 /** Matches those names, also once they are resolved, and captures the kind and the ID. */
-export const modulePattern = /^\0?virtual:(lesson|challenge)\/([\w-]+)$/;
+export const modulePattern = /^\0?virtual:(lesson|challenge)\/([\w-]+)\/lab$/;
 
 /**
  * Builds our course into bundles, for Vite and for Rolldown. It parses the lessons' folders, and replaces `loaders.ts`
