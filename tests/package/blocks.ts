@@ -10,8 +10,9 @@ export interface Block {
 
 export function blocksOf(page: string): Block[] {
   const text = readFileSync(page, 'utf8');
-  return [...text.matchAll(/^( *)```(\w+) ?(.*)\n([^]*?)^ *```$/gm)].map(
-    ({ index, 1: indent = '', 2: language = '', 3: where = '', 4: body = '' }) => ({
+  // A block ends at a fence of its own length, so it can show shorter ones.
+  return [...text.matchAll(/^( *)(`{3,})(\w+) ?(.*)\n([^]*?)^ *\2$/gm)].map(
+    ({ index, 1: indent = '', 3: language = '', 4: where = '', 5: body = '' }) => ({
       place: `${page}:${text.slice(0, index).split('\n').length}`,
       language,
       where,
