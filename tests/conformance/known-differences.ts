@@ -18,6 +18,24 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'not emulated',
+    steps: { '77': [5] },
+    reason:
+      'After a link has been cut for about two minutes, a manager can take more than a minute to reach the leader again, depending on when the link returns. In Swarmbox it does so within seconds.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '78': [9, 13] },
+    reason:
+      'A manager that is demoted and promoted again within seconds, while its links are cut, stays at `Swarm: error`. Swarmbox shows `active`.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '79': [38], '85': [21] },
+    reason:
+      'When equally loaded nodes tie for a task, or for keeping one, a real swarm may pick any of them. Swarmbox picked the node that joined first with every seed.',
+  },
+  {
+    cause: 'not emulated',
     steps: { '39': [25] },
     reason:
       '`docker stack rm --detach=false` hung, which is a [bug in the client](#bugs-of-docker-28-that-are-not-emulated).',
