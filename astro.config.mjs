@@ -24,6 +24,8 @@ export default defineConfig({
   srcDir: './src/site',
   ...(site && { site }),
   server: { port: 4321 },
+  // When Vite reoptimizes dependencies, the toolbar's script fails, and a lesson reports that as a missing part.
+  devToolbar: { enabled: false },
   prefetch: { prefetchAll: true },
   // Commands have a component of their own, without syntax colours.
   markdown: { syntaxHighlight: false },
