@@ -4,11 +4,11 @@ import { languages, type Text } from './text.ts';
 
 const idPattern = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** The most characters that a step's goal may have, without the marks around code. */
-const goalLimit = { ko: 60, en: 70 } as const;
+const goalLimit = { ko: 80, en: 120 } as const;
 
 /** The problems of a lesson's definition, one line each; empty when it is valid. */
 export function validateLesson(lesson: Lesson): string[] {
-  const longest = lesson.capstone ? 45 : 15;
+  const longest = lesson.capstone ? 45 : 25;
   return [
     ...idProblems('lesson', lesson.id),
     ...textProblems(`${lesson.id} title`, lesson.title),

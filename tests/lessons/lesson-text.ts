@@ -5,7 +5,6 @@ import { allNodes, commandsOfStep, type DocumentNode, type StepDocument } from '
 export function summaryOf(step: StepDocument) {
   const content = [...step.body, ...step.afterwards];
   const nodes = allNodes(content);
-  const firstCommand = content.findIndex((node) => typeof node !== 'string' && node.type === 'command');
   return {
     id: step.id,
     runs: commandsOfStep(step),
@@ -16,8 +15,6 @@ export function summaryOf(step: StepDocument) {
     predictions: nodes.flatMap((node) => (node.type === 'prediction' ? node.id : [])),
     notes: nodes.flatMap((node) => (node.type === 'note' ? node.kind : [])),
     text: paragraphs(content),
-    /** The paragraphs before the first command. */
-    opening: paragraphs(firstCommand < 0 ? content : content.slice(0, firstCommand)),
   };
 }
 

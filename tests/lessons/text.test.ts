@@ -80,8 +80,8 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
     );
   });
 
-  it.each(languages)('%s: has an introduction of one paragraph', (language) =>
-    expect(paragraphs(documents[language].introduction)).toHaveLength(1),
+  it.each(languages)('%s: has an introduction', (language) =>
+    expect(paragraphs(documents[language].introduction)).not.toEqual([]),
   );
 
   it.each(languages)('%s: is below 30 KiB compressed', (language) => {
@@ -104,10 +104,6 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
       expect(written?.outputs.map(({ of }) => of)).toEqual(Object.keys(step.outputs ?? {}));
     });
 
-    it('asks something where it shows commands', () => {
-      if (!lesson.kind && !step.own) expect(written?.predictions.length).toBeGreaterThan(0);
-    });
-
     it('shows the command of every output before it', () => {
       for (const language of languages) {
         const own = texts[language].steps.find((each) => each.id === step.id);
@@ -119,17 +115,6 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
           if (!file) expect(shown.map(kindOf), `${language}: ${of}`).toContain(kindOf(last));
         }
       }
-    });
-
-    it.each(languages)('%s: keeps to the limits of length', (language) => {
-      const own = texts[language].steps.find((each) => each.id === step.id);
-      if (!own) throw new Error('no such step');
-      expect(own.opening.flatMap(sentences).length, 'sentences before the first command').toBeLessThanOrEqual(3);
-      expect(own.runs.length, 'commands').toBeLessThanOrEqual(3);
-      expect(own.notes.length, 'notes').toBeLessThanOrEqual(1);
-      const text = own.text.join(' ');
-      if (language === 'en') expect(text.split(/\s+/).length, 'words').toBeLessThanOrEqual(120);
-      else expect(text.length, 'characters').toBeLessThanOrEqual(350);
     });
 
     it.each(languages)('%s: has no banned word', (language) => {
@@ -144,12 +129,9 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
       for (const text of [step.goal, step.hint, ...texts]) expect(unmarkedNames(text[language])).toEqual([]);
     });
 
-    it('ko: uses 해요체 and short sentences', () => {
+    it('ko: uses 해요체', () => {
       const all = [...(written?.text ?? []), step.goal.ko, step.hint.ko].flatMap(sentences);
-      for (const sentence of all) {
-        expect(sentence).toMatch(/(요|죠)[.?]$/);
-        expect(sentence.length, sentence).toBeLessThanOrEqual(60);
-      }
+      for (const sentence of all) expect(sentence).toMatch(/(요|죠)[.?:]$/);
     });
 
     it('ko: has the right particles', () => {

@@ -59,7 +59,7 @@ describe('validation', () => {
     ['repeated ids', { id: 'one' }, 'step one occurs twice'],
     ['malformed ids', { id: 'Two!' }, 'step id is malformed: Two!'],
     ['missing translations', { hint: { ko: '봐요', en: ' ' } }, 'step two hint: no text (en)'],
-    ['long goals', { goal: { ko: '가'.repeat(61), en: 'x' } }, 'step two: goal too long (ko)'],
+    ['long goals', { goal: { ko: '가'.repeat(81), en: 'x' } }, 'step two: goal too long (ko)'],
     [
       'near misses without their check',
       { nearMisses: [{ actions: [], unmet: 'svc(x)' }] },
