@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { DiskFolder } from '../course/disk-folder.ts';
 import { CourseError, CourseFolder, loadCourse } from '../course/index.ts';
 import { proveLesson } from '../course/prove.ts';
 import { withHealthyClaims } from '../lessons/challenge.ts';
@@ -28,7 +29,7 @@ export async function proveCourse(path: string, root: string): Promise<boolean> 
   if (chosen.length === 0) process.stdout.write(`${path}: a lesson needs a text, such as en.mdx\n`);
   let allPassed = chosen.length > 0;
   for (const { lesson, folder } of chosen) {
-    const passed = await printMistakes(() => proveLesson(lesson, folder).then(() => true));
+    const passed = await printMistakes(() => proveLesson(lesson, new DiskFolder(folder)).then(() => true));
     if (passed) process.stdout.write(`${folder}: every step starts unsolved and can be solved\n`);
     else allPassed = false;
   }

@@ -1,7 +1,7 @@
-import { basename } from 'node:path';
 import type { CheckCall } from '../lessons/checks/index.ts';
 import type { ChallengeData } from '../lessons/data.ts';
 import { languages } from '../lessons/text.ts';
+import type { Folder } from './folder.ts';
 import { readTopology } from './lab/hosts.ts';
 import { labFile, openYaml } from './lab/lab-file.ts';
 import { challengeLab } from './lab/schemas.ts';
@@ -22,7 +22,7 @@ export interface ChallengeSource {
  * @param defaultNumber its number, unless `lab.yaml` has one
  * @throws CourseError
  */
-export function readChallengeFolder(folder: string, defaultNumber: number): ChallengeSource {
+export function readChallengeFolder(folder: Folder, defaultNumber: number): ChallengeSource {
   const mistakes = new Mistakes();
   const files = parseTexts(folder, mistakes);
   const yaml = openYaml(folder, 'lab.yaml', mistakes);
@@ -50,7 +50,7 @@ export function readChallengeFolder(folder: string, defaultNumber: number): Chal
   mistakes.throwIfAny();
 
   const data: ChallengeData = {
-    id: basename(folder),
+    id: folder.name,
     number,
     after,
     stars,
@@ -66,7 +66,7 @@ export function readChallengeFolder(folder: string, defaultNumber: number): Chal
     why: mapLanguages(texts, ({ cause }) => cause),
   };
   return {
-    folder,
+    folder: folder.path,
     data,
     checksById: new Map(checks.flatMap(({ id, call }) => (id === undefined ? [] : [[id, call]]))),
   };

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Text } from '../lessons/text.ts';
 import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts';
+import { DiskFolder } from './disk-folder.ts';
 import { filesIn } from './files-in.ts';
 import { openYaml } from './lab/lab-file.ts';
 import { courseFile, identifier, type TextEntry } from './lab/schemas.ts';
@@ -40,7 +41,7 @@ export class CourseFolder {
   /** @throws CourseError */
   outline(): Outline {
     const mistakes = new Mistakes();
-    const yaml = openYaml(this.root, 'course.yaml', mistakes);
+    const yaml = openYaml(new DiskFolder(this.root), 'course.yaml', mistakes);
     mistakes.throwIfAny();
     const course = yaml.read(courseFile);
     mistakes.throwIfAny();
@@ -74,14 +75,16 @@ export class CourseFolder {
     const folder = isGuide ? join(this.root, 'guide', id) : join(this.root, id);
     // Guides have no place in the course, so their number is 0.
     const number = outline.lessons.indexOf(id) + 1;
-    return this.#cached(folder, number, () => readLessonFolder(folder, { number, ...(isGuide && { kind: 'guide' }) }));
+    return this.#cached(folder, number, () =>
+      readLessonFolder(new DiskFolder(folder), { number, ...(isGuide && { kind: 'guide' }) }),
+    );
   }
 
   /** @throws CourseError */
   challenge(id: string, outline = this.outline()): ChallengeSource {
     const folder = join(this.root, 'challenges', id);
     const number = outline.challenges.indexOf(id) + 1;
-    return this.#cached(folder, number, () => readChallengeFolder(folder, number));
+    return this.#cached(folder, number, () => readChallengeFolder(new DiskFolder(folder), number));
   }
 
   #cached<T>(folder: string, number: number, read: () => T): T {
@@ -100,7 +103,7 @@ function lessonFoldersIn(parent: string): string[] {
   return readdirSync(parent, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'pages' && identifier.safeParse(entry.name).success)
     .map((entry) => join(parent, entry.name))
-    .filter((folder) => textFilesIn(folder).length > 0)
+    .filter((folder) => textFilesIn(new DiskFolder(folder)).length > 0)
     .map((folder) => basename(folder))
     .sort();
 }

@@ -1,11 +1,10 @@
-import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
 import type { OwnRegistries } from '../lab/index.ts';
 import { ownProblem } from '../lab/own-images.ts';
 import type { LessonData } from '../lessons/data.ts';
 import type { LessonDocument } from '../lessons/document.ts';
+import { hasFile, type Folder } from './folder.ts';
 import { hostProblem, readTopology } from './lab/hosts.ts';
-import { labFile, logicPath, openYaml } from './lab/lab-file.ts';
+import { labFile, openYaml } from './lab/lab-file.ts';
 import { identifier, lessonLab } from './lab/schemas.ts';
 import { Mistakes } from './mistakes.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
@@ -33,15 +32,15 @@ export interface LessonPlace {
 const minutesPerStep = 3;
 
 /** @throws CourseError */
-export function readLessonFolder(folder: string, place: LessonPlace): LessonSource {
+export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSource {
   const mistakes = new Mistakes();
   const files = parseTexts(folder, mistakes);
-  const hasLogic = logicPath(folder) !== undefined;
-  if (hasLogic && !existsSync(join(folder, 'lab.yaml'))) {
+  const hasLogic = hasFile(folder, 'lab.ts');
+  if (hasLogic && !hasFile(folder, 'lab.yaml')) {
     mistakes.throwIfAny();
     const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
     mistakes.throwIfAny();
-    return { folder, documents, data: undefined, steps: [] };
+    return { folder: folder.path, documents, data: undefined, steps: [] };
   }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
@@ -65,7 +64,7 @@ export function readLessonFolder(folder: string, place: LessonPlace): LessonSour
   mistakes.throwIfAny();
 
   const data: LessonData = {
-    id: basename(folder),
+    id: folder.name,
     number,
     title: mapLanguages(texts, ({ title }) => title),
     minutes: minutes ?? minutesPerStep * steps.length,
@@ -78,7 +77,7 @@ export function readLessonFolder(folder: string, place: LessonPlace): LessonSour
     ...(highlights && { highlights }),
     ...teachingAids(texts),
   };
-  return { folder, documents: mapLanguages(texts, ({ document }) => document), data, steps };
+  return { folder: folder.path, documents: mapLanguages(texts, ({ document }) => document), data, steps };
 }
 
 function mergeSteps(

@@ -4,14 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { asLesson, type Challenge } from '../lessons/challenge.ts';
 import * as library from '../lessons/checks/library.ts';
 import { LessonBuilder, type LessonLogic } from '../lessons/data.ts';
-import type { Lesson, Step } from '../lessons/schema.ts';
+import type { Lesson } from '../lessons/schema.ts';
 import { startOf } from '../lessons/starts.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
-import { logicPath } from './lab/lab-file.ts';
-import { challengeTests, lessonTests } from './lab/schemas.ts';
+import { DiskFolder, logicPath } from './disk-folder.ts';
+import { challengeTests } from './lab/schemas.ts';
 import type { LessonSource } from './lesson-folder.ts';
+import { withTests } from './lesson-tests.ts';
 import { CourseError } from './mistakes.ts';
-import { suggest } from './suggest.ts';
 import { TestFile } from './test-file.ts';
 
 /* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */
@@ -53,32 +53,9 @@ async function buildLesson({ folder, data }: LessonDefinition): Promise<{ lesson
 export const loadWithoutTests = async (source: LessonDefinition): Promise<Lesson> => (await buildLesson(source)).lesson;
 
 /** @throws CourseError */
-export async function loadLesson({ folder, data, steps: sources }: LessonSource): Promise<Lesson> {
+export async function loadLesson({ folder, data, steps }: LessonSource): Promise<Lesson> {
   const { lesson, builder } = await buildLesson({ folder, data });
-  if (!data) return lesson;
-
-  const { steps } = lesson;
-  const file = TestFile.open(folder, startOf(lesson.start), builder);
-  const tested = file?.read(lessonTests, (tests) => {
-    const ids = steps.map(({ id }) => id);
-    for (const id of Object.keys(tests).filter((each) => !ids.includes(each)))
-      file.report([id], `There is no step "${id}". ${suggest(id, ids)}`);
-    return steps.map((step, i): Step => {
-      const { id, checks } = step;
-      const { alternatives, nearMisses, expects } = tests[id] ?? {};
-      return {
-        ...step,
-        ...(alternatives && {
-          alternatives: alternatives.map((each, n) => file.actions([id, 'alternatives', n], each)),
-        }),
-        ...(nearMisses && {
-          nearMisses: file.nearMisses([id, 'nearMisses'], nearMisses, checks, sources[i]!.checksById),
-        }),
-        ...(expects && { expects: file.claims([id, 'expects'], expects) }),
-      };
-    });
-  });
-  return { ...lesson, steps: tested ?? steps };
+  return data ? withTests(lesson, new DiskFolder(folder), steps, builder) : lesson;
 }
 
 /** @throws CourseError */
@@ -86,7 +63,7 @@ export async function loadChallenge({ folder, data, checksById }: ChallengeSourc
   const builder = new LessonBuilder(library, await importLogic(folder));
   const challenge = withLogic(folder, () => builder.challenge(data));
   const { checks } = asLesson(challenge).steps[0]!;
-  const file = TestFile.open(folder, startOf(challenge.start), builder);
+  const file = TestFile.open(new DiskFolder(folder), startOf(challenge.start), builder);
   const tests = file?.read(challengeTests, ({ symptoms = [], healthy, nearMisses = [] }) => ({
     shows: file.claims(['symptoms'], symptoms),
     ...(healthy && { healthy: file.claims(['healthy'], healthy) }),

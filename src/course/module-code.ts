@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { namesIn, type CheckCall } from '../lessons/checks/index.ts';
 import type { ActionData, ChallengeData, LessonData } from '../lessons/data.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
-import { logicPath } from './lab/lab-file.ts';
+import { logicPath } from './disk-folder.ts';
 import type { LessonSource } from './lesson-folder.ts';
 
 /* Writes lessons and challenges as JavaScript modules. Each imports only the predicates that it uses. */

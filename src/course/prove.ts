@@ -2,6 +2,7 @@ import { advanceTo } from '../lab/index.ts';
 import { prove, type Problem } from '../lessons/exercise/prove.ts';
 import type { LabWork } from '../lessons/local-lab.ts';
 import type { Lesson, Step } from '../lessons/schema.ts';
+import type { Folder } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';
 import { Mistakes } from './mistakes.ts';
 import { testStep, type Failure } from './prove-tests.ts';
@@ -11,7 +12,7 @@ import type { Path } from './yaml-file.ts';
  * Works through a lesson, or a challenge as one, as a learner would. Then runs its tests and outputs.
  * @throws CourseError if a set-up or a test fails, or a step is solved on arrival or not by its solution
  */
-export async function proveLesson(lesson: Lesson, folder: string): Promise<void> {
+export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void> {
   const mistakes = new Mistakes();
   const report = (file: string, path: Path, message: string): void =>
     openYaml(folder, file, mistakes).report(path, message);

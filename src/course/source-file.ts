@@ -1,5 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
-import { relative } from 'node:path';
+import type { Folder } from './folder.ts';
 import type { Mistakes } from './mistakes.ts';
 
 /** Several times the size of our longest lesson. */
@@ -7,34 +6,37 @@ const maxBytes = 256 * 1024;
 
 /** A text file of a course. Byte order marks and Windows line endings make no difference to its text. */
 export class SourceFile {
-  readonly path: string;
+  readonly folder: Folder;
+  readonly name: string;
   /** Empty if the file can't be read, which is reported as a mistake. */
   readonly text: string;
   readonly #mistakes: Mistakes;
 
-  constructor(path: string, mistakes: Mistakes) {
-    this.path = path;
+  constructor(folder: Folder, name: string, mistakes: Mistakes) {
+    this.folder = folder;
+    this.name = name;
     this.#mistakes = mistakes;
     this.text = this.#read()?.replace(/\r\n?/g, '\n') ?? '';
   }
 
   report(line: number, message: string): undefined {
-    this.#mistakes.add({ file: relative('', this.path), line, message });
+    this.#mistakes.add({ file: this.folder.pathOf(this.name), line, message });
     return undefined;
   }
 
   #read(): string | undefined {
-    const stat = statSync(this.path, { throwIfNoEntry: false });
-    if (!stat?.isFile()) return this.report(1, 'This file is missing.');
-    if (stat.size > maxBytes) return this.report(1, `This file is larger than ${maxBytes / 1024} KB. Split it up.`);
-    const text = decode(readFileSync(this.path));
+    const size = this.folder.sizeOf(this.name);
+    if (size === undefined) return this.report(1, 'This file is missing.');
+    if (size > maxBytes) return this.report(1, `This file is larger than ${maxBytes / 1024} KB. Split it up.`);
+    const text = decodeText(this.folder.read(this.name));
     return text ?? this.report(1, "This doesn't look like a text file. Save it as UTF-8 and try again.");
   }
 }
 
-function decode(bytes: Buffer): string | undefined {
-  const mark = bytes.toString('hex', 0, 2);
-  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
+/** UTF-8, or UTF-16 with a byte order mark; undefined for anything else. */
+export function decodeText(bytes: Uint8Array): string | undefined {
+  const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
+  const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8';
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     return text.includes('\0') ? undefined : text;

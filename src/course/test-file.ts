@@ -1,11 +1,10 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { z } from 'zod';
 import type { Topology } from '../lab/index.ts';
 import type { CheckCall } from '../lessons/checks/index.ts';
 import type { LessonBuilder } from '../lessons/data.ts';
 import type { Predicate } from '../lessons/predicates/predicate.ts';
 import type { Action, Expectation, NearMiss } from '../lessons/schema.ts';
+import { hasFile, type Folder } from './folder.ts';
 import { allOf } from './lab/checks.ts';
 import { labFile, openYaml, type LabFile } from './lab/lab-file.ts';
 import type { NearMissEntry } from './lab/schemas.ts';
@@ -14,18 +13,18 @@ import type { Path } from './yaml-file.ts';
 
 type ClaimEntry = { run: string; host?: string | undefined } & Partial<Record<keyof Expectation, unknown>>;
 
-/** The `tests.yaml` of a lesson or challenge, which only Node reads. */
+/** The `tests.yaml` of a lesson or challenge, which learners' pages never load. */
 export class TestFile {
   readonly #mistakes = new Mistakes();
   readonly #lab: LabFile;
   readonly #builder: LessonBuilder;
 
   /** Undefined if the folder has no tests. */
-  static open(folder: string, topology: Topology, builder: LessonBuilder): TestFile | undefined {
-    return existsSync(join(folder, 'tests.yaml')) ? new TestFile(folder, topology, builder) : undefined;
+  static open(folder: Folder, topology: Topology, builder: LessonBuilder): TestFile | undefined {
+    return hasFile(folder, 'tests.yaml') ? new TestFile(folder, topology, builder) : undefined;
   }
 
-  private constructor(folder: string, { hosts }: Topology, builder: LessonBuilder) {
+  private constructor(folder: Folder, { hosts }: Topology, builder: LessonBuilder) {
     const names = hosts.map(({ name }) => name);
     this.#lab = labFile(openYaml(folder, 'tests.yaml', this.#mistakes), folder, names, this.#mistakes);
     this.#builder = builder;

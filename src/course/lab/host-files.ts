@@ -1,34 +1,29 @@
-import { existsSync } from 'node:fs';
-import { basename, join, relative, sep } from 'node:path';
 import type { ActionData } from '../../lessons/data.ts';
-import { filesIn } from '../files-in.ts';
+import { isClutter, type Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';
-
-/** Files that operating systems and git leave in folders. */
-const clutter = /^(\.DS_Store|Thumbs\.db|desktop\.ini|\.gitkeep|\._.*)$/;
 
 /** The `files/` folder of a lesson. */
 export class HostFiles {
   /** Paths below the folder, with forward slashes. */
   readonly names: readonly string[];
-  readonly #folder: string;
+  readonly #folder: Folder;
   readonly #mistakes: Mistakes;
   readonly #used = new Set<string>();
 
-  constructor(lessonFolder: string, mistakes: Mistakes) {
-    this.#folder = join(lessonFolder, 'files');
+  constructor(lessonFolder: Folder, mistakes: Mistakes) {
+    this.#folder = lessonFolder;
     this.#mistakes = mistakes;
-    this.names = (existsSync(this.#folder) ? filesIn(this.#folder) : [])
-      .filter((path) => !clutter.test(basename(path)))
-      .map((path) => relative(this.#folder, path).replaceAll(sep, '/'))
+    this.names = lessonFolder
+      .filesIn('files')
+      .filter((name) => !isClutter(name))
       .sort();
   }
 
   /** The content of a file that an action writes itself. */
   use(name: string): string {
     this.#used.add(name);
-    return new SourceFile(join(this.#folder, name), this.#mistakes).text;
+    return new SourceFile(this.#folder, `files/${name}`, this.#mistakes).text;
   }
 
   /** Writes the files that no action has used to `/root`: those in a folder named after a host there, the rest on the first. */

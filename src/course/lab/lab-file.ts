@@ -1,5 +1,4 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { hasFile, type Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';
 import { YamlFile } from '../yaml-file.ts';
@@ -15,15 +14,11 @@ export interface LabFile {
   readonly files: HostFiles;
 }
 
-export const openYaml = (folder: string, name: string, mistakes: Mistakes): YamlFile =>
-  new YamlFile(new SourceFile(join(folder, name), mistakes));
+export const openYaml = (folder: Folder, name: string, mistakes: Mistakes): YamlFile =>
+  new YamlFile(new SourceFile(folder, name, mistakes));
 
-/** The path of a folder's `lab.ts`; undefined if it has none. */
-export const logicPath = (folder: string): string | undefined =>
-  existsSync(join(folder, 'lab.ts')) ? join(folder, 'lab.ts') : undefined;
-
-export function labFile(yaml: YamlFile, folder: string, hosts: readonly string[], mistakes: Mistakes): LabFile {
-  const checks = new CheckReader(yaml, hosts, logicPath(folder) !== undefined);
+export function labFile(yaml: YamlFile, folder: Folder, hosts: readonly string[], mistakes: Mistakes): LabFile {
+  const checks = new CheckReader(yaml, hosts, hasFile(folder, 'lab.ts'));
   const files = new HostFiles(folder, mistakes);
   return { yaml, checks, files, actions: new ActionReader(yaml, hosts, checks, files) };
 }

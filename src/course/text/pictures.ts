@@ -1,5 +1,3 @@
-import { readFileSync, statSync } from 'node:fs';
-import { dirname, extname, isAbsolute, relative, resolve } from 'node:path';
 import type { Nodes } from 'mdast';
 import type { MdxFile } from './mdx-file.ts';
 
@@ -17,15 +15,25 @@ const maxBytes = 300 * 1024;
 
 /** A picture beside the text as a `data:` URL; undefined after a mistake. */
 export function pictureUrl(file: MdxFile, node: Nodes, address: string): string | undefined {
-  const folder = dirname(file.source.path);
-  const path = resolve(folder, address.replaceAll('%20', ' ').replaceAll('\\', '/'));
-  const inside = relative(folder, path);
-  if (/^[a-z]+:/i.test(address) || inside.startsWith('..') || isAbsolute(inside))
+  const { folder } = file.source;
+  const name = nameInFolder(address);
+  if (name === undefined)
     return file.report(node, `Copy the picture "${address}" into the lesson's folder, and refer to it by its name.`);
-  const type = mediaTypes[extname(path).toLowerCase()];
+  const type = mediaTypes[/\.\w+$/.exec(name)?.[0].toLowerCase() ?? ''];
   if (!type) return file.report(node, `Save "${address}" as one of: ${Object.keys(mediaTypes).join(', ')}.`);
-  const stat = statSync(path, { throwIfNoEntry: false });
-  if (!stat?.isFile()) return file.report(node, `There is no picture "${address}" in the lesson's folder.`);
-  if (stat.size > maxBytes) return file.report(node, `"${address}" is larger than ${maxBytes / 1024} KB. Shrink it.`);
-  return `data:${type};base64,${readFileSync(path, 'base64')}`;
+  const size = folder.sizeOf(name);
+  if (size === undefined) return file.report(node, `There is no picture "${address}" in the lesson's folder.`);
+  if (size > maxBytes) return file.report(node, `"${address}" is larger than ${maxBytes / 1024} KB. Shrink it.`);
+  return `data:${type};base64,${btoa(Array.from(folder.read(name), (byte) => String.fromCharCode(byte)).join(''))}`;
+}
+
+/** The file that an address refers to; undefined if it leads out of the lesson's folder. */
+function nameInFolder(address: string): string | undefined {
+  if (/^([a-z]+:|[/\\])/i.test(address)) return undefined;
+  const parts: string[] = [];
+  for (const part of address.replaceAll('%20', ' ').split(/[/\\]/)) {
+    if (part === '..' && parts.pop() === undefined) return undefined;
+    if (!['', '.', '..'].includes(part)) parts.push(part);
+  }
+  return parts.join('/');
 }

@@ -1,6 +1,5 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { languages, type Language, type Text } from '../../lessons/text.ts';
+import type { Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';
 import { MdxFile } from './mdx-file.ts';
@@ -23,15 +22,15 @@ export function optionalText<T>(all: Translations<T>, pick: (one: T) => string |
 const isTextFile = (name: string): boolean => /^[a-z]{2,3}(-[A-Za-z]{2,4})?\.mdx$/.test(name);
 
 /** The names of a folder's texts: `en.mdx`, `ko.mdx` … */
-export const textFilesIn = (folder: string): string[] => readdirSync(folder).filter(isTextFile).sort();
+export const textFilesIn = (folder: Folder): string[] => folder.entries().filter(isTextFile).sort();
 
 /** Parses a folder's texts. A language without a file of its own uses the English one, or else the first. */
-export function parseTexts(folder: string, mistakes: Mistakes): Translations<MdxFile> {
+export function parseTexts(folder: Folder, mistakes: Mistakes): Translations<MdxFile> {
   const names = textFilesIn(folder);
   const fallback = names.includes('en.mdx') ? 'en.mdx' : (names[0] ?? 'en.mdx');
   const nameFor = (language: Language): string => (names.includes(`${language}.mdx`) ? `${language}.mdx` : fallback);
   const files = new Map<string, MdxFile>();
   for (const name of new Set(languages.map(nameFor)))
-    files.set(name, new MdxFile(new SourceFile(join(folder, name), mistakes)));
+    files.set(name, new MdxFile(new SourceFile(folder, name, mistakes)));
   return { ko: files.get(nameFor('ko'))!, en: files.get(nameFor('en'))! };
 }

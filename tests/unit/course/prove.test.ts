@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { DiskFolder } from '../../../src/course/disk-folder.ts';
 import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
 import { proveLesson } from '../../../src/course/prove.ts';
 import { lab, text, writeCourse, type Files } from './sample.ts';
 
 async function prove(changes: Files): Promise<void> {
   const folder = writeCourse(changes);
-  await proveLesson((await loadCourse(folder)).lessons[0]!, join(folder.root, 'scaling'));
+  await proveLesson((await loadCourse(folder)).lessons[0]!, new DiskFolder(join(folder.root, 'scaling')));
 }
 
 test('a lesson whose commands solve its steps passes', async () => {
