@@ -3,14 +3,11 @@ import { signatures } from '../src/lessons/checks/positional.ts';
 import type { Field, Subject } from '../src/lessons/checks/subject.ts';
 import { combinators, modifiers, subjects } from '../src/lessons/checks/table.ts';
 import { equivalents } from './checks-equivalents.ts';
+import { code, table } from './markdown.ts';
 
 /* Writes docs/checks.md from the table of checks. */
 
 export const checksDocPath = new URL('../docs/checks.md', import.meta.url);
-
-const code = (text: string): string => `\`${text}\``;
-const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
-  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
 function fieldRow(fields: Subject['fields'], key: string, { type, description, call, needs = [] }: Field): string[] {
   const users = Object.keys(fields).filter((other) =>

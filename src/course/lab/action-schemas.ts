@@ -9,20 +9,20 @@ const duration = z.string().regex(/^-?\d+(\.\d+)?(ms|s|m|h)$/, 'must be a durati
 export const actionSchemas = {
   run: z.strictObject({
     run: z.string().min(1).describe('Runs a command line.'),
-    host: z.string().optional().describe('Where it runs: a host, or @web for the host that runs the service web.'),
+    host: z.string().optional().describe('Where it runs: a host, or `@web` for the host that runs the service `web`.'),
   }),
   until: z.strictObject({
     until: z.unknown().meta({ $ref: '#/definitions/check' }).describe('Waits until a check holds.'),
   }),
   file: z.strictObject({
     file: z.string().startsWith('/', 'must be an absolute path, such as /root/shop.yml.').describe('Saves a file.'),
-    from: z.string().optional().describe("Its content, as the name of a file in the lesson's files/ folder."),
+    from: z.string().optional().describe("Its content, as the name of a file in the lesson's `files/` folder."),
     content: z.string().optional().describe('Its content, as text.'),
-    host: host.optional(),
+    host: host.optional().describe('The host to save it on. By default, the first.'),
   }),
   open: z.strictObject({
     open: z.string().min(1).describe('Opens an address in the browser pane.'),
-    form: z.string().optional().describe('Fields to submit, such as vote=a.'),
+    form: z.string().optional().describe('Fields to submit, such as `vote=a`.'),
   }),
   power: z.strictObject({ power: z.enum(['on', 'off']).describe("Switches a host's power."), host }),
   engine: z.strictObject({ engine: z.enum(['start', 'stop']).describe("Starts or stops a host's engine."), host }),

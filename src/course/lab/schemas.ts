@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /*
- * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors are generated from it, so the
- * descriptions are what authors read there.
+ * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
+ * docs/lessons.md are generated from it, so the descriptions are what authors read.
  */
 
 export const identifier = z
@@ -29,7 +29,9 @@ function isPattern(source: string): boolean {
 const hostName = z.string().regex(/^[a-z][a-z\d-]{0,30}$/, 'must be a host name, such as swarm-worker1.');
 
 const host = z.strictObject({
-  name: hostName.describe('A host whose name contains "manager" joins as a manager.'),
+  name: hostName.describe(
+    'Its name. The first host in the swarm, and any whose name contains `manager`, join as managers.',
+  ),
   address: z.ipv4('must be an address such as 192.168.99.110.').optional().describe('Its IP address.'),
   engine: z
     .string()
@@ -41,22 +43,35 @@ const host = z.strictObject({
 export type HostEntry = z.infer<typeof host>;
 
 const lab = {
-  number: z.int().min(1).max(63).optional().describe('Identifies it in hand-in codes. Never change or reuse one.'),
+  number: z
+    .int()
+    .min(1)
+    .max(63)
+    .optional()
+    .describe(
+      'Identifies it in hand-in codes. It defaults to its position in the course, so set it before you publish, and never change or reuse it.',
+    ),
   hosts: z
     .array(z.union([hostName, host], 'must list host names, or mappings such as { name: db, cpus: 4 }.'))
     .min(1)
     .max(9)
     .default(['swarm-manager', 'swarm-worker1', 'swarm-worker2'])
     .describe('The hosts. Commands run on the first one unless they name another.'),
-  swarm: z.array(z.string()).optional().describe('The hosts that already form a swarm: all by default, [] for none.'),
+  swarm: z.array(z.string()).optional().describe('The hosts that already form a swarm: all by default, `[]` for none.'),
   setup: actions('Performed once, before the learner starts.').default([]),
 };
 
 const command = {
   run: z.string().min(1).describe('A command line.'),
-  host: z.string().optional().describe('Where it runs: a host, or @web for the host that runs the service web.'),
+  host: z
+    .string()
+    .optional()
+    .describe('Where it runs: a host, or `@web` for the host that runs the service `web`. By default, the first host.'),
 };
-const at = z.enum(['start', 'end']).optional().describe('Run it as the step begins, or after its solution (end).');
+const at = z
+  .enum(['start', 'end'])
+  .optional()
+  .describe('Whether it runs as the step begins, or after its solution (the default).');
 
 const output = z.strictObject({
   ...command,
@@ -69,22 +84,29 @@ const output = z.strictObject({
 const step = z.strictObject({
   was: identifier.optional().describe('The ID of a removed step whose links should lead here.'),
   own: z.boolean().optional().describe('The learner works out the commands, so the text shows none.'),
-  unaided: z.boolean().optional().describe('No hints, and no advice when a command fails.'),
+  unaided: z.boolean().optional().describe('Turns off hints, and the advice after a failed command.'),
   setup: actions('Performed before the step begins.').optional(),
   checks: checks.describe('The step is solved at the first moment when all of these hold.'),
-  solution: actions("Solves the step. By default, the commands in the step's text.").optional(),
-  outputs: z.record(z.string(), output).optional().describe('What <Output of="NAME" /> shows, recorded from a lab.'),
+  solution: actions(
+    "Solves the step. By default, the commands in the step's text, except those in <Afterwards>.",
+  ).optional(),
+  outputs: z.record(z.string(), output).optional().describe('What `<Output of="NAME" />` shows, recorded from a lab.'),
 });
 export type StepEntry = z.infer<typeof step>;
 
 export const lessonLab = z.strictObject({
   ...lab,
-  minutes: z.int().min(1).max(600).optional().describe('How long the lesson takes.'),
-  capstone: z.boolean().optional().describe('The final, longer lesson of a course.'),
+  minutes: z
+    .int()
+    .min(1)
+    .max(600)
+    .optional()
+    .describe('How long the lesson takes. By default, three minutes per step.'),
+  capstone: z.boolean().optional().describe('Marks the final, longer lesson of a course.'),
   highlights: z.array(z.string()).optional().describe('A few commands to show in the list of lessons.'),
-  images: z.record(z.string(), z.unknown()).optional().describe('Your own images, as in a JSON exercise.'),
-  logins: z.record(z.string(), z.unknown()).optional().describe('For each private registry, its name:password.'),
-  steps: z.record(z.string(), step).describe('By the ID of each <Step>. The text sets their order.'),
+  images: z.record(z.string(), z.unknown()).optional().describe('Your own images, by name.'),
+  logins: z.record(z.string(), z.unknown()).optional().describe('For each private registry, its `name:password`.'),
+  steps: z.record(z.string(), step).describe('The steps, by the ID of each <Step>. The text sets their order.'),
 });
 
 export const challengeLab = z.strictObject({
@@ -95,7 +117,7 @@ export const challengeLab = z.strictObject({
   checks: checks.describe('What a healthy swarm looks like.'),
   solutions: z
     .record(z.string(), actions('One way to repair the swarm.'))
-    .describe('By the ID of each <Solution>. The first is also the last hint.'),
+    .describe('The ways to repair it, by the ID of each <Solution>. The first is also the last hint.'),
 });
 
 const claim = {
@@ -111,7 +133,10 @@ const nearMiss = z.strictObject({
     .unknown()
     .meta({ anyOf: [{ type: 'string' }, { $ref: 'common.json#/definitions/check' }] })
     .describe('The check that must never hold, or its id.'),
-  message: z.strictObject({ ko: z.string(), en: z.string() }).optional().describe('What that check must then say.'),
+  message: z
+    .strictObject({ ko: z.string(), en: z.string() })
+    .optional()
+    .describe('What that check must then say, as `{ en: …, ko: … }`.'),
   diagnosis: z.string().optional().describe('The tip that must explain the failed command.'),
 });
 export type NearMissEntry = z.infer<typeof nearMiss>;
@@ -122,7 +147,10 @@ const claims = z.array(z.strictObject(claim));
 export const lessonTests = z.record(
   z.string(),
   z.strictObject({
-    alternatives: z.array(actions('Another solution.')).optional().describe('Other ways that must solve the step.'),
+    alternatives: z
+      .array(actions('Another solution.'))
+      .optional()
+      .describe('Other solutions, each of which must solve the step too.'),
     nearMisses,
     expects: z
       .array(z.strictObject({ ...claim, at }))
@@ -146,7 +174,12 @@ export type TextEntry = z.infer<typeof text>;
 export const courseFile = z.strictObject({
   title: text.describe('The name of the course.'),
   parts: z
-    .array(z.strictObject({ title: text, lessons: z.array(identifier).min(1).describe("The lessons' folders.") }))
+    .array(
+      z.strictObject({
+        title: text.describe('The name of the part.'),
+        lessons: z.array(identifier).min(1).describe("The lessons' folders."),
+      }),
+    )
     .min(1)
     .describe('The parts of the course, in order.'),
 });

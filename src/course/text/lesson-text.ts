@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/document.ts';
+import { components } from './components.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
 import { Prose, type ProseHooks } from './prose.ts';
@@ -55,7 +56,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const [review] = tags.take('Review', 1).map((tag) => readReview(file, tag));
   const recap = tags.take('Recap', 1).flatMap((tag) => prose.read(blocksOf(tag)));
   const usages = tags.take('Usage').map((tag) => ({
-    command: file.attributes(tag, ['command']).command,
+    command: file.attributes(tag, components.Usage).command,
     meaning: plainText(file, blocksOf(tag)),
   }));
   const firstStep = tags.rest.findIndex((node) => isComponent(node) && node.name === 'Step');
@@ -92,7 +93,7 @@ function commonHooks(file: MdxFile, { isDefinedInCode, hostProblem }: TextOption
 }
 
 function readStep(file: MdxFile, tag: Component, options: TextOptions): StepText {
-  const { id, title, keywords = '' } = file.attributes(tag, ['id'], ['title', 'keywords']);
+  const { id, title, keywords = '' } = file.attributes(tag, components.Step);
   const tags = new Tags(file, tag);
   const [goal] = tags.takeTexts('Goal');
   const hints = options.isDefinedInCode ? [] : tags.takeTexts('Hint', 2);
@@ -108,10 +109,10 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions): StepText
     tag(each, self): DocumentNode | undefined {
       if (each.name === 'Predict') {
         if (!options.isDefinedInCode) asked.push(each);
-        return { type: 'prediction', id: file.attributes(each, ['id'], ['answer']).id };
+        return { type: 'prediction', id: file.attributes(each, components.Predict).id };
       }
       if (each.name !== 'Output') return common.tag(each, self);
-      const attributes = file.attributes(each, ['of'], ['file']);
+      const attributes = file.attributes(each, components.Output);
       outputs.push({ of: attributes.of, tag: each });
       return { type: 'output', ...attributes };
     },

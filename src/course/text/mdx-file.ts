@@ -7,6 +7,7 @@ import { unified } from 'unified';
 import type { SourceFile } from '../source-file.ts';
 import { suggest } from '../suggest.ts';
 import { YamlFile } from '../yaml-file.ts';
+import type { Attributes } from './components.ts';
 
 /** A tag such as `<Step>`. */
 export type Component = Extract<Nodes, { type: 'mdxJsxFlowElement' | 'mdxJsxTextElement' }>;
@@ -47,8 +48,7 @@ export class MdxFile {
   /** The attributes of a tag. Reports those that are missing, unknown or not plain text. */
   attributes<Required extends string = never, Optional extends string = never>(
     tag: Component,
-    required: readonly Required[] = [],
-    optional: readonly Optional[] = [],
+    { required = [], optional = [] }: Attributes<Required, Optional> = {},
   ): Record<Required, string> & Partial<Record<Optional, string>> {
     const known: string[] = [...required, ...optional];
     const values = new Map<string, string>();

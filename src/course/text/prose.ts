@@ -4,6 +4,7 @@ import { unified } from 'unified';
 import { noteKinds, type DocumentNode, type ElementNode } from '../../lessons/document.ts';
 import { suggest } from '../suggest.ts';
 import { readCodeBlock } from './code-block.ts';
+import { components, htmlTags, type ComponentSpec } from './components.ts';
 import { blocksOf, type Component, type MdxFile } from './mdx-file.ts';
 import { pictureUrl } from './pictures.ts';
 
@@ -11,20 +12,8 @@ import { pictureUrl } from './pictures.ts';
 const typography = unified().use(remarkSmartypants, { dashes: false, backticks: false });
 
 const markdownTags = { paragraph: 'p', emphasis: 'em', strong: 'strong', delete: 'del', blockquote: 'blockquote' };
-const htmlTags = ['b', 'br', 'code', 'em', 'i', 'kbd', 'mark', 'strong', 'sub', 'sup'];
 
-/** Where the tags belong that can't be used just anywhere. */
-const homes: Readonly<Record<string, string>> = {
-  ...belong('directly inside a <Step>', 'Goal', 'Hint', 'Check', 'Question', 'Afterwards'),
-  ...belong('inside a <Step>', 'Predict', 'Output'),
-  ...belong('inside a <Predict> or <Question>', 'Option', 'Why'),
-  ...belong('inside a <Review>', 'Answer'),
-  ...belong('outside any other tag', 'Step', 'Recap', 'Review', 'Usage', 'TeacherNotes'),
-};
-
-function belong(place: string, ...names: string[]): Record<string, string> {
-  return Object.fromEntries(names.map((name) => [name, place]));
-}
+const specs = new Map<string, ComponentSpec>(Object.entries(components));
 
 /** Lets the reader of a step handle its own tags, and look at each command. Undefined leaves a tag to `Prose`. */
 export interface ProseHooks {
@@ -101,25 +90,24 @@ export class Prose {
     const name = tag.name ?? '';
     switch (name) {
       case 'Note': {
-        const { kind: given = 'note' } = file.attributes(tag, [], ['kind']);
+        const { kind: given = 'note' } = file.attributes(tag, components.Note);
         const kind = noteKinds.find((each) => each === given);
         if (!kind) return file.report(tag, `There is no kind of note "${given}". ${suggest(given, noteKinds)}`);
         return { type: 'note', kind, children: this.convert(blocksOf(tag)) };
       }
       case 'Term':
-        return { type: 'term', id: file.attributes(tag, ['id']).id, children: this.convert(tag.children) };
+        return { type: 'term', id: file.attributes(tag, components.Term).id, children: this.convert(tag.children) };
       case 'Solution':
         file.attributes(tag);
         return { type: 'folded', kind: 'solution', children: this.convert(blocksOf(tag)) };
       case 'Run':
-        return this.#checked({ type: 'command', ...file.attributes(tag, ['line'], ['host']) }, tag);
-      default:
+        return this.#checked({ type: 'command', ...file.attributes(tag, components.Run) }, tag);
+      default: {
         if (htmlTags.includes(name)) return file.attributes(tag) && element(name, this.convert(tag.children));
-        if (Object.hasOwn(homes, name)) return file.report(tag, `<${name}> belongs ${homes[name]}.`);
-        return file.report(
-          tag,
-          `There is no tag <${name}>. ${suggest(name, ['Note', 'Term', 'Solution', ...Object.keys(homes)])}`,
-        );
+        const place = specs.get(name)?.place;
+        if (place) return file.report(tag, `<${name}> belongs ${place}.`);
+        return file.report(tag, `There is no tag <${name}>. ${suggest(name, [...specs.keys()])}`);
+      }
     }
   }
 

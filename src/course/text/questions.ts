@@ -1,4 +1,5 @@
 import { suggest } from '../suggest.ts';
+import { components } from './components.ts';
 import { blocksOf, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
 import { byId, Tags } from './tags.ts';
@@ -24,7 +25,7 @@ export interface CheckText {
 }
 
 export function readQuestion(file: MdxFile, tag: Component): QuestionText {
-  const { id, answer } = file.attributes(tag, ['id'], ['answer']);
+  const { id, answer } = file.attributes(tag, tag.name === 'Predict' ? components.Predict : components.Question);
   const tags = new Tags(file, tag);
   const options = byId(file, tags.take('Option'), (option) => readLabel(file, option));
   const [reason] = tags.takeTexts('Why');
@@ -37,12 +38,12 @@ export function readQuestion(file: MdxFile, tag: Component): QuestionText {
   return { id, tag, question, options, answer, reason: reason ?? '' };
 }
 
-/** Reads a tag that has only an ID and a text. */
+/** Reads an `<Option>`, or another tag that has only an ID and a text. */
 export function readLabel(file: MdxFile, tag: Component): { id: string; text: string } {
-  return { id: file.attributes(tag, ['id']).id, text: plainText(file, blocksOf(tag)) };
+  return { id: file.attributes(tag, components.Option).id, text: plainText(file, blocksOf(tag)) };
 }
 
 export function readCheckText(file: MdxFile, tag: Component): CheckText {
-  const { id, unmet } = file.attributes(tag, ['id'], ['unmet']);
+  const { id, unmet } = file.attributes(tag, components.Check);
   return { id, tag, label: plainText(file, blocksOf(tag)), unmet };
 }

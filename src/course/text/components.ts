@@ -1,0 +1,87 @@
+/** The attributes that a tag takes. */
+export interface Attributes<Required extends string = string, Optional extends string = string> {
+  readonly required?: readonly Required[];
+  readonly optional?: readonly Optional[];
+}
+
+export interface ComponentSpec extends Attributes {
+  /** Where the tag belongs, as it follows "belongs" in a message. Absent if any prose can contain it. */
+  readonly place?: string;
+  /** In Markdown. */
+  readonly description: string;
+}
+
+const topLevel = 'outside any other tag';
+const directlyInStep = 'directly inside a <Step>';
+const inStep = 'inside a <Step>';
+const inQuestion = 'inside a <Predict> or <Question>';
+
+/** The tags of a lesson's text. The parser reads them by this table, and `scripts/lessons-doc.ts` documents it. */
+export const components = {
+  Step: {
+    place: topLevel,
+    required: ['id'],
+    // A lesson that `lab.ts` defines has its titles there.
+    optional: ['title', 'keywords'],
+    description:
+      'A step. It needs a `title`, unless `lab.ts` defines the lesson. `keywords` are more words for the search, separated by commas.',
+  },
+  Goal: { place: directlyInStep, description: 'What the learner has to achieve. Every step needs one.' },
+  Hint: {
+    place: directlyInStep,
+    description:
+      'A hint, up to two per step. The second defaults to the solution with blanks. After both, the page offers the solution.',
+  },
+  Predict: {
+    place: inStep,
+    required: ['id'],
+    optional: ['answer'],
+    description:
+      'Asks the learner to guess, so put it before the command that settles it. `answer` is the `id` of the correct <Option>.',
+  },
+  Question: {
+    place: directlyInStep,
+    required: ['id'],
+    optional: ['answer'],
+    description: "A question that must be answered correctly. List it in the step's checks as `question: ID`.",
+  },
+  Option: { place: inQuestion, required: ['id'], description: 'A possible answer. A question needs at least two.' },
+  Why: { place: inQuestion, description: 'Explains the answer. Every question needs one.' },
+  Check: {
+    place: directlyInStep,
+    required: ['id'],
+    optional: ['unmet'],
+    description:
+      "Your own wording for the check with that `id`. `unmet` replaces the message shown while it doesn't hold.",
+  },
+  Output: {
+    place: inStep,
+    required: ['of'],
+    optional: ['file'],
+    description: "Shows one of the step's `outputs`. `file` adds a button that opens that file in the editor.",
+  },
+  Afterwards: { place: directlyInStep, description: 'The explanation, which appears once the step is solved.' },
+  Note: {
+    optional: ['kind'],
+    description:
+      'A callout. `kind` is `note` (the default), `careful`, `belief` (a common misconception) or `production`.',
+  },
+  Term: { required: ['id'], description: "Marks the first use of a term, and shows the glossary's definition." },
+  Solution: { description: 'Text that stays folded until the learner opens it.' },
+  Run: { required: ['line'], optional: ['host'], description: 'A command, like a block marked `sh run`.' },
+  Recap: { place: topLevel, description: 'A summary, which appears once the last step is solved.' },
+  Usage: {
+    place: topLevel,
+    required: ['command'],
+    description: 'Describes a command for the cheat sheet. Write placeholders in capitals.',
+  },
+  Review: {
+    place: topLevel,
+    description: 'A question about this lesson, asked when the learner starts the next one on a later day.',
+  },
+  Answer: { place: 'inside a <Review>', description: 'The answer to the review question.' },
+  TeacherNotes: { place: topLevel, description: 'Notes that appear in teaching plans and beside the slides.' },
+} as const satisfies Readonly<Record<string, ComponentSpec>>;
+
+/** The HTML elements that a text may contain, without attributes. */
+export const htmlTags = ['b', 'br', 'code', 'em', 'i', 'kbd', 'mark', 'strong', 'sub', 'sup'];
