@@ -22,6 +22,9 @@ export type Hint =
       readonly commands: readonly Required<Command>[];
     };
 
+/** A hint as a message for a class, where only `code` has a meaning. */
+export const hintAsMessage = (hint: string): string => hint.replaceAll(/^```.*\n([^]*?)\n```$/gm, '`$1`');
+
 const blank = '___';
 
 /** Replaces the arguments of a command line with blanks; command names and flag names stay. */

@@ -71,7 +71,7 @@ export interface Step {
   /** Performed before the step begins. */
   readonly setup?: readonly Action[];
   readonly checks: readonly Predicate[];
-  /** The first hint: where to look. */
+  /** The first hint: where to look. Hints are written in the Markdown of `exercise/markup.ts`. */
   readonly hint: Text;
   /** Whether nothing helps before the solution is shown: no hints, and no advice on commands that fail. */
   readonly unaided?: true;

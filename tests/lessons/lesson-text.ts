@@ -1,4 +1,6 @@
 import { allNodes, commandsOfStep, type DocumentNode, type StepDocument } from '../../src/lessons/document.ts';
+import { parseText } from '../../src/lessons/exercise/markup.ts';
+import type { Language, Step } from '../../src/lessons/index.ts';
 
 /* The parts of a lesson's text that the tests check. */
 
@@ -16,6 +18,12 @@ export function summaryOf(step: StepDocument) {
     notes: nodes.flatMap((node) => (node.type === 'note' ? node.kind : [])),
     text: paragraphs(content),
   };
+}
+
+/** The paragraphs and commands of a step's hints. */
+export function hintSummaryOf({ hint, secondHint }: Step, language: Language) {
+  const nodes = [hint, secondHint].flatMap((text) => parseText(text?.[language] ?? ''));
+  return { text: paragraphs(nodes), runs: allNodes(nodes).filter((node) => node.type === 'command') };
 }
 
 /** The commands that a text offers to run, or mentions in its sentences. */

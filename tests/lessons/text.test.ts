@@ -14,18 +14,17 @@ import {
 } from '../../src/lessons/index.ts';
 import { repairMessages } from '../../src/lessons/challenge.ts';
 import { lessons } from './lessons.ts';
-import { paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
+import { hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
 /* Checks that a lesson's texts match its lab and each other, and follow the style rules. */
 
-/** All texts of a step besides its prose. */
+/** All texts of a step besides its prose and its hints. */
 function textsOf(step: Step): Text[] {
   const questions = Object.values(step.predictions ?? {});
   return [
     step.title,
     step.goal,
-    step.hint,
     ...questions.flatMap((each) => [each.question, each.reason, ...Object.values(each.options)]),
     ...(step.nearMisses ?? []).flatMap((miss) => miss.message ?? []),
   ];
@@ -90,9 +89,13 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
 
   describe.each(lesson.steps)('$id', (step) => {
     const written = texts.ko.steps.find((each) => each.id === step.id);
+    const hints = { ko: hintSummaryOf(step, 'ko'), en: hintSummaryOf(step, 'en') };
+
+    it('has the same commands in the hints of both languages', () => expect(hints.en.runs).toEqual(hints.ko.runs));
 
     it('has the commands of its solution, and all its predictions and outputs', () => {
-      const lines = written?.runs.map((run) => ({
+      // A step that the learner solves alone may give the commands in a hint.
+      const lines = [...(written?.runs ?? []), ...(step.own ? [] : hints.ko.runs)].map((run) => ({
         host: run.host ?? startOf(lesson.start).hosts[0]?.name,
         line: run.line,
       }));
@@ -119,29 +122,35 @@ describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
 
     it.each(languages)('%s: has no banned word', (language) => {
       const own = texts[language].steps.find((each) => each.id === step.id);
-      for (const text of [...(own?.text ?? []), ...textsOf(step).map((each) => each[language])])
+      for (const text of [
+        ...(own?.text ?? []),
+        ...hints[language].text,
+        ...textsOf(step).map((each) => each[language]),
+      ])
         expect(withoutCode(text)).not.toMatch(banned[language]);
     });
 
     it.each(languages)('%s: marks names that can be typed', (language) => {
       const questions = Object.values(step.predictions ?? {});
       const texts = questions.flatMap((each) => [each.question, each.reason, ...Object.values(each.options)]);
-      for (const text of [step.goal, step.hint, ...texts]) expect(unmarkedNames(text[language])).toEqual([]);
+      for (const text of [...[step.goal, ...texts].map((each) => each[language]), ...hints[language].text])
+        expect(unmarkedNames(text)).toEqual([]);
     });
 
     it('ko: uses 해요체', () => {
-      const all = [...(written?.text ?? []), step.goal.ko, step.hint.ko].flatMap(sentences);
+      const all = [...(written?.text ?? []), step.goal.ko, ...hints.ko.text].flatMap(sentences);
       for (const sentence of all) expect(sentence).toMatch(/(요|죠)[.?:]$/);
     });
 
     it('ko: has the right particles', () => {
-      const allTexts = [...(written?.text ?? []), ...textsOf(step).map((text) => text.ko)];
+      const allTexts = [...(written?.text ?? []), ...hints.ko.text, ...textsOf(step).map((text) => text.ko)];
       expect(allTexts.flatMap(wrongParticles)).toEqual([]);
     });
   });
 
   it('ends in a task of its own', () => {
-    if (lesson.kind || lesson.capstone) return;
+    // The first lesson ends with the swarm's recovery, which the learner only has to watch.
+    if (lesson.kind || lesson.capstone || lesson.id === 'first-swarm') return;
     expect(lesson.steps.filter((step) => step.own).map(({ id }) => id)).toEqual(['on-your-own']);
     expect(lesson.steps.at(-1)?.id).toBe('on-your-own');
   });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hintText } from './hint-text.ts';
 import type { MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
 import { readCheckText, readLabel, type CheckText } from './questions.ts';
@@ -21,7 +22,7 @@ export function readChallengeText(file: MdxFile): ChallengeText {
   const { title = '' } = file.frontMatter.read(z.strictObject({ title: z.string().min(1) })) ?? {};
   const tags = new Tags(file);
   const required = (name: string, count = 1): string[] => {
-    const texts = tags.takeTexts(name, count);
+    const texts = tags.takeTexts(name, count, name === 'Hint' ? hintText : plainText);
     if (texts.length < count) file.report(undefined, `A challenge needs ${count} <${name}>.`);
     return texts;
   };

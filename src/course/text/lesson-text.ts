@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/document.ts';
 import { components } from './components.ts';
+import { hintText } from './hint-text.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
 import { Prose, type ProseHooks } from './prose.ts';
@@ -96,14 +97,16 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions): StepText
   const { id, title, keywords = '' } = file.attributes(tag, components.Step);
   const tags = new Tags(file, tag);
   const [goal] = tags.takeTexts('Goal');
-  const hints = options.isDefinedInCode ? [] : tags.takeTexts('Hint', 2);
+  const common = commonHooks(file, options);
+  const hints = options.isDefinedInCode
+    ? []
+    : tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks, common.host));
   const questions = byId(file, tags.take('Question'), (each) => readQuestion(file, each));
   const checks = byId(file, tags.take('Check'), (each) => readCheckText(file, each));
   const explanation = tags.take('Afterwards', 1).flatMap(blocksOf);
 
   const asked: Component[] = [];
   const outputs: { of: string; tag: Component }[] = [];
-  const common = commonHooks(file, options);
   const prose = new Prose(file, {
     ...common,
     tag(each, self): DocumentNode | undefined {

@@ -25,11 +25,15 @@ export class Tags {
     return tags.slice(0, limit);
   }
 
-  /** Takes the tags with a name and no attributes, as plain text. */
-  takeTexts(name: string, limit = 1): string[] {
+  /** Takes the tags with a name and no attributes, as plain text or as `toText` writes them. */
+  takeTexts(
+    name: string,
+    limit = 1,
+    toText: (file: MdxFile, blocks: readonly RootContent[]) => string = plainText,
+  ): string[] {
     return this.take(name, limit).map((tag) => {
       this.#file.attributes(tag);
-      return plainText(this.#file, blocksOf(tag)) || (this.#file.report(tag, `<${name}> is empty.`) ?? '');
+      return toText(this.#file, blocksOf(tag)) || (this.#file.report(tag, `<${name}> is empty.`) ?? '');
     });
   }
 }

@@ -49,8 +49,8 @@ const unsupported: readonly (readonly [RegExp, Text])[] = [
 ];
 
 const onlyInText: Text = {
-  ko: '코드 블록과 목록, 제목은 단계의 설명(text)에서만 쓸 수 있어요',
-  en: "code blocks, lists and headings work only in a step's text",
+  ko: '코드 블록과 목록, 제목은 단계의 설명(text)과 힌트(hint)에서만 쓸 수 있어요',
+  en: "code blocks, lists and headings work only in a step's text and hint",
 };
 const noHost: Text = {
   ko: '{host} 호스트가 없어서 첫 번째 호스트에서 명령이 실행돼요',
@@ -99,7 +99,7 @@ export function markdownWarnings({ lesson, texts, words, places }: Exercise): Pr
     look(`${step}.title`, title);
     look(`${step}.text`, texts.get(id), (text) => inText(text, hosts));
     if (goal !== title) look(`${step}.goal`, goal);
-    look(`${step}.hint`, hint);
+    look(`${step}.hint`, hint, (text) => inText(text, hosts));
     for (const check of checks) {
       const { name, question } = check;
       const asked = question ? [question.question, ...Object.values(question.options), question.reason] : [];

@@ -5,6 +5,8 @@ import { loadCourse } from '../../../src/course/index.ts';
 import { jsonSchemas } from '../../../src/course/json-schemas.ts';
 import { lessonModule } from '../../../src/course/module-code.ts';
 import { allNodes } from '../../../src/lessons/document.ts';
+import { parseText } from '../../../src/lessons/exercise/markup.ts';
+import { hintAsMessage } from '../../../src/lessons/hints.ts';
 import { lab, readSample, sample, text, writeCourse } from './sample.ts';
 
 const inStep = (more: string): string => text.replace('</Step>', `${more}\n\n</Step>`);
@@ -152,4 +154,20 @@ test('a lesson is parsed again only after one of its files has changed', () => {
 
 test.each(Object.entries(jsonSchemas()))('public/schemas/%s is current (node scripts/schemas.ts)', (name, schema) => {
   expect(JSON.parse(readFileSync(`public/schemas/${name}`, 'utf8'))).toEqual(schema);
+});
+
+test('a hint keeps its paragraphs, emphasis, code blocks and commands', async () => {
+  const hint = [
+    'Press **Run**,\nor _type_ it:',
+    '```sh run host=swarm-worker1\ndocker ps \\\n  -a\n```',
+    '```yaml\nservices:\n\n  web: {}\n```',
+  ].join('\n\n');
+  const { step } = await readSample({ 'scaling/en.mdx': text.replace('Use `--replicas`.', `\n\n${hint}\n\n`) });
+  expect(parseText(step.hint.en)).toMatchObject([
+    { tag: 'p', children: ['Press ', { tag: 'strong' }, ', or ', { tag: 'em' }, ' it:'] },
+    { type: 'command', host: 'swarm-worker1', line: 'docker ps -a' },
+    { type: 'listing', text: 'services:\n\n  web: {}' },
+  ]);
+  expect(step.solution).toHaveLength(1);
+  expect(hintAsMessage(step.hint.en)).toContain('it:\n\n`docker ps -a`\n\n`services:');
 });

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LearnerRow } from '../../../classroom/protocol.ts';
+import { hintAsMessage } from '../../../lessons/hints.ts';
 import type { BoardState } from '../../state/class/board.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/class.ts';
@@ -29,7 +30,7 @@ export function LearnerPanel({ w, locale, board, row, alike, onClose }: Props): 
   useEffect(() => {
     void loadLesson(standing?.lesson ?? '').then((lesson) => {
       const step = lesson?.steps.find((each) => each.id === standing?.step);
-      if (step) setHint(step.hint[locale]);
+      if (step) setHint(hintAsMessage(step.hint[locale]));
     });
   }, [standing?.lesson, standing?.step, locale]);
   const send = async (to: readonly LearnerRow[]): Promise<void> => {

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { fill, messages, type Locale, type Messages } from '../../words/index.ts';
-import { shownLine } from '../../../lessons/actions.ts';
+import { firstHost, shownLine } from '../../../lessons/actions.ts';
 import { hintsOf, type Hint } from '../../../lessons/hints.ts';
 import { placeName } from '../../../lessons/places.ts';
 import type { Lesson, Step } from '../../../lessons/schema.ts';
-import { richText } from '../RichText.tsx';
 import { CommandBlock } from './CommandBlock.tsx';
 import { FileBlock } from './FileBlock.tsx';
+import { HintText } from './HintText.tsx';
 import { CommandWords } from '../CommandWords.tsx';
 
 /** The opened hints, up to a level: 1 where to look, 2 the solution with blanks, 3 the solution. */
@@ -26,16 +26,17 @@ export default function Hints(props: {
           <span class="no" aria-hidden="true">
             {hint.level}
           </span>
-          <HintBody hint={hint} locale={locale} />
+          <HintBody hint={hint} host={firstHost(lesson)} locale={locale} />
         </li>
       ))}
     </ol>
   );
 }
 
-function HintBody({ hint, locale }: { hint: Hint; locale: Locale }): JSX.Element {
+function HintBody({ hint, ...rest }: { hint: Hint; host: string; locale: Locale }): JSX.Element {
+  const { locale } = rest;
   const t = messages(locale);
-  if ('text' in hint) return <p>{richText(hint.text[locale])}</p>;
+  if ('text' in hint) return <HintText text={hint.text[locale]} {...rest} />;
   if (hint.level === 2)
     return (
       <pre>

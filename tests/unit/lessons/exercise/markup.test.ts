@@ -95,10 +95,15 @@ describe('warnings', () => {
   });
 
   test('cover both languages and the one-line texts', () => {
-    expect(warnings({ text: { ko: '> 주의', en: 'Careful' }, hint: 'Try:\n```\nls\n```' })).toEqual([
+    expect(warnings({ text: { ko: '> 주의', en: 'Careful' }, goal: 'Try:\n```\nls\n```' })).toEqual([
       "steps[0].text: block quotes aren't supported",
-      "steps[0].hint: code blocks, lists and headings work only in a step's text",
+      "steps[0].goal: code blocks, lists and headings work only in a step's text and hint",
     ]);
+  });
+
+  test('accept blocks in a hint, and check the hosts of its commands', () => {
+    expect(warnings({ hint: 'Try:\n```sh run\nls\n```' })).toEqual([]);
+    expect(warnings({ hint: '```sh run host=web1\nls\n```' })).toEqual([expect.stringContaining('no host web1')]);
   });
 
   test('name a check by its place in the JSON, even after one with several conditions', () => {
