@@ -16,6 +16,7 @@ import { lessonRecordings } from './src/site/build/recordings/integration.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { searchIndex } from './src/site/build/search-index.ts';
 import { siteMap } from './src/site/build/sitemap.ts';
+import { wordSections } from './src/site/words/plugin.ts';
 
 // The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/hosting.md).
 const site = process.env['SITE']?.replace(/\/*$/, '/');
@@ -42,7 +43,7 @@ export default defineConfig({
     ...(site ? [siteMap()] : []),
   ],
   vite: {
-    plugins: [coursePlugin(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), await emulated()],
+    plugins: [coursePlugin(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), wordSections(), await emulated()],
     worker: {
       format: 'es',
       plugins: () => [retryImports()],

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { en } from '../../src/site/words/en.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { challengeWords } from '../../src/site/words/challenges.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';

@@ -1,10 +1,9 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { classWords } from '../../src/site/words/class.ts';
-import { en } from '../../src/site/words/en.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { classWords, sharingWords } from '../../src/site/words/sections.ts';
+import { common as en } from '../../src/site/words/en.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { planWords } from '../../src/site/words/plans.ts';
-import { sharingWords } from '../../src/site/words/sharing.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 import { readLesson } from '../content.ts';

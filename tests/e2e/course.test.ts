@@ -3,7 +3,7 @@ import { violations } from '../axe.ts';
 import { lessons } from '../../src/course/loaders.ts';
 import { challengeWords } from '../../src/site/words/challenges.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { test } from './fixtures.ts';
 import { languages, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';

@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { composeHelp } from '../../src/site/words/compose.ts';
-import { en } from '../../src/site/words/en.ts';
+import { composeWords } from '../../src/site/words/sections.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
 import { compose, HostTerminal, type Language } from './host-terminal.ts';
 
@@ -57,7 +57,7 @@ test.describe('in Korean', () => {
     await page.keyboard.press('Control+End');
     await page.keyboard.type('ima');
     const list = page.locator('.suggest-widget');
-    await expect(list).toContainText(composeHelp.get('image')![language].split('`')[0]!);
+    await expect(list).toContainText(composeWords[language].keys.image.split('`')[0]!);
     const cut = await list
       .locator('.monaco-list-row .label-name')
       .evaluateAll((names) =>
@@ -68,7 +68,7 @@ test.describe('in Korean', () => {
     await page.keyboard.press('Control+Space');
     const help = page.locator('.suggest-details .docs');
     await expect(help).toBeVisible();
-    await expect(help).toContainText(composeHelp.get('image')![language].split('`')[0]!);
+    await expect(help).toContainText(composeWords[language].keys.image.split('`')[0]!);
     await page.keyboard.press('Enter');
     await page.keyboard.type('nginx\nimagee: x');
     await page.keyboard.press('Escape');
@@ -78,9 +78,7 @@ test.describe('in Korean', () => {
     await expect(page.locator('.squiggly-error')).toBeVisible();
     expect(await violations(page, { within: '#map' })).toEqual([]);
     await page.getByText('image', { exact: true }).hover();
-    await expect(page.locator('.monaco-hover').first()).toContainText(
-      composeHelp.get('image')![language].split('`')[0]!,
-    );
+    await expect(page.locator('.monaco-hover').first()).toContainText(composeWords[language].keys.image.split('`')[0]!);
     await page.keyboard.press('Control+s');
     expect(await manager.output('docker stack deploy -c stack.yml x')).toContain(message);
   });

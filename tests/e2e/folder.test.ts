@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { serveIn, type FileServer } from './file-server.ts';
 import { test as base } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';

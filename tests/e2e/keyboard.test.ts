@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { timelineWords } from '../../src/site/words/timeline.ts';
+import { timelineWords } from '../../src/site/words/sections.ts';
 import { violations } from '../axe.ts';
 import { test } from './fixtures.ts';
 import { openLesson, sharedLesson } from './host-terminal.ts';

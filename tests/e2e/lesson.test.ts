@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, languages, openLesson, sharedLesson, type Language } from './host-terminal.ts';
 

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { menuWords } from '../../src/site/words/menu.ts';
 import { searchWords } from '../../src/site/words/search.ts';
 import { test } from './fixtures.ts';

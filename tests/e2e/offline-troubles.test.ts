@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { offlineWords as w } from '../../src/site/offline/words.ts';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { menuWords } from '../../src/site/words/menu.ts';
 import { startClassServer } from './class-server.ts';
 import { EmbeddedLab } from './embed-host.ts';

@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { en } from '../../src/site/words/en.ts';
-import { timelineWords } from '../../src/site/words/timeline.ts';
+import { common as en } from '../../src/site/words/en.ts';
+import { timelineWords } from '../../src/site/words/sections.ts';
 import { termNamed } from '../../src/site/words/glossary.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
 import { hold, lessons } from './hold.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';
@@ -56,7 +56,7 @@ test.describe('in Korean', () => {
     await page.getByRole('tab', { name: t.browser, exact: true }).click();
     await address.fill('http://192.168.99.101:81/');
     await address.press('Enter');
-    await expect(page.getByRole('heading', { name: t.faults['connection refused']![0] })).toBeVisible();
+    await expect(page.getByRole('heading', { name: t.faults['connection refused'].title })).toBeVisible();
     expect(await violations(page, { within: '#map' })).toEqual([]);
   });
 
@@ -144,9 +144,9 @@ test('the browser opens the page of a published port, which counts for no goal a
   await expect(page.getByRole('button', { name: `${en.undo}: docker service create --name web` })).toBeVisible();
   await address.fill('swarm-worker1:81');
   await address.press('Enter');
-  await expect(page.getByRole('heading', { name: en.faults['connection refused']![0] })).toBeVisible();
+  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
   await manager.run('docker service create --name second -p 81:80 nginx; sleep 3');
-  await expect(page.getByRole('heading', { name: en.faults['connection refused']![0] })).toBeVisible();
+  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
 });
 
 test('one Undo takes back a change of a link', async ({ page }) => {

@@ -1,10 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { ko } from '../../src/site/words/ko.ts';
-import { playgroundWords } from '../../src/site/words/playground.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
+import { playgroundWords, timelineWords } from '../../src/site/words/sections.ts';
 import { recallWords } from '../../src/site/words/recall.ts';
-import { timelineWords } from '../../src/site/words/timeline.ts';
 import { test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal, languages, openLesson, type Language } from './host-terminal.ts';

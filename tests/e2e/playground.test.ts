@@ -1,11 +1,9 @@
 import { expect } from '@playwright/test';
 import { createLab, headerOf, runCommand, topologyOf } from '../../src/lab/index.ts';
 import { twinLine } from '../../src/twin/index.ts';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { denseMapWords } from '../../src/site/words/dense-map.ts';
-import { playgroundWords } from '../../src/site/words/playground.ts';
-import { rehearsalWords } from '../../src/site/words/rehearsal.ts';
+import { denseMapWords, playgroundWords, rehearsalWords } from '../../src/site/words/sections.ts';
 import { violations } from '../axe.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';

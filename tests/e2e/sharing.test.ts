@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { en } from '../../src/site/words/en.ts';
-import { ko } from '../../src/site/words/ko.ts';
-import { sharingWords } from '../../src/site/words/sharing.ts';
+import { common as en } from '../../src/site/words/en.ts';
+import { common as ko } from '../../src/site/words/ko.ts';
+import { sharingWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';
@@ -61,7 +61,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
 test('a truncated link is reported, and a new lab starts anyway', async ({ page }) => {
   await page.goto('/ko/lab/#1eJyrVkrLz1eyUkpKLFKqBQAdegQ0');
   await expect(page.getByRole('alert')).toHaveText(sharingWords.ko.faults.damaged);
-  await page.getByRole('button', { name: sharingWords.ko.starts['M3+2'][0] }).click();
+  await page.getByRole('button', { name: sharingWords.ko.starts['M3+2'].title }).click();
   const last = new HostTerminal(page, 'swarm-manager3');
   await last.enter();
   expect(await last.output(`docker node ls --format '{{.Hostname}}' | wc -l`)).toBe('5');

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { playgroundWords } from '../../src/site/words/playground.ts';
+import { playgroundWords } from '../../src/site/words/sections.ts';
 import { testOnDisk as test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';

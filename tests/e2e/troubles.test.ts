@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { searchWords } from '../../src/site/words/search.ts';
-import { timelineWords } from '../../src/site/words/timeline.ts';
+import { timelineWords } from '../../src/site/words/sections.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { test, testOnDisk } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';

@@ -1,6 +1,6 @@
 import { lessons as allLessons } from '../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
-import { en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/commands.ts';
 import { progressKey } from '../../src/client/storage/progress-store.ts';
 import { test } from './fixtures.ts';

@@ -1,3 +1,5 @@
+import type { Locale } from '../../site/words/index.ts';
+import { elementWords } from '../../site/words/sections.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../messages.ts';
 import { addProperties, attributes, setAttribute, takeEarlierProperties } from './attributes.ts';
 import { Channel } from './channel.ts';
@@ -100,7 +102,7 @@ class SwarmLab extends HTMLElement {
     return theme === 'light' || theme === 'dark' ? theme : isOnDark(this) ? 'dark' : 'light';
   }
 
-  get #language(): string {
+  get #language(): Locale {
     return /^ko\b/i.test(this.closest<HTMLElement>('[lang]')?.lang ?? '') ? 'ko' : 'en';
   }
 
@@ -192,7 +194,7 @@ class SwarmLab extends HTMLElement {
     this.#channel.close(message);
     this.#show('', query, () => {
       const text = document.createElement('p');
-      text.textContent = this.#language === 'ko' ? '실습을 보여 줄 수 없어요.' : 'The lab cannot be shown.';
+      text.textContent = elementWords[this.#language].notShown;
       this.#frame?.replaceWith(text);
     });
     this.shadowRoot!.querySelector('slot')!.className = 'shown';

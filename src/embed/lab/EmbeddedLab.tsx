@@ -74,7 +74,6 @@ export function EmbeddedLab(props: Props): JSX.Element {
     hasLessonText && 'with-text',
     isFree && 'free',
   ];
-  const [esc, then, tab, leave] = t.leave;
   return (
     <>
       <Header title={exercise.lesson.title[locale]} w={w} isFullSize={parent === self} onFullSize={onFullSize}>
@@ -100,7 +99,7 @@ export function EmbeddedLab(props: Props): JSX.Element {
           <PhoneInput t={t} />
           <p class="leave">
             <span>
-              <kbd>{esc}</kbd> {then} <kbd>{tab}</kbd> {leave}
+              <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
             </span>
             <span class="grow" />
             <span>{w.notKept}</span>

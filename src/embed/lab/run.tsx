@@ -11,9 +11,9 @@ import { enterTerminal, shownFrame } from '../../site/components/lab/terminal/en
 import { showMeanings } from '../../site/components/lesson/meanings.ts';
 import { MarkupContext } from '../../site/components/RichText.tsx';
 import { LabPage } from '../../site/state/lab-page.ts';
-import { en } from '../../site/words/en.ts';
+import { common as en } from '../../site/words/en.ts';
 import { setMessages, type Locale } from '../../site/words/index.ts';
-import { ko } from '../../site/words/ko.ts';
+import { common as ko } from '../../site/words/ko.ts';
 import { asSaved } from '../fragment.ts';
 import { EmbeddedLab } from './EmbeddedLab.tsx';
 import { textOfExercise } from './lesson-text.ts';

@@ -2,6 +2,7 @@ import { zipSync, type Zippable } from 'fflate';
 import { readExercise } from '../../lessons/exercise/index.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../../site/words/index.ts';
+import { scormWords } from '../../site/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
 import { manifest, type PackageName } from './manifest.ts';
 import { escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';
@@ -12,11 +13,6 @@ import type { PackagePage } from './player.ts';
  * system. They use SCORM 1.2 for learning systems, and are plain pages for any web server. The site's pages and `npm
  * run build:scorm` make them from the built site.
  */
-
-const words = {
-  ko: { course: 'Docker Swarm 배우기', unrecorded: '학습 시스템에 연결되지 않아 진도가 기록되지 않아요.' },
-  en: { course: 'Learn Docker Swarm', unrecorded: 'No learning system: your progress is not recorded.' },
-} as const;
 
 /** The folder of embedded labs, both on the site and in a package. */
 const folder = 'embed/v1/';
@@ -71,7 +67,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
   iframe { flex: 1; width: 100%; border: 0 }
   #unrecorded { margin: 0; padding: 6px 12px }
 </style>
-<p id="unrecorded" hidden>${words[locale].unrecorded}</p>
+<p id="unrecorded" hidden>${scormWords[locale].unrecorded}</p>
 <iframe title="${escapeTitle(title[locale])}" allow="clipboard-write"></iframe>
 <script type="application/json" id="package">${JSON.stringify(about).replaceAll('<', '\\u003c')}</script>
 <script src="${folder}player.js"></script>
@@ -83,7 +79,7 @@ function nameOf(lessons: readonly Packed[], locale: Locale, title: string | unde
   if (title !== undefined) return { id: identifierOf(title), title };
   const [only] = lessons;
   if (only && lessons.length === 1) return { id: only.id, title: only.title[locale] };
-  return { id: 'course', title: words[locale].course };
+  return { id: 'course', title: scormWords[locale].course };
 }
 
 /**

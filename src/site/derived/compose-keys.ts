@@ -95,7 +95,7 @@ function general(path: readonly string[]): string[] {
 }
 
 /** The most specific key of a table for a path, such as `ports.mode` before `mode`. */
-export function keyIn(table: ReadonlyMap<string, unknown>, path: readonly string[]): string | undefined {
+export function keyIn(table: object, path: readonly string[]): string | undefined {
   const names = general(path);
-  return names.map((_, from) => names.slice(from).join('.')).find((name) => table.has(name));
+  return names.map((_, from) => names.slice(from).join('.')).find((name) => Object.hasOwn(table, name));
 }

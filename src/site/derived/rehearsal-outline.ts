@@ -1,6 +1,6 @@
 import type { FieldChange, Loss, Rehearsal, ServiceChange } from '../../rehearsal/index.ts';
 import { fill } from '../words/index.ts';
-import type { RehearsalWords } from '../words/rehearsal.ts';
+import type { RehearsalWords } from '../words/sections.ts';
 
 /* What a rehearsal has measured, in sentences: the page shows them, and a saved report has them too. */
 

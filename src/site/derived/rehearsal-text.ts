@@ -1,7 +1,7 @@
 import type { Cure, Finding } from '../../rehearsal/index.ts';
 import type { Result, Task } from '../../rehearsal/worker.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { rehearsalWords, type RehearsalWords } from '../words/rehearsal.ts';
+import { rehearsalWords, type RehearsalWords } from '../words/sections.ts';
 import { fenceFor } from './markdown.ts';
 import { outlineOf, type Entry } from './rehearsal-outline.ts';
 

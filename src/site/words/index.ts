@@ -1,7 +1,7 @@
-import { en, type Messages } from './en.ts';
-import { ko } from './ko.ts';
+import { common as en } from './en.ts';
+import { common as ko } from './ko.ts';
 
-export type { Messages };
+export type Messages = typeof en;
 export type Locale = 'ko' | 'en';
 
 const languages: Record<Locale, Messages> = { ko, en };
@@ -30,4 +30,9 @@ export function fill(template: string, values: Readonly<Record<string, string | 
     if (value === undefined) return whole;
     return one === undefined ? String(value) : value === 1 ? one : many!;
   });
+}
+
+/** The entry of a group for a key that is only known at run time, such as an error code; undefined if there is none. */
+export function lookUp<T>(group: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(group, key) ? group[key] : undefined;
 }

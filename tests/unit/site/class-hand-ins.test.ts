@@ -5,7 +5,7 @@ import { asCommand } from '../../../src/lessons/actions.ts';
 import { startOf } from '../../../src/lessons/starts.ts';
 import { toText, type SharedLab } from '../../../src/sharing/index.ts';
 import { csvOf, HandIns, resultOf, sameWorkAs, stepStatesOf } from '../../../src/site/state/class/handed-in.ts';
-import { classWords } from '../../../src/site/words/class.ts';
+import { classWords } from '../../../src/site/words/sections.ts';
 import { openPort } from '../classroom/open-port.ts';
 import { memoryStorage } from './memory-storage.ts';
 import { readLesson } from '../../content.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deprecated, unsupported } from '../../../src/lab/compose-files.ts';
 import { allKeys, isKey, keyIn, suggestionsAt } from '../../../src/site/derived/compose-keys.ts';
 import { placeIn, type YamlPlace } from '../../../src/site/derived/yaml-place.ts';
-import { composeHelp } from '../../../src/site/words/compose.ts';
+import { composeWords } from '../../../src/site/words/sections.ts';
 
 /** The position of the `¦` in a text. */
 function placeOf(marked: string): YamlPlace | undefined {
@@ -63,11 +63,13 @@ describe('what fits in a Compose file', () => {
 });
 
 describe('the help', () => {
+  const { keys } = composeWords.en;
+
   it('says something of every key of the format, and of no other', () => {
     const paths = allKeys();
-    expect(paths.filter((path) => keyIn(composeHelp, path) === undefined)).toEqual([]);
-    const used = new Set(paths.map((path) => keyIn(composeHelp, path)));
-    expect([...composeHelp.keys()].filter((key) => !used.has(key))).toEqual([]);
+    expect(paths.filter((path) => keyIn(keys, path) === undefined)).toEqual([]);
+    const used = new Set(paths.map((path) => keyIn(keys, path)));
+    expect(Object.keys(keys).filter((key) => !used.has(key))).toEqual([]);
   });
 
   it('says of keys without effect that they have none', () => {
@@ -76,9 +78,8 @@ describe('the help', () => {
   });
 
   it('keeps to the style of both languages', () => {
-    for (const [key, { ko, en }] of composeHelp) {
+    for (const [key, ko] of Object.entries(composeWords.ko.keys))
       expect(ko.replace(/ 예: .*$/, ''), key).toMatch(/요\.$/);
-      expect(en, key).toMatch(/^[A-Z`].*\.$/);
-    }
+    for (const [key, en] of Object.entries(keys)) expect(en, key).toMatch(/^[A-Z`].*\.$/);
   });
 });

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Locale } from '../../words/index.ts';
-import { classWords } from '../../words/class.ts';
+import { classWords } from '../../words/sections.ts';
 import type { Learner } from '../../state/class/learner.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { MirrorView } from './MirrorView.tsx';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { toCsv } from '../../../classroom/csv.ts';
 import type { LearnerRow, LessonRecord } from '../../../classroom/protocol.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/class.ts';
+import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import type { LessonChoice } from './Teach.tsx';
 

@@ -4,7 +4,7 @@ import type { Input } from '../../../lab/index.ts';
 import type { BoardState } from '../../state/class/board.ts';
 import { remember } from '../../state/class/membership.ts';
 import { fill, type Messages } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { ShowButton } from './ShowButton.tsx';
 import { LessonOptions, type LessonChoice } from './Teach.tsx';
 

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { LearnerRow } from '../../../classroom/protocol.ts';
 import type { Lesson, Step } from '../../../lessons/schema.ts';
 import type { Locale } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
 import { loadLesson } from './load-lesson.ts';
 

@@ -6,7 +6,7 @@ import { SharingError, toText } from '../../../sharing/index.ts';
 import { solutionsOf } from '../../../client/storage/solutions.ts';
 import { useLab } from '../lab/context.tsx';
 import type { Locale, Messages } from '../../words/index.ts';
-import { classWords } from '../../words/class.ts';
+import { classWords } from '../../words/sections.ts';
 import { copyText } from '../clipboard.ts';
 import { saveFile } from '../save-file.ts';
 

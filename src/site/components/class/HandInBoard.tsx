@@ -7,7 +7,7 @@ import { EncodingError } from '../../../lab/text-file.ts';
 import { csvOf, HandIns, resultOf, stepStatesOf } from '../../state/class/handed-in.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/class.ts';
+import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { LessonTable } from './LessonTable.tsx';
 import { loadLesson } from './load-lesson.ts';

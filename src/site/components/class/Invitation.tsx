@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { classPath, type ServerInfo } from '../../../classroom/protocol.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import type { Locale } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { QrCode } from './QrCode.tsx';
 
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);

@@ -4,8 +4,8 @@ import { connectToClass, RefusedByServer } from '../../../classroom/server-conne
 import { codeFrom } from '../../../classroom/class-code.ts';
 import type { JoinAnswer } from '../../../classroom/protocol.ts';
 import { knownIn, remember, siteRoot } from '../../state/class/membership.ts';
-import type { Locale } from '../../words/index.ts';
-import { classWords } from '../../words/class.ts';
+import { lookUp, type Locale } from '../../words/index.ts';
+import { classWords } from '../../words/sections.ts';
 import { inBrowser } from '../in-browser.tsx';
 
 /** Joins a class with the code from the address or a typed one. */
@@ -36,7 +36,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
       location.href = `../${folder ?? 'lab'}/`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
-      setProblem(w.refused[reason] ?? w.refused['other']!);
+      setProblem(lookUp(w.refused, reason) ?? w.refused.other);
       setJoining(false);
     }
   };

@@ -4,7 +4,7 @@ import type { LearnerRow } from '../../../classroom/protocol.ts';
 import { hintAsMessage } from '../../../lessons/hints.ts';
 import type { BoardState } from '../../state/class/board.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
 import { loadLesson } from './load-lesson.ts';
 import { MirrorView } from './MirrorView.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fill } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import type { LessonChoice } from './Teach.tsx';
 
 /** The learners of one lesson, with a column for each step. The board names the last column. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
-import { classWords } from '../../words/class.ts';
+import { classWords } from '../../words/sections.ts';
 
 /** The hints that a teacher prepared with a class link. */
 export function LinkBar({ locale, hints }: { locale: Locale; hints: readonly string[] }): JSX.Element {

@@ -7,7 +7,7 @@ import { BoardState } from '../../state/class/board.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/class.ts';
+import { classWords, type ClassWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
 import { ClassRecord } from './ClassRecord.tsx';

@@ -6,7 +6,7 @@ import { moments } from '../../../client/moments.ts';
 import { terminalOf } from '../../../client/script.ts';
 import { Mirror } from '../../state/class/mirror.ts';
 import { fill, messages, type Locale } from '../../words/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { LabContext, useLab } from '../lab/context.tsx';
 import { MapView } from '../lab/map/MapView.tsx';
 import { startScrolling } from '../lab/scrolling.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { Icon, type IconName } from '../icons.tsx';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 
 /** `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
 export type StepState = 'solved' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';

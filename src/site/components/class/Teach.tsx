@@ -5,8 +5,8 @@ import { classPath } from '../../../classroom/protocol.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { boardFragment, ownClasses, type Teacher } from '../../state/class/own-classes.ts';
 import { filesFrom, linkFragment } from '../../state/class/write-link.ts';
-import { fill, type Locale } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/class.ts';
+import { fill, lookUp, type Locale } from '../../words/index.ts';
+import { classWords, type ClassWords } from '../../words/sections.ts';
 import { copyText } from '../clipboard.ts';
 import { QrCode } from './QrCode.tsx';
 import { inBrowser } from '../in-browser.tsx';
@@ -54,7 +54,7 @@ function Teach({ locale, lessons, copy }: Props): JSX.Element {
       location.href = `../board/${boardFragment(teacher)}`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
-      setProblem(w.refused[reason] ?? w.refused['other']!);
+      setProblem(lookUp(w.refused, reason) ?? w.refused.other);
     }
   };
   return (

@@ -3,6 +3,24 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from './context.tsx';
 
+/** The keys of each shortcut. A middle dot separates alternatives. */
+const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
+  ['panes', 'Alt 1 · Alt 2 · Alt 3'],
+  ['hosts', 'Alt ← · Alt →'],
+  ['search', 'Ctrl K'],
+  ['pause', 'Space'],
+  ['step', '.'],
+  ['timeline', '← → · Shift ← →'],
+  ['mapMove', '← → ↑ ↓ Home End'],
+  ['mapTask', 'Enter · Esc'],
+  ['enterTerminal', 'Enter'],
+  ['leaveTerminal', 'Esc, Tab'],
+  ['interrupt', 'Ctrl C'],
+  ['paste', 'Ctrl V'],
+  ['copyPaste', 'Ctrl Shift C · Ctrl Shift V'],
+  ['help', '?'],
+];
+
 /** The dialog with the keyboard shortcuts. */
 export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
   const { layout } = useLab();
@@ -20,14 +38,14 @@ export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
         <button class="btn">{t.close}</button>
       </form>
       <dl>
-        {t.keyTable.map(([keys, meaning]) => (
-          <div key={meaning}>
+        {shortcuts.map(([name, keys]) => (
+          <div key={name}>
             <dt>
-              {keys!.split(' · ').map((chord) => (
+              {keys.split(' · ').map((chord) => (
                 <kbd key={chord}>{chord}</kbd>
               ))}
             </dt>
-            <dd>{meaning}</dd>
+            <dd>{t.keyTable[name]}</dd>
           </div>
         ))}
       </dl>

@@ -6,8 +6,8 @@ import { scriptEnd } from '../../../client/phase.ts';
 import { changesBetween } from '../../derived/announced-changes.ts';
 import { useLab } from './context.tsx';
 import { stepTitle } from './moment-words.ts';
-import { fill, type Messages } from '../../words/index.ts';
-import { timelineWords } from '../../words/timeline.ts';
+import { fill, lookUp, type Messages } from '../../words/index.ts';
+import { timelineWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { Glyph } from '../status.tsx';
 
@@ -46,7 +46,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const inWords = ({ kind, text, host, at }: TimelineMark, moment: number): string => {
     if (kind === 'step' || kind === 'goal') return fill(w[kind], { what: stepTitle(page, text) });
     if (kind === 'election' || kind === 'failure') return fill(w[kind], { what: text });
-    const what = kind === 'command' ? text : fill(t.actions[text] ?? text, { host });
+    const what = kind === 'command' ? text : fill(lookUp(t.actions, text) ?? text, { host });
     return fill(moment > at ? w.latest : w.before, { what });
   };
   const happened = (from: number, to: number): string[] => {

@@ -8,7 +8,7 @@ import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { useLab } from './context.tsx';
 import { momentInWords, stepTitle, undo } from './moment-words.ts';
-import { timelineWords } from '../../words/timeline.ts';
+import { timelineWords } from '../../words/sections.ts';
 import Timeline from './Timeline.tsx';
 
 /**

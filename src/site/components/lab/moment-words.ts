@@ -1,6 +1,6 @@
 import type { Moment } from '../../../client/moments.ts';
 import type { LabPage } from '../../state/lab-page.ts';
-import { fill } from '../../words/index.ts';
+import { fill, lookUp } from '../../words/index.ts';
 
 /** The title of a step. */
 export const stepTitle = ({ lesson: runner, locale }: LabPage, id: string): string =>
@@ -9,7 +9,7 @@ export const stepTitle = ({ lesson: runner, locale }: LabPage, id: string): stri
 /** The command, the action or the title of the step at a moment. */
 export function momentInWords(page: LabPage, { kind, text, host }: Moment): string {
   if (kind === 'step') return stepTitle(page, text);
-  return kind === 'command' ? text : fill(page.t.actions[text] ?? text, { host });
+  return kind === 'command' ? text : fill(lookUp(page.t.actions, text) ?? text, { host });
 }
 
 /** Undoes the last command or action, and announces that. */

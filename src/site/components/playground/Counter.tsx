@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { fill } from '../../words/index.ts';
-import type { PlaygroundWords } from '../../words/playground.ts';
+import type { PlaygroundWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 
 /** A number between two limits, with a button for each direction. */

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { problemOf } from '../../../client/storage/backend.ts';
 import type { NamedLab, NamedLabs } from '../../../client/storage/named-labs.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { playgroundWords } from '../../words/playground.ts';
+import { playgroundWords } from '../../words/sections.ts';
 import { addressOf } from './address.ts';
 
 /** The labs that this browser keeps, to open, rename and delete. */

@@ -4,7 +4,7 @@ import type { SharedLab } from '../../../sharing/index.ts';
 import { beginnings, type Beginning } from '../../derived/beginnings.ts';
 import { canLose, mostHosts, mostManagers, newLab, type NewLab } from '../../derived/new-lab.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { playgroundWords } from '../../words/playground.ts';
+import { playgroundWords } from '../../words/sections.ts';
 import { Counter } from './Counter.tsx';
 import { imagesFrom, OwnImages, type ImageRow } from './OwnImages.tsx';
 

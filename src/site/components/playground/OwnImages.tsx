@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { OwnImage } from '../../../lab/index.ts';
 import { ownProblem } from '../../../lab/own-images.ts';
 import { fill } from '../../words/index.ts';
-import type { PlaygroundWords } from '../../words/playground.ts';
+import type { PlaygroundWords } from '../../words/sections.ts';
 
 /** The ways in which an image can fail, as the lab knows them. */
 const failures = {

@@ -9,9 +9,8 @@ import type { SavedLab } from '../../../client/storage/saved-lab.ts';
 import { browserStore } from '../../state/browser-store.ts';
 import type { SiteLab } from '../lab/site-page.ts';
 import { textIn } from '../../state/text-in.ts';
-import { fill, messages, type Locale } from '../../words/index.ts';
-import { playgroundWords } from '../../words/playground.ts';
-import { sharingWords } from '../../words/sharing.ts';
+import { fill, lookUp, messages, type Locale } from '../../words/index.ts';
+import { playgroundWords, sharingWords } from '../../words/sections.ts';
 import { inBrowser } from '../in-browser.tsx';
 import { lazy } from '../lazy.tsx';
 import { addressOf, keepInLanguageLink, labInAddress } from './address.ts';
@@ -124,8 +123,8 @@ function Playground(props: {
             key={start}
             onClick={() => location.assign(addressOf(start satisfies StartName))}
           >
-            <b>{s.starts[start][0]}</b>
-            <span>{s.starts[start][1]}</span>
+            <b>{s.starts[start].title}</b>
+            <span>{s.starts[start].about}</span>
           </button>
         ))}
       </div>
@@ -161,8 +160,7 @@ function entitle(name: string): void {
 
 /** The name of a lab: the ready-made ones are named by their hosts. */
 function nameInWords(name: string, locale: Locale): string {
-  const { starts: known } = sharingWords[locale];
-  return Object.hasOwn(known, name) ? known[name as keyof typeof known][0] : name;
+  return lookUp(sharingWords[locale].starts, name)?.title ?? name;
 }
 
 export default inBrowser(Playground);

@@ -7,7 +7,7 @@ import { outlineOf, type Entry } from '../../derived/rehearsal-outline.ts';
 import { rehearsalText } from '../../derived/rehearsal-text.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { rehearsalWords, type RehearsalWords } from '../../words/rehearsal.ts';
+import { rehearsalWords, type RehearsalWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { CopyLine } from './CopyLine.tsx';
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { SharedLab } from '../../../sharing/index.ts';
 import { moments } from '../../../client/moments.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { sharingWords } from '../../words/sharing.ts';
+import { sharingWords } from '../../words/sections.ts';
 
 /** What a link or file contains, before the visitor opens it. */
 export function SharedLabBox(props: {

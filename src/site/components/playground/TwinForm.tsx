@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { SharedLab } from '../../../sharing/index.ts';
 import { TwinError, twinLine, twinOf, type TwinFault, type TwinLab } from '../../../twin/index.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { playgroundWords } from '../../words/playground.ts';
+import { playgroundWords } from '../../words/sections.ts';
 import { CopyLine } from './CopyLine.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lessons/schema.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { useLesson } from '../lab/context.tsx';
 import type { Locale, Messages } from '../../words/index.ts';
-import { sharingWords } from '../../words/sharing.ts';
+import { sharingWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { CodeToCopy } from './CodeToCopy.tsx';
 import { packageMaker } from './package-maker.ts';

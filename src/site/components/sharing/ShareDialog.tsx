@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toText } from '../../../sharing/index.ts';
 import { fill, type Messages } from '../../words/index.ts';
-import { sharingWords } from '../../words/sharing.ts';
+import { sharingWords } from '../../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/moment-words.ts';
 import { copyText } from '../clipboard.ts';

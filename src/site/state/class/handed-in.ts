@@ -6,7 +6,7 @@ import type { ReceivedFile } from '../../../classroom/hand-in-file.ts';
 import type { LabPort } from '../../../lab/index.ts';
 import type { Lesson } from '../../../lessons/schema.ts';
 import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../sharing/index.ts';
-import type { ClassWords } from '../../words/class.ts';
+import type { ClassWords } from '../../words/sections.ts';
 import { fill } from '../../words/index.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */

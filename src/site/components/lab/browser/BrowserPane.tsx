@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../../words/index.ts';
+import { fill, lookUp, type Messages } from '../../../words/index.ts';
 import type { RequestView, View } from '../../../../lab/index.ts';
 import { Icon } from '../../icons.tsx';
 import { answeredBy, pathOf } from '../../../derived/request-path.ts';
@@ -117,7 +117,7 @@ function AddressBar({ t, first }: { t: Messages; first: string }): JSX.Element {
 
 /** The browser's own error page. */
 function Failure({ t, fault, at }: { t: Messages; fault: string; at: string | undefined }): JSX.Element {
-  const [title, why] = t.faults[fault] ?? [t.noAnswer, fault];
+  const { title, why } = lookUp(t.faults, fault) ?? { title: t.noAnswer, why: fault };
   return (
     <div class="failure">
       <h3>{title}</h3>

@@ -12,6 +12,14 @@ import { yamlFault } from '../../../derived/yaml-fault.ts';
 import { FileList } from './FileList.tsx';
 import { isTouchDevice, type ShownFault } from './text-editor.ts';
 
+const shortcuts: readonly (readonly [keyof Messages['editorKeys'], string])[] = [
+  ['suggest', 'Ctrl Space'],
+  ['find', 'Ctrl F'],
+  ['commands', 'F1'],
+  ['leave', 'Esc, Tab'],
+  ['tab', 'Ctrl M'],
+];
+
 const LightEditor = lazy(() => import('./LightEditor.tsx'));
 const CodeEditor = lazy(async () => {
   // Monaco reads its translated messages while it loads.
@@ -97,9 +105,9 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         <div class={checked ? 'termfoot wrong mono' : 'termfoot'}>
           <span role="status">{checked && shownFault(checked)}</span>
           {!checked &&
-            t.editorKeys.map(([key, does]) => (
-              <span key={key}>
-                <kbd>{key}</kbd> {does}
+            shortcuts.map(([name, keys]) => (
+              <span key={name}>
+                <kbd>{keys}</kbd> {t.editorKeys[name]}
               </span>
             ))}
         </div>

@@ -1,8 +1,8 @@
 import { deprecated, faultsOf, unsupported } from '../../../../lab/compose-files.ts';
 import { isKey, keyIn, suggestionsAt, type Suggestion } from '../../../derived/compose-keys.ts';
 import { namesBelow, placeIn } from '../../../derived/yaml-place.ts';
-import { composeHelp, ignoredKey } from '../../../words/compose.ts';
-import type { Locale } from '../../../words/index.ts';
+import { composeWords } from '../../../words/sections.ts';
+import { lookUp, type Locale } from '../../../words/index.ts';
 import { monaco } from './monaco.ts';
 import type { ShownFault } from './text-editor.ts';
 
@@ -21,10 +21,11 @@ const isCompose = (model: Model): boolean => {
 
 /** The help for a key, as Markdown. */
 function helpFor(path: readonly string[], locale: Locale): string {
-  const help = composeHelp.get(keyIn(composeHelp, path) ?? '')?.[locale] ?? '';
+  const { keys, ignored } = composeWords[locale];
+  const help = lookUp(keys, keyIn(keys, path) ?? '') ?? '';
   const name = path.at(-1) ?? '';
   const isIgnored = path.length === 3 && path[0] === 'services' && (unsupported.includes(name) || name in deprecated);
-  return isIgnored ? `${help}\n\n${ignoredKey[locale]}` : help;
+  return isIgnored ? `${help}\n\n${ignored}` : help;
 }
 
 const kinds: Readonly<Record<Suggestion['is'], monaco.languages.CompletionItemKind>> = {

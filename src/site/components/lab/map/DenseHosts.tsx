@@ -6,7 +6,7 @@ import type { PathStop } from '../../../derived/request-path.ts';
 import type { Palette } from '../../../derived/services.ts';
 import type { TaskRow } from '../../../derived/tasks.ts';
 import { useLab } from '../context.tsx';
-import { denseMapWords } from '../../../words/dense-map.ts';
+import { denseMapWords } from '../../../words/sections.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { Glyph, Hex } from '../../status.tsx';
 import { HostName } from './HostName.tsx';

@@ -115,15 +115,13 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
 /** The keys that control the terminal, always visible. */
 export function TerminalFoot({ t }: { t: Messages }): JSX.Element {
   const { layout } = useLab();
-  const [esc, then, tab, leave] = t.leave;
-  const [keys, meaning] = t.copies;
   return (
     <div class="termfoot hide-s">
       <span>
-        <kbd>{esc}</kbd> {then} <kbd>{tab}</kbd> {leave}
+        <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
       </span>
       <span>
-        <kbd>{keys}</kbd> {meaning}
+        <kbd>Ctrl C</kbd> {t.copies}
       </span>
       <span class="grow" />
       <button type="button" class="link" onClick={() => (layout.showShortcuts.value = true)}>

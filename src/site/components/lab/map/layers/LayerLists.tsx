@@ -5,7 +5,7 @@ import { publishedPorts, type PublishedPort } from '../../../../derived/publishe
 import type { Palette } from '../../../../derived/services.ts';
 import { useLab } from '../../context.tsx';
 import { fill, type Messages } from '../../../../words/index.ts';
-import { mapLayerWords } from '../../../../words/map-layers.ts';
+import { mapLayerWords } from '../../../../words/sections.ts';
 import { Glyph, Hex } from '../../../status.tsx';
 
 interface Props {
