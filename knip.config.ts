@@ -15,7 +15,7 @@ export default {
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'src/site/build/recordings/worker.ts', // started by recorder.ts
         'scripts/{start,test,astro,node-version}.mjs',
-        'scripts/{size,coverage,image-table,emulated-doc,schemas,stacks,way}.ts',
+        'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
         'bench/{index,page,map,class,emulator,offline,build}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',

@@ -1,0 +1,130 @@
+/*
+ * `node scripts/screenshots.ts [NAME …]`: retakes the pictures in docs/images, or only the named ones. Run
+ * `npm run build` first.
+ */
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { chromium, expect as baseExpect, type Locator, type Page } from '@playwright/test';
+import sharp from 'sharp';
+import { openHost } from '../tests/e2e/embed-host.ts';
+import { findBrowser } from './browser.ts';
+import { serveDist } from './dist-server.ts';
+
+const expect = baseExpect.configure({ timeout: 120_000 });
+const site = await serveDist();
+
+/** Prepares a page, and returns what to photograph. `later` runs a function once the picture has been taken. */
+type Scene = (page: Page, later: (cleanUp: () => void) => void) => Promise<Page | Locator>;
+
+/** Types a command into the visible terminal, and waits until it has finished. */
+async function run(within: Locator, command?: string): Promise<void> {
+  const screen = within.locator('.screen:visible');
+  const lastRow = screen.locator('.xterm-rows > div', { hasText: /\S/ }).last();
+  await expect(lastRow).toHaveText(/#\s*$/);
+  if (command === undefined) return;
+  await screen.click();
+  await within.page().keyboard.type(command);
+  await expect(lastRow).not.toHaveText(/#\s*$/);
+  await within.page().keyboard.press('Enter');
+  await expect(lastRow).toHaveText(/#\s*$/);
+}
+
+/** Shows the first example in docs/embedding.md that contains some text, in a page of another site. */
+const embedded =
+  (text: string, width: number, use?: (frame: Locator) => Promise<void>): Scene =>
+  async (page, later) => {
+    const examples = [...readFileSync('docs/embedding.md', 'utf8').matchAll(/```html\n([^]*?)```/g)];
+    const element = /<swarm-lab[^]*<\/swarm-lab>/.exec(examples.find(([, html]) => html!.includes(text))![1]!)![0];
+    const host = await openHost(
+      `<script src="${site.origin}/embed/v1/embed.js"></script><div style="width: ${width}px">${element}</div>`,
+    );
+    later(host.close);
+    await page.goto(host.address);
+    const frame = page.frameLocator('iframe').locator('body');
+    await expect(frame.locator('#run')).toBeVisible();
+    if (use) {
+      await frame.locator('#run').click();
+      await use(frame);
+    }
+    return page.locator('iframe');
+  };
+
+const scenes: Record<string, Scene> = {
+  async lesson(page) {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`${site.origin}/en/service-modes/`);
+    await run(page.locator('body'), 'docker service create -q --name myweb --replicas 2 -p 80:80 nginx');
+    await run(page.locator('body'), 'docker service ps myweb');
+    return page;
+  },
+  async 'class-plan'(page) {
+    await page.setViewportSize({ width: 760, height: 620 });
+    await page.goto(`${site.origin}/en/teach/half-day/`);
+    return page;
+  },
+  async 'class-slides'(page) {
+    await page.setViewportSize({ width: 1440, height: 810 });
+    await page.goto(`${site.origin}/en/self-healing/?slides`);
+    await run(page.locator('body'), 'docker service ls');
+    return page;
+  },
+  async 'class-board'(page, later) {
+    const folder = mkdtempSync(join(tmpdir(), 'swarmbox-screenshots-'));
+    const options = ['--host', '127.0.0.1', '--port', '0', '--database', join(folder, 'class.db'), '--rehearse', '8'];
+    const server = spawn(process.execPath, ['scripts/swarmbox.mjs', 'class', ...options], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    server.on('exit', () => rmSync(folder, { recursive: true }));
+    later(() => server.kill());
+    await page.setViewportSize({ width: 1440, height: 860 });
+    for await (const line of createInterface(server.stdout))
+      if (line.startsWith('Rehearsal')) {
+        await page.goto(line.split(' ').at(-1)!);
+        break;
+      }
+    await expect.poll(() => page.locator('.live-board .lessons td.solved').count()).toBeGreaterThanOrEqual(6);
+    await page.locator('.live-board .lessons th button').first().click();
+    await expect(page.locator('.live-board .panel .xterm-rows')).toContainText('root@');
+    await page.locator('.live-board').evaluate((board) => board.scrollIntoView());
+    return page;
+  },
+  'embed-poster': embedded('step="update"', 720),
+  'embed-lesson': embedded('text="full"', 960, run),
+  'embed-exercise': embedded('Scale the shop', 720, (frame) => run(frame, 'docker service scale shop=6')),
+};
+
+const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(scenes);
+const { executablePath, args } = await findBrowser();
+const browser = await chromium.launch({ executablePath, args: [...args] });
+try {
+  for (const name of names) {
+    const scene = scenes[name];
+    if (!scene) throw new Error(`There is no picture "${name}". Choose from: ${Object.keys(scenes).join(', ')}.`);
+    const page = await browser.newPage({
+      locale: 'en-GB',
+      deviceScaleFactor: 1.5,
+      reducedMotion: 'reduce',
+      serviceWorkers: 'block',
+    });
+    const cleanUps: (() => void)[] = [];
+    try {
+      const subject = await scene(page, (cleanUp) => cleanUps.push(cleanUp));
+      await page.mouse.move(0, 0);
+      await page.waitForTimeout(1_000); // for fonts, and the map's last changes
+      const { size } = await sharp(await subject.screenshot())
+        .resize({ width: 1440, withoutEnlargement: true })
+        .webp({ quality: 72, effort: 6, smartSubsample: true })
+        .toFile(`docs/images/${name}.webp`);
+      console.log(`docs/images/${name}.webp: ${Math.round(size / 1000)} kB`);
+    } finally {
+      await page.close();
+      for (const cleanUp of cleanUps) cleanUp();
+    }
+  }
+} finally {
+  await browser.close();
+  site.close();
+}
