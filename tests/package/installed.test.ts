@@ -31,13 +31,15 @@ const weigh = (folder: string): number =>
     .filter((entry) => entry.isFile())
     .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
 
-it('weighs 12 MB at most and brings no other packages', () => {
-  expect(statSync(packageFile).size).toBeLessThan(12 * megabyte);
+it('weighs less than 15 MB packed and 50 MB installed, and brings no other packages', () => {
+  expect(statSync(packageFile).size).toBeLessThan(15 * megabyte);
+  expect(weigh(installed)).toBeLessThan(50 * megabyte);
   expect(readdirSync(join(user.folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['swarmbox']);
   console.log(
     `${(statSync(packageFile).size / megabyte).toFixed(1)} MB, installed ${(weigh(installed) / megabyte).toFixed(1)} MB`,
   );
   expect(existsSync(join(installed, 'src'))).toBe(false);
+  expect(readdirSync(join(installed, 'docs'))).toEqual(readdirSync('docs'));
   expect(readFileSync(join(installed, 'lib/licenses.txt'), 'utf8')).toMatch(/^yaml \S+ \(ISC\)\n\nCopyright /m);
 });
 
