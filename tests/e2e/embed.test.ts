@@ -332,7 +332,7 @@ test('a set-up that never ends is stopped with a message', async ({ page, host, 
   await host(element(baseURL, json(JSON.stringify({ setup: ['tail -f /dev/null'] }))));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.frame.locator('#run').click();
-  await expect(lab!.frame.getByRole('alert')).toContainText('do not end', { timeout: 30_000 });
+  await expect(lab!.frame.getByRole('alert')).toContainText('never finish', { timeout: 30_000 });
 });
 
 test('hosts and commands can stand in attributes', async ({ page, host, baseURL }) => {

@@ -96,7 +96,7 @@ test('a package starts, resumes, scores and completes in a learning system', asy
 
 test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {
   await page.goto(`${origin}/package/index.html`);
-  await expect(page.getByText('No learning system')).toBeVisible();
+  await expect(page.getByText("isn't connected to an LMS")).toBeVisible();
   const [lab] = await EmbeddedLab.all(page);
   const full = await lab!.frame.locator('#full').evaluate((link) => (link as HTMLAnchorElement).href);
   expect((await page.request.get(full)).status()).toBe(200);

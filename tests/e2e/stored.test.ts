@@ -39,7 +39,7 @@ test('a lab, progress and preferences stored by the first release are still ther
   await page.goto('/en/service-modes/');
   await expect(page.locator('[data-step="scale-up"]')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(page.getByRole('separator', { name: 'Width of text and lab' })).toHaveAttribute('aria-valuenow', '464');
+  await expect(page.getByRole('separator', { name: en.textAndLab })).toHaveAttribute('aria-valuenow', '464');
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await expect.poll(() => manager.text()).toContain('docker service create -d --name kept nginx');

@@ -189,5 +189,5 @@ test('a file that comes twice has one row, and a copy is named without hiding th
   ]);
   expect(sameWorkAs(rows[0]!, rows)).toEqual(['Ben']);
   expect(sameWorkAs(rows[1]!, rows)).toEqual([]);
-  expect(resultOf(rows[0]!, rows, w)).toBe(`${w.damaged} · The same work as Ben`);
+  expect(resultOf(rows[0]!, rows, w)).toBe(`${w.damaged} · Identical to the work of Ben`);
 });

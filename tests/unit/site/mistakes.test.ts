@@ -17,7 +17,7 @@ test.each<[unknown, string]>([
   [{ hosts: 500 }, 'hosts: 1부터 9까지의 정수여야 해요. 지금 값: 500'],
   [{ hosts: { managers: 9, workers: 9 } }, 'hosts: 호스트는 모두 합해 1대부터 9대까지여야 해요. 지금 값: 18'],
   [{ hosts: { workers: 2 } }, 'hosts: 워커가 있으면 매니저도 있어야 해요'],
-  [{ steps: [{}] }, 'steps[0].title: "…"처럼 따옴표로 묶은 글이어야 해요. 지금은 비어 있어요'],
+  [{ steps: [{}] }, 'steps[0].title: "…"처럼 따옴표로 묶은 문자열이어야 해요. 지금은 비어 있어요'],
   [{ setup: 'ls' }, 'setup: [ … ]처럼 쓴 목록이어야 해요. 지금 값: "ls"'],
   [{ setup: Array(60).fill('ls') }, 'setup: 항목이 60개예요. 50개까지 쓸 수 있어요'],
   [{ title: 'a'.repeat(5000) }, 'title: 4000자보다 길어요'],
@@ -32,7 +32,7 @@ test.each<[unknown, string]>([
     },
     'steps[1].id: "x" 이름이 두 번 나와요',
   ],
-  [step({ checks: [['svc', 'web']] }), 'steps[0].solution: 해법이 없어요'],
+  [step({ checks: [['svc', 'web']] }), 'steps[0].solution: 풀이가 없어요'],
   [step({ checks: ['svc'] }), 'steps[0].checks[0]: { … }처럼 쓴 객체여야 해요'],
   [check(1), '조건의 이름으로 시작하는 목록이어야 해요: ["conv", "web", 6]'],
   [check('convv', 'web'), 'steps[0].checks[0]: "convv" 조건은 없어요. 비슷한 조건: conv'],
@@ -51,7 +51,7 @@ test.each<[unknown, string]>([
   [{ images: { shop: { startsIn: -1 } } }, '0부터 86400까지의 초여야 해요'],
   [{ images: { shop: { answers: { x: 'a' } } } }, '/로 시작하거나'],
   [{ images: { shop: { answers: { '/': { status: 1 } } } } }, '200부터 599까지의 상태 코드여야 해요'],
-  [{ logins: { hub: 'me' } }, '"name:password"처럼 쓴 글이어야 해요'],
+  [{ logins: { hub: 'me' } }, '"name:password" 형식의 문자열이어야 해요'],
 ])('what is wrong with an exercise is told in Korean: %j', (exercise, words) => {
   const told = inKorean(JSON.stringify(exercise));
   expect(told.join('\n')).toContain(words);
@@ -63,7 +63,7 @@ test.each([
   ['{ “hosts”: 3 }', '1번째 줄, 3번째 글자: JSON에서는 “ 대신 "로 묶어요'],
   ['{ // three\n }', 'JSON에는 주석을 쓸 수 없어요'],
   ['{', '내용이 중간에 끝났어요'],
-  ['{ "text": "one\ntwo" }', '줄을 바꿀 곳에는 \\n 을 쓰세요'],
+  ['{ "text": "one\ntwo" }', '줄을 바꿀 곳에는 \\n 기호를 쓰세요'],
   ['{ "hosts" 3 }', '여기에는 올 수 없어요: "3 }"'],
   [`"${'a'.repeat(300_000)}"`, '실습: 256 KB보다 길어요'],
 ])('so is what is wrong with the JSON: %.20j', (source, words) => {
