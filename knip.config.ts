@@ -10,7 +10,7 @@ export default {
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
         'src/rehearsal/worker.ts',
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,missing,preview,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/site/offline/worker/index.ts', // bundled by src/site/build/offline.ts
         'src/site/build/recordings/worker.ts', // started by recorder.ts

@@ -44,13 +44,13 @@ const clockDelay = 1_000_000;
  * is the last in its script, and only that step's checks are evaluated. When the text is ahead, the lab catches up.
  */
 export class LessonRunner {
-  readonly lesson: Lesson;
   readonly progress: LessonProgress;
   /** The number of steps that a teacher has opened; undefined if all are open. */
   readonly openSteps = signal<number | undefined>(undefined);
   /** Set when the learner's cluster was replaced to reach a step. It is then the newest of the earlier labs. */
   readonly rebuild = signal<Rebuild | undefined>(undefined);
   readonly #lab: LabController;
+  readonly #lesson;
   readonly #shownStep;
   readonly #labStep = signal<string | undefined>(undefined);
   readonly #results = signal<StepResults | undefined>(undefined);
@@ -58,12 +58,16 @@ export class LessonRunner {
   #attempt: Attempt | undefined;
 
   constructor(lab: LabController, lesson: Lesson, store: ProgressStore, first: FirstStep) {
-    this.lesson = lesson;
+    this.#lesson = signal(lesson);
     this.progress = new LessonProgress(lesson, store);
     this.#lab = lab;
     this.#shownStep = signal(first.id);
     this.#origin = first.from;
     lab.eachRun((run) => this.#follow(run));
+  }
+
+  get lesson(): Lesson {
+    return this.#lesson.value;
   }
 
   /** The step whose text is shown. */
@@ -89,6 +93,13 @@ export class LessonRunner {
   /** The position of a step in the lesson; -1 if there is no such step. */
   indexOf(step: string | undefined): number {
     return this.lesson.steps.findIndex(({ id }) => id === step);
+  }
+
+  /** Continues with an edited lesson that has the same hosts, steps and checks. */
+  revise(lesson: Lesson): void {
+    // Answers and the running step refer to the checks by identity.
+    const { steps } = this.lesson;
+    this.#lesson.value = { ...lesson, steps: lesson.steps.map((step, i) => ({ ...step, checks: steps[i]!.checks })) };
   }
 
   /** Whether a saved lab is continued. A link to a step that it never reached gets a new lab instead. */

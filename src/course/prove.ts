@@ -27,7 +27,7 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void>
 }
 
 /** Runs work on labs to its end. It pauses wherever the emulator has to load a part of its code. */
-async function finish<T>(work: LabWork<T>): Promise<T> {
+export async function finish<T>(work: LabWork<T>): Promise<T> {
   let next = work.next();
   for (; !next.done; next = work.next()) await advanceTo(next.value, next.value.now);
   return next.value;

@@ -24,6 +24,8 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     plugins: [coursePlugin()],
     cwd: root,
     platform: 'browser',
+    // The Markdown parser's build for browsers needs a document, which a worker lacks.
+    resolve: { conditionNames: [...(input.endsWith('worker.ts') ? ['worker'] : []), 'browser', 'import', 'default'] },
     transform: {
       // A classic script has no `import.meta`.
       define: { 'import.meta.env.SSR': 'false', 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
@@ -67,6 +69,7 @@ export async function buildScripts(): Promise<BuiltFiles> {
     await script(inEmbed('frame/recorded.ts'), { name: 'swarmboxRecorded', exports: 'default' }),
   );
   files.set('missing.js', await script(inEmbed('frame/missing.ts')));
+  files.set('preview.js', await script(inEmbed('frame/preview.ts')));
   files.set('lab.js', await script(inEmbed('lab/index.ts'), { name: 'swarmboxLab', exports: 'default' }));
   files.set('player.js', await script(inEmbed('scorm/player.ts')));
   files.set('package.js', await script(inEmbed('scorm/make.ts'), { name: 'swarmboxPackage', exports: 'default' }));

@@ -225,6 +225,7 @@ async function load(): Promise<RunningLab | undefined> {
 
 document.addEventListener('DOMContentLoaded', () => {
   if (query.has('missing')) return void loadScript(address('missing.js'));
+  if (query.has('preview')) return void loadScript(address('preview.js'));
   showFirstStep();
   showOrigin();
   const [own, whole] = files.sizes;

@@ -38,6 +38,8 @@ interface Props {
   scope: TextScope;
   /** Whether the whole text of a lesson is shown, which needs more room than an exercise's. */
   hasLessonText: boolean;
+  /** A draft has no address, so it can't be shared or opened in a window. */
+  isDraft: boolean;
   view: ViewName;
   controls: boolean;
   /** The step at which the lab starts, also after a reset. */
@@ -48,7 +50,7 @@ interface Props {
 
 /** The site's lab in a frame: the step beside the cluster and the terminals, or only one of these. */
 export function EmbeddedLab(props: Props): JSX.Element {
-  const { exercise, scope, hasLessonText, view: shown, controls, first, source } = props;
+  const { exercise, scope, hasLessonText, isDraft, view: shown, controls, first, source } = props;
   const { locale } = scope;
   const t = messages(locale);
   const w = words[locale];
@@ -76,7 +78,12 @@ export function EmbeddedLab(props: Props): JSX.Element {
   ];
   return (
     <>
-      <Header title={exercise.lesson.title[locale]} w={w} isFullSize={parent === self} onFullSize={onFullSize}>
+      <Header
+        title={exercise.lesson.title[locale]}
+        w={w}
+        isFullSize={isDraft || parent === self}
+        onFullSize={onFullSize}
+      >
         {shown === 'split' && !roomy && (
           <button type="button" class="btn quiet s" aria-pressed={isMapOpen} onClick={() => setMapOpen(!isMapOpen)}>
             <Icon name="map" size={14} />
@@ -109,7 +116,7 @@ export function EmbeddedLab(props: Props): JSX.Element {
       </section>
       {controls && (
         <TimeBar t={t} onReset={() => lesson?.restartStep(first)}>
-          <ShareButton t={t} onClick={() => void shareLab(page, source)} />
+          {!isDraft && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
         </TimeBar>
       )}
       <LiveRegion />

@@ -12,6 +12,8 @@ export interface LabOptions {
   view: ViewName;
   /** Whether pause, speed and undo are shown. */
   controls: boolean;
+  /** Whether the lesson exists only in the workshop, so that no address can lead to it. */
+  isDraft?: boolean;
   lesson: Lesson | undefined;
   /** The lesson's text, if the page has asked for it. */
   text: LessonText | undefined;
@@ -37,6 +39,8 @@ export interface RunningLab extends PageRequests {
   /** @throws Error where there is no such step */
   goTo: (step: string) => void;
   setLocale: (locale: Locale) => void;
+  /** Shows an edited version of the lesson in the same lab. See `LessonRunner.revise` for what may differ. */
+  revise: (lesson: Lesson, text: LessonText, locale: Locale) => void;
 }
 
 /** The reason why a lab cannot start, in words for the readers and authors of the embedding page. */

@@ -34,13 +34,14 @@ interface Prepared extends Omit<LabOptions, 'exercise'> {
 
 /** Draws the lab and starts it. */
 export function run(options: Prepared): RunningLab {
-  const { exercise, source, view, controls, tell, lessonPage } = options;
+  const { source, view, controls, isDraft = false, tell, lessonPage } = options;
+  let { exercise } = options;
   const hasLessonText = options.text !== undefined;
-  const text = options.text ?? textOfExercise(exercise);
+  let text = options.text ?? textOfExercise(exercise);
   const page = createPage(options);
   const runner = page.lesson!;
   /** The step at which the lab starts, also after a reset. */
-  const first = runner.shownStep;
+  const first = isDraft ? exercise.lesson.steps[0]!.id : runner.shownStep;
   const root = document.createElement('div');
   root.className = 'frame';
   const draw = (locale: Locale): void => {
@@ -50,7 +51,7 @@ export function run(options: Prepared): RunningLab {
     render(
       <LabContext.Provider value={page}>
         <MarkupContext.Provider value={drawMarkup}>
-          <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText }} />
+          <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText, isDraft }} />
         </MarkupContext.Provider>
       </LabContext.Provider>,
       root,
@@ -62,7 +63,9 @@ export function run(options: Prepared): RunningLab {
 
   markTaps();
   if (hasLessonText) showMeanings();
-  leaveWheel();
+  // A draft's author scrolls the preview while the focus stays in the editor.
+  if (isDraft) document.documentElement.classList.add('held');
+  else leaveWheel();
   connectPage(page);
   const { requests, prompted } = answerPage(page, runner);
   whenPrompted(page, exercise, () => {
@@ -88,6 +91,12 @@ export function run(options: Prepared): RunningLab {
       else runner.restartStep(step);
     },
     setLocale: draw,
+    revise: (lesson, revised, locale) => {
+      runner.revise(lesson);
+      exercise = { ...exercise, lesson: runner.lesson };
+      text = revised;
+      draw(locale);
+    },
   };
 }
 
@@ -113,6 +122,8 @@ function leaveLandmarks(): void {
   const before = preact.vnode?.bind(preact);
   preact.vnode = (vnode) => {
     if (vnode.type === 'section') Object.assign(vnode.props, { role: 'group' });
+    // Outside a section, the header of a goal or question would count as the page's banner.
+    if (vnode.type === 'header') Object.assign(vnode.props, { role: 'none' });
     before?.(vnode);
   };
 }

@@ -1,23 +1,20 @@
-import { advanceTo } from '../../lab/index.ts';
+import { finish } from '../../course/prove.ts';
 import { readExercise } from '../../lessons/exercise/index.ts';
 import { prove, type Problem } from '../../lessons/exercise/prove.ts';
+import type { Job } from '../../site/components/workshop/lesson/protocol.ts';
+import { runJob } from './lesson.ts';
 
 /*
- * A worker that does what `swarmbox prove` does: it gets an exercise as JSON text and answers with its problems. The page
- * on which exercises are written starts it.
+ * The workshop's worker, which does what `swarmbox prove` does. It answers an exercise's JSON text with its problems,
+ * and a job of the lesson editor with its result.
  */
 
 async function problemsOf(source: string): Promise<readonly Problem[]> {
   const exercise = readExercise(source);
   if ('mistakes' in exercise) return exercise.mistakes.map((what) => ({ place: '', what: { ko: what, en: what } }));
-  const work = prove(exercise);
-  for (;;) {
-    const next = work.next();
-    if (next.done) return next.value;
-    await advanceTo(next.value, next.value.now);
-  }
+  return finish(prove(exercise));
 }
 
-addEventListener('message', ({ data }: MessageEvent<string>) => {
-  void problemsOf(data).then((problems) => postMessage(problems));
+addEventListener('message', ({ data }: MessageEvent<string | Job>) => {
+  void (typeof data === 'string' ? problemsOf(data) : runJob(data)).then((answer) => postMessage(answer));
 });

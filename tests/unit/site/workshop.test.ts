@@ -98,3 +98,17 @@ test('places are told in words', () => {
   for (const other of ['images.shop: wrong', 'line 1, column 3: wrong']) expect(mistakeInForm(other, 'en')).toBe(other);
   expect(placeInWords('setup[0]', workshopWords.ko)).toBe('준비 명령, 1번째');
 });
+
+test('named checks survive edits of the form', () => {
+  const checks = [
+    { service: 'web', running: 2 },
+    { check: { node: 'swarm-worker1', availability: 'drain' }, text: 'x' },
+  ];
+  const solution = ['docker ps', { until: { service: 'web', running: 2 } }];
+  const step = { title: 'a', checks, solution };
+  const draft = draftFrom(`\uFEFF${JSON.stringify({ steps: [step] })}`);
+  const retyped = changed(draft, ['steps', 0, 'solution'], actionsFrom(linesOf(solution)));
+  const source = written(changed(retyped, ['steps', 0, 'checks', 2], sampleOf('conv', hosts)));
+  expect(JSON.parse(source)).toEqual({ steps: [{ ...step, checks: [...checks, sampleOf('conv', hosts)] }] });
+  expect(readExercise(source)).not.toHaveProperty('mistakes');
+});

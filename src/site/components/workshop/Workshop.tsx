@@ -7,6 +7,7 @@ import { exerciseFragment } from '../../../sharing/exercise-address.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { preference, savePreference } from '../../state/preferences.ts';
 import { fill, type Locale } from '../../words/index.ts';
+import { lessonEditorWords } from '../../words/sections.ts';
 import { workshopWords, type WorkshopWords } from '../../words/workshop.ts';
 import { ActionsField } from './ActionsField.tsx';
 import { changed, draftFrom, objects, textIn, written, type Json } from './draft.ts';
@@ -60,8 +61,10 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
       : { mistakes: [], warnings: markdownWarnings(read) };
   }, [source]);
   const sound = mistakes.length === 0;
+  const [isStored, setStored] = useState(true);
   useEffect(() => {
     savePreference(kept, source);
+    setStored(preference(kept) === source);
   }, [source]);
   useEffect(() => {
     if (!sound) return undefined;
@@ -98,6 +101,9 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
           <small id="workshop-json">{w.jsonHint}</small>
         </label>
         <div id="workshop-mistakes">
+          <p role="alert" class="mistake">
+            {!isStored && lessonEditorWords[locale].notStored}
+          </p>
           <p role="status">{sound ? w.fine : fill(w.mistakes, { n: mistakes.length })}</p>
           {!sound && (
             <ul class="mistake">

@@ -8,7 +8,7 @@ type Path = readonly (string | number)[];
 /** The exercise in a JSON text; undefined where it cannot be read yet. */
 export function draftFrom(source: string): Json | undefined {
   try {
-    const value = JSON.parse(source) as unknown;
+    const value = JSON.parse(source.replace(/^\ufeff/, '')) as unknown;
     return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
   } catch {
     return undefined;

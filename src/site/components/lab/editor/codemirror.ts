@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { yaml } from '@codemirror/lang-yaml';
-import { EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
+import { EditorState, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import {
   Decoration,
   drawSelection,
@@ -21,7 +21,16 @@ export interface Editor {
   show: (text: string, path: string) => void;
   /** Marks a line (counted from 1), or none. The mark moves with the text. */
   markLine: (line: number | undefined) => void;
+  /** Moves the cursor and the focus to a line (counted from 1). */
+  goTo: (line: number) => void;
   dispose: () => void;
+}
+
+interface EditorOptions {
+  readonly label: string;
+  readonly onChange: (text: string) => void;
+  readonly onSave: () => void;
+  readonly extensions?: Extension;
 }
 
 const colours = HighlightStyle.define([
@@ -45,11 +54,9 @@ const fault = StateField.define<DecorationSet>({
 });
 
 /** CodeMirror in the colours of the page. Tab indents; Esc, then Tab leaves the editor. */
-export function createEditor(
-  parent: HTMLElement,
-  { label, onChange, onSave }: { label: string; onChange: (text: string) => void; onSave: () => void },
-): Editor {
+export function createEditor(parent: HTMLElement, { label, onChange, onSave, extensions = [] }: EditorOptions): Editor {
   const shared = [
+    extensions,
     lineNumbers(),
     history(),
     drawSelection(),
@@ -99,6 +106,15 @@ export function createEditor(
       editor.setState(stateOf(text, path));
     },
     markLine: (line) => editor.dispatch({ effects: setFault.of(line) }),
+    goTo: (line) => {
+      const { doc } = editor.state;
+      const anchor = doc.line(Math.min(line, doc.lines)).from;
+      editor.dispatch({
+        selection: { anchor },
+        effects: EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 80 }),
+      });
+      editor.focus();
+    },
     dispose: () => editor.destroy(),
   };
 }
