@@ -1,21 +1,18 @@
 import { basename } from 'node:path';
 import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
-import { defineConfig } from 'astro/config';
+import { defineConfig, passthroughImageService } from 'astro/config';
 import { emulated } from './scripts/emulated.ts';
+import { licenses } from './scripts/licenses.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
 import { workerChunks } from './scripts/worker-chunks.ts';
 import { coursePlugin } from './src/course/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
-import { finishPages } from './src/site/build/finish-pages.ts';
+import { publish } from './src/publish/astro/integration.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
-import { offline } from './src/site/build/offline.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
-import { lessonRecordings } from './src/site/build/recordings/integration.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
-import { searchIndex } from './src/site/build/search-index.ts';
-import { siteMap } from './src/site/build/sitemap.ts';
 import { wordSections } from './src/site/words/plugin.ts';
 
 // The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/hosting.md).
@@ -23,24 +20,21 @@ const site = process.env['SITE']?.replace(/\/*$/, '/');
 
 export default defineConfig({
   srcDir: './src/site',
-  ...(site && { site }),
   server: { port: 4321 },
   // When Vite reoptimizes dependencies, the toolbar's script fails, and a lesson reports that as a missing part.
   devToolbar: { enabled: false },
+  // The renderer is part of the package, and must not depend on sharp.
+  image: { service: passthroughImageService() },
   prefetch: { prefetchAll: true },
   // Commands have a component of their own, without syntax colours.
   markdown: { syntaxHighlight: false },
+  adapter: publish({ address: site === undefined ? undefined : new URL(site), licenses }),
   integrations: [
     // Without `include`, Babel would also search the whole emulator for JSX.
     preact({ compat: true, include: [/\.tsx$/] }),
     mdx(),
-    lessonRecordings(),
     afterPrompt(),
     embeddedLabs(),
-    finishPages(),
-    searchIndex(),
-    offline(),
-    ...(site ? [siteMap()] : []),
   ],
   vite: {
     plugins: [coursePlugin(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), wordSections(), await emulated()],
@@ -58,7 +52,7 @@ export default defineConfig({
       // Without these Vite adds no prefixes. Safari still needs some: for `text-decoration` with a style, and `user-select`.
       cssTarget: ['chrome111', 'firefox114', 'safari16.4'],
     },
-    // Relative addresses in scripts and style sheets; for those in pages see src/site/build/relative-addresses.ts.
+    // Relative addresses in scripts and style sheets; for those in pages see src/publish/relative-addresses.ts.
     experimental: {
       renderBuiltUrl: (file, { hostType, ssr }) => (hostType === 'css' ? basename(file) : { relative: !ssr }),
     },

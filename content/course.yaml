@@ -1,5 +1,8 @@
 # yaml-language-server: $schema=../public/schemas/course.json
 title: Swarmbox
+description:
+  en: Docker Swarm, learned in a browser tab.
+  ko: 브라우저 탭에서 배우는 Docker Swarm.
 
 parts:
   - title:

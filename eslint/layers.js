@@ -8,6 +8,7 @@ import path from 'node:path';
  */
 export const layers = {
   content: { may: ['lessons'] },
+  publish: { may: ['embed', 'site', 'course', 'lessons', 'lab'], packages: 'any' },
   embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing'], packages: 'any' },
   site: {
     may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'],
@@ -26,6 +27,7 @@ export const layers = {
   },
   bin: {
     may: [
+      'publish',
       'course',
       'classroom',
       'library',

@@ -14,7 +14,8 @@ const changed = (path) => {
 /** Builds the site if it is missing or older than its sources. */
 export async function buildSite() {
   const built = join('dist', 'index.html');
-  if (existsSync(built) && statSync(built).mtimeMs >= Math.max(...sources.map(changed))) return;
+  const hasRenderer = existsSync(join('lib', 'renderer', 'toolkit.json'));
+  if (hasRenderer && existsSync(built) && statSync(built).mtimeMs >= Math.max(...sources.map(changed))) return;
   process.env.ASTRO_TELEMETRY_DISABLED = '1';
   const { build } = await import('astro');
   await build({});

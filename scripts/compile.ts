@@ -8,11 +8,11 @@ import { dts } from 'rolldown-plugin-dts';
 import { coursePlugin } from '../src/course/plugin.ts';
 import { licenses } from './licenses.ts';
 
-rmSync('lib', { recursive: true, force: true });
+rmSync('lib/esm', { recursive: true, force: true });
 
 await build({
   input: { swarmbox: 'src/bin/swarmbox.ts', library: 'src/library/index.ts' },
-  plugins: [coursePlugin()],
+  plugins: [coursePlugin({ withOutputs: true })],
   platform: 'node',
   transform: { target: 'node20' },
   output: {

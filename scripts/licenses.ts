@@ -11,7 +11,7 @@ const imported = /^(?:(?:import(?! type)|export|\}).* from |@import |import )'((
  * Packages that build the site. Its pages contain only a few lines of them, and packages that they need are not
  * distributed.
  */
-const builders = ['astro', '@astrojs/sitemap'];
+const builders = ['astro', 'rolldown', 'sharp', 'vite'];
 
 interface Manifest {
   name: string;

@@ -1,5 +1,4 @@
 import { networkInterfaces } from 'node:os';
-import { lessons } from '../course/loaders.ts';
 import { renderUnicodeCompact } from 'uqr';
 import { createClassServer } from '../classroom/server/http.ts';
 import { Classes } from '../classroom/server/classes.ts';
@@ -8,6 +7,7 @@ import { ErrorLog } from '../classroom/server/error-log.ts';
 import { openPostgres } from '../classroom/server/postgres.ts';
 import { openSqlite } from '../classroom/server/sqlite.ts';
 import { Watchers } from '../classroom/server/watchers.ts';
+import type { Lesson } from '../lessons/schema.ts';
 import { openBrowser } from './course.ts';
 import { serveSite } from './course-server.ts';
 import { endWhenTold } from './ending.ts';
@@ -15,23 +15,25 @@ import { fail, readOptions, wholeOf } from './options.ts';
 
 const usage = `usage: swarmbox class [OPTIONS]
   Serves the course for a class: learners join by a link, and the teacher sees all clusters live.
+  --course C     the folder of your own course, instead of Swarmbox's
   --port P       where (4321)
   --host H       address to listen at (0.0.0.0: every one of this machine)
   --database D   a file, made where there is none (swarmbox-class.db), or postgres://USER:PASSWORD@HOST/NAME
   --proxy        a proxy in front tells the learners' addresses (X-Forwarded-For)
   --open         opens the teacher's page in the browser
   --rehearse N   a class with N simulated learners, to practise with the board
-  --lesson L     the lesson that they work on (service-modes)`;
+  --lesson L     the lesson that they work on (service-modes, or the first of your course)`;
 
 const { values } = readOptions(usage, {
   options: {
+    course: { type: 'string' },
     port: { type: 'string', default: '4321' },
     host: { type: 'string', default: '0.0.0.0' },
     database: { type: 'string', default: 'swarmbox-class.db' },
     proxy: { type: 'boolean', default: false },
     open: { type: 'boolean', default: false },
     rehearse: { type: 'string', default: '0' },
-    lesson: { type: 'string', default: 'service-modes' },
+    lesson: { type: 'string' },
   },
 });
 
@@ -54,10 +56,34 @@ function addressInRoom(): string {
   return all.find(({ family, internal }) => family === 'IPv4' && !internal)?.address ?? 'localhost';
 }
 
+/** The course to teach. Its first language is the default, and `build` returns its site's folder unless that is ours. */
+async function openCourse(path: string | undefined): Promise<{
+  languages: readonly string[];
+  lessons: ReadonlyMap<string, () => Promise<Lesson>>;
+  build: () => Promise<string | undefined>;
+}> {
+  if (path === undefined) {
+    const loaders = Object.entries((await import('../course/loaders.ts')).lessons);
+    const lessons = new Map(loaders.map(([id, load]) => [id, async () => (await load()).default]));
+    return { languages: ['en', 'ko'], lessons, build: () => Promise.resolve(undefined) };
+  }
+  const { buildForServing, readCourse } = await import('./own-course.ts');
+  const editions = await readCourse(path);
+  const { languages, lessons } = editions.course;
+  return {
+    languages: languages.includes('en') ? [...new Set(['en', ...languages])] : languages,
+    lessons: new Map(lessons.map((lesson) => [lesson.id, () => Promise.resolve(lesson)])),
+    build: () => buildForServing(path, editions),
+  };
+}
+
 const port = wholeOf('port', values.port, 0, 65_535);
 const simulated = wholeOf('rehearse', values.rehearse, 0, 40);
-const rehearsed =
-  lessons[values.lesson] ?? fail(`There is no lesson ${values.lesson}: ${Object.keys(lessons).join(', ')}`);
+const { languages, lessons, build } = await openCourse(values.course);
+const ids = [...lessons.keys()];
+const rehearsedId = values.lesson ?? (values.course === undefined ? 'service-modes' : ids[0]!);
+const rehearsed = lessons.get(rehearsedId) ?? fail(`There is no lesson ${rehearsedId}: ${ids.join(', ')}`);
+const folder = await build();
 const log = new ErrorLog((line) => process.stderr.write(`${new Date().toISOString()} ${line}\n`));
 const database = log.watch(await openDatabase());
 const classes = new Classes(database);
@@ -67,25 +93,26 @@ const server = createClassServer({
   classes,
   watchers: new Watchers(classes, database),
   address: () => site.address,
+  languages,
   behindProxy: values.proxy,
   onError: (error) => log.requestFailed(error),
 });
-const listening = await serveSite({ port, host: values.host }, server.handle);
+const listening = await serveSite({ port, host: values.host, folder }, server.handle);
 const host = values.host === '0.0.0.0' || values.host === '::' ? addressInRoom() : values.host;
 const address = `http://${host.includes(':') ? `[${host}]` : host}:${listening}`;
 site.address = address;
 process.stdout.write(`${renderUnicodeCompact(address)}
 
 Learners   ${address}
-Teachers   ${address}/en/teach/   ${address}/ko/teach/
+Teachers   ${languages.map((language) => `${address}/${language}/teach/`).join('   ')}
 (Ctrl-C ends it; what learners did is kept in the database)
 `);
 if (simulated > 0) {
   const { simulateClass } = await import('../classroom/simulated-learners.ts');
-  const { default: lesson } = await rehearsed();
+  const lesson = await rehearsed();
   const { code, key } = await simulateClass(lesson, simulated, `http://localhost:${listening}/`);
-  process.stdout.write(`Rehearsal  ${address}/en/board/#${code}.${key}\n`);
-} else if (values.open) openBrowser(`${address}/en/teach/`);
+  process.stdout.write(`Rehearsal  ${address}/${languages[0]}/board/#${code}.${key}\n`);
+} else if (values.open) openBrowser(`${address}/${languages[0]}/teach/`);
 
 // The log already has the database's errors, and the next sweep tries again.
 const sweep = (): void => void classes.sweep().catch(() => undefined);

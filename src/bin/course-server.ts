@@ -5,24 +5,24 @@ import { join } from 'node:path';
 import compression from 'compression';
 import { cannotListen, fail } from './options.ts';
 import { siteFiles } from './site-files.ts';
-import { siteFolder } from './site-folder.ts';
+import { siteFolder } from '../publish/toolkit.ts';
 
 /**
- * Serves the course, compressed.
+ * Serves a built site, by default ours, compressed.
  *
  * @param before handles other requests, and returns true for those
  * @returns the port, once the server listens; an error before that ends the program
  */
 export function serveSite(
-  { port, host }: { port: number; host: string },
+  { port, host, folder = siteFolder }: { port: number; host: string; folder?: string | undefined },
   before: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
 ): Promise<number> {
-  if (!existsSync(join(siteFolder, 'index.html'))) fail(`The site is not built (${siteFolder}): run npm run build.`);
+  if (!existsSync(join(folder, 'index.html'))) fail(`The site is not built (${folder}): run npm run build.`);
   const compress = compression({
     // Do not compress partial answers: their ranges count the bytes of the uncompressed file.
     filter: (request, response) => response.statusCode !== 206 && compression.filter(request, response),
   });
-  const files = siteFiles(siteFolder);
+  const files = siteFiles(folder);
   const server = createServer((request, response) => {
     if (before(request, response)) return;
     // The types are those of Express, but the middleware uses only Node's part of request and response.

@@ -3,11 +3,12 @@ import { serveSite } from './course-server.ts';
 import { endWhenTold } from './ending.ts';
 import { readOptions, wholeOf } from './options.ts';
 
-export const usage = `usage: swarmbox [--port P] [--host H] [--open]
+export const usage = `usage: swarmbox [--port P] [--host H] [--open] [--course C]
   Serves the course.
-  --port P   where (4321)
-  --host H   address to listen at (localhost); 0.0.0.0 lets other machines in
-  --open     opens it in the browser`;
+  --port P     where (4321)
+  --host H     address to listen at (localhost); 0.0.0.0 lets other machines in
+  --open       opens it in the browser
+  --course C   builds and serves the course in the folder C instead`;
 
 /** The program that opens an address in the user's browser, and its arguments before the address. */
 const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> = {
@@ -24,6 +25,17 @@ export function openBrowser(address: string): void {
   child.unref();
 }
 
+/** The address at which a browser on this machine reaches a server. */
+export function browserAddress(host: string, port: number): string {
+  const listensEverywhere = host === '0.0.0.0' || host === '::';
+  return `http://${listensEverywhere ? 'localhost' : host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+async function buildCourse(folder: string): Promise<string> {
+  const { buildForServing, readCourse } = await import('./own-course.ts');
+  return buildForServing(folder, await readCourse(folder));
+}
+
 /** Serves the course until the process ends, with the options of the command line. */
 export async function serveCourse(): Promise<void> {
   const { values } = readOptions(usage, {
@@ -31,16 +43,15 @@ export async function serveCourse(): Promise<void> {
       port: { type: 'string', default: '4321' },
       host: { type: 'string', default: 'localhost' },
       open: { type: 'boolean', default: false },
+      course: { type: 'string' },
     },
   });
   const port = wholeOf('port', values.port, 0, 65_535);
-  const { host } = values;
-  const listening = await serveSite({ port, host });
+  const { host, course } = values;
+  const folder = course === undefined ? undefined : await buildCourse(course);
+  const listening = await serveSite({ port, host, folder });
   endWhenTold();
-  // A server that listens on all addresses can also be reached by this name.
-  const every = host === '0.0.0.0' || host === '::';
-  const name = every ? 'localhost' : host.includes(':') ? `[${host}]` : host;
-  const address = `http://${name}:${listening}`;
+  const address = browserAddress(host, listening);
   process.stdout.write(`Swarmbox runs at ${address}  (Ctrl-C ends it)\n`);
   if (values.open) openBrowser(address);
 }

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { DiskFolder } from '../course/disk-folder.ts';
-import { CourseError, CourseFolder, loadCourse } from '../course/index.ts';
+import { CourseError } from '../course/index.ts';
 import { proveLesson } from '../course/prove.ts';
 import { withHealthyClaims } from '../lessons/challenge.ts';
+import { CourseReader } from '../publish/course-reader.ts';
 
 const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));
 
@@ -15,10 +16,12 @@ export function courseOf(path: string): string | undefined {
 
 /** Proves a course, or one folder in it, and prints a line for each lesson. Returns whether they all passed. */
 export async function proveCourse(path: string, root: string): Promise<boolean> {
-  const course = await printMistakes(() => loadCourse(new CourseFolder(root)));
+  const { course } = (await printMistakes(() => new CourseReader(root).read())) ?? {};
   if (!course) return false;
+  // Lessons that a course includes from ours have no folder in it, and are proven already.
+  const own = course.lessons.filter(({ id }) => course.references.has(id));
   const all = [
-    ...course.lessons.map((lesson) => ({ lesson, folder: join(root, lesson.id) })),
+    ...own.map((lesson) => ({ lesson, folder: join(root, lesson.id) })),
     ...course.guides.map((lesson) => ({ lesson, folder: join(root, 'guide', lesson.id) })),
     ...course.challenges.map((each) => ({
       lesson: withHealthyClaims(each),
@@ -26,8 +29,8 @@ export async function proveCourse(path: string, root: string): Promise<boolean> 
     })),
   ];
   const chosen = all.filter(({ folder }) => path === root || resolve(folder) === resolve(path));
-  if (chosen.length === 0) process.stdout.write(`${path}: a lesson needs a text, such as en.mdx\n`);
-  let allPassed = chosen.length > 0;
+  let allPassed = chosen.length > 0 || path === root;
+  if (!allPassed) process.stdout.write(`${path}: a lesson needs a text, such as en.mdx\n`);
   for (const { lesson, folder } of chosen) {
     const passed = await printMistakes(() => proveLesson(lesson, new DiskFolder(folder)).then(() => true));
     if (passed) process.stdout.write(`${folder}: every step starts unsolved and can be solved\n`);

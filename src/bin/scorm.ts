@@ -5,41 +5,55 @@ import { makePackage, packedExercise, type Packed } from '../embed/scorm/package
 import { exerciseFiles, proveExercise } from './exercise-files.ts';
 import { fail, readOptions } from './options.ts';
 import { readText } from './read-text.ts';
-import { siteFolder } from './site-folder.ts';
+import { siteFolder } from '../publish/toolkit.ts';
 
-const usage = `usage: scorm FILE.json|FOLDER [OUT.zip]
-  Makes a course package (SCORM 1.2) of an exercise for <swarm-lab>, or of all exercises in a folder.
-  --title TEXT   the course's title; by default the folder's name, or the title of the only exercise
-  --lang ko|en   the language of the lab around your texts; by default that of the exercise, or English
+const usage = `usage: scorm COURSE|FILE.json|FOLDER [OUT.zip]
+  Makes a SCORM 1.2 package of a course, of an exercise for <swarm-lab>, or of all exercises in a folder.
+  --title TEXT   the package's title; by default that of the course or the only exercise, or the folder's name
+  --lang LANG    which of a course's languages to pack; by default English, or else its first
+                 for exercises, ko or en: the language of the lab around your texts; by default theirs, or English
   --help         prints this
-  Exits with 1 and writes nothing if \`swarmbox prove\` rejects an exercise.`;
+  Exits with 1 and writes nothing if \`swarmbox prove\` rejects the course or an exercise.`;
 
 const options = { lang: { type: 'string' }, title: { type: 'string' } } as const;
 const { positionals, values } = readOptions(usage, { allowPositionals: true, options });
 const [from, out = `${basename(resolve(from ?? '')).replace(/\.json$/i, '')}.zip`] = positionals;
 if (from === undefined || positionals.length > 2) fail(usage);
 if (!/\.zip$/i.test(out)) fail(`The package must be named OUT.zip, not ${out}`);
-const { lang } = values;
-if (lang !== undefined && lang !== 'ko' && lang !== 'en') fail(`--lang must be ko or en, not ${JSON.stringify(lang)}`);
 if (values.title?.trim() === '') fail('--title must not be empty');
 if (!existsSync(from)) fail(`There is no ${from}`);
 const folder = resolve(out, '..');
 if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) fail(`There is no folder ${folder}`);
 
-const exercises: Packed[] = [];
-for (const file of exerciseFiles(from)) {
-  const json = readText(file);
-  if (await proveExercise(file, json))
-    exercises.push(packedExercise(json, basename(file).replace(/\.json$/i, ''), exercises));
-  else process.exitCode = 1;
-}
-if (process.exitCode !== 1) {
+async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
+  const { lang } = values;
+  if (lang !== undefined && lang !== 'ko' && lang !== 'en')
+    fail(`--lang must be ko or en, not ${JSON.stringify(lang)}`);
+  const files = exerciseFiles(path);
+  const exercises: Packed[] = [];
+  for (const file of files) {
+    const json = readText(file);
+    if (await proveExercise(file, json))
+      exercises.push(packedExercise(json, basename(file).replace(/\.json$/i, ''), exercises));
+  }
+  if (exercises.length < files.length) return undefined;
   const embed = join(siteFolder, 'embed/v1');
   if (!existsSync(join(embed, 'lab.js'))) fail(`The site is not built (${siteFolder}): run npm run build.`);
   const own = exercises.map(({ exercise }) => (JSON.parse(exercise!) as { lang?: string }).lang);
   const locale = lang ?? (own.every((each) => each?.startsWith('ko')) ? 'ko' : 'en');
   const read = (file: string): Promise<Uint8Array> => readFile(join(embed, file));
-  const title = values.title ?? (exercises.length > 1 ? basename(resolve(from)) : undefined);
-  writeFileSync(out, await makePackage(exercises, locale, read, title));
-  process.stdout.write(`${out}: ${exercises.map((exercise) => exercise.title[locale]).join(', ')}\n`);
+  const title = values.title ?? (exercises.length > 1 ? basename(resolve(path)) : undefined);
+  return {
+    zip: await makePackage(exercises, locale, read, title),
+    titles: exercises.map((each) => each.title[locale]),
+  };
 }
+
+const isCourse = ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name)));
+const packed = isCourse
+  ? await (await import('./scorm-course.ts')).packCourse(from, values)
+  : await packExercises(from);
+if (packed) {
+  writeFileSync(out, packed.zip);
+  process.stdout.write(`${out}: ${packed.titles.join(', ')}\n`);
+} else process.exitCode = 1;

@@ -8,8 +8,11 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
   serve: { is: 'the engines of a lab on ports, for a real docker client', run: () => import('./serve.ts') },
   lab: { is: 'runs lines on a host of a fresh lab', run: () => import('./lab.ts') },
   class: { is: 'the course for a class: a teacher sees all clusters live', run: () => import('./class.ts') },
+  new: { is: 'creates a course of your own', run: () => import('./new.ts') },
+  dev: { is: 'shows your course while you write it', run: () => import('./dev.ts') },
+  build: { is: 'writes the static site of your course', run: () => import('./build.ts') },
   prove: { is: 'tells whether a course, or exercises for <swarm-lab>, can be solved', run: () => import('./prove.ts') },
-  scorm: { is: 'makes course packages of exercises, for learning systems', run: () => import('./scorm.ts') },
+  scorm: { is: 'packs a course or exercises for a learning system', run: () => import('./scorm.ts') },
   rehearse: { is: 'tells what `docker stack deploy` would do with a file', run: () => import('./rehearse.ts') },
   replay: { is: 'replays recordings of a real swarm', run: () => import('./replay.ts') },
 };

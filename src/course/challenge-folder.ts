@@ -20,11 +20,12 @@ export interface ChallengeSource {
 
 /**
  * @param defaultNumber its number, unless `lab.yaml` has one
+ * @param edition a language to read other than Korean and English: see `parseTexts`
  * @throws CourseError
  */
-export function readChallengeFolder(folder: Folder, defaultNumber: number): ChallengeSource {
+export function readChallengeFolder(folder: Folder, defaultNumber: number, edition?: string): ChallengeSource {
   const mistakes = new Mistakes();
-  const files = parseTexts(folder, mistakes);
+  const files = parseTexts(folder, mistakes, edition);
   const yaml = openYaml(folder, 'lab.yaml', mistakes);
   mistakes.throwIfAny();
   const texts = mapLanguages(files, readChallengeText);

@@ -1,72 +1,25 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import type { Text } from '../lessons/text.ts';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { filesIn } from './files-in.ts';
-import { openYaml } from './lab/lab-file.ts';
-import { courseFile, identifier, type TextEntry } from './lab/schemas.ts';
 import { readLessonFolder, type LessonSource } from './lesson-folder.ts';
-import { Mistakes } from './mistakes.ts';
-import { suggest } from './suggest.ts';
-import { textFilesIn } from './text/translations.ts';
-
-export interface Part {
-  readonly title: Text;
-  /** The IDs of its lessons, in order. */
-  readonly lessons: readonly string[];
-}
-
-/** What a course consists of. */
-export interface Outline {
-  readonly title: Text;
-  /** Lessons that `course.yaml` doesn't list are in a last part, so that their author notices them. */
-  readonly parts: readonly Part[];
-  readonly lessons: readonly string[];
-  readonly guides: readonly string[];
-  readonly challenges: readonly string[];
-}
-
-const unlisted: Text = { ko: '새 레슨', en: 'New lessons' };
+import { readOutline, type CourseOptions, type Outline } from './outline.ts';
 
 /** A course on disk. Each lesson is parsed when it is first needed, and again only after its files have changed. */
 export class CourseFolder {
   readonly root: string;
+  readonly options: CourseOptions;
   readonly #cache = new Map<string, { stamp: string; source: unknown }>();
 
-  constructor(root: string) {
+  constructor(root: string, options: CourseOptions = {}) {
+    this.options = options;
     this.root = root;
   }
 
   /** @throws CourseError */
   outline(): Outline {
-    const mistakes = new Mistakes();
-    const yaml = openYaml(new DiskFolder(this.root), 'course.yaml', mistakes);
-    mistakes.throwIfAny();
-    const course = yaml.read(courseFile);
-    mistakes.throwIfAny();
-
-    const folders = lessonFoldersIn(this.root);
-    const listed = new Set<string>();
-    for (const [p, part] of course!.parts.entries())
-      for (const [i, id] of part.lessons.entries()) {
-        const path = ['parts', p, 'lessons', i];
-        if (listed.has(id)) yaml.report(path, `The lesson "${id}" is listed twice. Remove one.`);
-        if (!folders.includes(id))
-          yaml.report(path, `There is no folder "${id}" with a text such as en.mdx. ${suggest(id, folders)}`);
-        listed.add(id);
-      }
-    mistakes.throwIfAny();
-
-    const parts = course!.parts.map(({ title, lessons }) => ({ title: textOf(title), lessons }));
-    const others = folders.filter((id) => !listed.has(id));
-    return {
-      title: textOf(course!.title),
-      parts: others.length > 0 ? [...parts, { title: unlisted, lessons: others }] : parts,
-      lessons: [...listed, ...others],
-      guides: lessonFoldersIn(join(this.root, 'guide')),
-      challenges: lessonFoldersIn(join(this.root, 'challenges')),
-    };
+    return readOutline(this.root, this.options);
   }
 
   /** @throws CourseError */
@@ -76,7 +29,11 @@ export class CourseFolder {
     // Guides have no place in the course, so their number is 0.
     const number = outline.lessons.indexOf(id) + 1;
     return this.#cached(folder, number, () =>
-      readLessonFolder(new DiskFolder(folder), { number, ...(isGuide && { kind: 'guide' }) }),
+      readLessonFolder(new DiskFolder(folder), {
+        number,
+        edition: this.options.edition,
+        ...(isGuide && { kind: 'guide' }),
+      }),
     );
   }
 
@@ -84,11 +41,13 @@ export class CourseFolder {
   challenge(id: string, outline = this.outline()): ChallengeSource {
     const folder = join(this.root, 'challenges', id);
     const number = outline.challenges.indexOf(id) + 1;
-    return this.#cached(folder, number, () => readChallengeFolder(new DiskFolder(folder), number));
+    return this.#cached(folder, number, () =>
+      readChallengeFolder(new DiskFolder(folder), number, this.options.edition),
+    );
   }
 
   #cached<T>(folder: string, number: number, read: () => T): T {
-    const stamp = JSON.stringify([number, filesIn(folder).map((file) => [file, statSync(file).mtimeMs])]);
+    const stamp = JSON.stringify([number, filesIn(folder).map((file) => [file, ...stampOf(file)])]);
     const known = this.#cache.get(folder);
     if (known?.stamp === stamp) return known.source as T;
     const source = read();
@@ -97,19 +56,8 @@ export class CourseFolder {
   }
 }
 
-/** `pages` holds the site's other texts. */
-function lessonFoldersIn(parent: string): string[] {
-  if (!existsSync(parent)) return [];
-  return readdirSync(parent, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && entry.name !== 'pages' && identifier.safeParse(entry.name).success)
-    .map((entry) => join(parent, entry.name))
-    .filter((folder) => textFilesIn(new DiskFolder(folder)).length > 0)
-    .map((folder) => basename(folder))
-    .sort();
-}
-
-function textOf(entry: TextEntry): Text {
-  if (typeof entry === 'string') return { ko: entry, en: entry };
-  const en = entry['en'] ?? Object.values(entry)[0] ?? '';
-  return { ko: entry['ko'] ?? en, en };
+/** Two saves can have the same time where the file system counts whole seconds. */
+function stampOf(file: string): number[] {
+  const { mtimeMs = 0, size = 0 } = statSync(file, { throwIfNoEntry: false }) ?? {};
+  return [mtimeMs, size];
 }

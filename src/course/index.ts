@@ -2,17 +2,23 @@
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Challenge } from '../lessons/challenge.ts';
+import type { PublishedLesson } from '../lessons/data.ts';
 import type { LessonDocument } from '../lessons/document.ts';
 import type { Lesson } from '../lessons/schema.ts';
-import { CourseFolder, type Outline } from './course-folder.ts';
+import { CourseFolder } from './course-folder.ts';
 import { loadChallenge, loadLesson } from './load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
+import type { Outline } from './outline.ts';
+import { suggest } from './suggest.ts';
+import type { Reference } from './text/mdx-file.ts';
 import type { Translations } from './text/translations.ts';
 
 export { CourseFolder } from './course-folder.ts';
 export { CourseError } from './mistakes.ts';
 
-export interface Course extends Pick<Outline, 'title' | 'parts'> {
+export interface Course extends Pick<Outline, 'id' | 'title' | 'description' | 'logo' | 'languages' | 'parts'> {
+  /** Whether it is our own course. */
+  readonly isBuiltIn: boolean;
   /** In the order of the course. */
   readonly lessons: readonly Lesson[];
   readonly guides: readonly Lesson[];
@@ -20,16 +26,24 @@ export interface Course extends Pick<Outline, 'title' | 'parts'> {
   readonly challenges: readonly Challenge[];
   /** The texts of the lessons and guides, by ID. */
   readonly documents: ReadonlyMap<string, Translations<LessonDocument>>;
+  /** The links and terms in the texts of its own lessons and guides, by ID. */
+  readonly references: ReadonlyMap<string, readonly Reference[]>;
+  /** What its site serves for each lesson, guide and challenge. Empty for our course, whose lessons are scripts. */
+  readonly published: ReadonlyMap<string, PublishedLesson>;
 }
 
 /** Our own course. */
-export const contentFolder = new CourseFolder(fileURLToPath(new URL('../../content', import.meta.url)));
+export const contentFolder = new CourseFolder(fileURLToPath(new URL('../../content', import.meta.url)), {
+  isBuiltIn: true,
+});
 
 /**
  * Reads a whole course, with its outputs and tests.
+ *
+ * @param builtIn our own course, if this one includes lessons of it
  * @throws CourseError with the mistakes of all its lessons
  */
-export async function loadCourse(folder = contentFolder): Promise<Course> {
+export async function loadCourse(folder = contentFolder, builtIn?: Course): Promise<Course> {
   const outline = folder.outline();
   const mistakes: Mistake[] = [];
   async function loadAll<T>(ids: readonly string[], load: (id: string) => Promise<T>): Promise<T[]> {
@@ -43,27 +57,72 @@ export async function loadCourse(folder = contentFolder): Promise<Course> {
       }
     return loaded;
   }
-  const lessons = await loadAll(outline.lessons, (id) => loadLesson(folder.lesson(id, outline)));
+  const lessons = await loadAll(outline.lessons, async (id) =>
+    outline.included.has(id)
+      ? includedLesson(id, outline, folder.root, builtIn)
+      : loadLesson(folder.lesson(id, outline)),
+  );
   const guides = await loadAll(outline.guides, (id) => loadLesson(folder.lesson(id, outline)));
   const challenges = await loadAll(outline.challenges, (id) => loadChallenge(folder.challenge(id, outline)));
-  mistakes.push(...sharedNumbers(lessons, folder.root), ...sharedNumbers(challenges, join(folder.root, 'challenges')));
+  mistakes.push(
+    ...sharedNumbers(lessons, folder.root, outline.included),
+    ...sharedNumbers(challenges, join(folder.root, 'challenges')),
+  );
   if (mistakes.length > 0) throw new CourseError(mistakes);
+
+  const { isBuiltIn = false } = folder.options;
+  const ownIds = [...outline.lessons, ...outline.guides].filter((id) => !outline.included.has(id));
+  const own = ownIds.map((id) => [id, folder.lesson(id, outline)] as const);
+  const included = lessons.filter(({ id }) => outline.included.has(id));
+  const published = (): [string, PublishedLesson][] => [
+    ...own.map(([id, { data }]): [string, PublishedLesson] => [id, { lesson: data! }]),
+    ...included.map(({ id, number }): [string, PublishedLesson] => [id, { builtIn: true, number }]),
+    ...challenges.map(({ id }): [string, PublishedLesson] => [id, { challenge: folder.challenge(id, outline).data }]),
+  ];
+  const { id, title, description, logo, languages, parts } = outline;
   return {
-    title: outline.title,
-    parts: outline.parts,
+    id,
+    title,
+    description,
+    languages,
+    parts,
+    isBuiltIn,
     lessons,
     guides,
+    ...(logo && { logo }),
     challenges: challenges.sort((a, b) => a.number - b.number),
-    documents: new Map([...outline.lessons, ...outline.guides].map((id) => [id, folder.lesson(id, outline).documents])),
+    documents: new Map([
+      ...own.map(([name, { documents }]) => [name, documents] as const),
+      ...included.map((lesson) => [lesson.id, builtIn!.documents.get(lesson.id)!] as const),
+    ]),
+    references: new Map(own.map(([name, { references }]) => [name, references])),
+    published: new Map(isBuiltIn ? [] : published()),
   };
 }
 
+/** One of our lessons in another course, where its number is its position. */
+function includedLesson(id: string, outline: Outline, root: string, builtIn: Course | undefined): Lesson {
+  const { lessons = [] } = builtIn ?? {};
+  const lesson = lessons.find((each) => each.id === id);
+  if (lesson) return { ...lesson, number: outline.lessons.indexOf(id) + 1 };
+  const help = suggest(
+    id,
+    lessons.map((each) => each.id),
+  );
+  const place = { file: relative('', join(root, 'course.yaml')), line: outline.included.get(id)! };
+  throw new CourseError([{ ...place, message: `Swarmbox has no lesson "${id}". ${help}` }]);
+}
+
 /** Hand-in codes identify a lesson by its number, so no two may have the same. */
-function sharedNumbers(items: readonly { id: string; number: number }[], parent: string): Mistake[] {
+function sharedNumbers(
+  items: readonly { id: string; number: number }[],
+  parent: string,
+  included: ReadonlyMap<string, unknown> = new Map(),
+): Mistake[] {
   const free = Math.max(...items.map(({ number }) => number)) + 1;
   return items.flatMap(({ id, number }) => {
     const other = items.find((each) => each.number === number && each.id !== id);
     const message = `"${other?.id}" also has the number ${number}. Give the newer of the two "number: ${free}".`;
-    return other ? { file: relative('', join(parent, id, 'lab.yaml')), line: 1, message } : [];
+    return other && !included.has(id) ? { file: relative('', join(parent, id, 'lab.yaml')), line: 1, message } : [];
   });
 }

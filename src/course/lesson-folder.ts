@@ -10,6 +10,7 @@ import { Mistakes } from './mistakes.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
 import { suggest } from './suggest.ts';
 import { readLessonText, type LessonText } from './text/lesson-text.ts';
+import type { MdxFile, Reference } from './text/mdx-file.ts';
 import { inAllLanguages, requireSameIds } from './text/merge.ts';
 import { mapLanguages, optionalText, parseTexts, type Translations } from './text/translations.ts';
 
@@ -20,6 +21,7 @@ export interface LessonSource {
   /** Undefined where the folder has no `lab.yaml`: the default export of its `lab.ts` is then the whole lesson. */
   readonly data: LessonData | undefined;
   readonly steps: readonly StepSource[];
+  readonly references: readonly Reference[];
 }
 
 /** What a lesson can't know from its own folder. */
@@ -27,6 +29,8 @@ export interface LessonPlace {
   readonly kind?: 'guide';
   /** Its number, unless `lab.yaml` has one. */
   readonly number: number;
+  /** A language to read other than Korean and English: see `parseTexts`. */
+  readonly edition?: string | undefined;
 }
 
 const minutesPerStep = 3;
@@ -34,13 +38,13 @@ const minutesPerStep = 3;
 /** @throws CourseError */
 export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSource {
   const mistakes = new Mistakes();
-  const files = parseTexts(folder, mistakes);
+  const files = parseTexts(folder, mistakes, place.edition);
   const hasLogic = hasFile(folder, 'lab.ts');
   if (hasLogic && !hasFile(folder, 'lab.yaml')) {
     mistakes.throwIfAny();
     const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
     mistakes.throwIfAny();
-    return { folder: folder.path, documents, data: undefined, steps: [] };
+    return { folder: folder.path, documents, data: undefined, steps: [], references: referencesIn(files) };
   }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
@@ -77,8 +81,17 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     ...(highlights && { highlights }),
     ...teachingAids(texts),
   };
-  return { folder: folder.path, documents: mapLanguages(texts, ({ document }) => document), data, steps };
+  return {
+    folder: folder.path,
+    documents: mapLanguages(texts, ({ document }) => document),
+    data,
+    steps,
+    references: referencesIn(files),
+  };
 }
+
+const referencesIn = (files: Translations<MdxFile>): Reference[] =>
+  [...new Set(Object.values(files))].flatMap(({ references }) => references);
 
 function mergeSteps(
   texts: Translations<LessonText>,
@@ -91,7 +104,7 @@ function mergeSteps(
   requireSameIds(files, all);
   const misplaced = [...all.ko.values()].find(({ id }, i) => id !== ids[i]);
   if (misplaced && ids.length === all.ko.size && all.en.has(misplaced.id))
-    files.ko.report(misplaced.tag, 'Put the steps in the same order as in en.mdx.');
+    files.ko.report(misplaced.tag, `Put the steps in the same order as in ${files.en.source.name}.`);
   for (const id of Object.keys(entries).filter((each) => !all.en.has(each)))
     lab.yaml.report(['steps', id], `The text has no <Step id="${id}">. ${suggest(id, ids)}`);
 

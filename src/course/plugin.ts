@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
-import type { Outline } from './course-folder.ts';
 import { filesIn } from './files-in.ts';
 import { contentFolder, loadCourse } from './index.ts';
 import { challengeModule, lessonModule } from './module-code.ts';
+import type { Outline } from './outline.ts';
 
 const ownFile = (name: string): string => normalizePath(fileURLToPath(new URL(name, import.meta.url)));
 const quote = JSON.stringify;
@@ -18,8 +18,10 @@ export const modulePattern = /^\0?virtual:(lesson|challenge)\/([\w-]+)\/lab$/;
 /**
  * Builds our course into bundles, for Vite and for Rolldown. It parses the lessons' folders, and replaces `loaders.ts`
  * and `built-in.ts`, which would read them at run time.
+ *
+ * @param withOutputs whether lessons keep the commands of their outputs, as they always do on the server
  */
-export function coursePlugin(): Plugin {
+export function coursePlugin({ withOutputs = false } = {}): Plugin {
   return {
     name: 'swarmbox:course',
     enforce: 'pre',
@@ -35,7 +37,7 @@ export function coursePlugin(): Plugin {
         if (kind === 'lesson') {
           const source = contentFolder.lesson(name);
           watch(filesIn(source.folder));
-          return lessonModule(source, options?.ssr === true);
+          return lessonModule(source, withOutputs || options?.ssr === true);
         }
         if (kind === 'challenge') {
           const source = contentFolder.challenge(name);
@@ -64,19 +66,19 @@ function loadersModule({ lessons, guides, challenges }: Outline): string {
 }
 
 async function courseModule(): Promise<string> {
-  const { title, parts, lessons, guides, challenges, documents } = await loadCourse();
+  const { id, title, description, languages, parts, lessons, guides, challenges, documents } = await loadCourse();
   const imports: string[] = [];
   const list = (kind: 'lesson' | 'challenge', items: readonly { id: string }[]): string => {
-    const names = items.map(({ id }) => {
+    const names = items.map((item) => {
       const name = `item${imports.length}`;
-      imports.push(`import ${name} from ${quote(moduleName(kind, id))};`);
+      imports.push(`import ${name} from ${quote(moduleName(kind, item.id))};`);
       return name;
     });
     return `[${names.join(', ')}]`;
   };
   const fields = [
-    `title: ${quote(title)}`,
-    `parts: ${quote(parts)}`,
+    `...${quote({ id, title, description, languages, parts, isBuiltIn: true })}`,
+    'references: new Map(), published: new Map()',
     `lessons: ${list('lesson', lessons)}`,
     `guides: ${list('lesson', guides)}`,
     `challenges: ${list('challenge', challenges)}`,

@@ -70,7 +70,10 @@ function shownCommands(texts: Translations<StepText>, { files }: StepContext): S
     commandsOfStep({ ...document, afterwards: [] }).map(({ line, host }) => (host ? { host, line } : line)),
   );
   if (JSON.stringify(commands.ko) !== JSON.stringify(commands.en))
-    files.ko.report(texts.ko.tag, 'The commands of this step differ from those in en.mdx. Make them the same.');
+    files.ko.report(
+      texts.ko.tag,
+      `The commands of this step differ from those in ${files.en.source.name}. Make them the same.`,
+    );
   return commands.en;
 }
 

@@ -25,7 +25,11 @@ export class YamlFile {
   }
 
   report(path: Path, message: string): undefined {
-    return this.#source.report(this.#lineAt(this.#offsetOf(path)), message);
+    return this.#source.report(this.lineOf(path), message);
+  }
+
+  lineOf(path: Path): number {
+    return this.#lineAt(this.#offsetOf(path));
   }
 
   /** The whole file as the schema reads it; undefined if it doesn't fit. */

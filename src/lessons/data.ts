@@ -45,6 +45,12 @@ export interface ChallengeData extends Omit<Challenge, 'setup' | 'checks' | 'way
   readonly ways: readonly { readonly name: Challenge['title']; readonly actions: readonly ActionData[] }[];
 }
 
+/** A lesson or challenge of another author's course, as its site serves it. One of ours comes with the site's scripts. */
+export type PublishedLesson =
+  | { readonly lesson: LessonData }
+  | { readonly challenge: ChallengeData }
+  | { readonly builtIn: true; readonly number: number };
+
 /** What a `lab.ts` beside a `lab.yaml` exports: the logic that data can't express. */
 export interface LessonLogic {
   /** By the name in `{ custom: NAME }`. */

@@ -1,5 +1,5 @@
 export * from './actions.ts';
-export type { LessonLogic } from './data.ts';
+export { LessonBuilder, type LessonLogic } from './data.ts';
 export * from './deprecated.ts';
 export * from './diagnose.ts';
 export * from './diagnosis.ts';

@@ -3,6 +3,9 @@ import { particle } from './particles.ts';
 export type Language = 'ko' | 'en';
 export const languages: readonly Language[] = ['ko', 'en'];
 
+/** The language of the interface for lessons in any language, such as `ko-KR` or `de`. */
+export const localeOf = (language: string): Language => (/^ko\b/.test(language) ? 'ko' : 'en');
+
 /** A text that learners read, in every language. */
 export type Text = Readonly<Record<Language, string>>;
 

@@ -1,13 +1,20 @@
 import type { Lesson } from '../lessons/schema.ts';
+import type { Edition } from './render/edition.ts';
+import type { Site } from './render/site.ts';
 import type { Locale } from './words/index.ts';
 
 declare global {
   namespace App {
-    /** The data that a page passes to its components while it is built. */
+    /** What a page and its components share while it is rendered. */
     interface Locals {
+      site: Site;
+      /** The course in the page's language, and the language of the interface: see middleware.ts. */
+      course: Edition;
       locale: Locale;
       /** Absent on pages without a lesson. */
       lesson: Lesson | undefined;
+      /** Takes an error that a page throws. Without it, Astro shows the error. */
+      onError?: (error: unknown) => void;
     }
   }
 }

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { oembed } from '../../src/site/build/oembed.ts';
+import { oembed } from '../../src/site/render/oembed.ts';
 import { EmbeddedLab, openHost } from './embed-host.ts';
 import { test } from './fixtures.ts';
 import { readLesson } from '../content.ts';

@@ -18,7 +18,7 @@ export const test = base.extend<{ server: OfflineServer }, { releases: { first: 
   releases: [
     // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
     async ({}, use) => {
-      const releases = { first: await smallRelease('first'), second: await smallRelease('second') };
+      const releases = { first: smallRelease('first'), second: smallRelease('second') };
       await use(releases);
       for (const made of Object.values(releases)) rmSync(made, { recursive: true });
     },

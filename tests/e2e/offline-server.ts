@@ -4,7 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { siteFiles } from '../../src/bin/site-files.ts';
-import { makeRelease } from '../../src/site/build/offline.ts';
+import { filesIn } from '../../src/course/files-in.ts';
+import { makeRelease } from '../../src/publish/offline.ts';
+import { readToolkitManifest } from '../../src/publish/toolkit.ts';
 
 /**
  * A server that tests of offline use can switch off and give new releases. It lets browsers keep nothing in their HTTP
@@ -67,7 +69,7 @@ const small =
  * Makes a release from a part of the built site, which is quick to download, in a temporary folder. Its pages have its
  * name in `<body data-release>` and in the menu, and only this release has the script `_astro/NAME.js`.
  */
-export async function smallRelease(name: string): Promise<string> {
+export function smallRelease(name: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'swarmbox-release-'));
   cpSync('dist', folder, {
     recursive: true,
@@ -81,6 +83,7 @@ export async function smallRelease(name: string): Promise<string> {
     writeFileSync(file, named);
   }
   writeFileSync(join(folder, `_astro/${name}.js`), `export default '${name}';`);
-  await makeRelease(folder);
+  const files = filesIn(folder).map((file) => relative(folder, file).replaceAll(sep, '/'));
+  makeRelease(folder, files, readToolkitManifest().serviceWorker);
   return folder;
 }

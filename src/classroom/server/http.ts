@@ -35,6 +35,8 @@ interface Options {
   readonly watchers: Watchers;
   /** The site's address for other devices in the room, as far as the server knows it. */
   readonly address: () => string | undefined;
+  /** The languages of the site, the default one first. */
+  readonly languages?: readonly string[];
   /** Whether a proxy in front passes on the callers' addresses. */
   readonly behindProxy: boolean;
   /** Called with each error that makes the server answer `busy`. */
@@ -47,7 +49,14 @@ const reading =
   (body: Plain, request: IncomingMessage): Promise<unknown> =>
     answer(fieldsOf(fields, body), request);
 
-export function createClassServer({ classes, watchers, address, behindProxy, onError }: Options): ClassServer {
+export function createClassServer({
+  classes,
+  watchers,
+  address,
+  languages = ['en', 'ko'],
+  behindProxy,
+  onError,
+}: Options): ClassServer {
   const guesses = new AttemptLimiter();
   const addressOf = ({ headers, socket }: IncomingMessage): string => {
     const told = behindProxy
@@ -138,7 +147,8 @@ export function createClassServer({ classes, watchers, address, behindProxy, onE
       // The server's address alone leads other devices to the page for joining, in their language. On the server's own
       // machine, the teacher finds the course there.
       if (path === '/join' || (path === '/' && !isOwnMachine(addressOf(request)))) {
-        const language = /^ko\b/i.test(request.headers['accept-language'] ?? '') ? 'ko' : 'en';
+        const wanted = /^[a-z]*/.exec(request.headers['accept-language']?.toLowerCase() ?? '')![0];
+        const language = languages.find((each) => each.split('-')[0] === wanted) ?? languages[0];
         response.writeHead(302, { location: `${language}/join/` }).end();
         return true;
       }

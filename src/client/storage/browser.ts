@@ -18,12 +18,19 @@ const openTimeout = 10_000;
 
 /** The browser's storage: labs in IndexedDB, and small values in localStorage. */
 export class BrowserBackend implements StorageBackend {
-  readonly values = localValues;
+  readonly values: KeyValueStore;
+  readonly #prefix: string;
   #database: Promise<IDBPDatabase<Schema>> | undefined;
   #hasAskedToPersist = false;
   readonly #running = new Set<{ abort: () => void }>();
   /** Set while the page is frozen in the back/forward cache, and resolved when it is shown again. */
   #frozen: Promise<unknown> | undefined;
+
+  /** @param prefix goes before the names of the database and of all keys, to keep them apart from another course's */
+  constructor(prefix = '') {
+    this.#prefix = prefix;
+    this.values = localValues(prefix);
+  }
 
   read<T>(work: (labs: LabReader) => Promise<T>): Promise<T> {
     return this.#transact('readonly', work);
@@ -81,7 +88,7 @@ export class BrowserBackend implements StorageBackend {
 
   #open(): Promise<IDBPDatabase<Schema>> {
     return (this.#database ??= new Promise<IDBPDatabase<Schema>>((resolve, reject) => {
-      const opening = openDB<Schema>('swarmbox', 1, {
+      const opening = openDB<Schema>(`${this.#prefix}swarmbox`, 1, {
         upgrade: (database) => database.createObjectStore('labs'),
         terminated: () => (this.#database = undefined),
       });
@@ -124,9 +131,12 @@ function withLocalStorage<T>(work: (storage: Storage) => T): T {
   }
 }
 
-export const localValues: KeyValueStore = {
-  keys: () => withLocalStorage((storage) => Array.from({ length: storage.length }, (_, i) => storage.key(i)!)),
-  get: (key) => withLocalStorage((storage) => storage.getItem(key) ?? undefined),
-  set: (key, value) => withLocalStorage((storage) => storage.setItem(key, value)),
-  delete: (key) => withLocalStorage((storage) => storage.removeItem(key)),
-};
+export const localValues = (prefix = ''): KeyValueStore => ({
+  keys: () =>
+    withLocalStorage((storage) => Array.from({ length: storage.length }, (_, i) => storage.key(i)!))
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => key.slice(prefix.length)),
+  get: (key) => withLocalStorage((storage) => storage.getItem(prefix + key) ?? undefined),
+  set: (key, value) => withLocalStorage((storage) => storage.setItem(prefix + key, value)),
+  delete: (key) => withLocalStorage((storage) => storage.removeItem(prefix + key)),
+});

@@ -171,13 +171,30 @@ const text = z.union(
 );
 export type TextEntry = z.infer<typeof text>;
 
+/** What goes before the ID of one of our lessons in another course's list. */
+export const builtInPrefix = 'swarmbox/';
+
+const listedLesson = z
+  .string()
+  .regex(/^(swarmbox\/)?[a-z\d]+(-[a-z\d]+)*$/, 'may only have lowercase letters, digits and hyphens.');
+
 export const courseFile = z.strictObject({
   title: text.describe('The name of the course.'),
+  description: text.optional().describe('A sentence or two for the front page and for search engines.'),
+  logo: z.string().optional().describe('A picture beside this file, for the top bar and the browser tab.'),
+  id: identifier
+    .optional()
+    .describe(
+      "The name under which browsers store learners' work, so never change it once the course is published. By default, the name of the course's folder.",
+    ),
   parts: z
     .array(
       z.strictObject({
         title: text.describe('The name of the part.'),
-        lessons: z.array(identifier).min(1).describe("The lessons' folders."),
+        lessons: z
+          .array(listedLesson)
+          .min(1)
+          .describe("The lessons' folders. `swarmbox/ID` includes one of Swarmbox's own lessons."),
       }),
     )
     .min(1)

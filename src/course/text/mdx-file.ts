@@ -24,6 +24,15 @@ const parser = unified().use(remarkParse).use(remarkFrontmatter).use(remarkGfm, 
 
 const noCode = "Lessons can't contain imports or expressions. To show a brace, write \\{ or put it in backticks.";
 
+/** A link or a `<Term>`, which only the whole site can check. */
+export interface Reference {
+  readonly kind: 'link' | 'term';
+  /** The link's address, or the term's ID. */
+  readonly target: string;
+  readonly file: string;
+  readonly line: number;
+}
+
 /** An author's MDX as a syntax tree. It is only ever read as data: nothing in it is run. */
 export class MdxFile {
   readonly frontMatter: YamlFile;
@@ -31,6 +40,7 @@ export class MdxFile {
   readonly source: SourceFile;
   /** The addresses of reference-style links, by their label. */
   readonly links = new Map<string, string>();
+  readonly references: Reference[] = [];
 
   constructor(source: SourceFile) {
     this.source = source;
@@ -43,6 +53,13 @@ export class MdxFile {
 
   report(node: Pick<Nodes, 'position'> | undefined, message: string): undefined {
     return this.source.report(node?.position?.start.line ?? 1, message);
+  }
+
+  /** Notes a reference, and returns its target. */
+  refer(node: Pick<Nodes, 'position'>, kind: Reference['kind'], target: string): string {
+    const { folder, name } = this.source;
+    this.references.push({ kind, target, file: folder.pathOf(name), line: node.position?.start.line ?? 1 });
+    return target;
   }
 
   /** The attributes of a tag. Reports those that are missing, unknown or not plain text. */

@@ -12,7 +12,10 @@ export function requireSameIds(files: Translations<MdxFile>, tags: Translations<
   for (const language of languages)
     for (const [id, { tag }] of tags[language])
       for (const other of languages.filter((each) => !tags[each].has(id)))
-        files[language].report(tag, `${other}.mdx has no <${tag.name} id="${id}"> in the same place. Add it there.`);
+        files[language].report(
+          tag,
+          `${files[other].source.name} has no <${tag.name} id="${id}"> in the same place. Add it there.`,
+        );
 }
 
 /** The same item in each language; undefined unless all have it. */
@@ -33,7 +36,10 @@ export function mergeQuestion(
   const { answer, tag } = texts.en;
   const ids = mapLanguages(texts, ({ options }) => [...options.keys()]);
   if (ids.ko.join() !== ids.en.join() || texts.ko.answer !== answer)
-    files.ko.report(texts.ko.tag, 'Give this question the same options, in the same order, and answer as in en.mdx.');
+    files.ko.report(
+      texts.ko.tag,
+      `Give this question the same options, in the same order, and answer as in ${files.en.source.name}.`,
+    );
   if (answer === undefined && !canCompute) files.en.report(tag, 'Name the correct option with answer="…".');
   const labelOf = (id: string) => mapLanguages(texts, ({ options }) => options.get(id)?.text ?? '');
   return {

@@ -1,4 +1,5 @@
 import type { Nodes } from 'mdast';
+import type { Folder } from '../folder.ts';
 import type { MdxFile } from './mdx-file.ts';
 
 const mediaTypes: Readonly<Record<string, string>> = {
@@ -16,16 +17,32 @@ const maxBytes = 300 * 1024;
 /** A picture beside the text as a `data:` URL; undefined after a mistake. */
 export function pictureUrl(file: MdxFile, node: Nodes, address: string): string | undefined {
   const { folder } = file.source;
-  const name = nameInFolder(address);
-  if (name === undefined)
-    return file.report(node, `Copy the picture "${address}" into the lesson's folder, and refer to it by its name.`);
-  const type = mediaTypes[/\.\w+$/.exec(name)?.[0].toLowerCase() ?? ''];
-  if (!type) return file.report(node, `Save "${address}" as one of: ${Object.keys(mediaTypes).join(', ')}.`);
-  const size = folder.sizeOf(name);
-  if (size === undefined) return file.report(node, `There is no picture "${address}" in the lesson's folder.`);
-  if (size > maxBytes) return file.report(node, `"${address}" is larger than ${maxBytes / 1024} KB. Shrink it.`);
-  return `data:${type};base64,${btoa(Array.from(folder.read(name), (byte) => String.fromCharCode(byte)).join(''))}`;
+  const problem = pictureProblem(folder, address, "the lesson's folder");
+  if (problem !== undefined) return file.report(node, problem);
+  const name = pictureName(address);
+  const bytes = Array.from(folder.read(name), (byte) => String.fromCharCode(byte));
+  return `data:${mediaTypeOf(name)};base64,${btoa(bytes.join(''))}`;
 }
+
+/**
+ * Why a picture can't be used; undefined if it can.
+ *
+ * @param place what messages call the folder
+ */
+export function pictureProblem(folder: Folder, address: string, place: string): string | undefined {
+  const name = nameInFolder(address);
+  if (name === undefined) return `Copy the picture "${address}" into ${place}, and refer to it by its name.`;
+  if (!mediaTypeOf(name)) return `Save "${address}" as one of: ${Object.keys(mediaTypes).join(', ')}.`;
+  const size = folder.sizeOf(name);
+  if (size === undefined) return `There is no picture "${address}" in ${place}.`;
+  return size > maxBytes ? `"${address}" is larger than ${maxBytes / 1024} KB. Shrink it.` : undefined;
+}
+
+/** The file of a picture that has no problem. */
+export const pictureName = (address: string): string => nameInFolder(address)!;
+
+export const mediaTypeOf = (name: string): string | undefined =>
+  mediaTypes[/\.\w+$/.exec(name)?.[0].toLowerCase() ?? ''];
 
 /** The file that an address refers to; undefined if it leads out of the lesson's folder. */
 function nameInFolder(address: string): string | undefined {

@@ -96,7 +96,11 @@ export class Prose {
         return { type: 'note', kind, children: this.convert(blocksOf(tag)) };
       }
       case 'Term':
-        return { type: 'term', id: file.attributes(tag, components.Term).id, children: this.convert(tag.children) };
+        return {
+          type: 'term',
+          id: file.refer(tag, 'term', file.attributes(tag, components.Term).id),
+          children: this.convert(tag.children),
+        };
       case 'Solution':
         file.attributes(tag);
         return { type: 'folded', kind: 'solution', children: this.convert(blocksOf(tag)) };
@@ -121,7 +125,7 @@ export class Prose {
   }
 
   #link(link: Extract<Nodes, { type: 'link' | 'linkReference' }>): ElementNode {
-    const href = this.#addressOf(link);
+    const href = this.#file.refer(link, 'link', this.#addressOf(link));
     const base = 'https://example.com/';
     if (!URL.canParse(href, base) || !['https:', 'http:', 'mailto:'].includes(new URL(href, base).protocol))
       this.#file.report(link, 'A link must be relative, or begin with https:, http: or mailto:.');

@@ -1,4 +1,4 @@
-import { languages, type Language, type Text } from '../../lessons/text.ts';
+import { languages, localeOf, type Language, type Text } from '../../lessons/text.ts';
 import type { Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';
@@ -19,16 +19,26 @@ export function optionalText<T>(all: Translations<T>, pick: (one: T) => string |
   return either === undefined ? undefined : { ko: ko ?? either, en: either };
 }
 
-const isTextFile = (name: string): boolean => /^[a-z]{2,3}(-[A-Za-z]{2,4})?\.mdx$/.test(name);
+/** A language, perhaps with a script or a region: `de`, `zh-Hans`, `pt-BR`, `es-419`. */
+export const isTextFile = (name: string): boolean =>
+  /^[a-z]{2,3}(-[A-Za-z]{4})?(-([A-Za-z]{2}|\d{3}))?\.mdx$/.test(name);
 
 /** The names of a folder's texts: `en.mdx`, `ko.mdx` … */
 export const textFilesIn = (folder: Folder): string[] => folder.entries().filter(isTextFile).sort();
 
-/** Parses a folder's texts. A language without a file of its own uses the English one, or else the first. */
-export function parseTexts(folder: Folder, mistakes: Mistakes): Translations<MdxFile> {
+/**
+ * Parses a folder's texts. A language without a file of its own uses the English one, or else the first.
+ *
+ * @param edition a further language, such as `de`. It takes the place of its interface language, and the other place
+ * has the text that it must match.
+ */
+export function parseTexts(folder: Folder, mistakes: Mistakes, edition?: string): Translations<MdxFile> {
   const names = textFilesIn(folder);
   const fallback = names.includes('en.mdx') ? 'en.mdx' : (names[0] ?? 'en.mdx');
-  const nameFor = (language: Language): string => (names.includes(`${language}.mdx`) ? `${language}.mdx` : fallback);
+  const nameFor = (language: Language): string => {
+    const wanted = edition === undefined ? [language] : localeOf(edition) === language ? [edition, language] : [];
+    return wanted.map((each) => `${each}.mdx`).find((name) => names.includes(name)) ?? fallback;
+  };
   const files = new Map<string, MdxFile>();
   for (const name of new Set(languages.map(nameFor)))
     files.set(name, new MdxFile(new SourceFile(folder, name, mistakes)));

@@ -1,6 +1,5 @@
-import type { APIRoute, GetStaticPaths } from 'astro';
-import { documentsOf, lessonNamed, lessons } from '../../site/build/lessons.ts';
-import { shownOutput } from '../../site/build/outputs.ts';
+import type { APIRoute } from 'astro';
+import { notFound } from '../../site/render/addresses.ts';
 import { lessonText, textScript } from './lesson-text.ts';
 
 /*
@@ -8,10 +7,10 @@ import { lessonText, textScript } from './lesson-text.ts';
  * pages have already recorded.
  */
 
-export const getStaticPaths = (() => lessons.map(({ id }) => ({ params: { lesson: id } }))) satisfies GetStaticPaths;
-
-export const GET: APIRoute = async ({ params }) => {
-  const lesson = lessonNamed(params['lesson']!);
-  const text = await lessonText(documentsOf(lesson), (step, name) => shownOutput(lesson, step, name));
+export const GET: APIRoute = async ({ params, locals: { site } }) => {
+  const id = params['lesson']!;
+  const documents = site.source.course.documents.get(id);
+  if (!documents) return notFound();
+  const text = await lessonText(documents, (step, name) => site.output(id, step, name));
   return new Response(textScript(text), { headers: { 'content-type': 'text/javascript; charset=utf-8' } });
 };

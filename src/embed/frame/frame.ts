@@ -43,7 +43,7 @@ const begun = new Promise<RunningLab>((resolve) => (begin = resolve));
 const find = (selector: string): HTMLElement | null => document.querySelector(selector);
 const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
 /** The lesson's page on the site. A course package has none, and no worker of the site either. */
-const lessonPage = lesson && files.worker ? new URL(`../../${locale}/${lesson}/`, base).href : undefined;
+const lessonPage = lesson && files.worker ? new URL(`../../${framePage.language}/${lesson}/`, base).href : undefined;
 
 /** Starts the lab for the embedding page. Anyone can write a script into an address: only the reader may start it. */
 function runForPage(): Promise<RunningLab | undefined> {

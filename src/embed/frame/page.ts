@@ -20,6 +20,8 @@ export const frameWords = [
 /** The data that a frame's page passes to its script: JSON in the element `frame`. */
 export interface FramePage {
   locale: Locale;
+  /** The folder of the site that has the lesson's page. */
+  language: string;
   words: FrameWords;
   /** Absent where the frame shows an exercise of the embedding page. */
   lesson: string | undefined;

@@ -1,5 +1,6 @@
 import { list, number, read, record, text, type Schema } from '../../lab/schema.ts';
 import { fill } from '../words/index.ts';
+import { inCourse } from '../state/course-storage.ts';
 
 /** How a learner solved a challenge, as the browser stores it. */
 export interface ChallengeResult {
@@ -19,7 +20,7 @@ const result: Schema<ChallengeResult> = record({
 /** Reads a stored result; undefined where there is none, or it is invalid. */
 export function readResult(key: string): ChallengeResult | undefined {
   try {
-    return read(result, JSON.parse(localStorage.getItem(key) ?? 'null'));
+    return read(result, JSON.parse(localStorage.getItem(inCourse(key)) ?? 'null'));
   } catch {
     return undefined;
   }

@@ -1,4 +1,5 @@
 import type { StepState } from '../../lessons/progress.ts';
+import { inCourse } from '../state/course-storage.ts';
 
 /* How far the learner is in the course, and where to continue. */
 
@@ -23,7 +24,8 @@ export interface Continuation {
 /** The steps of a lesson as stored in this browser; undefined: the lesson was never opened. */
 export function storedStates(key: string): LessonState['states'] {
   try {
-    return (JSON.parse(localStorage.getItem(key) ?? 'null') as { steps?: LessonState['states'] } | null)?.steps;
+    return (JSON.parse(localStorage.getItem(inCourse(key)) ?? 'null') as { steps?: LessonState['states'] } | null)
+      ?.steps;
   } catch {
     return undefined; // An invalid value counts as a lesson that was never opened.
   }

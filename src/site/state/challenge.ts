@@ -6,6 +6,7 @@ import type { SwarmView, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
 import { readResult, resultKey, type ChallengeResult } from '../derived/challenge-result.ts';
 import type { Transcript } from './transcript.ts';
+import { inCourse } from './course-storage.ts';
 
 /** A learner's work on a challenge: what they may see of it, and how they solved it. */
 export class ChallengeAttempt {
@@ -54,7 +55,7 @@ export class ChallengeAttempt {
     const commands = transcript.commands.value.map(({ host, command }) => ({ host, command }));
     this.result.value = { took: now - began, commands };
     try {
-      localStorage.setItem(this.#key, JSON.stringify(this.result.value));
+      localStorage.setItem(inCourse(this.#key), JSON.stringify(this.result.value));
     } catch {
       // The lesson reports that storage does not work. The result then lasts as long as the page.
     }

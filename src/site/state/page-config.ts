@@ -9,6 +9,8 @@ export interface PageConfig {
   readonly lesson?: string;
   /** The command that the first host of a new lab runs before the learner can type. */
   readonly setup?: string;
+  /** In an author's preview: the version of the lesson's lab. Each version is saved on its own. */
+  readonly revision?: string;
 }
 
 export const pageConfigId = 'lab-page';

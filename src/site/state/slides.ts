@@ -1,4 +1,5 @@
 import type { Answered } from '../derived/plan-answers.ts';
+import { inCourse } from './course-storage.ts';
 
 /* What the slides and the teacher's window tell each other. Both are pages of one browser, so no server is needed. */
 
@@ -21,8 +22,8 @@ export interface SlideNews {
 export type SlideRequest = 'news' | 'next' | 'back';
 
 /** One channel for requests and one for answers: a window does not hear itself, but it would hear another one. */
-export const newsChannel = (): BroadcastChannel => new BroadcastChannel('swarmbox:slides');
-export const requestChannel = (): BroadcastChannel => new BroadcastChannel('swarmbox:slide-requests');
+export const newsChannel = (): BroadcastChannel => new BroadcastChannel(inCourse('swarmbox:slides'));
+export const requestChannel = (): BroadcastChannel => new BroadcastChannel(inCourse('swarmbox:slide-requests'));
 
 /** Calls back when a key turns the slides: arrows, or Page Up and Page Down as presenters' remote controls send them. */
 export function whenTurned(then: (way: 'next' | 'back') => void): void {

@@ -8,7 +8,7 @@ let store: ProgressStore;
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
-  store = new ProgressStore(localValues);
+  store = new ProgressStore(localValues());
 });
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -23,7 +23,7 @@ test('steps that only another version of the lesson has stay in the progress', (
 
 test.each(['begun', 'skipped'] as const)('a solved step stays solved when a second tab has it as %s', (state) => {
   store.write(withStep(newProgress('nodes'), 'one', 'solved'), true);
-  new ProgressStore(localValues).write(withStep(newProgress('nodes'), 'one', state), true);
+  new ProgressStore(localValues()).write(withStep(newProgress('nodes'), 'one', state), true);
   expect(storedSteps()).toEqual({ one: 'solved' });
 });
 

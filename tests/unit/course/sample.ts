@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { CourseError, CourseFolder, loadCourse } from '../../../src/course/index.ts';
+import type { CourseOptions } from '../../../src/course/outline.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array | undefined>>;
 
@@ -57,8 +58,8 @@ export const sample = {
   'scaling/lab.yaml': lab,
 };
 
-/** Writes the sample course with some files changed, into a folder that is removed after the test. */
-export function writeCourse(changes: Files = {}): CourseFolder {
+/** Writes the sample course with some files changed, into a folder that is removed after the test. By default, it may contain code as ours does. */
+export function writeCourse(changes: Files = {}, options: CourseOptions = { isBuiltIn: true }): CourseFolder {
   const root = mkdtempSync(join(tmpdir(), 'course-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [name, content] of Object.entries<Files[string]>({ ...sample, ...changes })) {
@@ -66,7 +67,7 @@ export function writeCourse(changes: Files = {}): CourseFolder {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), content);
   }
-  return new CourseFolder(root);
+  return new CourseFolder(root, options);
 }
 
 /** The lesson `scaling` with some files changed, and its English text. */

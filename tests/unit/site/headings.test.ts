@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { headingsOf } from '../../../src/site/build/headings.ts';
+import { headingsOf } from '../../../src/site/render/headings.ts';
 
 test('the contents of a page are its headings of the second rank that can be linked', () => {
   const html = `<h1 id="_top">Page</h1><h2 id="an-hour">An hour</h2><p>text</p><h3 id="small">Small</h3>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { oembed } from '../../../src/site/build/oembed.ts';
+import { oembed } from '../../../src/site/render/oembed.ts';
 import { readLesson } from '../../content.ts';
 
 const nodes = await readLesson('nodes');

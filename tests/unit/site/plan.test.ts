@@ -1,11 +1,10 @@
 import { describe, expect, it, test } from 'vitest';
 import { plans } from '../../../content/plans/plans.ts';
 import type { Part, Plan } from '../../../src/lessons/plan.ts';
-import { challenges } from '../../../src/site/build/challenges.ts';
-import { lessons } from '../../../src/site/build/lessons.ts';
+import { course } from '../../../src/course/built-in.ts';
 import { clockAfter, scheduleOf } from '../../../src/site/derived/plan.ts';
 
-const course = { lessons, challenges };
+const { lessons } = course;
 
 const planOf = (...parts: Part[]): Plan => ({
   id: 'x',

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { changesFirst, recalled, recallKey, stepsOf, usageOf, valuesOf } from '../../../src/site/derived/recall.ts';
-import { usages } from '../../../src/site/build/command-cards.ts';
+import { course as builtIn } from '../../../src/course/built-in.ts';
+import { Edition } from '../../../src/site/render/edition.ts';
 import { stepDocument } from './step-document.ts';
 
+const { usages } = new Edition(builtIn, 'en');
 const meaning = (line: string): string | undefined => usageOf(line, usages)?.means.en;
 
 test('a line is described by the usage with its flags', () => {

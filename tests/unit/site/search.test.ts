@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { entriesOf } from '../../../src/site/build/searchable.ts';
+import { entriesOf } from '../../../src/publish/searchable.ts';
 import { nearest, wordsOf } from '../../../src/site/derived/query.ts';
 import { createSearch, type SearchEntry } from '../../../src/site/derived/search.ts';
 

@@ -1,10 +1,16 @@
 import { expect, test } from 'vitest';
-import { commandCards, usages } from '../../../src/site/build/command-cards.ts';
-import { documentsOf, lessons as course } from '../../../src/site/build/lessons.ts';
+import { course as builtIn } from '../../../src/course/built-in.ts';
+import { Edition } from '../../../src/site/render/edition.ts';
 import { commandsIn, commandsOf, nameOf, usedIn } from '../../../src/site/derived/taught-commands.ts';
 import { stepDocument } from './step-document.ts';
 
-const lessons = course.map((lesson) => ({ id: lesson.id, text: documentsOf(lesson).en }));
+const course = new Edition(builtIn, 'en');
+const { usages } = course;
+const lessons = course.lessons.map((lesson) => ({
+  id: lesson.id,
+  text: course.documentOf(lesson),
+  taught: course.usagesOf(lesson),
+}));
 
 test('a line is read as the shell does: lists, pipes, quotes and commands within commands', () => {
   expect(commandsOf(`docker rm -f $(docker ps -q -f name=web); echo 'a; b' | docker secret create x -`)).toEqual([
@@ -31,10 +37,10 @@ test('a text uses a usage if one of its commands has its flags and values', () =
 });
 
 test('every lesson teaches commands, and describes those that it is the first to run', () => {
-  for (const [i, { id, text }] of lessons.entries()) {
-    const earlier = lessons.slice(0, i).flatMap((each) => commandCards.get(each.id)!);
-    expect(commandCards.get(id), id).not.toHaveLength(0);
-    expect(commandCards.get(id), id).toEqual(usedIn(text, usages).filter((each) => !earlier.includes(each)));
+  for (const [i, { id, text, taught }] of lessons.entries()) {
+    const earlier = lessons.slice(0, i).flatMap((each) => each.taught);
+    expect(taught, id).not.toHaveLength(0);
+    expect(taught, id).toEqual(usedIn(text, usages).filter((each) => !earlier.includes(each)));
   }
 });
 

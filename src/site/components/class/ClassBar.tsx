@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords } from '../../words/sections.ts';
 import type { Learner } from '../../state/class/learner.ts';
-import { siteRoot } from '../../state/class/membership.ts';
+import { pageAddress } from '../../state/class/membership.ts';
 import { MirrorView } from './MirrorView.tsx';
 
 /** The learner's bar about their class, below the top bar of every page with a lab. */
@@ -52,7 +52,7 @@ export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner
             <p class="grow">
               {type === 'lesson' ? (
                 <>
-                  {w.goOn} <a href={new URL(`${locale}/${text}/`, siteRoot()).href}>{w.goThere}</a>
+                  {w.goOn} <a href={pageAddress(`${text}/`)}>{w.goThere}</a>
                 </>
               ) : (
                 <>

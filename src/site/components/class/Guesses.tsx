@@ -5,7 +5,7 @@ import type { Lesson, Step } from '../../../lessons/schema.ts';
 import type { Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
-import { loadLesson } from './load-lesson.ts';
+import { loadLesson } from '../../state/load-lesson.ts';
 
 interface Props {
   readonly w: ClassWords;

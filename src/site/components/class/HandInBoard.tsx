@@ -10,7 +10,7 @@ import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { LessonTable } from './LessonTable.tsx';
-import { loadLesson } from './load-lesson.ts';
+import { loadLesson } from '../../state/load-lesson.ts';
 import { StepCells } from './StepCells.tsx';
 import type { LessonChoice } from './Teach.tsx';
 

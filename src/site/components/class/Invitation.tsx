@@ -2,15 +2,14 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { classPath, type ServerInfo } from '../../../classroom/protocol.ts';
 import { siteRoot } from '../../state/class/membership.ts';
-import type { Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { QrCode } from './QrCode.tsx';
 
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);
 
 /** The address at which learners join, as text and as a QR code. */
-export function Invitation(props: { w: ClassWords; locale: Locale; code: string; empty: boolean }): JSX.Element {
-  const { w, locale, code, empty } = props;
+export function Invitation(props: { w: ClassWords; code: string; empty: boolean }): JSX.Element {
+  const { w, code, empty } = props;
   const [root, setRoot] = useState(siteRoot());
   useEffect(() => {
     const here = siteRoot();
@@ -23,7 +22,7 @@ export function Invitation(props: { w: ClassWords; locale: Locale; code: string;
         () => undefined,
       );
   }, []);
-  const link = new URL(`${locale}/join/#${code}`, root).href;
+  const link = new URL(`${document.documentElement.lang}/join/#${code}`, root).href;
   return (
     <div class="invite">
       {empty && <p>{w.nobody}</p>}

@@ -6,7 +6,7 @@ import type { BoardState } from '../../state/class/board.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
-import { loadLesson } from './load-lesson.ts';
+import { loadLesson } from '../../state/load-lesson.ts';
 import { MirrorView } from './MirrorView.tsx';
 import { ShowButton } from './ShowButton.tsx';
 

@@ -90,9 +90,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
           {fill(w.lost, { n: age })}
         </p>
       )}
-      {(learners.length === 0 || big) && (
-        <Invitation {...{ w, locale }} code={teacher.code} empty={learners.length === 0} />
-      )}
+      {(learners.length === 0 || big) && <Invitation w={w} code={teacher.code} empty={learners.length === 0} />}
       <Guesses {...{ w, locale, learners }} />
       <div class={`lessons ${panel && !big ? 'with-panel' : ''}`}>
         <div>

@@ -8,13 +8,14 @@ import {
   type LessonState,
 } from '../../derived/course-progress.ts';
 import { lastLessonKey } from '../../../client/storage/progress-store.ts';
+import { inCourse } from '../../state/course-storage.ts';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
 /** The lesson that the learner worked on last; undefined if the browser has not stored it. */
 function lastLesson(): string | undefined {
   try {
-    return localStorage.getItem(lastLessonKey) ?? undefined;
+    return localStorage.getItem(inCourse(lastLessonKey)) ?? undefined;
   } catch {
     return undefined;
   }

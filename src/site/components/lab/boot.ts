@@ -1,9 +1,7 @@
 import { effect } from '@preact/signals';
-import { challenges, guides, lessons } from '../../../course/loaders.ts';
-import type { Challenge } from '../../../lessons/challenge.ts';
-import type { Lesson } from '../../../lessons/schema.ts';
 import { readFragment } from '../../state/class/link.ts';
 import type { LabPage } from '../../state/lab-page.ts';
+import { loadFromCourse } from '../../state/load-lesson.ts';
 import { readPageConfig } from '../../state/page-config.ts';
 import { removePreference, savePreference } from '../../state/preferences.ts';
 import { connectSteps, firstStep } from '../../state/steps.ts';
@@ -14,16 +12,16 @@ import { showScreen } from './terminal/screens.ts';
 
 /** The entry of a lesson, a challenge and the home page: opens the lab and shows its first terminal. */
 export async function boot(): Promise<void> {
-  const { locale, header, lesson: name, setup } = readPageConfig();
-  const lesson = name === undefined ? undefined : await loadLesson(name).catch(() => null);
-  if (lesson === null) return reportMissingCode();
+  const { locale, header, lesson: name, setup, revision } = readPageConfig();
+  const lesson = name === undefined ? undefined : await loadFromCourse(name).catch(() => undefined);
+  if (name !== undefined && !lesson) return reportMissingCode();
   // A class link has a seed of its own. Its lab is saved apart from the learner's.
   const seed = readFragment(location.hash)?.seed;
   const host = header.topology.hosts[0]!.name;
   const page = createSitePage({
     locale,
     header: { ...header, seed: seed ?? header.seed },
-    name: [name ?? 'home', ...(seed === undefined ? [] : [seed])].join(' '),
+    name: [name ?? 'home', seed, revision].filter((part) => part !== undefined).join(' '),
     lesson: lesson && { ...lesson, first: firstStep() },
     setup: setup === undefined ? [] : [{ type: 'exec', id: 'set-up', host, command: setup }],
   });
@@ -37,16 +35,6 @@ export async function boot(): Promise<void> {
   startStepBars(page.lesson, locale);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
-}
-
-async function loadLesson(name: string): Promise<{ content: Lesson; challenge?: Challenge }> {
-  const lesson = lessons[name] ?? guides[name];
-  if (lesson) return { content: (await lesson()).default };
-  const [{ default: challenge }, { asLesson }] = await Promise.all([
-    challenges[name]!(),
-    import('../../../lessons/challenge.ts'),
-  ]);
-  return { content: asLesson(challenge), challenge };
 }
 
 /** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */

@@ -6,6 +6,7 @@ import { membership } from '../../state/class/membership.ts';
 import { publishPage } from '../../state/current-page.ts';
 import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
 import { connectPage } from './connect-page.ts';
+import { inCourse } from '../../state/course-storage.ts';
 
 /** What a page of the site says about its lab. Storage and the emulator are the same on all of them. */
 export type SiteLab = Omit<LabPageOptions, 'connect' | 'store' | 'tabs'>;
@@ -23,7 +24,7 @@ export function createSitePage(options: SiteLab): LabPage {
     ...options,
     setup: [...files.map((file): Input => ({ type: 'file.write', host, ...file })), ...(options.setup ?? [])],
     store: browserStore(),
-    tabs: new BroadcastChannel('swarmbox:labs'),
+    tabs: new BroadcastChannel(inCourse('swarmbox:labs')),
     connect: () => {
       const worker = globalThis.startedWorker;
       globalThis.startedWorker = undefined;

@@ -5,7 +5,7 @@ import type { Result, Task } from '../../../rehearsal/worker.ts';
 import type { SharedLab } from '../../../sharing/index.ts';
 import { outlineOf, type Entry } from '../../derived/rehearsal-outline.ts';
 import { rehearsalText } from '../../derived/rehearsal-text.ts';
-import { siteRoot } from '../../state/class/membership.ts';
+import { pageAddress } from '../../state/class/membership.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { rehearsalWords, type RehearsalWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
@@ -97,7 +97,7 @@ function Findings({ findings, task, result, locale, titles, onStart }: Props & {
         const { place, excerpt, what, cure, lesson, moment } = finding;
         const script = scriptOf(result.rehearsal, finding);
         const [id = '', step] = lesson?.split('#') ?? [];
-        const href = new URL(`${locale}/${id}/${step === undefined ? '' : `#${step}`}`, siteRoot()).href;
+        const href = pageAddress(`${id}/${step === undefined ? '' : `#${step}`}`);
         return (
           <li key={what.en}>
             {place && (
@@ -117,7 +117,7 @@ function Findings({ findings, task, result, locale, titles, onStart }: Props & {
                   {w.see}
                 </button>
               )}
-              {lesson !== undefined && <a href={href}>{fill(w.lesson, { title: titles[id] ?? id })}</a>}
+              {titles[id] !== undefined && <a href={href}>{fill(w.lesson, { title: titles[id] })}</a>}
             </p>
           </li>
         );

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Lesson } from '../../../lessons/schema.ts';
-import { siteRoot } from '../../state/class/membership.ts';
+import { pageAddress, siteRoot } from '../../state/class/membership.ts';
 import { useLesson } from '../lab/context.tsx';
 import type { Locale, Messages } from '../../words/index.ts';
 import { sharingWords } from '../../words/sections.ts';
@@ -27,7 +27,7 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
   const codes = {
     element: `<script src="${embed}embed.js" async></script>
 <swarm-lab lesson="${id}"${step && ` step="${step}"`}${hasText ? ' text="full"' : ''} lang="${locale}">
-  <a href="${root}${locale}/${id}/">${title}</a>
+  <a href="${pageAddress(`${id}/`)}">${title}</a>
 </swarm-lab>`,
     frame: `<iframe src="${embed}${locale}/${id}/${query && escape(`?${query}`)}" title="${title}"
   width="100%" height="${hasText ? 580 : 420}" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,

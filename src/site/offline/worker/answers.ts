@@ -7,7 +7,7 @@ import type { Store } from './store.ts';
 const patience = 3000;
 
 /** The folders that belong to the course in every release. */
-const folders = /^(?:_astro|search|ko|en)\//;
+const folders = /^(?:_astro|search)\//;
 
 /** Answers the requests of the site's pages and their workers, each with files of the page's own release. */
 export class Answers {
@@ -25,7 +25,9 @@ export class Answers {
     const { root, own } = this.#store;
     if (address.origin !== root.origin || !address.pathname.startsWith(root.pathname)) return undefined;
     const path = address.pathname.slice(root.pathname.length).replace(/(^|\/)index\.html$/, '$1');
-    return folders.test(path) || Object.hasOwn(own.files, path) || this.#lacksSlash(path) ? path : undefined;
+    // A language's folder is known by its front page.
+    const isInFolder = folders.test(path) || Object.hasOwn(own.files, path.slice(0, path.indexOf('/') + 1) || '/');
+    return isInFolder || Object.hasOwn(own.files, path) || this.#lacksSlash(path) ? path : undefined;
   }
 
   async answer(request: Request, path: string, event: FetchEvent): Promise<Response> {

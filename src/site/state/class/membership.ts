@@ -1,3 +1,5 @@
+import { inCourse } from '../course-storage.ts';
+
 /* The class that this browser takes part in. */
 
 /** A message to the learner, which is shown until they close it. */
@@ -25,7 +27,7 @@ const [key, leftKey] = ['swarmbox:class', 'swarmbox:class-left'];
 
 export function membership(from = key): Membership | undefined {
   try {
-    return (JSON.parse(localStorage.getItem(from) ?? 'null') as Membership | null) ?? undefined;
+    return (JSON.parse(localStorage.getItem(inCourse(from)) ?? 'null') as Membership | null) ?? undefined;
   } catch {
     return undefined;
   }
@@ -34,7 +36,7 @@ export function membership(from = key): Membership | undefined {
 /** Stores the membership. Without storage it lasts as long as the page. */
 export function remember(member: Membership): void {
   try {
-    localStorage.setItem(key, JSON.stringify(member));
+    localStorage.setItem(inCourse(key), JSON.stringify(member));
   } catch {
     // Without storage, the learner has to join again after a reload.
   }
@@ -43,7 +45,7 @@ export function remember(member: Membership): void {
 /** The learner leaves the class. They can join it again as the same person. */
 export function leave(): void {
   try {
-    localStorage.setItem(leftKey, localStorage.getItem(key) ?? 'null');
+    localStorage.setItem(inCourse(leftKey), localStorage.getItem(inCourse(key)) ?? 'null');
   } catch {
     // Without storage, they join as somebody else.
   }
@@ -58,7 +60,7 @@ export function knownIn(code: string, name: string): Membership | undefined {
 
 export function forget(): void {
   try {
-    localStorage.removeItem(key);
+    localStorage.removeItem(inCourse(key));
   } catch {
     // Without storage, there is nothing to remove.
   }
@@ -69,3 +71,7 @@ export function forget(): void {
  * language.
  */
 export const siteRoot = (): URL => new URL('../', document.querySelector<HTMLAnchorElement>('a.brand')!.href);
+
+/** The whole address of a page in the language of this one: `nodes/`. */
+export const pageAddress = (path: string): string =>
+  new URL(`${document.documentElement.lang}/${path}`, siteRoot()).href;

@@ -1,7 +1,7 @@
 import { whenSet } from '../../offline/attribute.ts';
 import { siteRoot } from './membership.ts';
 
-/** The file that lists the parts of the emulator: see `src/site/build/finish-pages.ts`. */
+/** The file that lists the parts of the emulator: see `src/publish/astro/write-toolkit.ts`. */
 const list = 'emulator-files.json';
 /**
  * Milliseconds between two files, so that a room of learners does not overload its Wi-Fi, and before a failed file is

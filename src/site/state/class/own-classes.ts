@@ -1,3 +1,5 @@
+import { inCourse } from '../course-storage.ts';
+
 /* The classes whose boards this browser has opened, with their keys. */
 
 /** Who acts as the teacher of a class: its code, and the key that the class server gave out with it. */
@@ -15,7 +17,7 @@ const place = 'swarmbox:classes';
 
 export function ownClasses(): readonly OwnClass[] {
   try {
-    return (JSON.parse(localStorage.getItem(place) ?? '[]') as OwnClass[] | null) ?? [];
+    return (JSON.parse(localStorage.getItem(inCourse(place)) ?? '[]') as OwnClass[] | null) ?? [];
   } catch {
     return [];
   }
@@ -24,7 +26,7 @@ export function ownClasses(): readonly OwnClass[] {
 /** Whether the browser has stored them. */
 function store(classes: readonly OwnClass[]): boolean {
   try {
-    localStorage.setItem(place, JSON.stringify(classes));
+    localStorage.setItem(inCourse(place), JSON.stringify(classes));
     return true;
   } catch {
     return false;

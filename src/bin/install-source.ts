@@ -1,0 +1,35 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** A git or web address, or the path of a tarball on this machine. */
+export type InstallSource = { readonly address: string } | { readonly tarball: string };
+
+/**
+ * Where npm installed this package from, so that a course's workflow can install the same. The name `swarmbox` on npm
+ * isn't ours. Undefined in a checkout, and after another package manager.
+ *
+ * @param modules the folder `node_modules` that has the package
+ */
+export function installSource(
+  modules = fileURLToPath(new URL('../../../', import.meta.url)),
+): InstallSource | undefined {
+  let resolved: string;
+  try {
+    const lock = readFileSync(resolve(modules, '.package-lock.json'), 'utf8');
+    const { packages } = JSON.parse(lock) as { packages: Record<string, { resolved?: string } | undefined> };
+    resolved = packages['node_modules/swarmbox']?.resolved ?? '';
+  } catch {
+    return undefined;
+  }
+  if (resolved.startsWith('file:')) {
+    const tarball = resolve(modules, '..', resolved.slice('file:'.length));
+    return /\.t(ar\.)?gz$/.test(tarball) && existsSync(tarball) ? { tarball } : undefined;
+  }
+  if (!/^(git\+)?(https?|ssh):/.test(resolved) || !URL.canParse(resolved)) return undefined;
+  // Tokens must not end up in a repository.
+  const address = new URL(resolved);
+  address.password = address.search = '';
+  if (!address.protocol.endsWith('ssh:')) address.username = '';
+  return { address: address.href };
+}

@@ -1,0 +1,73 @@
+import { randomBytes } from 'node:crypto';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { filesIn } from '../course/files-in.ts';
+import { isTextFile } from '../course/text/translations.ts';
+import { slugOf } from '../embed/scorm/names.ts';
+import { localeOf } from '../lessons/text.ts';
+import { siteFolder } from '../publish/toolkit.ts';
+import { writeFiles } from '../publish/write-site.ts';
+import { installSource } from './install-source.ts';
+import { fail, readOptions } from './options.ts';
+
+const usage = `usage: swarmbox new FOLDER [OPTIONS]
+  Creates a course of two lessons, with a README and a workflow that publishes it on GitHub Pages.
+  --title TEXT   the course's title; by default made from the folder's name
+  --lang LANG    the language that you will write in, such as ko, de or pt-BR (en)`;
+
+const { positionals, values } = readOptions(usage, {
+  allowPositionals: true,
+  options: { title: { type: 'string' }, lang: { type: 'string', default: 'en' } },
+});
+const [folder] = positionals;
+if (!folder || positionals.length > 1) fail(usage);
+const { lang } = values;
+if (!isTextFile(`${lang}.mdx`)) fail(`--lang must be a language code such as en, ko or pt-BR, not "${lang}"`);
+if (values.title?.trim() === '') fail('--title must not be empty');
+if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((name) => name !== '.git')))
+  fail(`${folder} already exists and isn't an empty folder. Choose another name.`);
+
+/** Two folders above this file, both here and in the package. */
+const starter = fileURLToPath(new URL('../../starter', import.meta.url));
+const name = basename(resolve(folder));
+const source = installSource();
+const tarball = 'swarmbox.tgz';
+const placeholders: Readonly<Record<string, string>> = {
+  title: values.title?.trim() ?? name.replaceAll(/[-_]+/g, ' ').replace(/^./, (first) => first.toUpperCase()),
+  // Two courses on one origin must not share an ID, even if their folders have the same name.
+  id: `${slugOf(name) || 'course'}-${randomBytes(2).toString('hex')}`,
+  package: source && 'address' in source ? source.address : `./${tarball}`,
+};
+
+/** A file of the starter under its new name, or nothing if it is a text in another language. */
+function copyOf(path: string): [string, string][] {
+  const file = relative(starter, path).replaceAll(sep, '/');
+  if (file.endsWith('.mdx') && basename(file) !== `${localeOf(lang)}.mdx`) return [];
+  // In YAML, values are quoted.
+  const text = (value: string): string => (/\.ya?ml$/.test(file) ? JSON.stringify(value) : value);
+  const content = readFileSync(path, 'utf8').replaceAll(/__([A-Z]+)__/g, (_, key: string) =>
+    text(placeholders[key.toLowerCase()]!),
+  );
+  // npm leaves some names that begin with a dot out of packages.
+  return [[file.replace(/^_/, '.').replace(/\w+\.mdx$/, `${lang}.mdx`), content]];
+}
+
+const schemas = [join(siteFolder, 'schemas'), join(starter, '../public/schemas')].find(existsSync)!;
+try {
+  writeFiles(folder, filesIn(starter).flatMap(copyOf));
+  writeFiles(
+    join(folder, '.schemas'),
+    filesIn(schemas).map((path) => [basename(path), readFileSync(path)] as const),
+  );
+  if (source && 'tarball' in source) copyFileSync(source.tarball, join(folder, tarball));
+} catch (error) {
+  fail(`The course can't be written to ${folder}: ${(error as Error).message}`);
+}
+
+const typed = /^[\w./-]+$/.test(folder) ? folder : JSON.stringify(folder);
+process.stdout.write(`Created "${placeholders['title']}" in ${folder}. Next:
+  npx --no -- swarmbox dev ${typed} --open     see it while you write
+  npx --no -- swarmbox prove ${typed}          check that every step can be solved
+  npx --no -- swarmbox build ${typed}          write its site
+${source ? '' : `To publish it on GitHub Pages, first copy Swarmbox's package to ${join(folder, tarball)}.\n`}`);

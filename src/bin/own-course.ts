@@ -1,0 +1,54 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CourseError } from '../course/index.ts';
+import { CourseReader, type Editions } from '../publish/course-reader.ts';
+import { LocalRecorder } from '../publish/recordings/local.ts';
+import { SiteBuilder } from '../publish/site-builder.ts';
+import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../publish/toolkit.ts';
+import { writeSite } from '../publish/write-site.ts';
+import { fail } from './options.ts';
+
+/* What the commands for an author's course share. Each function ends the program with a message if it can't go on. */
+
+export function requireCourse(folder: string): void {
+  if (existsSync(join(folder, 'course.yaml'))) return;
+  if (existsSync(join(folder, '../course.yaml')) && existsSync(folder))
+    fail(`${folder} is a part of a course. Name the course's folder: ${join(folder, '..')}`);
+  const cause = existsSync(folder) ? `${folder} has no course.yaml` : `There is no folder ${folder}`;
+  fail(`${cause}. Name the folder of a course, or create one with \`swarmbox new my-course\`.`);
+}
+
+export function requireToolkit(): Promise<Toolkit> {
+  if (!isToolkitBuilt()) fail(`The site is not built (${siteFolder}): run npm run build.`);
+  return loadToolkit();
+}
+
+/** The result of some work on a course. Its mistakes end the program with status 1. */
+export async function unlessMistaken<T>(work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    return process.exit(1);
+  }
+}
+
+export function readCourse(folder: string): Promise<Editions> {
+  requireCourse(folder);
+  return unlessMistaken(new CourseReader(folder).read());
+}
+
+export const siteOf = (folder: string, editions: Editions, toolkit: Toolkit, address?: URL): SiteBuilder =>
+  new SiteBuilder({ ...editions, recordings: new LocalRecorder(folder).of(editions.course), address }, toolkit);
+
+/** Builds a course's site for a server, in a folder that is removed when the program ends. Returns that folder. */
+export async function buildForServing(folder: string, editions: Editions): Promise<string> {
+  const toolkit = await requireToolkit();
+  const out = mkdtempSync(join(tmpdir(), 'swarmbox-site-'));
+  process.on('exit', () => rmSync(out, { recursive: true, force: true }));
+  process.stderr.write(`Building ${editions.course.title.en} …\n`);
+  await unlessMistaken(writeSite(siteOf(folder, editions, toolkit), out, toolkit));
+  return out;
+}

@@ -1,0 +1,25 @@
+import { makePackage } from '../embed/scorm/package.ts';
+import { localeOf } from '../lessons/text.ts';
+import { fail } from './options.ts';
+import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
+import { proveCourse } from './prove-course.ts';
+
+/** The SCORM package of a course's lessons in one of its languages; undefined if `prove` rejects the course. */
+export async function packCourse(
+  folder: string,
+  { lang, title }: { lang?: string | undefined; title?: string | undefined },
+): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
+  const { course: main, translations } = await readCourse(folder);
+  const { languages } = main;
+  const language = lang ?? (languages.includes('en') ? 'en' : languages[0]!);
+  if (!languages.includes(language)) fail(`--lang must be one of the course's languages: ${languages.join(', ')}`);
+  const toolkit = await requireToolkit();
+  if (!(await proveCourse(folder, folder))) return undefined;
+
+  const course = { ...(translations.get(language) ?? main), languages: [language] };
+  const site = siteOf(folder, { course, translations: new Map() }, toolkit);
+  const read = async (file: string): Promise<Uint8Array> => Buffer.from((await site.read(`embed/v1/${file}`))!);
+  const locale = localeOf(language);
+  const zip = await unlessMistaken(makePackage(course.lessons, locale, read, title ?? course.title[locale]));
+  return { zip, titles: course.lessons.map((lesson) => lesson.title[locale]) };
+}

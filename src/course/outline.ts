@@ -1,0 +1,170 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, extname, join, resolve } from 'node:path';
+import { languages as interfaceLanguages, localeOf, type Language, type Text } from '../lessons/text.ts';
+import { DiskFolder } from './disk-folder.ts';
+import { hasFile } from './folder.ts';
+import { openYaml } from './lab/lab-file.ts';
+import { builtInPrefix, courseFile, identifier, type TextEntry } from './lab/schemas.ts';
+import { Mistakes } from './mistakes.ts';
+import { suggest } from './suggest.ts';
+import { pictureName, pictureProblem } from './text/pictures.ts';
+import { textFilesIn } from './text/translations.ts';
+import type { YamlFile } from './yaml-file.ts';
+
+export interface Part {
+  readonly title: Text;
+  /** The IDs of its lessons, in order. */
+  readonly lessons: readonly string[];
+}
+
+/** What a course consists of. */
+export interface Outline {
+  /** Names the course in the learner's browser. */
+  readonly id: string;
+  readonly title: Text;
+  readonly description: Text;
+  readonly logo?: { readonly extension: string; readonly content: Uint8Array };
+  /** Those in which at least one of its lessons is written. */
+  readonly languages: readonly string[];
+  /** Lessons that `course.yaml` doesn't list are in a last part, so that their author notices them. */
+  readonly parts: readonly Part[];
+  readonly lessons: readonly string[];
+  /** Those of its lessons that come from our own course, each with the line of `course.yaml` that lists it. */
+  readonly included: ReadonlyMap<string, number>;
+  readonly guides: readonly string[];
+  readonly challenges: readonly string[];
+}
+
+export interface CourseOptions {
+  /** Whether it is our own course, the only one that may contain code. */
+  readonly isBuiltIn?: boolean;
+  /** A language to read other than Korean and English: see `parseTexts`. */
+  readonly edition?: string;
+}
+
+const unlisted: Text = { ko: '새 레슨', en: 'New lessons' };
+
+/** Folders of the site that a lesson can't share. */
+const reserved = ['board', 'challenges', 'commands', 'emulated', 'glossary', 'guide', 'join', 'lab', 'menu', 'teach'];
+
+/** Hand-in codes have six bits for a lesson's number. */
+const maxLessons = 63;
+
+/**
+ * Reads `course.yaml`, and finds the course's folders.
+ * @throws CourseError
+ */
+export function readOutline(root: string, { isBuiltIn, edition }: CourseOptions): Outline {
+  const mistakes = new Mistakes();
+  const top = new DiskFolder(root);
+  const yaml = openYaml(top, 'course.yaml', mistakes);
+  mistakes.throwIfAny();
+  const course = yaml.read(courseFile);
+  mistakes.throwIfAny();
+  const { id = basename(resolve(root)), title, description = '', logo, parts: entries } = course!;
+
+  const [own = [], guides = [], challenges = []] = ['', 'guide', 'challenges'].map((parent) =>
+    lessonFoldersIn(join(root, parent), mistakes),
+  );
+  const all = [...own, ...guides, ...challenges];
+  if (!isBuiltIn) for (const folder of all) refuseCode(folder, mistakes);
+  const { listed, included } = readList(yaml, entries, namesOf(own));
+  const others = namesOf(own).filter((name) => !listed.includes(name));
+  const lessons = [...listed, ...others];
+  requireFreeNames(all, own, [...included.keys()], mistakes);
+  if (lessons.length > maxLessons) yaml.report(['parts'], `A course can have ${maxLessons} lessons. Split this one.`);
+  const problem = logo === undefined ? undefined : pictureProblem(top, logo, "the course's folder");
+  if (problem !== undefined) yaml.report(['logo'], problem);
+  mistakes.throwIfAny();
+
+  const parts = entries.map((part) => ({ title: textOf(part.title, edition), lessons: part.lessons.map(idOf) }));
+  return {
+    id,
+    title: textOf(title, edition),
+    description: textOf(description, edition),
+    ...(logo && { logo: { extension: extname(logo).toLowerCase(), content: top.read(pictureName(logo)) } }),
+    languages: languagesOf(all),
+    parts: others.length > 0 ? [...parts, { title: unlisted, lessons: others }] : parts,
+    lessons,
+    included,
+    guides: namesOf(guides),
+    challenges: namesOf(challenges),
+  };
+}
+
+const idOf = (entry: string): string => entry.replace(builtInPrefix, '');
+const namesOf = (folders: readonly DiskFolder[]): string[] => folders.map(({ name }) => name);
+
+function readList(yaml: YamlFile, parts: readonly { lessons: string[] }[], folders: readonly string[]) {
+  const listed: string[] = [];
+  const included = new Map<string, number>();
+  for (const [p, part] of parts.entries())
+    for (const [i, entry] of part.lessons.entries()) {
+      const [id, path] = [idOf(entry), ['parts', p, 'lessons', i]];
+      if (listed.includes(id)) yaml.report(path, `The lesson "${id}" is listed twice. Remove one.`);
+      if (id !== entry) included.set(id, yaml.lineOf(path));
+      else if (!folders.includes(id))
+        yaml.report(path, `There is no folder "${id}" with a text such as en.mdx. ${suggest(id, folders)}`);
+      listed.push(id);
+    }
+  return { listed, included };
+}
+
+/** The folders that have a text. `pages` holds our site's other texts. */
+function lessonFoldersIn(parent: string, mistakes: Mistakes): DiskFolder[] {
+  if (!existsSync(parent)) return [];
+  return readdirSync(parent, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'pages' && !/^[._]/.test(entry.name))
+    .map((entry) => new DiskFolder(join(parent, entry.name)))
+    .filter((folder) => textFilesIn(folder).length > 0)
+    .filter(
+      (folder) =>
+        identifier.safeParse(folder.name).success ||
+        reportOn(folder, mistakes, "Rename this lesson's folder: use only lowercase letters, digits and hyphens."),
+    )
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function reportOn(folder: DiskFolder, mistakes: Mistakes, message: string, name = textFilesIn(folder)[0]!): false {
+  mistakes.add({ file: folder.pathOf(name), line: 1, message });
+  return false;
+}
+
+function refuseCode(folder: DiskFolder, mistakes: Mistakes): void {
+  if (hasFile(folder, 'lab.ts'))
+    reportOn(
+      folder,
+      mistakes,
+      "A course can't contain code. Describe the lab in lab.yaml, and remove this file.",
+      'lab.ts',
+    );
+}
+
+/** Lessons, guides and challenges share the names under which progress is stored. */
+function requireFreeNames(all: DiskFolder[], lessons: DiskFolder[], included: string[], mistakes: Mistakes): void {
+  for (const folder of all) {
+    const { name } = folder;
+    if (lessons.includes(folder) && reserved.includes(name))
+      reportOn(folder, mistakes, `The site has a page "${name}" of its own. Rename this lesson's folder.`);
+    else if (included.includes(name) || all.find((other) => other.name === name) !== folder)
+      reportOn(folder, mistakes, `The course already has a lesson called "${name}". Rename this folder.`);
+  }
+}
+
+/** Korean and English come first. A course of only our lessons has both. */
+function languagesOf(folders: readonly DiskFolder[]): string[] {
+  const found = new Set(folders.flatMap(textFilesIn).map((name) => basename(name, '.mdx')));
+  const first = interfaceLanguages.filter((language) => found.size === 0 || found.has(language));
+  return [...new Set([...first, ...[...found].sort()])];
+}
+
+function textOf(entry: TextEntry, edition: string | undefined): Text {
+  if (typeof entry === 'string') return { ko: entry, en: entry };
+  const pick = (language: Language): string =>
+    (edition !== undefined && localeOf(edition) === language ? entry[edition] : undefined) ??
+    entry[language] ??
+    entry['en'] ??
+    Object.values(entry)[0] ??
+    '';
+  return { ko: pick('ko'), en: pick('en') };
+}

@@ -1,0 +1,27 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import type { FrameFiles } from '../frame/page.ts';
+import { versionOf, type BuiltFiles } from './scripts.ts';
+
+/**
+ * What frames need to know about the built scripts.
+ *
+ * @param site the folder with the site's other scripts
+ */
+export function frameFiles(files: BuiltFiles, site: string): FrameFiles {
+  const [worker = ''] = globSync('_astro/worker-*.js', { cwd: site });
+  // The files that the worker loads until the first commands have run: see scripts/worker-chunks.ts.
+  const parts = globSync('_astro/{worker,emulator,commands}-*.js', { cwd: site });
+  const size = (contents: readonly (string | Uint8Array)[]): number =>
+    Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1000);
+  const both = [files.get('lab.js')!, files.get('lab.css')!];
+  return {
+    version: versionOf(files),
+    worker,
+    sizes: [
+      size([...both, ...parts.map((name) => readFileSync(join(site, name)))]),
+      size([...both, files.get('emulator.js')!]),
+    ],
+  };
+}

@@ -1,0 +1,5 @@
+import type { LessonData } from '../../lessons/data.ts';
+
+/** The content of `lessons/LESSON.js` for a lesson of another author's course. The lab's script has what it refers to. */
+export const lessonScript = (lesson: LessonData): string =>
+  `self.swarmboxLesson=new swarmboxLessons.LessonBuilder(swarmboxChecks).lesson(JSON.parse(${JSON.stringify(JSON.stringify(lesson))}))`;

@@ -1,0 +1,18 @@
+import { fileURLToPath } from 'node:url';
+import { normalizePath, type Plugin } from 'vite';
+
+const sources = normalizePath(fileURLToPath(new URL('../../', import.meta.url)));
+
+/**
+ * Makes the renderer small and able to run without other packages. What our modules load with `import()`, such as the
+ * editors and the emulator's programs, runs only in browsers and is left out.
+ */
+export const rendererBundle = (): Plugin => ({
+  name: 'swarmbox:renderer-bundle',
+  apply: 'build',
+  enforce: 'pre',
+  configEnvironment: (name) => (name === 'ssr' ? { resolve: { noExternal: true }, build: { target: 'node20' } } : null),
+  applyToEnvironment: ({ name }) => name === 'ssr',
+  resolveId: (_, importer, { kind }) =>
+    kind === 'dynamic-import' && importer?.startsWith(sources) ? { id: 'swarmbox:browser-only', external: true } : null,
+});

@@ -1,0 +1,50 @@
+import { writeFileSync } from 'node:fs';
+import { relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { rolldown } from 'rolldown';
+import { filesIn } from '../../course/files-in.ts';
+import { frameFiles } from '../../embed/build/frame-files.ts';
+import type { BuiltFiles } from '../../embed/build/scripts.ts';
+import { linkPicture } from '../../site/render/link-picture.ts';
+import { manifestFile, siteFolder, type ToolkitManifest } from '../toolkit.ts';
+import { writeFiles } from '../write-site.ts';
+import { drawAppIcons } from './app-icons.ts';
+import type { BuiltScripts } from './built-scripts.ts';
+import { colour, drawLinkPicture } from './link-picture.ts';
+
+async function bundleServiceWorker(): Promise<string> {
+  const built = await rolldown({
+    input: fileURLToPath(new URL('../../site/offline/worker/index.ts', import.meta.url)),
+    platform: 'browser',
+    transform: {
+      define: { 'process.env.NODE_ENV': '"production"' },
+      target: ['chrome111', 'firefox114', 'safari16.4'],
+    },
+  });
+  const { output } = await built.generate({ format: 'iife', name: 'swarmbox', minify: true });
+  await built.close();
+  return output[0].code;
+}
+
+/** Adds the remaining assets to those that Astro has bundled, and describes them all for `SiteBuilder`. */
+export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, licenses: string): Promise<void> {
+  writeFiles(siteFolder, [
+    ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
+    ...(await drawAppIcons()),
+    // For pages that keep the whole emulator: see site/state/class/offline.ts.
+    ['emulator-files.json', JSON.stringify([...scripts.emulator].sort())],
+    ['licenses.txt', licenses],
+  ]);
+  const { imports, lessons, lessonBuilder, worker } = scripts;
+  const manifest: ToolkitManifest = {
+    assets: filesIn(siteFolder)
+      .map((path) => relative(siteFolder, path).replaceAll(sep, '/'))
+      .filter((file) => !file.startsWith('embed/v1/lessons/')),
+    scripts: { imports, lessons, lessonBuilder, worker },
+    frames: frameFiles(embedded, siteFolder),
+    serviceWorker: await bundleServiceWorker(),
+    colours: { background: colour('bg'), accent: colour('accent') },
+  };
+  writeFileSync(manifestFile, JSON.stringify(manifest));
+  writeFiles(siteFolder, [[linkPicture.path, await drawLinkPicture()]]);
+}

@@ -1,0 +1,51 @@
+import { resolve } from 'node:path';
+import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
+import { Mistakes } from '../course/mistakes.ts';
+import { languages as interfaceLanguages } from '../lessons/text.ts';
+import type { SiteSource } from '../site/render/site.ts';
+import { brokenReferences, withoutDeadLinks } from './references.ts';
+
+/** A course in all of its languages. */
+export type Editions = Pick<SiteSource, 'course' | 'translations'>;
+
+/** Reads a course's folder for its site. Reading it again parses only the lessons that have changed. */
+export class CourseReader {
+  readonly root: string;
+  readonly #main: CourseFolder;
+  readonly #others = new Map<string, CourseFolder>();
+
+  constructor(root: string) {
+    this.root = root;
+    this.#main = resolve(root) === contentFolder.root ? contentFolder : new CourseFolder(root);
+  }
+
+  /** @throws CourseError with the mistakes of all languages */
+  async read(): Promise<Editions> {
+    const { languages, included } = this.#main.outline();
+    const builtIn = included.size > 0 ? (await import('../course/built-in.ts')).course : undefined;
+    const mistakes = new Mistakes();
+    const load = async (folder: CourseFolder): Promise<Course | undefined> => {
+      try {
+        const course = await loadCourse(folder, builtIn);
+        for (const mistake of brokenReferences(course)) mistakes.add(mistake);
+        return withoutDeadLinks(course);
+      } catch (error) {
+        if (!(error instanceof CourseError)) throw error;
+        for (const mistake of error.mistakes) mistakes.add(mistake);
+        return undefined;
+      }
+    };
+    const course = await load(this.#main);
+    const translations = new Map<string, Course>();
+    for (const language of languages.filter((each) => !interfaceLanguages.some((known) => known === each)))
+      translations.set(language, (await load(this.#folderFor(language)))!);
+    mistakes.throwIfAny();
+    return { course: course!, translations };
+  }
+
+  #folderFor(edition: string): CourseFolder {
+    const folder = this.#others.get(edition) ?? new CourseFolder(this.root, { ...this.#main.options, edition });
+    this.#others.set(edition, folder);
+    return folder;
+  }
+}

@@ -1,0 +1,51 @@
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+
+/** Lists the files of the last build. Only those are ever removed. */
+const listFile = '.swarmbox-files';
+
+/** Files that people put beside a site for its host. */
+const isForHost = (name: string): boolean => name.startsWith('.') || name === 'CNAME';
+
+/** The folder into which an author builds a site, again and again. */
+export class OutputFolder {
+  readonly path: string;
+
+  constructor(path: string) {
+    this.path = path;
+  }
+
+  /** Why a site must not be written here; undefined if it may. */
+  get problem(): string | undefined {
+    if (!existsSync(this.path)) return undefined;
+    if (!statSync(this.path).isDirectory()) return `${this.path} is a file. Name a folder with --out.`;
+    const names = readdirSync(this.path);
+    return names.includes(listFile) || names.every(isForHost)
+      ? undefined
+      : `${this.path} has files that \`swarmbox build\` didn't write. Name a new or empty folder with --out.`;
+  }
+
+  /** Notes the files of a new build, and removes those that only the last one had. */
+  replaceList(files: readonly string[]): void {
+    const list = join(this.path, listFile);
+    const earlier = existsSync(list) ? readFileSync(list, 'utf8').split(/\r?\n/) : [];
+    for (const file of earlier.filter((each) => !files.includes(each))) this.#remove(resolve(this.path, file));
+    writeFileSync(list, files.join('\n'));
+  }
+
+  #remove(path: string): void {
+    if (!this.#contains(path) || !statSync(path, { throwIfNoEntry: false })?.isFile()) return;
+    rmSync(path);
+    for (
+      let folder = dirname(path);
+      this.#contains(folder) && readdirSync(folder).length === 0;
+      folder = dirname(folder)
+    )
+      rmdirSync(folder);
+  }
+
+  #contains(path: string): boolean {
+    const inside = relative(this.path, path);
+    return inside !== '' && !inside.startsWith('..') && !isAbsolute(inside);
+  }
+}

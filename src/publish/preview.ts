@@ -1,0 +1,110 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { filesIn } from '../course/files-in.ts';
+import { CourseError } from '../course/index.ts';
+import { CourseReader } from './course-reader.ts';
+import { previewTag, problemPage } from './preview-page.ts';
+import { LocalRecorder, revisionOf } from './recordings/local.ts';
+import { SiteBuilder, type Content } from './site-builder.ts';
+import type { Toolkit } from './toolkit.ts';
+
+/** What the preview has for an address. */
+export interface PreviewFile {
+  readonly status: number;
+  /** The name that gives its type. */
+  readonly file: string;
+  readonly content: Content;
+}
+
+/** A course's site as its folder is right now. Only the files that are asked for are made. */
+export class Preview {
+  readonly #reader: CourseReader;
+  readonly #recorder: LocalRecorder;
+  readonly #toolkit: Toolkit;
+  readonly #report: (mistakes: string | undefined) => void;
+  #current: { version: string; site: Promise<SiteBuilder> } | undefined;
+
+  /** @param report gets the mistakes of each version of the course, or undefined if it has none */
+  constructor(root: string, toolkit: Toolkit, report: (mistakes: string | undefined) => void) {
+    this.#reader = new CourseReader(root);
+    this.#recorder = new LocalRecorder(root);
+    this.#toolkit = toolkit;
+    this.#report = report;
+  }
+
+  /**
+   * Changes whenever a file of the course does. Looking at the files works everywhere, whereas file systems in
+   * containers and on networks often don't report changes.
+   */
+  version(): string {
+    const hash = createHash('sha256');
+    try {
+      for (const file of courseFiles(this.#reader.root)) {
+        const { mtimeMs, size } = statSync(file);
+        hash.update(`${file}\0${mtimeMs}\0${size}\0`);
+      }
+    } catch {
+      // An editor is replacing a file, or the folder is gone. The next look will tell.
+    }
+    return hash.digest('hex').slice(0, 16);
+  }
+
+  /** Reads the course if it has changed. */
+  site(version = this.version()): Promise<SiteBuilder> {
+    if (this.#current?.version !== version) {
+      const site = this.#read();
+      site.then(
+        () => this.#report(undefined),
+        (error: Error) => this.#report(error.message),
+      );
+      this.#current = { version, site };
+    }
+    return this.#current.site;
+  }
+
+  /** @param file from the site's root: `en/nodes/index.html` */
+  async read(file: string): Promise<PreviewFile> {
+    const version = this.version();
+    const page = (status: number, html: Content): PreviewFile => {
+      const content = String(html).replace('</head>', `${previewTag(version)}</head>`);
+      return { status, file: 'index.html', content };
+    };
+    let site: SiteBuilder | undefined;
+    try {
+      site = await this.site(version);
+      const content = await site.read(file);
+      if (content === undefined) return page(404, (await site.read('404.html'))!);
+      return file.endsWith('.html') && !file.startsWith('embed/') ? page(200, content) : { status: 200, file, content };
+    } catch (error) {
+      const { message, stack = message } = error as Error;
+      // A lab that doesn't work is only noticed when a page needs it.
+      if (site) this.#report(message);
+      return page(500, problemPage(error instanceof CourseError ? message : stack));
+    }
+  }
+
+  async #read(): Promise<SiteBuilder> {
+    const editions = await this.#reader.read();
+    const { course } = editions;
+    const source = {
+      ...editions,
+      recordings: this.#recorder.of(course),
+      revisionOf: (id: string) => revisionOf(course, id),
+    };
+    return new SiteBuilder(source, this.#toolkit);
+  }
+}
+
+/** The files at the top of a course, and all in its lessons. Built sites and packages may lie beside those. */
+function courseFiles(root: string): string[] {
+  return readdirSync(root, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(root, entry.name);
+    if (!entry.isDirectory()) return entry.isFile() ? path : [];
+    const isContent =
+      ['guide', 'challenges'].includes(entry.name) ||
+      existsSync(join(path, 'lab.yaml')) ||
+      readdirSync(path).some((name) => name.endsWith('.mdx'));
+    return isContent ? filesIn(path) : [];
+  });
+}

@@ -1,0 +1,54 @@
+import { NodeType, parse, type HTMLElement, type Node } from 'node-html-parser';
+import type { SearchEntry } from '../site/derived/search.ts';
+
+/* Reads from a built page what the search finds. */
+
+/** Elements that begin on a new line. */
+const blocks = new Set(
+  'br dd details div dl dt figure h2 h3 h4 header label li ol p pre section summary table td th tr ul'.split(' '),
+);
+/** Headings, controls, and text that is the same in every step. */
+const unsearched =
+  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recall :is(.show, .does code)';
+
+/**
+ * The search entries of a page: one for each step of a lesson, term of the glossary or task state, and a single one for any
+ * other page.
+ *
+ * @param page its file, from the site's root: `ko/nodes/index.html`
+ */
+export function entriesOf(page: string, html: string): SearchEntry[] {
+  const main = parse(html, { blockTextElements: { script: false, style: false, noscript: false } }).querySelector(
+    'main',
+  );
+  if (!main || main.hasAttribute('data-unsearched')) return [];
+  const url = page.replace(/index\.html$/, '');
+  const of = main.getAttribute('data-place') ?? textOf(main.querySelector('h1')!);
+  for (const each of main.querySelectorAll(unsearched)) each.remove();
+  const within = (places: string, titles: string): SearchEntry[] =>
+    main.querySelectorAll(places).map((place) => {
+      const title = place.querySelector(titles)!;
+      title.remove();
+      return { url: `${url}#${place.id}`, of, title: textOf(title), text: textOf(place) };
+    });
+  const steps = within('.step', 'h2');
+  if (steps.length > 0) return steps;
+  const terms = within('.glossary [id]', 'dt, th');
+  const others = terms.length > 0 ? terms : [{ url, of, title: '', text: textOf(main) }];
+  return others.map((place) => ({ ...place, aside: true }));
+}
+
+/** The text of an element, with a space wherever a reader sees one. */
+function textOf(element: HTMLElement): string {
+  const lines = (node: Node, inOutput = false): string => {
+    if (node.nodeType === NodeType.TEXT_NODE) return inOutput ? node.text : node.text.replaceAll('\n', ' ');
+    const tag = node.rawTagName.toLowerCase();
+    const inside = node.childNodes.map((each) => lines(each, inOutput || tag === 'pre')).join('');
+    return blocks.has(tag) ? `\n${inside}\n` : inside;
+  };
+  return lines(element)
+    .split('\n')
+    .map((line) => line.replace(/\s+/g, ' ').trim())
+    .filter((line) => line !== '')
+    .join('\n');
+}

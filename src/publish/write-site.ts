@@ -1,0 +1,33 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { workerFile } from '../site/offline/protocol.ts';
+import { makeRelease } from './offline.ts';
+import type { Content, SiteBuilder } from './site-builder.ts';
+import type { ToolkitManifest } from './toolkit.ts';
+
+export function writeFiles(folder: string, files: Iterable<readonly [string, Content]>): void {
+  for (const [file, content] of files) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), content);
+  }
+}
+
+/**
+ * Writes a whole site, ready for offline use. If a file can't be made, nothing is written.
+ *
+ * @returns its files, and a sentence about its size
+ * @throws CourseError
+ */
+export async function writeSite(
+  site: SiteBuilder,
+  folder: string,
+  toolkit: ToolkitManifest,
+): Promise<{ files: string[]; size: string }> {
+  const files = new Map<string, Content>();
+  for (const file of await site.files()) files.set(file, (await site.read(file))!);
+  writeFiles(folder, files);
+  const { release, download } = makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
+  const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+  const size = `${files.size} files. Offline use downloads ${megabytes(download)} and stores ${megabytes(release.bytes)}.`;
+  return { files: [...files.keys(), workerFile], size };
+}

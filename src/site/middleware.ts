@@ -1,0 +1,18 @@
+import { defineMiddleware } from 'astro:middleware';
+import { notFound } from './render/addresses.ts';
+
+/** Tells a page's components which language it is in. Pages outside the languages' folders are in the first one. */
+export const onRequest = defineMiddleware(async ({ locals, params }, next) => {
+  const { site } = locals;
+  const { language = site.languages[0]! } = params;
+  if (!site.languages.includes(language)) return notFound();
+  locals.course = site.edition(language);
+  locals.locale = locals.course.locale;
+  try {
+    return await next();
+  } catch (error) {
+    if (!locals.onError) throw error;
+    locals.onError(error);
+    return new Response('', { status: 500 });
+  }
+});

@@ -1,0 +1,12 @@
+import type { Course } from '../../course/index.ts';
+
+/** The pages without a lesson that the site of every course has. */
+const commonPages = ['menu', 'lab', 'glossary', 'emulated', 'teach', 'board', 'join'];
+
+/** Whether a course's site has a page such as `commands` or `guide/diagnosis`. Ours has all that the interface links to. */
+export function hasPage(course: Course, page: string): boolean {
+  if (course.isBuiltIn) return true;
+  if (page === 'commands') return course.lessons.some(({ id }) => course.documents.get(id)!.en.usages.length > 0);
+  if (page === 'challenges') return course.challenges.length > 0;
+  return commonPages.includes(page) || course.guides.some(({ id }) => page === `guide/${id}`);
+}

@@ -1,0 +1,31 @@
+import { headerOf, type LabHeader } from '../../lab/index.ts';
+import { headerFor, starts } from '../../lessons/starts.ts';
+import type { Lesson } from '../../lessons/schema.ts';
+
+/** The lab that a page names in its front matter. */
+export interface PageLab {
+  header: LabHeader;
+  lesson: Lesson | undefined;
+  /** Whether the lab starts with the page. */
+  starts: boolean;
+  /** The command that the first host runs before the visitor can type. */
+  setup?: string;
+}
+
+/** Six tasks, two on each host. */
+const frontService = 'docker service create --name web --replicas 6 -p 80:80 nginx:1.25';
+
+/**
+ * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` is only a
+ * proposal, and starts when the visitor has chosen a lab.
+ */
+export function pageLab(name: 'home' | 'own' | undefined): PageLab | undefined {
+  if (name === undefined) return undefined;
+  const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
+  return name === 'home' ? { ...lab, starts: true, setup: frontService } : { ...lab, starts: false };
+}
+
+/** The lab of a lesson's page. */
+export function lessonLab(lesson: Lesson): PageLab {
+  return { header: headerFor(lesson), lesson, starts: true };
+}
