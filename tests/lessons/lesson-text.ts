@@ -35,8 +35,11 @@ const commandsIn = (nodes: ReturnType<typeof allNodes>): string[] =>
     })
     .flatMap((line) => line.split(/; | && /));
 
+/** The text of each paragraph. One that holds only a picture has none. */
 export const paragraphs = (nodes: readonly DocumentNode[]): string[] =>
-  allNodes(nodes).flatMap((node) => (node.type === 'element' && node.tag === 'p' ? textOf(node) : []));
+  allNodes(nodes)
+    .flatMap((node) => (node.type === 'element' && node.tag === 'p' ? textOf(node) : []))
+    .filter((text) => text !== '');
 
 /** The text of a node, with code between backticks. */
 function textOf(node: DocumentNode): string {
