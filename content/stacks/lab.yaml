@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 18
-minutes: 15
+minutes: 20
 highlights: [stack deploy -c]
 
 setup:
@@ -57,9 +57,6 @@ steps:
         at: start
         run: docker stack deploy -c shop.yml shop
         mark: mem_limit
-      moved:
-        run: grep -A7 '^    deploy:' shop.yml | head -7
-        mark: resources|limits|memory|restart|condition
 
   release:
     was: new-config
@@ -75,10 +72,6 @@ steps:
         from: release/shop.yml
       - docker stack deploy -c shop.yml shop
       - docker service ps shop_web
-    outputs:
-      policy:
-        run: grep -A1 update_config shop.yml
-        mark: failure_action
 
   tear-down:
     checks:
@@ -93,10 +86,6 @@ steps:
       - docker stack deploy --prune -c shop.yml shop
       - until: { seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms } }
       - docker stack rm shop
-    outputs:
-      last:
-        at: start
-        run: sed -n '/^  redis:/,$p' shop.yml
 
   on-your-own:
     own: true

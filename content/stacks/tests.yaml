@@ -89,8 +89,11 @@ drift:
         - docker stack deploy -c shop.yml shop
       unmet: shop-web-scaled
       message:
-        en: 'Not seen yet: shop_web scaled to one.'
-        ko: '아직 확인하지 못했어요: shop_web이 1개로 줄어든 것.'
+        en: First scale shop_web down to one replica.
+        ko: 먼저 shop_web의 레플리카를 1개로 줄이세요.
+  expects:
+    - run: docker service update -q --env-add FIX=1 shop_web; docker stack deploy -c shop.yml shop; docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' shop_web
+      stdout: 'null'
 
 compose-keys:
   alternatives:
@@ -124,6 +127,8 @@ compose-keys:
     - run: docker service inspect -f "{{.Spec.TaskTemplate.Resources.Limits.MemoryBytes}}" shop_web
       stdout: |
         67108864
+    - run: 'sed "s/image: redis/image: redis\n    build: ./" shop.yml | docker stack deploy -c - shop'
+      stderr: 'Ignoring unsupported options: build'
 
 release:
   alternatives:
@@ -141,12 +146,22 @@ release:
     - run: docker service ls --format "{{.Image}} {{.Replicas}}" -f name=shop_web
       stdout: |
         nginx:1.27 4/4
+    - run: sed "s/failure_action/failure-action/" shop.yml | docker stack deploy -c - shop
+      stderr: is not allowed
+      exit: 1
 
 tear-down:
   alternatives:
     # Both removals follow each other immediately.
     - - sed -i "/^  redis:/,$ d" shop.yml
       - docker stack deploy --prune -c shop.yml shop
+      - docker stack rm shop
+    # The hint's way out for those who removed the stack too early.
+    - - sed -i "/^  redis:/,$ d" shop.yml
+      - docker stack rm shop
+      - sleep 15
+      - docker stack deploy -c shop.yml shop
+      - sleep 1
       - docker stack rm shop
     - - docker service rm shop_redis
       - until: { seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms } }
@@ -156,8 +171,8 @@ tear-down:
         - docker stack rm shop
       unmet: stack-without-shop
       message:
-        en: 'Not seen yet: the stack without shop_redis.'
-        ko: '아직 확인하지 못했어요: 스택에서 shop_redis만 지워진 것.'
+        en: First remove shop_redis, while shop_web keeps running.
+        ko: 먼저 shop_web은 그대로 두고 shop_redis만 지우세요.
     - actions:
         - file: /root/shop.yml
           from: tear-down/shop.yml
