@@ -1,7 +1,11 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 10
-minutes: 12
+minutes: 15
 highlights: [secret create, --secret]
+
+setup:
+  - docker service create -d --name reports -e DB_PASSWORD=1q2w3e4r nginx
+  - until: { service: reports, running: 1 }
 
 steps:
   make:

@@ -24,6 +24,9 @@ make:
       stdout: |
         0
       exit: 1
+    - at: start
+      run: docker service inspect --pretty reports
+      stdout: DB_PASSWORD=1q2w3e4r
 
 use:
   alternatives:
@@ -94,6 +97,13 @@ rotate:
     - run: docker secret update
       stderr: 'unknown command: docker secret update'
       exit: 1
+    - host: '@mysql'
+      run: sleep 20; docker exec $(docker ps -q -f name=mysql) mysql -uwordpress -pn3w -e 'select 1'
+      stdout: |
+        1
+    - run: docker service update --secret-add source=my_mysql_password,target=mysql_password mysql
+      stderr: conflicting target
+      exit: 1
 
 clean:
   alternatives:
@@ -117,6 +127,8 @@ clean:
     - run: docker secret rm my_mysql_password_v2
       stderr: "secret 'my_mysql_password_v2' is in use by the following service: mysql"
       exit: 1
+    - run: docker service rollback -d mysql; sleep 20; docker service inspect --pretty mysql
+      stdout: rollback_paused
 
 on-your-own:
   nearMisses:
@@ -128,3 +140,10 @@ on-your-own:
         - printf k3y | docker secret create api_key -
         - docker service create --name app -e API_KEY=k3y nginx
       unmet: { service: app, secret: api_key }
+  expects:
+    - at: start
+      run: docker service create --name app --secret api_key nginx
+      stderr: secret not found
+      exit: 1
+    - run: docker service inspect --pretty app
+      stdout: api_key

@@ -318,12 +318,13 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   await step.locator('dfn > a').first().click();
   await expect(step.locator('.means').first()).toBeVisible();
   await page.keyboard.press('Escape');
-  const output = step.locator('.quiz ~ .recorded pre').first();
-  await expect(output).toBeHidden();
+  // The output answers the prediction, so it appears only once the step is solved.
+  const output = step.locator('.recorded pre').first();
   await step.locator('.quiz label').first().click();
-  await expect(output).toContainText('my_mysql_password');
-  await step.locator('[data-run]').first().click();
+  await expect(output).toBeHidden();
+  await step.locator('[data-run*="secret create"]').first().click();
   await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
+  await expect(output).toContainText('my_mysql_password');
   await expect(step.locator('.quiz .because')).toBeVisible();
   expect(errors).toEqual([]);
 });
