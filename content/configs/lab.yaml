@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 11
-minutes: 11
+minutes: 13
 highlights: [config create, --config]
 
 setup:

@@ -86,6 +86,9 @@ use:
       stdout: |-
         storage:
           filesystem:
+    - at: start
+      run: docker service create -q --name plain --mode global --config registry-config registry:2.6; docker exec $(docker ps -q -f name=plain) cat /registry-config
+      stdout: 'level: debug'
 
 replace:
   alternatives:
