@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 12
-minutes: 13
+minutes: 16
 highlights: [--mount type=volume]
 
 steps:

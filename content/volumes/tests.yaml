@@ -32,6 +32,10 @@ run-v:
     - run: docker service create --name store -v notes:/data alpine sleep 10000
       stderr: "unknown shorthand flag: 'v' in -v"
       exit: 125
+    - run: docker exec volume_case touch /root/inside /tmp/outside; docker run --rm -v myvolume:/root ubuntu:14.04 ls /root/inside /tmp/outside
+      stdout: /root/inside
+      stderr: /tmp/outside
+      exit: 2
 
 mount:
   alternatives:
@@ -85,6 +89,9 @@ moved:
       run: docker exec $(docker ps -q -f name=store) cat /data/memo
       stderr: No such file or directory
       exit: 1
+    - host: '@before:store'
+      run: cat /var/lib/docker/volumes/notes/_data/memo
+      stdout: memo
 
 pin:
   alternatives:
@@ -155,6 +162,9 @@ bind:
     - run: docker run --rm -v /srv/other:/c alpine true; ls -d /srv/other
       stdout: |
         /srv/other
+    - host: swarm-worker1
+      run: docker exec $(docker ps -q -f name=conf) ls -l /conf
+      stdout: total 0
 
 on-your-own:
   alternatives:
