@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 13
-minutes: 13
+minutes: 15
 highlights: [--publish, curl]
 
 steps:
@@ -22,7 +22,8 @@ steps:
   empty-node:
     checks:
       - { service: hostname, running: 1 }
-      - { requests: hostname, routing-mesh: true }
+      # The usual words for this check would give the prediction away.
+      - { id: tried-empty-node, requests: hostname, routing-mesh: true }
 
   busy-port:
     checks:
@@ -38,6 +39,9 @@ steps:
       - { service: local, publish: 9090:80, publish-mode: host }
       - { port: 9090, answered: 1 }
       - { service: local, running: all }
+    solution:
+      - docker service create --name local --mode global --publish published=9090,target=80,mode=host demo/web:1.0
+      - curl -s 192.168.99.102:9090
     outputs:
       client:
         run: curl -s 192.168.99.102:9090

@@ -66,10 +66,10 @@ empty-node:
         - docker service scale hostname=1
         - host: '@hostname'
           run: curl -s localhost
-      unmet: { requests: hostname, routing-mesh: true }
+      unmet: tried-empty-node
       message:
-        en: No answer yet through a node without a task of hostname.
-        ko: hostname의 태스크가 없는 노드를 거친 응답이 아직 없어요.
+        en: Send a request to a node that has no task of hostname.
+        ko: hostname의 태스크가 없는 노드에 요청을 보내세요.
     - actions:
         - for h in 101 102 103; do curl -s 192.168.99.$h; echo; done
       unmet: { service: hostname, running: 1 }
@@ -88,6 +88,11 @@ busy-port:
     - - docker service rm hostname
       - docker service create --name hostname -p 8080:80 alicek106/book:hostname
       - open: http://swarm-worker2:8080/
+    # The hint's way out for those who only added the port.
+    - - docker service update --publish-add 8080:80 hostname
+      - docker service update --publish-rm 80 hostname
+      - docker service update --publish-add 8080:80 hostname
+      - curl -s 192.168.99.102:8080
   nearMisses:
     - actions:
         - docker service update --publish-add 8080:80 hostname
@@ -108,9 +113,16 @@ busy-port:
     - run: curl 192.168.99.102:80
       stderr: Failed to connect to 192.168.99.102 port 80
       exit: 7
+    - run: docker service update -q --publish-rm 8080 hostname && docker service ls
+      stdout: 8080->80
 
 host-mode:
   alternatives:
+    # As in the text, which shows the mesh first.
+    - - docker service create --name mesh -p 9091:80 demo/web:1.0
+      - curl -s 192.168.99.102:9091
+      - docker service create --name local --mode global --publish published=9090,target=80,mode=host demo/web:1.0
+      - curl -s 192.168.99.102:9090
     - - docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 3 demo/web:1.0
       - until: { service: local, running: 3 }
       - open: http://swarm-worker2:9090/
