@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 14
-minutes: 14
+minutes: 18
 highlights: [network create -d overlay]
 
 setup:
@@ -39,8 +39,6 @@ steps:
       - { service: api, network: myoverlay, running: 2 }
     solution:
       - docker service create --name api --network myoverlay --replicas 2 demo/web:1.0
-      - host: '@api'
-        run: docker network inspect myoverlay
     outputs:
       inside:
         host: '@api'

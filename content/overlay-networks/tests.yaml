@@ -136,6 +136,12 @@ two-networks:
     - run: docker service inspect -f '{{len .Endpoint.Ports}}' api
       stdout: |
         0
+    - at: start
+      run: docker exec $(docker ps -q -f name=client) wget -T 3 -qO- http://10.0.9.3
+      stderr: 'wget: download timed out'
+      exit: 1
+    - run: docker exec $(docker ps -q -f name=client) wget -T 3 -qO- http://10.0.9.3
+      stdout: from 10.0.9.
 
 attachable:
   alternatives:
