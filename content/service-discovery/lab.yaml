@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 15
-minutes: 12
+minutes: 14
 highlights: [nslookup tasks.api]
 
 setup:
@@ -39,8 +39,6 @@ steps:
       - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
     solution:
       - docker service create --name direct --network app --endpoint-mode dnsrr --replicas 3 demo/web:1.0
-      - host: '@client'
-        run: docker exec $(docker ps -q -f name=client) nslookup direct
     outputs:
       all:
         host: '@client'

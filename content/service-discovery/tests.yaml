@@ -106,6 +106,16 @@ two-vips:
       run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
       stdout: |
         1
+    - run: docker service inspect -f '{{len .Endpoint.VirtualIPs}}' api
+      stdout: '2'
+    # The update gives the tasks new addresses, and leaves the VIP as it is.
+    - at: start
+      run: >-
+        ask() { docker exec $(docker ps -q -f name=api | tail -1) nslookup $1 | grep 'Address: 10.0.1' | sort; };
+        vip=$(ask api); tasks=$(ask tasks.api);
+        docker network create -d overlay extra; docker service update -q --network-add extra api;
+        docker service inspect api | grep -q "${vip#* }/" && test "$tasks" != "$(ask tasks.api)" && echo only the tasks changed
+      stdout: only the tasks changed
 
 dnsrr:
   alternatives:
