@@ -80,6 +80,9 @@ steps:
       - until: { tasks: mem, pending: true }
     checks:
       - { service: mem, running: 1, limit-memory: '> 0' }
+    solution:
+      - docker service ps --no-trunc mem
+      - docker service update --reserve-memory 64M --limit-memory 128M mem
     outputs:
       short:
         at: start

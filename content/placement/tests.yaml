@@ -70,8 +70,8 @@ label:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
       unmet: cache-waiting-pending
       message:
-        en: 'Not seen yet: cache waiting as Pending.'
-        ko: '아직 확인하지 못했어요: cache가 Pending으로 기다리는 것.'
+        en: 'Not seen yet: `cache` waiting in the `Pending` state.'
+        ko: '아직 확인하지 못했어요: `cache`가 `Pending` 상태로 기다리는 것.'
     - actions:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
         - docker node update --label-add disk=SDD swarm-worker1
@@ -167,8 +167,8 @@ max:
         - docker service create -d --name one --replicas 3 --replicas-max-per-node 1 nginx
       unmet: one-three-four
       message:
-        en: 'Not seen yet: one with three of four tasks running.'
-        ko: '아직 확인하지 못했어요: one이 4개 중 3개만 실행 중인 것.'
+        en: 'Not seen yet: `one` with three of its four replicas running.'
+        ko: '아직 확인하지 못했어요: `one`의 레플리카 4개 중 3개만 실행 중인 것.'
   expects:
     - at: start
       run: docker service create -d -q --name one --replicas 4 --replicas-max-per-node 1 nginx; sleep 5; docker service ls
