@@ -1,12 +1,15 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 19
-minutes: 8
+minutes: 14
 highlights: [--mode replicated-job]
 
 steps:
   once:
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }
+    solution:
+      - docker service create --name migrate --mode replicated-job alpine sh -c 'echo migrating; sleep 2'
+      - docker service ls
     outputs:
       done:
         run: docker service ls
@@ -35,6 +38,9 @@ steps:
   again:
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
+    solution:
+      - docker service update --force migrate
+      - docker service ps migrate
     outputs:
       twice:
         run: docker service ps migrate

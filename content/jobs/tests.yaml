@@ -35,8 +35,8 @@ batch:
         - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
       unmet: more-than-two
       message:
-        en: 'This should not have happened: more than two tasks of batch at once. Undo and try again.'
-        ko: '피해야 할 일이 생겼어요: batch가 동시에 3개 이상 실행되는 것. 실행 취소를 누르고 다시 해 보세요.'
+        en: 'This should not have happened: more than two tasks of `batch` running at once. Undo and try again.'
+        ko: '피해야 할 일이 생겼어요: `batch`의 태스크가 동시에 3개 이상 실행되는 것. 실행 취소를 누르고 다시 해 보세요.'
     - actions:
         - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
       unmet: { service: batch, completed: 5 }
