@@ -113,6 +113,13 @@ steps:
     checks:
       - { node: swarm-manager3, role: manager }
       - { swarm: { managers: 3 } }
+    solution:
+      - host: swarm-manager3
+        run: docker swarm leave --force
+      - host: swarm-manager2
+        run: docker swarm join-token manager
+      - host: swarm-manager3
+        run: docker swarm join --token {manager-token} 192.168.99.104:2377
     outputs:
       whole:
         host: swarm-manager2
