@@ -22,6 +22,8 @@ steps:
     checks:
       - question: which
       - question: howMany
+    solution:
+      - docker events --since 30m --until 0s --filter type=service
     outputs:
       past:
         run: docker events --since 30m --until 0s --filter type=service
@@ -32,6 +34,10 @@ steps:
     checks:
       - { tasks: web, replaced-on: swarm-manager, kept: true, except: swarm-manager }
       - { service: web, running: 3 }
+    solution:
+      - docker service logs --tail 5 web
+      - docker rm -f $(docker ps -q -f name=web)
+      - docker service ps web
     outputs:
       lines:
         at: start
@@ -44,6 +50,10 @@ steps:
   why:
     checks:
       - { service: report, running: 1 }
+    solution:
+      - docker service ps --no-trunc report
+      - docker node ls
+      - docker node update --availability active swarm-worker2
     outputs:
       waiting:
         at: start

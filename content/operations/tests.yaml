@@ -126,8 +126,8 @@ autolock:
         - docker swarm update --autolock=true
       unmet: swarm-manager-locked
       message:
-        en: 'Not seen yet: swarm-manager locked.'
-        ko: '아직 확인하지 못했어요: swarm-manager가 잠긴 것.'
+        en: 'Not seen yet: `swarm-manager` locked after a restart.'
+        ko: '아직 확인하지 못했어요: 재시작한 `swarm-manager`가 잠긴 것.'
     - actions:
         - docker swarm update --autolock=true
         - systemctl restart docker
