@@ -57,10 +57,6 @@ steps:
       - docker stack deploy -c app.yml app
       - docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_db
     outputs:
-      block:
-        run: cat app.yml
-        keep: ^ {2}db:|db_password
-        mark: db_password
       emptied:
         host: '@app_db'
         run: docker exec $(docker ps -q -f name=app_db) psql -U postgres -c 'SELECT count(*) FROM votes'
@@ -80,11 +76,6 @@ steps:
       - until: { database: app_db, votes: 1 }
       - host: '@app_db'
         run: docker rm -f $(docker ps -q -f name=app_db)
-    outputs:
-      block:
-        run: cat app.yml
-        keep: ^ {2}db:|votes|ssd
-        mark: votes|ssd
 
   release:
     checks:
@@ -100,10 +91,6 @@ steps:
         from: release/app.yml
       - docker stack deploy -c app.yml app
       - curl -s localhost:5000 | grep title
-    outputs:
-      block:
-        run: grep -A7 '^  vote:' app.yml
-        mark: after|healthcheck|replicas|update_config
 
   storm:
     setup:

@@ -75,6 +75,10 @@ write:
               back:
         - docker stack deploy -c app.yml app
       unmet: { service: app_vote, isolated-from: app_db }
+  expects:
+    - at: start
+      run: docker stack deploy -c app.yml app; sleep 15; docker service logs --tail 1 app_worker
+      stderr: Waiting for db
 
 vote:
   alternatives:
@@ -167,6 +171,10 @@ data:
         en: No constraint pins app_db to one node.
         ko: app_db를 한 노드에 고정하는 제약 조건이 없어요.
   expects:
+    - at: start
+      host: '@app_db'
+      run: docker inspect -f '{{range .Mounts}}{{.Name}} {{.Destination}}{{end}}' $(docker ps -q -f name=app_db) | sed -E 's/^[0-9a-f]{64}/RANDOM/'
+      stdout: RANDOM /var/lib/postgresql/data
     - host: '@app_db'
       run: docker exec $(docker ps -q -f name=app_db) psql -U postgres -c 'SELECT count(*) FROM votes'
       stdout: |2-
@@ -175,6 +183,16 @@ data:
 
 release:
   alternatives:
+    # The text's rehearsal drops requests, which must not count against the release.
+    - - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
+      - docker service update --force app_vote
+      - sleep 30
+      - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
+      - file: /root/app.yml
+        from: release/app.yml
+      - docker stack deploy -c app.yml app
     - - host: swarm-worker1
         run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
       - docker service update -d --replicas 2 --health-cmd 'wget -qO- http://127.0.0.1/' --health-interval 2s --update-order start-first --update-failure-action rollback --image dockersamples/examplevotingapp_vote:after app_vote
