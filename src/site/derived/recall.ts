@@ -17,13 +17,15 @@ export const stepsOf = (lesson: string, { steps }: Pick<LessonDocument, 'steps'>
 /** The number of steps that print a command before later ones ask for it. */
 const printed = 2;
 
-/** The usage that describes a whole line: a single command without other flags. */
+const count = (word: string, words: readonly string[]): number => words.filter((each) => each === word).length;
+
+/** The usage that describes a whole line: a single command without other flags, or more of the same. */
 export function usageOf(line: string, usages: readonly Usage[]): Usage | undefined {
   const [command, ...others] = commandsOf(line);
   if (!command || others.length > 0) return undefined;
   const isComplete = ({ usage }: Usage): boolean => {
     const known = commandsOf(usage)[0]!;
-    return command.every((word) => !word.startsWith('-') || known.includes(word));
+    return command.every((word) => !word.startsWith('-') || count(word, command) <= count(word, known));
   };
   const fitting = usages.filter((each) => isUse(command, each) && isComplete(each));
   return fitting.sort((a, b) => b.usage.length - a.usage.length)[0];

@@ -15,6 +15,7 @@ test('a line is described by the usage with its flags', () => {
 
 test('a line with arguments that its usage lacks has no description', () => {
   expect(meaning('docker service update --image nginx:1.25 --force web')).toBeUndefined();
+  expect(meaning('docker stack deploy -c front.yml -c secure.yml front')).toBeUndefined();
   expect(meaning('docker service ls && docker node ls')).toBeUndefined();
   expect(meaning('docker kill $(docker ps -q)')).toBeUndefined();
 });
