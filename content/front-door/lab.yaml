@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 26
-minutes: 15
+minutes: 25
 highlights: [stack deploy, curl --cacert]
 
 setup:
@@ -17,7 +17,8 @@ setup:
 steps:
   proxy:
     checks:
-      - { service: front_proxy, running: 1, constraint: node.role==manager }
+      - { service: front_proxy, running: 1 }
+      - { service: front_proxy, constraint: node.role==manager, id: on-a-manager }
     solution:
       - file: /root/front.yml
         from: proxy/front.yml
@@ -101,7 +102,7 @@ steps:
     checks:
       - { service: site_shop, running: 2, image: demo/web:1.1 }
       # Without the label, a few requests can get through by luck.
-      - { proxy: front_proxy, uses-vip-of: site_shop }
+      - { proxy: front_proxy, uses-vip-of: site_shop, id: stable-address }
       - { service: site_shop, updated-under-load: true, proxy: front_proxy }
       # The proxy may use the addresses of stopped tasks until it reads them again.
       - { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
