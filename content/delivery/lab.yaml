@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 25
-minutes: 15
+minutes: 20
 highlights: [docker push, --with-registry-auth]
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, builder]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]
@@ -26,12 +26,23 @@ steps:
   push:
     checks:
       - { volume: tags, pushed: shop:7c1f }
+    solution:
+      - host: builder
+        run: docker build -t swarm-manager:5000/shop:7c1f .
+      - host: builder
+        run: docker login -u ci --password-stdin swarm-manager:5000 < password
+      - host: builder
+        run: docker push swarm-manager:5000/shop:7c1f
 
   who-pulls:
     setup:
       - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
     checks:
       - { service: trial, running: 3, image: swarm-manager:5000/shop:7c1f }
+    solution:
+      - docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f
+      - docker service ps trial
+      - docker service update --with-registry-auth trial
     outputs:
       rejected:
         at: start
@@ -42,6 +53,11 @@ steps:
   remote:
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
+    solution:
+      - host: builder
+        run: docker context create prod --docker host=ssh://root@swarm-manager
+      - host: builder
+        run: TAG=7c1f docker --context prod stack deploy --with-registry-auth -c shop.yml shop
 
   verdict:
     setup:
@@ -56,6 +72,11 @@ steps:
     checks:
       - { tasks: shop_web, failed: 1 }
       - { service: shop_web, update: rollback_completed }
+    solution:
+      - host: builder
+        run: TAG=a90b docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop; echo status $?
+      - host: builder
+        run: docker --context prod service inspect -f '{{json .UpdateStatus}}' shop_web | grep -v rollback; echo status $?
 
   same-tag:
     setup:
