@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 27
-minutes: 15
+minutes: 20
 highlights: [tar, apt-get install docker-ce]
 hosts:
   - { name: swarm-manager, engine: 27.5.1 }
@@ -52,6 +52,10 @@ steps:
       - { node: swarm-worker1, status: ready }
       - { secret: key }
       - { tasks: web, on-ready-nodes: 4 }
+    solution:
+      - scp swarm-worker1:/backup/swarm.tgz .
+      - systemctl stop docker docker.socket; tar -C /var/lib/docker -xzf swarm.tgz; systemctl start docker
+      - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
 
   roll:
     setup:
@@ -70,6 +74,11 @@ steps:
       - { swarm: { managers: 3 } }
       - id: two-managers-stopped
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+    solution:
+      - docker node update --availability drain swarm-manager2
+      - host: swarm-manager2
+        run: apt-get install -y docker-ce=5:28.2.2* docker-ce-cli=5:28.2.2*
+      - docker node update --availability active swarm-manager2
 
   on-your-own:
     own: true
