@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 28
-minutes: 15
+minutes: 20
 highlights: [--log-opt, promtool]
 
 setup:
@@ -24,6 +24,12 @@ steps:
     checks:
       - { host: swarm-worker1, disk-full: false }
       - { service: api, log-rotation: true, running: 1 }
+    solution:
+      - host: swarm-worker1
+        run: df -h /; du -sh /var/lib/docker/containers/*
+      - host: swarm-worker1
+        run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
+      - docker service update -q --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 api
 
   metrics:
     checks:
