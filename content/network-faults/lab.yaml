@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 24
-minutes: 15
+minutes: 25
 highlights: [iptables, ping -M do]
 
 setup:
@@ -42,7 +42,7 @@ steps:
     checks:
       - { service: api, network: narrow }
       - { service: client, network: narrow }
-      - { requests: api, from: client, response: catalogue }
+      - { requests: api, from: client, response: catalogue, id: list-arrives }
     solution:
       - host: '@client'
         run: docker exec $(docker ps -q -f name=client) sh -c 'wget -qO- -T 3 api/list.txt | tail -1'
@@ -57,7 +57,10 @@ steps:
       - until: { service: pool, running: 1 }
       - sleep 1250
     checks:
-      - { service: pool, connection-survives: 20m }
+      - { service: pool, connection-survives: 20m, id: second-call }
+    solution:
+      - docker service logs --raw pool
+      - docker service update -d --sysctl-add net.ipv4.tcp_keepalive_time=600 pool
     outputs:
       log:
         at: start
@@ -69,8 +72,14 @@ steps:
       - docker service create -d --name old --network name=narrow,alias=api demo/web:1.0
       - until: { service: old, running: 1 }
     checks:
-      - { service: api, unique-name: true }
+      - { service: api, unique-name: true, id: only-api }
       - { requests: api, from: client, answered-by: 1 }
+    solution:
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) nslookup api
+      - docker service update --network-rm narrow --network-add narrow old
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
     outputs:
       two:
         at: start
