@@ -17,17 +17,16 @@ steps:
       - question: where
       - question: named
     outputs:
-      tasks:
-        run: docker service ps myweb
-        mark: myweb\.1
       container:
         host: '@myweb'
         run: docker ps
         mark: myweb\.1
+        columns: [IMAGE, PORTS, NAMES]
 
   mark-one:
     checks:
-      - { requests: myweb, answered-by: 2, responses-differ: true }
+      - { requests: myweb, answered-by: 2 }
+      - { id: edited, requests: myweb, responses-differ: true }
     outputs:
       mixed:
         run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done
@@ -47,7 +46,7 @@ steps:
         at: start
         run: docker service create -d --name typo nginx:1.99 >/dev/null 2>&1; sleep 7; docker service ps typo
         mark: No such image
-        columns: [CURRENT STATE, ERROR]
+        columns: [NAME, CURRENT STATE, ERROR]
 
   remove:
     checks:

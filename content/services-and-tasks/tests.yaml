@@ -65,10 +65,10 @@ mark-one:
         - host: swarm-worker2
           run: docker exec $(docker ps -q -f name=myweb) sh -c 'echo hi > /usr/share/nginx/html/index.html'
         - for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done
-      unmet: { requests: myweb, responses-differ: true }
+      unmet: edited
       message:
-        en: All tasks of myweb have answered with the same page.
-        ko: myweb의 태스크들이 모두 같은 페이지로 응답했어요.
+        en: Edit the page in exactly one container, then send some requests.
+        ko: 컨테이너 하나에서만 페이지를 고친 뒤 요청을 여러 번 보내세요.
     - actions:
         - host: '@myweb'
           run: docker exec $(docker ps -q -f name=myweb) sh -c 'echo hi > /usr/share/nginx/html/index.html'

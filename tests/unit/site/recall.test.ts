@@ -10,7 +10,7 @@ const meaning = (line: string): string | undefined => usageOf(line, usages)?.mea
 test('a line is described by the usage with its flags', () => {
   expect(meaning('docker service ls')).toBe('List the services');
   expect(meaning('docker service ps --no-trunc web')).toBe("List a service's tasks with their full error messages");
-  expect(meaning('docker service update --image nginx:1.25 web')).toBe('Update to another image');
+  expect(meaning('docker service update --image nginx:1.25 web')).toBe("Change a service's image");
 });
 
 test('a line with arguments that its usage lacks has no description', () => {
