@@ -21,14 +21,15 @@ steps:
 
   how-it-died:
     checks:
-      - { tasks: web, complete: 1, exited: true, failed: 1 }
+      - { id: stopped, tasks: web, complete: 1, exited: true }
+      - { tasks: web, failed: 1, exited: true }
       - { service: web, running: 3 }
     outputs:
       traces:
         run: docker service ps web
         keep: NAME|Complete|Failed
         mark: Complete|Failed
-        columns: [CURRENT STATE, ERROR]
+        columns: [NAME, CURRENT STATE, ERROR]
 
   slower:
     checks:
@@ -49,6 +50,7 @@ steps:
     outputs:
       rested:
         run: docker service ps loop
+        columns: [NAME, CURRENT STATE, ERROR]
 
   exits-zero:
     checks:
@@ -64,6 +66,7 @@ steps:
         at: start
         run: docker service create -d --name shell alpine >/dev/null; sleep 14; docker service ps shell
         mark: Complete
+        columns: [NAME, CURRENT STATE, ERROR]
 
   on-your-own:
     own: true

@@ -56,10 +56,10 @@ how-it-died:
           run: docker kill $(docker ps -q -f name=web)
         - host: swarm-worker2
           run: docker kill $(docker ps -q -f name=web)
-      unmet: { tasks: web, complete: 1, exited: true }
+      unmet: stopped
       message:
-        en: 'Tasks of web that ended as Complete: 0.'
-        ko: web에서 Complete로 끝난 태스크가 0개예요.
+        en: End one container with docker stop.
+        ko: 컨테이너 하나를 docker stop으로 종료하세요.
     - actions:
         - host: swarm-worker1
           run: docker stop $(docker ps -q -f name=web)
@@ -99,8 +99,8 @@ slower:
         - docker service update --restart-delay 15s web
       unmet: new-task-web
       message:
-        en: 'Not seen yet: a new task of web wait for 15 seconds.'
-        ko: '아직 확인하지 못했어요: web의 새 태스크가 15초를 기다린 것.'
+        en: Once the delay is set, remove a container and wait for its replacement.
+        ko: 간격을 바꾼 다음 컨테이너를 하나 지우고 기다리세요.
     - actions:
         - docker rm -f $(docker ps -q -f name=web)
         - sleep 8
@@ -155,6 +155,8 @@ crash-loop:
       run: docker service create -d --name loop demo/web:2.0-crash >/dev/null; sleep 90; docker service ps -q loop | wc -l
       stdout: |
         5
+    - run: docker service logs loop 2>&1
+      stdout: 'fatal: cannot go on'
 
 exits-zero:
   alternatives:
@@ -182,6 +184,7 @@ exits-zero:
 
 on-your-own:
   alternatives:
+    - - docker service update --restart-delay 20s flaky
     - - docker service rm flaky
       - docker service create -d --name flaky --restart-delay 20s demo/web:2.0-crash
   nearMisses:
