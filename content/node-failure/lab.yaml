@@ -38,7 +38,7 @@ steps:
   comes-back:
     checks:
       - { node: swarm-worker1, status: ready }
-      - { tasks: agent, node: swarm-worker1, running: 1 }
+      - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }
       - { service: web, running: 6 }
     solution:
       - { power: on, host: swarm-worker1 }
@@ -48,6 +48,7 @@ steps:
         run: sleep 3; docker service ps web
         keep: NAME|\\_
         mark: '255'
+        columns: [NAME, CURRENT STATE, ERROR]
 
   stop-engine:
     checks:
@@ -70,7 +71,7 @@ steps:
       - docker service update --force web
     checks:
       - { node: swarm-worker2, status: down }
-      - { tasks: web, node: swarm-worker2, containers: '>= 1' }
+      - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1' }
     solution:
       - { link: cut, between: [swarm-manager, swarm-worker2] }
       - until: { node: swarm-worker2, status: down }

@@ -76,10 +76,10 @@ comes-back:
         ko: swarm-worker1의 STATUS가 아직 down이에요. ready여야 해요.
     - actions:
         - docker service update --force agent -d
-      unmet: { tasks: agent, node: swarm-worker1, running: 1 }
+      unmet: back-at-work
       message:
-        en: 'Tasks of agent per node: swarm-manager 1 / swarm-worker2 1.'
-        ko: agent의 태스크 배치가 swarm-manager 1 / swarm-worker2 1이에요.
+        en: Power the node on, and give it a few seconds.
+        ko: 노드를 켜고 몇 초 기다리세요.
   expects:
     - run: sleep 5; docker service ps --format '{{.CurrentState}} {{.Error}}' web | sed 's/ [0-9l].* ago//' | sort | uniq -c | sed 's/^ *//'
       stdout: |
@@ -116,8 +116,8 @@ stop-engine:
           run: service docker restart
       unmet: swarm-worker2-down
       message:
-        en: 'Not seen yet: swarm-worker2 Down while only its engine is stopped.'
-        ko: '아직 확인하지 못했어요: 엔진만 멈춘 swarm-worker2가 Down이 된 것.'
+        en: Stop the engine, and leave it stopped until the node is Down.
+        ko: 엔진을 중지하고 노드가 Down이 될 때까지 그대로 두세요.
     - actions:
         - { power: off, host: swarm-worker2 }
         - until: { node: swarm-worker2, status: down }
@@ -143,10 +143,10 @@ cut-cable:
   nearMisses:
     - actions:
         - { power: off, host: swarm-worker2 }
-      unmet: { tasks: web, node: swarm-worker2, containers: '>= 1' }
+      unmet: cut-off-only
       message:
-        en: 'Containers of web running on swarm-worker2: 0.'
-        ko: swarm-worker2에서 실행 중인 web의 컨테이너가 0개예요.
+        en: Leave the host and its engine on, and only unplug the cable.
+        ko: 전원과 엔진은 켜 두고 케이블만 뽑으세요.
     - actions:
         - { link: cut, between: [swarm-worker1, swarm-worker2] }
       unmet: { node: swarm-worker2, status: down }
