@@ -26,6 +26,8 @@ steps:
       lopsided:
         at: start
         run: docker service ps web
+        keep: NAME|Running
+        columns: [NAME, NODE, CURRENT STATE]
 
   force:
     setup:
@@ -44,6 +46,7 @@ steps:
       spread:
         run: docker service ps -f desired-state=running web
         mark: swarm-worker1
+        columns: [NAME, NODE, CURRENT STATE]
 
   grow-into:
     checks:
@@ -56,14 +59,16 @@ steps:
       filled:
         run: docker node ps -f desired-state=running swarm-worker3
         mark: web
+        columns: [NAME, NODE, CURRENT STATE]
 
   shrink:
     checks:
       - { service: web, running: 4 }
-      - { tasks: web, balanced: true }
+      - { id: survivors, tasks: web, balanced: true }
     outputs:
       stayed:
         run: docker service ps -f desired-state=running web
+        columns: [NAME, NODE, CURRENT STATE]
 
   on-your-own:
     own: true

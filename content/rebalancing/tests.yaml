@@ -25,8 +25,8 @@ scale-trick:
         - docker service update --force web
       unmet: web-scaled-fewer
       message:
-        en: 'Not seen yet: web scaled to fewer than six.'
-        ko: '아직 확인하지 못했어요: web을 6개보다 적게 줄인 것.'
+        en: First scale web down to fewer than six replicas.
+        ko: 먼저 web의 레플리카를 6개보다 적게 줄이세요.
     - actions:
         - docker service scale web=5
         - docker service scale web=6
@@ -53,8 +53,8 @@ force:
         - docker service scale web=6
       unmet: web-below-five
       message:
-        en: 'This should not have happened: web below five tasks. Undo and try again.'
-        ko: '피해야 할 일이 생겼어요: web이 5개 아래로 줄어드는 것. 실행 취소를 누르고 다시 해 보세요.'
+        en: Fewer than five tasks were running. Press Undo and try again.
+        ko: 실행 중인 태스크가 5개 아래로 줄었어요. 실행 취소를 누르고 다시 해 보세요.
     - actions:
         - docker service update web
       unmet: { tasks: web, per-active-node: 1 }
