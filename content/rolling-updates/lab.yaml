@@ -56,6 +56,10 @@ steps:
       - { service: solo, image: demo/web:1.1, update-order: start-first }
       - { requests: solo, answered-by: 2 }
       - { service: solo, zero-downtime: true }
+    solution:
+      - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+      - docker service update --update-order start-first --image demo/web:1.1 solo
     outputs:
       answers:
         at: start

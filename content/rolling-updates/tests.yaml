@@ -120,6 +120,11 @@ timed:
 
 no-gap:
   alternatives:
+    # The whole text: first the update with a gap, then the one without.
+    - - docker service update -d --force solo && for i in $(seq 16); do curl -sS -m 2 localhost:8080; sleep 0.5; done
+      - host: swarm-worker1
+        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+      - docker service update --update-order start-first --image demo/web:1.1 solo
     - - host: swarm-worker2
         run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
       - docker service update -d --update-order start-first solo
@@ -160,6 +165,9 @@ no-gap:
       stdout: |
         solo
         refused
+    - at: start
+      run: docker service update -d --force solo && for i in $(seq 16); do curl -sS -m 2 localhost:8080; sleep 0.5; done
+      stderr: Failed to connect
 
 what-replaces:
   alternatives:
