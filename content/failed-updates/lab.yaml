@@ -14,7 +14,7 @@ steps:
       - question: reached
     outputs:
       stopped:
-        run: docker service ps web
+        run: sleep 2; docker service ps web
         mark: 2\.0-crash
         columns: [NAME, IMAGE, CURRENT STATE]
 
@@ -33,20 +33,17 @@ steps:
     checks:
       - id: web-back-2
         seen: { service: web, spec-image: demo/web:2.0-crash }
-      - { service: web, image: demo/web:1.0, running: 3 }
-    solution:
-      - docker service rollback -d web
-      - until: { tasks: web, image: demo/web:2.0-crash, slots: '>= 1' }
-      - docker service ls
-      - docker service rollback web
     outputs:
       forward:
         at: start
         run: docker service rollback -d web >/dev/null; docker service ls
         mark: crash
-        columns: [NAME, REPLICAS, IMAGE]
+        columns: [NAME, IMAGE]
 
   automatic:
+    setup:
+      - docker service update -d --image demo/web:1.0 web
+      - until: { service: web, image: demo/web:1.0, running: 3 }
     checks:
       - { service: web, update-failure-action: rollback }
       - id: automatic-rollback

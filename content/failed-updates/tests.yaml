@@ -54,19 +54,17 @@ rollback-twice:
     - - docker service update -d --rollback web
       - until: { tasks: web, image: demo/web:2.0-crash, slots: '>= 1' }
       - docker service update --image demo/web:1.0 web
+    - - docker service rollback web
     - - docker service update -d --image demo/web:2.0-crash web
       - until: { service: web, update: paused }
       - docker service rollback -d web
   nearMisses:
     - actions:
-        - docker service rollback web
-      unmet: { service: web, running: 3 }
-    - actions:
         - docker service update --force --image demo/web:1.0 web
       unmet: web-back-2
       message:
-        en: 'Not seen yet: web back on 2.0-crash.'
-        ko: '아직 확인하지 못했어요: web이 2.0-crash로 돌아간 것.'
+        en: Run the rollback once more.
+        ko: 롤백을 한 번 더 실행하세요.
   expects:
     - at: start
       run: docker service rollback -d web; docker service ls --format '{{.Image}}'
@@ -91,8 +89,8 @@ automatic:
         - docker service update --update-failure-action rollback web
       unmet: automatic-rollback
       message:
-        en: 'Not seen yet: an automatic rollback.'
-        ko: '아직 확인하지 못했어요: 자동 롤백이 시작된 것.'
+        en: With the failure action set, release the broken version again.
+        ko: 실패 시 동작을 바꾼 뒤 고장 난 버전을 다시 배포하세요.
   expects:
     - at: start
       run: docker service update --update-failure-action rollback web >/dev/null; docker service update --image demo/web:2.0-crash web
@@ -117,8 +115,8 @@ canary:
         - docker service rollback web
       unmet: web-paused-one
       message:
-        en: 'Not seen yet: web paused with one slot changed.'
-        ko: '아직 확인하지 못했어요: web이 슬롯 하나만 바꾸고 멈춘 것.'
+        en: Set a delay and the failure action pause, then release the broken version.
+        ko: 업데이트 간격을 주고 실패 시 동작을 pause로 바꾼 뒤 고장 난 버전을 배포하세요.
     - actions:
         - docker service update --update-delay 10s web
         - docker service update --image demo/web:2.0-crash web
@@ -142,15 +140,15 @@ continue:
         - docker service update --image demo/web:1.1 web
       unmet: every-slot-web
       message:
-        en: 'Not seen yet: every slot of web on 2.0-crash.'
-        ko: '아직 확인하지 못했어요: web의 모든 슬롯이 2.0-crash로 바뀐 것.'
+        en: Release the broken version with the failure action continue, and wait.
+        ko: 실패 시 동작을 continue로 바꿔 고장 난 버전을 배포하고 기다리세요.
     - actions:
         - docker service update --image demo/web:2.0-crash web
         - docker service update --image demo/web:1.1 web
       unmet: every-slot-web
       message:
-        en: 'Not seen yet: every slot of web on 2.0-crash.'
-        ko: '아직 확인하지 못했어요: web의 모든 슬롯이 2.0-crash로 바뀐 것.'
+        en: Release the broken version with the failure action continue, and wait.
+        ko: 실패 시 동작을 continue로 바꿔 고장 난 버전을 배포하고 기다리세요.
   expects:
     - at: start
       run: docker service update -d --update-failure-action continue --image demo/web:2.0-crash web; sleep 70; docker service inspect -f '{{.UpdateStatus.Message}}' web; docker service ps -f desired-state=running -f desired-state=ready --format '{{.Image}}' web | sort -u
