@@ -7,9 +7,6 @@ steps:
   too-early:
     checks:
       - { requests: slow, refused: true }
-    solution:
-      - docker service create -d --name slow -p 8081:80 demo/slow:1
-      - for i in $(seq 12); do curl -sS localhost:8081; sleep 1; done
     outputs:
       refused:
         at: start
@@ -19,6 +16,7 @@ steps:
         at: start
         run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 4; docker service ps slow
         mark: Running
+        columns: [NAME, DESIRED STATE, CURRENT STATE]
 
   add-check:
     checks:
@@ -33,6 +31,7 @@ steps:
         at: start
         run: docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow -d >/dev/null; sleep 8; docker service ps slow
         mark: Starting
+        columns: [NAME, DESIRED STATE, CURRENT STATE]
       well:
         host: '@slow'
         run: docker ps
@@ -63,8 +62,6 @@ steps:
         run: docker exec $(docker ps -q -f name=web) touch /tmp/sick
       - until: { all: [{ tasks: web, unhealthy: 1 }, { service: web, running: 2 }] }
       - docker service ps web
-      - host: '@before:web'
-        run: docker events --since 1m --until 0s --filter event=health_status
     outputs:
       replaced:
         run: docker service ps web
