@@ -4,7 +4,7 @@ import { particle } from '../../src/lessons/index.ts';
 
 /** Words that the texts avoid, by language. */
 export const banned = {
-  ko: /레플리카셋|파드|떼|마스터|슬레이브|바랍니다|습니다|되어지|에 의해|당신|여러분|이\(가\)|을\(를\)|은\(는\)|쉽게|간단히|무료|!/,
+  ko: /레플리카셋|파드|떼(?![고어는면서지])|마스터|슬레이브|바랍니다|습니다|되어지|에 의해|당신|여러분|이\(가\)|을\(를\)|은\(는\)|쉽게|간단히|무료|!/,
   en: /\b(simply|just(?! any)|easy|easily|oops|master|slave|pods?|replicasets?|free)\b|!/i,
 };
 
