@@ -1,6 +1,7 @@
 import { isOfOtherVersion } from '../lab/header.ts';
 import type { Input, LabPort, View } from '../lab/index.ts';
 import { apply } from '../lab/patch.ts';
+import { gradedStep } from '../lessons/revisions.ts';
 import type { Lesson } from '../lessons/schema.ts';
 import type { Text } from '../lessons/text.ts';
 import { createTracker, type Tracker } from '../lessons/tracker.ts';
@@ -9,7 +10,7 @@ import { probeScript, type ProbedStep } from './probe-script.ts';
 
 /** What a replayed script shows of a learner's way through a lesson. */
 export interface CheckedScript {
-  /** The steps whose goals were met by what the learner did. */
+  /** The steps, current or removed, whose goals were met by what the learner did. */
   readonly solved: readonly string[];
   /** The step that the lab was at in the end, and its condition that did not hold. */
   readonly step?: string;
@@ -57,7 +58,7 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
     judge();
   };
   const begin = (mark: string): void => {
-    const next = lesson.steps.find(({ id }) => mark === `step ${id}`);
+    const next = gradedStep(lesson, /^step (.*)/.exec(mark)?.[1]);
     if (!next || !view) return;
     step = next.id;
     probed = probedSteps.get(lineCount);
@@ -96,9 +97,9 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
           const standing = tracker?.standing;
           const missing = standing?.verdicts.findIndex((verdict) => !verdict.met) ?? -1;
           const text = standing?.verdicts[missing]?.message;
-          const check = lesson.steps.find(({ id }) => id === step)?.checks[missing];
+          const check = gradedStep(lesson, step)?.checks[missing];
           return done({
-            solved: lesson.steps.map(({ id }) => id).filter((id) => solved.has(id)),
+            solved: [...lesson.steps, ...(lesson.removed ?? [])].map(({ id }) => id).filter((id) => solved.has(id)),
             ...(step === undefined ? {} : { step }),
             ...(text && check ? { unmet: { name: check.name, text } } : {}),
             view,

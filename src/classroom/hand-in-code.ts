@@ -6,6 +6,8 @@
 export interface LessonResult {
   /** The number of the lesson in codes. */
   readonly lesson: number;
+  /** The revision of the lesson, whose list of steps gives `steps` its meaning. */
+  readonly revision: number;
   /** For each step, whether it was solved, and whether that was after its solution was shown. */
   readonly steps: readonly ('open' | 'solved' | 'shown')[];
   readonly hints: number;
@@ -21,8 +23,13 @@ const [length, checksumLength] = [15, 5];
 const maxSteps = 15;
 const states = ['open', 'solved', 'shown'] as const;
 
-/** Bits: format 2, lesson 7, steps 4, hints 6, and 2 for each step: 49 of the 50 in ten digits. */
-const [format, lessonBits, countBits, hintBits] = [1n, 7n, 4n, 6n];
+/*
+ * The 50 bits in ten digits, from the lowest:
+ * - Format 2: the format (2 bits), lesson (7), revision (5), hints (6), and each step's state (2), counted from 1.
+ * - Format 1: the format (2), lesson (7), number of steps (4), hints (6), and each step's state (2), counted from 0.
+ *   It is only read, and always means the lesson's first revision.
+ */
+const [format, lessonBits, revisionBits, countBits, hintBits] = [2n, 7n, 5n, 4n, 6n];
 const maxHints = 2 ** Number(hintBits) - 1;
 
 function checksumOf(body: string): string {
@@ -38,11 +45,11 @@ function textOf(value: bigint, places: number): string {
   return text;
 }
 
-export function codeOf({ lesson, steps, hints }: LessonResult): string {
+export function codeOf({ lesson, revision, steps, hints }: LessonResult): string {
   let bits = 0n;
-  for (const step of steps.toReversed()) bits = (bits << 2n) | BigInt(states.indexOf(step));
+  for (const step of steps.slice(0, maxSteps).toReversed()) bits = (bits << 2n) | BigInt(states.indexOf(step) + 1);
   bits = (bits << hintBits) | BigInt(Math.min(hints, maxHints));
-  bits = (bits << countBits) | BigInt(steps.length);
+  bits = (bits << revisionBits) | BigInt(revision);
   bits = (bits << lessonBits) | BigInt(lesson);
   const body = textOf((bits << 2n) | format, length - checksumLength);
   return (body + checksumOf(body)).replaceAll(/.{5}(?=.)/g, '$&-');
@@ -63,8 +70,13 @@ export function readCode(text: string): LessonResult | undefined {
     bits >>= count;
     return value;
   };
-  if (BigInt(take(2n)) !== format) return undefined;
-  const [lesson, count, hints] = [take(lessonBits), take(countBits), take(hintBits)];
-  const steps = Array.from({ length: count }, () => states[take(2n)]);
-  return steps.every((step) => step !== undefined) && count <= maxSteps ? { lesson, steps, hints } : undefined;
+  const version = BigInt(take(2n));
+  if (version !== 1n && version !== format) return undefined;
+  const lesson = take(lessonBits);
+  const [revision, count] = version === format ? [take(revisionBits), undefined] : [1, take(countBits)];
+  const hints = take(hintBits);
+  const steps: (LessonResult['steps'][number] | undefined)[] = [];
+  if (count === undefined) while (bits > 0n) steps.push(states[take(2n) - 1]);
+  else while (steps.length < count) steps.push(states[take(2n)]);
+  return revision > 0 && steps.every((step) => step !== undefined) ? { lesson, revision, steps, hints } : undefined;
 }

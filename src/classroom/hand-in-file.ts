@@ -9,6 +9,8 @@ import { cleanName } from './clean-name.ts';
 export interface HandInFile {
   readonly name: string;
   readonly lesson: string;
+  /** The revision of the lesson that was solved; absent for the first. */
+  readonly revision?: number;
   /** The steps that the learner's page reported as solved. */
   readonly solved: readonly string[];
   /** The labs, as text. */
@@ -25,11 +27,12 @@ const format = 1;
 export const maxFile = 5_000_000;
 
 /** @throws SharingError if the file would be too large for the board */
-export function writeHandIn({ name, lesson, solved, labs }: HandInFile): string {
+export function writeHandIn({ name, lesson, revision = 1, solved, labs }: HandInFile): string {
   const head = [
     `Swarmbox hand-in ${format}`,
     `Name: ${cleanName(name)}`,
     `Lesson: ${lesson}`,
+    ...(revision > 1 ? [`Revision: ${revision}`] : []),
     `Solved: ${solved.join(' ')}`,
     // Each lab has a checksum, but only this count reveals a file that was cut between two labs.
     `Labs: ${labs.length}`,
@@ -56,7 +59,8 @@ export function readHandIn(text: string): ReceivedFile | undefined {
     .join('\n')
     .split(/\s+/)
     .filter((line) => line !== '');
-  const file = { name: cleanName(field('Name')), lesson, solved, labs };
+  const revision = /^[1-9]\d?$/.test(field('Revision')) ? Number(field('Revision')) : 1;
+  const file = { name: cleanName(field('Name')), lesson, ...(revision > 1 && { revision }), solved, labs };
   if (Number(version) > format) return { ...file, fault: 'newer' };
   // Files of earlier releases have no count. The empty line shows that at least their head is complete.
   const isComplete = field('Labs') === '' ? rest.length > 0 : field('Labs') === String(labs.length);

@@ -1,4 +1,5 @@
 import type { FromLab, LabPort, Probe, ProbeMoment, ProbeResult, Script, ToLab } from '../lab/index.ts';
+import { gradedStep } from '../lessons/revisions.ts';
 import { withParts } from '../lessons/predicates/predicate.ts';
 import type { Lesson } from '../lessons/schema.ts';
 import type { SharedLab } from '../sharing/index.ts';
@@ -40,7 +41,7 @@ function momentsToProbe(lesson: Lesson, script: Script, until: number) {
   let open: { id: string; begin: number; probes: Probe[] } | undefined;
   for (const [i, { input, at }] of lines.entries()) {
     if (input.type !== 'mark') continue;
-    const step = lesson.steps.find(({ id }) => input.name === `step ${id}`);
+    const step = gradedStep(lesson, /^step (.*)/.exec(input.name)?.[1]);
     if (step)
       open = { id: step.id, begin: i, probes: step.checks.flatMap(withParts).flatMap(({ probe }) => probe ?? []) };
     else if (open && input.name === `goal ${open.id}`) {

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals-core';
+import { allRevisions, furthestRevision } from '../lessons/revisions.ts';
 import { hintLevels } from '../lessons/hints.ts';
 import { withAnswer, withHint, withPrediction, withStep, type Answer, type Progress } from '../lessons/progress.ts';
 import type { Question } from '../lessons/question.ts';
@@ -30,6 +31,14 @@ export class LessonProgress {
   isSolved(step: string): boolean {
     const state = this.current.steps[step];
     return state === 'solved' || state === 'shown';
+  }
+
+  /** The revision of the lesson in which the learner got furthest, with its steps. */
+  get furthestRevision(): { revision: number; steps: readonly string[] } {
+    const revisions = allRevisions(this.#lesson);
+    const solved = revisions.flat().filter((step) => this.isSolved(step));
+    const revision = furthestRevision(revisions, solved, this.current.revision ?? 1);
+    return { revision, steps: revisions[revision - 1]! };
   }
 
   /** The number of a step's hints that are open. The last one is the solution. */

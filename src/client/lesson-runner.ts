@@ -1,6 +1,7 @@
 import { batch, signal } from '@preact/signals-core';
 import type { ScriptLine, View } from '../lab/index.ts';
 import { rightAnswer } from '../lessons/answers.ts';
+import { stepFor } from '../lessons/revisions.ts';
 import type { Question } from '../lessons/question.ts';
 import type { Lesson, Step } from '../lessons/schema.ts';
 import { later, settledView } from '../lessons/settled-view.ts';
@@ -104,7 +105,9 @@ export class LessonRunner {
 
   /** Whether a saved lab is continued. A link to a step that it never reached gets a new lab instead. */
   accepts(saved: SavedLab): boolean {
-    return this.#origin !== 'link' || this.#stepsIn(saved.lines).includes(this.shownStep);
+    return (
+      this.#origin !== 'link' || stepsIn(saved.lines).some((id) => stepFor(this.lesson, id)?.id === this.shownStep)
+    );
   }
 
   /** Brings a new lab to the step that is shown. */
@@ -205,7 +208,10 @@ export class LessonRunner {
 
   #readMark(run: LabRun, { input, at }: ScriptLine): void {
     if (this.#attempt && markedStep(input, 'goal') === this.#attempt.step.id) this.#attempt.isSolved = true;
-    const step = this.#stepNamed(markedStep(input, 'step'));
+    const name = markedStep(input, 'step');
+    // A lab that reached a removed step is past the last step that still exists, and continues from there.
+    if (this.#attempt && this.lesson.removed?.some(({ id }) => id === name)) this.#attempt.isSolved = true;
+    const step = this.#stepNamed(name);
     if (!step || !run.view) return;
     const tracker = createTracker(step, { ...run.view, clock: { ...run.view.clock, now: at } });
     this.#attempt = { step, tracker, isSolved: false };

@@ -8,6 +8,7 @@ import type { Lesson } from '../lessons/schema.ts';
 import { CourseFolder } from './course-folder.ts';
 import { loadChallenge, loadLesson } from './load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
+import { brokenMoves } from './moved-steps.ts';
 import type { Outline } from './outline.ts';
 import { suggest } from './suggest.ts';
 import type { Reference } from './text/mdx-file.ts';
@@ -64,6 +65,8 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
   );
   const guides = await loadAll(outline.guides, (id) => loadLesson(folder.lesson(id, outline)));
   const challenges = await loadAll(outline.challenges, (id) => loadChallenge(folder.challenge(id, outline)));
+  // A lesson that has mistakes isn't loaded, so a move to it would look broken.
+  if (mistakes.length === 0) mistakes.push(...brokenMoves(lessons, folder.root, outline.included));
   mistakes.push(
     ...sharedNumbers(lessons, folder.root, outline.included),
     ...sharedNumbers(challenges, join(folder.root, 'challenges')),

@@ -3,9 +3,10 @@ import { ownProblem } from '../lab/own-images.ts';
 import type { LessonData } from '../lessons/data.ts';
 import type { LessonDocument } from '../lessons/document.ts';
 import { hasFile, type Folder } from './folder.ts';
+import { readRevisions } from './lab/revisions.ts';
 import { hostProblem, readTopology } from './lab/hosts.ts';
 import { labFile, openYaml } from './lab/lab-file.ts';
-import { identifier, lessonLab } from './lab/schemas.ts';
+import { identifier, lessonLab, type LessonEntry } from './lab/schemas.ts';
 import { Mistakes } from './mistakes.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
 import { suggest } from './suggest.ts';
@@ -61,6 +62,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const lab = labFile(yaml, folder, hosts!, mistakes);
   const setup = lab.actions.read(['setup'], entry!.setup);
   const steps = mergeSteps(texts, entry!.steps, { files, lab, hasLogic });
+  const revisions = readRevisions(lab, entry!, place.edition);
   setup.unshift(...lab.files.copyRest(hosts!));
   const own = (images ?? logins) && ({ ...(images && { images }), ...(logins && { logins }) } as OwnRegistries);
   const problem = own && ownProblem(own);
@@ -78,6 +80,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     ...(own && { own }),
     ...(setup.length > 0 && { setup }),
     steps: steps.map((step) => step.data),
+    ...revisions,
     ...(highlights && { highlights }),
     ...teachingAids(texts),
   };
@@ -95,7 +98,7 @@ const referencesIn = (files: Translations<MdxFile>): Reference[] =>
 
 function mergeSteps(
   texts: Translations<LessonText>,
-  entries: ReturnType<typeof lessonLab.parse>['steps'],
+  entries: LessonEntry['steps'],
   context: StepContext,
 ): StepSource[] {
   const { files, lab } = context;

@@ -17,8 +17,9 @@ const waitsIn = (actions: readonly ActionData[] = []): CheckCall[] =>
 export function lessonModule({ folder, data }: LessonSource, withOutputs: boolean): string {
   if (!data) return `export { default } from ${quote(logicPath(folder))};`;
   const calls = data.steps.flatMap((step) => [...step.checks, ...waitsIn(step.setup), ...waitsIn(step.solution)]);
+  const formerCalls = (data.removed ?? []).flatMap(({ checks }) => checks);
   const steps = data.steps.map(({ outputs, ...step }) => (withOutputs && outputs ? { ...step, outputs } : step));
-  return moduleCode(folder, 'lesson', { ...data, steps }, [...waitsIn(data.setup), ...calls]);
+  return moduleCode(folder, 'lesson', { ...data, steps }, [...waitsIn(data.setup), ...calls, ...formerCalls]);
 }
 
 export function challengeModule({ folder, data }: ChallengeSource): string {

@@ -1,10 +1,11 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, resolve } from 'node:path';
-import { languages as interfaceLanguages, localeOf, type Language, type Text } from '../lessons/text.ts';
+import { languages as interfaceLanguages, type Text } from '../lessons/text.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { hasFile } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';
-import { builtInPrefix, courseFile, identifier, type TextEntry } from './lab/schemas.ts';
+import { builtInPrefix, courseFile, identifier } from './lab/schemas.ts';
+import { textOf } from './lab/text-entry.ts';
 import { Mistakes } from './mistakes.ts';
 import { suggest } from './suggest.ts';
 import { pictureName, pictureProblem } from './text/pictures.ts';
@@ -156,15 +157,4 @@ function languagesOf(folders: readonly DiskFolder[]): string[] {
   const found = new Set(folders.flatMap(textFilesIn).map((name) => basename(name, '.mdx')));
   const first = interfaceLanguages.filter((language) => found.size === 0 || found.has(language));
   return [...new Set([...first, ...[...found].sort()])];
-}
-
-function textOf(entry: TextEntry, edition: string | undefined): Text {
-  if (typeof entry === 'string') return { ko: entry, en: entry };
-  const pick = (language: Language): string =>
-    (edition !== undefined && localeOf(edition) === language ? entry[edition] : undefined) ??
-    entry[language] ??
-    entry['en'] ??
-    Object.values(entry)[0] ??
-    '';
-  return { ko: pick('ko'), en: pick('en') };
 }

@@ -4,7 +4,7 @@ import type { CheckCall } from './checks/call.ts';
 import { makeCheck } from './checks/make.ts';
 import type { Predicate } from './predicates/predicate.ts';
 import type { Question } from './question.ts';
-import type { Action, Lesson, OutputSource, Step, Wait } from './schema.ts';
+import type { Action, Lesson, OutputSource, RemovedStep, Step, Wait } from './schema.ts';
 
 /*
  * Lessons and challenges as JSON, which is what `src/course` makes of their folders and what pages load. Test data
@@ -34,9 +34,14 @@ export interface StepData extends Omit<Step, 'setup' | 'checks' | 'solution' | '
   readonly outputs?: Readonly<Record<string, OutputData>>;
 }
 
-export interface LessonData extends Omit<Lesson, 'setup' | 'steps'> {
+export interface RemovedStepData extends Omit<RemovedStep, 'checks'> {
+  readonly checks: readonly CheckCall[];
+}
+
+export interface LessonData extends Omit<Lesson, 'setup' | 'steps' | 'removed'> {
   readonly setup?: readonly ActionData[];
   readonly steps: readonly StepData[];
+  readonly removed?: readonly RemovedStepData[];
 }
 
 export interface ChallengeData extends Omit<Challenge, 'setup' | 'checks' | 'ways' | 'shows' | 'healthy' | TestData> {
@@ -75,8 +80,15 @@ export class LessonBuilder {
     };
   }
 
-  lesson({ setup, steps, ...rest }: LessonData): Lesson {
-    return { ...rest, ...(setup && { setup: this.actions(setup) }), steps: steps.map((step) => this.#step(step)) };
+  lesson({ setup, steps, removed, ...rest }: LessonData): Lesson {
+    return {
+      ...rest,
+      ...(setup && { setup: this.actions(setup) }),
+      steps: steps.map((step) => this.#step(step)),
+      ...(removed && {
+        removed: removed.map((step) => ({ ...step, checks: step.checks.map((call) => this.check(call)) })),
+      }),
+    };
   }
 
   challenge({ setup, checks, ways, ...rest }: ChallengeData): Challenge {

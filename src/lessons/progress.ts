@@ -1,3 +1,4 @@
+import { allRevisions, revisionOf, stepFor } from './revisions.ts';
 import type { Question } from './question.ts';
 import type { Lesson } from './schema.ts';
 
@@ -24,6 +25,8 @@ export interface Progress {
   readonly answers?: Readonly<Record<string, Answer>>;
   /** The step where the learner is. The first releases did not keep it. */
   readonly at?: string;
+  /** The revision of the lesson in which the learner began; absent for the first. */
+  readonly revision?: number;
 }
 
 export function newProgress(lesson: string): Progress {
@@ -64,9 +67,12 @@ export function nextStep(lesson: Lesson, progress: Progress): string | undefined
  * `own` are kept.
  */
 export function mergeProgress(own: Progress, other: Progress): Progress {
+  const { revision: _, ...both } = { ...other, ...own };
+  const begun = [own, other].filter(({ steps }) => Object.keys(steps).length > 0);
+  const revision = Math.min(...(begun.length > 0 ? begun : [own]).map((each) => each.revision ?? 1));
   let merged: Progress = {
-    ...other,
-    ...own,
+    ...both,
+    ...(revision > 1 && { revision }),
     predictions: { ...other.predictions, ...own.predictions },
     answers: { ...other.answers, ...own.answers },
   };
@@ -80,14 +86,20 @@ export function serialize(progress: Progress): string {
 }
 
 /**
- * Reads what `serialize` wrote. Never throws: invalid entries, and entries of steps that no longer exist, are dropped, so
+ * Reads what `serialize` wrote. Never throws: invalid entries, and entries of steps that no revision has, are dropped, so
  * that a learner keeps the rest.
  */
 export function parseProgress(text: string | null | undefined, lesson: Lesson): Progress {
-  const empty = newProgress(lesson.id);
   const stored = object(parsed(text));
-  if (stored.version !== 1 || stored.lesson !== lesson.id) return empty;
-  const ids = new Set(lesson.steps.map((step) => step.id));
+  const isValid = stored.version === 1 && stored.lesson === lesson.id;
+  const revision = isValid && Object.keys(object(stored.steps)).length > 0 ? stored.revision : revisionOf(lesson);
+  const empty = {
+    ...newProgress(lesson.id),
+    ...(Number.isInteger(revision) && Number(revision) > 1 && { revision: Number(revision) }),
+  };
+  if (!isValid) return empty;
+  const ids = new Set(allRevisions(lesson).flat());
+  const at = typeof stored.at === 'string' ? stepFor(lesson, stored.at)?.id : undefined;
   const options = new Map<string, Question['options']>(
     lesson.steps.flatMap((step) =>
       Object.entries(step.predictions ?? {}).map(([id, question]) => [`${step.id}/${id}`, question.options]),
@@ -105,7 +117,7 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
   const answers = keep(stored.answers, (id, value): value is Answer => isOption(questions)(id, object(value).option));
   return {
     ...empty,
-    ...(typeof stored.at === 'string' && ids.has(stored.at) ? { at: stored.at } : {}),
+    ...(at !== undefined && { at }),
     ...(Object.keys(answers).length > 0 ? { answers } : {}),
     steps: keep(
       stored.steps,

@@ -87,6 +87,14 @@ export interface Step {
   readonly outputs?: Readonly<Record<string, OutputSource>>;
 }
 
+/** A step that only earlier revisions of its lesson have. */
+export interface RemovedStep extends Pick<Step, 'id' | 'title' | 'checks'> {
+  /** The current step at which embeds, plans and learners who had reached it continue. */
+  readonly replacedBy: string;
+  /** Where its subject is taught now. Links to it lead there. */
+  readonly movedTo?: { readonly lesson: string; readonly step: string };
+}
+
 export interface Lesson {
   /** Name of its folder, and last part of its page's address. */
   readonly id: string;
@@ -107,6 +115,9 @@ export interface Lesson {
   /** Performed once, before the first step. */
   readonly setup?: readonly Action[];
   readonly steps: readonly Step[];
+  /** The step IDs of each earlier revision, oldest first: see `revisions.ts`. */
+  readonly revisions?: readonly (readonly string[])[];
+  readonly removed?: readonly RemovedStep[];
   /** A few of its commands, shown beside its title in the list of lessons. */
   readonly highlights?: readonly string[];
   /** What a teacher can say about it. An empty line separates paragraphs. */

@@ -26,6 +26,12 @@ function isPattern(source: string): boolean {
   }
 }
 
+const text = z.union(
+  [z.string().min(1), z.record(z.string(), z.string().min(1))],
+  'must be text, or { en: …, ko: … }.',
+);
+export type TextEntry = z.infer<typeof text>;
+
 const hostName = z.string().regex(/^[a-z][a-z\d-]{0,30}$/, 'must be a host name, such as swarm-worker1.');
 
 const host = z.strictObject({
@@ -88,11 +94,22 @@ const step = z.strictObject({
   setup: actions('Performed before the step begins.').optional(),
   checks: checks.describe('The step is solved at the first moment when all of these hold.'),
   solution: actions(
-    "Solves the step. By default, the commands in the step's text, except those in <Afterwards>.",
+    "Solves the step. By default, the commands in the step's text, except those in hints and <Afterwards>.",
   ).optional(),
   outputs: z.record(z.string(), output).optional().describe('What `<Output of="NAME" />` shows, recorded from a lab.'),
 });
 export type StepEntry = z.infer<typeof step>;
+
+export const removedStep = z.strictObject({
+  title: text.describe("The title that it had, for teachers' boards and the timeline."),
+  checks: checks.optional().describe('The checks that it had, without questions. They grade hand-in files.'),
+  replacedBy: identifier.describe('The current step at which embeds, plans and saved progress continue.'),
+  movedTo: z
+    .string()
+    .regex(/^[a-z\d-]+#[a-z\d-]+$/, 'must name a lesson and a step, such as nodes#drain.')
+    .optional()
+    .describe('Where its subject is taught now, as `LESSON#STEP`. Links lead there, or else to `replacedBy`.'),
+});
 
 export const lessonLab = z.strictObject({
   ...lab,
@@ -107,7 +124,16 @@ export const lessonLab = z.strictObject({
   images: z.record(z.string(), z.unknown()).optional().describe('Your own images, by name.'),
   logins: z.record(z.string(), z.unknown()).optional().describe('For each private registry, its `name:password`.'),
   steps: z.record(z.string(), step).describe('The steps, by the ID of each <Step>. The text sets their order.'),
+  revisions: z
+    .array(z.array(identifier).min(1))
+    .max(30)
+    .optional()
+    .describe(
+      "The lesson's earlier lists of step IDs, oldest first. Add one whenever you add, remove or reorder steps.",
+    ),
+  removed: z.record(z.string(), removedStep).optional().describe('The steps that only earlier revisions have, by ID.'),
 });
+export type LessonEntry = z.infer<typeof lessonLab>;
 
 export const challengeLab = z.strictObject({
   ...lab,
@@ -164,12 +190,6 @@ export const challengeTests = z.strictObject({
   healthy: claims.optional().describe('Commands that show a healthy swarm after any solution.'),
   nearMisses,
 });
-
-const text = z.union(
-  [z.string().min(1), z.record(z.string(), z.string().min(1))],
-  'must be text, or { en: …, ko: … }.',
-);
-export type TextEntry = z.infer<typeof text>;
 
 /** What goes before the ID of one of our lessons in another course's list. */
 export const builtInPrefix = 'swarmbox/';

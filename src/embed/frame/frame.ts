@@ -126,7 +126,9 @@ function chooseStep(id: string): boolean {
     // An exercise has one poster for all steps. If it hasn't arrived yet, the step is checked when it does.
     if (exerciseSteps?.includes(id) === false) return false;
   } else {
-    const chosen = posters().find(({ dataset }) => [dataset['poster'], dataset['was']].includes(id));
+    const chosen = posters().find(({ dataset }) =>
+      [dataset['poster'], ...(dataset['was']?.split(' ') ?? [])].includes(id),
+    );
     if (!chosen) return false;
     for (const poster of posters()) poster.hidden = poster !== chosen;
   }

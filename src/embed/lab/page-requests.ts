@@ -1,5 +1,6 @@
 import { effect, signal } from '@preact/signals';
 import { firstHost } from '../../lessons/actions.ts';
+import { stepFor } from '../../lessons/revisions.ts';
 import type { FromLab } from '../../lab/index.ts';
 import type { CommandResult, LabRequest, SolvedStep } from '../messages.ts';
 import { readFile } from '../../client/files.ts';
@@ -80,7 +81,8 @@ export function answerPage(page: LabPage, runner: LessonRunner): { requests: Pag
       await ready();
       lab.send({ type: 'file.write', host: on, path: file, content });
     },
-    goal: async ({ step = runner.shownStep }) => {
+    goal: async ({ step: name = runner.shownStep }) => {
+      const step = stepFor(lesson, name)?.id ?? name;
       if (!lesson.steps.some(({ id, checks }) => id === step && checks.length > 0))
         throw new Error(`no step "${step.slice(0, 60)}" with a goal`);
       await until(() => runner.progress.isSolved(step));

@@ -2,6 +2,7 @@ import { options as preact, render } from 'preact';
 import { stepsIn } from '../../client/script.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
+import { stepFor } from '../../lessons/revisions.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
 import { headerFor } from '../../lessons/starts.ts';
 import type { SharedLab } from '../../sharing/index.ts';
@@ -82,7 +83,8 @@ export function run(options: Prepared): RunningLab {
       target?.focus({ preventScroll: true });
     },
     reset: () => runner.restartStep(first),
-    goTo: (step) => {
+    goTo: (name) => {
+      const step = stepFor(runner.lesson, name)?.id ?? name;
       const to = runner.indexOf(step);
       if (to < 0)
         throw new Error(`no step "${step.slice(0, 60)}": ${runner.lesson.steps.map(({ id }) => id).join(', ')}`);
@@ -104,8 +106,7 @@ export function run(options: Prepared): RunningLab {
 function createPage({ exercise: { lesson }, recorded, step, locale, worker, startWorker }: Prepared): LabPage {
   const header = headerFor(lesson);
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
-  const first =
-    lesson.steps.find(({ id, was }) => wanted !== undefined && [id, was].includes(wanted)) ?? lesson.steps[0]!;
+  const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
   const started = [worker];
   return new LabPage({
     locale,

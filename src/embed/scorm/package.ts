@@ -1,4 +1,5 @@
 import { zipSync, type Zippable } from 'fflate';
+import { formerIds } from '../../lessons/revisions.ts';
 import { readExercise } from '../../lessons/exercise/index.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Locale } from '../../site/words/index.ts';
@@ -50,10 +51,13 @@ const frameOf = ({ id, exercise }: Packed, locale: Locale): string =>
 
 /** The page of a lesson: its frame, as large as the window. */
 async function page(lesson: Packed, locale: Locale): Promise<string> {
-  const { title, steps, exercise } = lesson;
+  const { title, steps, revisions, exercise } = lesson;
+  const replacements = steps.flatMap((step) => formerIds(lesson, step).map((id) => [id, step.id] as const));
   const about: PackagePage = {
     steps: steps.map((step) => step.id),
     unchecked: steps.filter(({ checks }) => checks.length === 0).map((step) => step.id),
+    ...(revisions && { revisions }),
+    ...(replacements.length > 0 && { replacements: Object.fromEntries(replacements) }),
     frame: folder + frameOf(lesson, locale),
     ...(exercise === undefined ? {} : { exercise: await exerciseFragment(exercise) }),
   };

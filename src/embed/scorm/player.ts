@@ -1,6 +1,6 @@
 import { readEnvelope, version, type LabEvent } from '../messages.ts';
 import { findApi, type Scorm } from './api.ts';
-import { readProgress, scoreOf, stepToOpen, timespan, writeProgress, type SavedProgress } from './progress.ts';
+import { readProgress, resultOf, stepToOpen, timespan, writeProgress, type SavedProgress } from './progress.ts';
 
 /*
  * The page of a course package: shows a lesson in its frame, and reports the learner's progress to the learning system.
@@ -12,6 +12,10 @@ export interface PackagePage {
   readonly steps: readonly string[];
   /** Those of them that have no checks. They are done as soon as they are shown. */
   readonly unchecked: readonly string[];
+  /** The step IDs of the lesson's earlier revisions, oldest first. */
+  readonly revisions?: readonly (readonly string[])[];
+  /** For each former step ID, the current step that it leads to. */
+  readonly replacements?: Readonly<Record<string, string>>;
   /** The frame's address, without the query. */
   readonly frame: string;
   /** The exercise that the frame shows, as a fragment for its address; absent for a lesson. */
@@ -21,6 +25,8 @@ export interface PackagePage {
 const {
   steps,
   unchecked,
+  revisions = [],
+  replacements = {},
   frame: address,
   exercise = '',
 } = JSON.parse(document.getElementById('package')!.textContent) as PackagePage;
@@ -43,8 +49,9 @@ function resume(system: Scorm): { progress: SavedProgress; step: string | undefi
   record({ 'cmi.core.exit': 'suspend' });
   if (/^(not attempted|)$/.test(system.LMSGetValue('cmi.core.lesson_status')))
     record({ 'cmi.core.lesson_status': 'incomplete', 'cmi.core.score.min': '0', 'cmi.core.score.max': '100' });
-  const progress = readProgress(system.LMSGetValue('cmi.suspend_data'), steps);
-  return { progress, step: stepToOpen(system.LMSGetValue('cmi.core.lesson_location'), progress, steps) };
+  const progress = readProgress(system.LMSGetValue('cmi.suspend_data'), [...new Set([...steps, ...revisions.flat()])]);
+  const place = system.LMSGetValue('cmi.core.lesson_location');
+  return { progress, step: stepToOpen(replacements[place] ?? place, progress, steps) };
 }
 
 const before = api ? resume(api) : { progress: readProgress('', steps), step: undefined };
@@ -72,11 +79,11 @@ function recordSolved(step: string, wasShown: boolean): void {
   else if (!solved.has(step)) shown.add(step);
   solved.add(step);
   const progress = { solved: [...solved], shown: [...shown] };
-  const all = steps.every((step) => solved.has(step));
+  const { score, isComplete } = resultOf(progress, [...revisions, steps]);
   record({
     'cmi.suspend_data': writeProgress(progress),
-    'cmi.core.score.raw': String(scoreOf(progress, steps)),
-    ...(all ? { 'cmi.core.lesson_status': 'completed' } : {}),
+    'cmi.core.score.raw': String(score),
+    ...(isComplete ? { 'cmi.core.lesson_status': 'completed' } : {}),
   });
 }
 

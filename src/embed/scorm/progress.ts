@@ -1,7 +1,9 @@
+import { hasWorkedOn } from '../../lessons/revisions.ts';
+
 /* A learner's progress in a lesson, as the learning system stores and shows it. */
 
 export interface SavedProgress {
-  /** The IDs of the solved steps, which never change between releases. */
+  /** The IDs of the solved steps, of any revision of the lesson. */
   readonly solved: readonly string[];
   /** Those of them that were solved after the page had shown the solution. */
   readonly shown: readonly string[];
@@ -25,9 +27,28 @@ export function readProgress(text: string, steps: readonly string[]): SavedProgr
   return { solved: steps.filter((step) => stored.includes(step) || shown.includes(step)), shown };
 }
 
-/** The score, 0 to 100: the share of solved steps. One whose solution was shown counts half. */
-export const scoreOf = ({ solved, shown }: SavedProgress, steps: readonly string[]): number =>
-  Math.round((100 * (solved.length - shown.length / 2)) / steps.length);
+/** The score, 0 to 100: the share of these steps that is solved. One whose solution was shown counts half. */
+export function scoreOf({ solved, shown }: SavedProgress, steps: readonly string[]): number {
+  const count = (ids: readonly string[]): number => steps.filter((step) => ids.includes(step)).length;
+  return Math.round((100 * (count(solved) - count(shown) / 2)) / steps.length);
+}
+
+/**
+ * The score, and whether the lesson is complete. Someone who began an earlier revision of the lesson loses nothing by
+ * working on the current one.
+ *
+ * @param revisions the step IDs of every revision, oldest first
+ */
+export function resultOf(
+  progress: SavedProgress,
+  revisions: readonly (readonly string[])[],
+): { score: number; isComplete: boolean } {
+  const counted = revisions.filter((_, i) => hasWorkedOn(revisions, i + 1, progress.solved));
+  return {
+    score: Math.max(...counted.map((steps) => scoreOf(progress, steps))),
+    isComplete: counted.some((steps) => steps.every((step) => progress.solved.includes(step))),
+  };
+}
 
 /**
  * The step with which a learner goes on: the last one that was open or, if it is solved, the next unsolved one. Undefined

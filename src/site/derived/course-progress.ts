@@ -1,4 +1,4 @@
-import type { StepState } from '../../lessons/progress.ts';
+import type { Progress, StepState } from '../../lessons/progress.ts';
 import { inCourse } from '../state/course-storage.ts';
 
 /* How far the learner is in the course, and where to continue. */
@@ -21,14 +21,28 @@ export interface Continuation {
   readonly skipped: boolean;
 }
 
-/** The steps of a lesson as stored in this browser; undefined: the lesson was never opened. */
-export function storedStates(key: string): LessonState['states'] {
+function storedProgress(key: string): Partial<Progress> {
   try {
-    return (JSON.parse(localStorage.getItem(inCourse(key)) ?? 'null') as { steps?: LessonState['states'] } | null)
-      ?.steps;
+    return { ...(JSON.parse(localStorage.getItem(inCourse(key)) ?? '{}') as Partial<Progress>) };
   } catch {
-    return undefined; // An invalid value counts as a lesson that was never opened.
+    return {}; // An invalid value counts as a lesson that was never opened.
   }
+}
+
+/** The step IDs of all revisions of a lesson, as the value of an attribute. */
+export const revisionsAsText = (revisions: readonly (readonly string[])[]): string =>
+  revisions.map((steps) => steps.join(' ')).join(',');
+
+/**
+ * A lesson with what this browser has stored of it. Whoever finished an earlier revision keeps its steps, so that the
+ * lesson stays finished.
+ *
+ * @param revisions as `revisionsAsText` writes them
+ */
+export function storedLesson(id: string, key: string, revisions: string): LessonState {
+  const { steps: states, revision = 1 } = storedProgress(key);
+  const all = revisions.split(',').map((steps) => ({ id, steps: countedSteps(steps.split(' '), states), states }));
+  return all.slice(revision - 1).findLast(isDone) ?? all.at(-1)!;
 }
 
 const isSolved = (state: StepState | undefined): boolean => state === 'solved' || state === 'shown';

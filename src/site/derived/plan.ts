@@ -1,4 +1,5 @@
 import type { Challenge } from '../../lessons/challenge.ts';
+import { stepFor } from '../../lessons/revisions.ts';
 import type { LessonPart, Part, Plan, Who } from '../../lessons/plan.ts';
 import type { Lesson, Step } from '../../lessons/schema.ts';
 
@@ -41,7 +42,10 @@ function found<T extends { readonly id: string }>(all: readonly T[], id: string)
   return one;
 }
 
-const stepsOf = (lesson: Lesson, ids: readonly string[]): Step[] => ids.map((id) => found(lesson.steps, id));
+/** A plan may name the steps of an earlier revision, several of which can lead to the same current step. */
+const stepsOf = (lesson: Lesson, ids: readonly string[]): Step[] => [
+  ...new Set(ids.map((id) => stepFor(lesson, id) ?? found(lesson.steps, id))),
+];
 
 const minutesFor = (lesson: Lesson, steps: number, who: Who): number =>
   Math.ceil((lesson.minutes * pace[who] * steps) / lesson.steps.length);

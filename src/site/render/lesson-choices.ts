@@ -1,6 +1,9 @@
 import { codeNumber } from '../../classroom/hand-in-code.ts';
 import { asLesson } from '../../lessons/challenge.ts';
+import { gradedStep } from '../../lessons/revisions.ts';
 import type { LessonChoice } from '../components/class/Teach.tsx';
+import { revisionWords } from '../words/revisions.ts';
+import { fill } from '../words/index.ts';
 import type { Edition } from './edition.ts';
 
 /** What a teacher can choose from: the lessons in the order of the course, then the challenges. */
@@ -11,4 +14,10 @@ export const lessonChoices = (course: Edition): LessonChoice[] =>
     number: codeNumber(lesson),
     title: course.titleOf(lesson),
     steps: lesson.steps.map((step) => ({ id: step.id, title: step.title[course.locale] })),
+    ...(lesson.revisions && {
+      earlier: lesson.revisions.map((ids, i) => ({
+        title: fill(revisionWords.earlier[course.locale], { title: course.titleOf(lesson), n: i + 1 }),
+        steps: ids.map((id) => ({ id, title: gradedStep(lesson, id)?.title[course.locale] ?? id })),
+      })),
+    }),
   }));

@@ -5,18 +5,24 @@ import type { FirstStep, LessonRunner } from '../../client/lesson-runner.ts';
 
 const sections = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.step')];
 
-/** The step that the address names. Step IDs contain no characters that addresses escape. */
-const stepInAddress = (): string | undefined =>
-  sections().find((each) => each.dataset['step'] === location.hash.slice(1))?.dataset['step'];
+/** The step or former step that the address names. Step IDs contain no characters that addresses escape. */
+const namedInAddress = (): HTMLElement | undefined =>
+  [...document.querySelectorAll<HTMLElement>('.step, .former-step')].find(({ id }) => `#${id}` === location.hash);
 
 /** Marks an address as set by the page, not by a link. The browser keeps this state when the page is reloaded. */
 interface AddressState {
   readonly followed?: true;
 }
 
-/** The step that a link leads to; undefined once the page has set the address itself. */
-const linkedStep = (): string | undefined =>
-  (history.state as AddressState | null)?.followed ? undefined : stepInAddress();
+/**
+ * The step that a link leads to; undefined once the page has set the address itself, and for a step that has moved to
+ * another lesson, to which LessonPage.astro goes.
+ */
+function linkedStep(): string | undefined {
+  const named = namedInAddress();
+  if ((history.state as AddressState | null)?.followed || named?.dataset['movedTo']) return undefined;
+  return named?.closest<HTMLElement>('.step')?.dataset['step'];
+}
 
 /** The step to begin with. A script in LessonPage.astro has chosen one before anything was drawn. */
 export function firstStep(): FirstStep {
@@ -36,7 +42,7 @@ export function connectSteps(runner: LessonRunner): void {
     before = step;
     document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
     // The address may hold something else, such as a class.
-    if (location.hash === '' || stepInAddress() !== undefined)
+    if (location.hash === '' || namedInAddress())
       history.replaceState({ followed: true } satisfies AddressState, '', `#${step}`);
   });
   addEventListener('hashchange', () => {

@@ -6,7 +6,12 @@ import { toCsv } from '../../../src/classroom/csv.ts';
 import { codeNumber, codeOf, readCode, type LessonResult } from '../../../src/classroom/hand-in-code.ts';
 import { readHandIn, writeHandIn } from '../../../src/classroom/hand-in-file.ts';
 
-const some: LessonResult = { lesson: 8, steps: ['solved', 'solved', 'shown', 'open', 'open', 'solved'], hints: 3 };
+const some: LessonResult = {
+  lesson: 8,
+  revision: 1,
+  steps: ['solved', 'solved', 'shown', 'open', 'open', 'solved'],
+  hints: 3,
+};
 
 describe('a hand-in code', () => {
   test('has fifteen characters, and contains the results in whatever way it is typed', () => {
@@ -15,13 +20,23 @@ describe('a hand-in code', () => {
     for (const typed of [code, code.toLowerCase(), code.replaceAll('-', ''), ` ${code.replaceAll('-', ' ')} `])
       expect(readCode(typed)).toEqual(some);
     const steps = fc.array(fc.constantFrom('open', 'solved', 'shown'), { maxLength: 15 });
-    const any = fc.record({ lesson: fc.nat({ max: 127 }), steps, hints: fc.nat({ max: 63 }) });
+    const any = fc.record({
+      lesson: fc.nat({ max: 127 }),
+      revision: fc.integer({ min: 1, max: 31 }),
+      steps,
+      hints: fc.nat({ max: 63 }),
+    });
     fc.assert(
       fc.property(any, (handedIn) => {
         expect(readCode(codeOf(handedIn as LessonResult))).toEqual(handedIn);
       }),
       { seed: 1 },
     );
+  });
+
+  test('of format 1 is still read, as one of the first revision', () => {
+    expect(readCode('0000G-JGV11-V18HV')).toEqual(some);
+    expect(codeOf(some)).not.toBe('0000G-JGV11-V18HV');
   });
 
   test('is invalid with a typing mistake', () => {
@@ -76,6 +91,7 @@ test('a hand-in file can be read, also as Windows and mail programs save it', ()
   const file = { name: 'Kim Min', lesson: 'jobs', solved: ['run', 'retry'], labs: ['1abc', '1def'] };
   const text = writeHandIn(file);
   for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) expect(readHandIn(saved)).toEqual(file);
+  expect(readHandIn(writeHandIn({ ...file, revision: 2 }))).toEqual({ ...file, revision: 2 });
   expect(readHandIn(writeHandIn({ ...file, name: 'A\nLesson: x\u202e' }))).toMatchObject({
     name: 'A Lesson: x',
     lesson: 'jobs',

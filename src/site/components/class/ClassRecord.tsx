@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { toCsv } from '../../../classroom/csv.ts';
 import type { LearnerRow, LessonRecord } from '../../../classroom/protocol.ts';
+import { scoreIn } from '../../state/class/revisions.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
@@ -13,10 +14,6 @@ interface Props {
   readonly lessons: readonly LessonChoice[];
 }
 
-/** The steps of a lesson that a learner solved, without those that it no longer has. */
-const solvedIn = ({ steps }: LessonChoice, record: LessonRecord | undefined): number =>
-  steps.filter(({ id }) => record?.solved.includes(id)).length;
-
 const recordOf = ({ records }: LearnerRow, { id }: LessonChoice): LessonRecord | undefined =>
   records.find(({ lesson }) => lesson === id);
 
@@ -27,9 +24,7 @@ function csvOf(learners: readonly LearnerRow[], lessons: readonly LessonChoice[]
     ...learners.flatMap((row) => {
       const lines = lessons.flatMap((lesson) => {
         const record = recordOf(row, lesson);
-        return record
-          ? [[row.name, lesson.title, solvedIn(lesson, record), lesson.steps.length, record.hints] as const]
-          : [];
+        return record ? [[row.name, lesson.title, ...scoreIn(lesson, record.solved), record.hints] as const] : [];
       });
       return lines.length > 0 ? lines : [[row.name, w.freeLab, 0, 0, 0] as const];
     }),
@@ -65,7 +60,7 @@ export function ClassRecord({ locale, code, learners, lessons }: Props): JSX.Ele
                 <th scope="row">{row.name}</th>
                 {taught.map((lesson) => {
                   const record = recordOf(row, lesson);
-                  const [solved, all] = [solvedIn(lesson, record), lesson.steps.length];
+                  const [solved, all] = scoreIn(lesson, record?.solved ?? []);
                   return (
                     <td key={lesson.id} class={`num ${record && solved === all ? 'solved' : ''}`}>
                       {record ? `${solved} / ${all}` : '–'}

@@ -20,17 +20,22 @@ export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Elem
   if (!runner) return null;
   const { lesson: own, progress } = runner;
   const { steps, hints } = progress.current;
+  const { revision, steps: ids } = progress.furthestRevision;
   const code = codeOf({
     lesson: codeNumber(own),
-    steps: own.steps.map(({ id }) => (progress.isSolved(id) ? (steps[id] as 'solved' | 'shown') : 'open')),
+    revision,
+    steps: ids.map((id) => (progress.isSolved(id) ? (steps[id] as 'solved' | 'shown') : 'open')),
     hints: Object.values(hints).reduce((sum, count) => sum + count, 0),
   });
   const save = async (): Promise<void> => {
-    const solved = own.steps.map(({ id }) => id).filter((id) => progress.isSolved(id));
+    const solved = ids.filter((id) => progress.isSolved(id));
     await lab.save();
     const labs = await solutionsOf(store, own.id, solved);
     const texts = labs.map((each) => toText({ script: each, until: each.now, lesson: own.id }));
-    saveFile(`${own.id}.swarmbox.txt`, writeHandIn({ name, lesson: own.id, solved, labs: await Promise.all(texts) }));
+    saveFile(
+      `${own.id}.swarmbox.txt`,
+      writeHandIn({ name, lesson: own.id, revision, solved, labs: await Promise.all(texts) }),
+    );
   };
   return (
     <details>

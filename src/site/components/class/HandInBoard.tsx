@@ -4,7 +4,8 @@ import { mistypedIn } from '../../../classroom/chat-log.ts';
 import { maxFile, readHandIn, type ReceivedFile } from '../../../classroom/hand-in-file.ts';
 import { openLab } from '../../../lab/open.ts';
 import { EncodingError } from '../../../lab/text-file.ts';
-import { csvOf, HandIns, resultOf, stepStatesOf } from '../../state/class/handed-in.ts';
+import { inEachRevision } from '../../state/class/revisions.ts';
+import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../../state/class/handed-in.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
@@ -41,6 +42,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
   const rows = handIns.rows.value;
+  const revisions = lessons.flatMap(inEachRevision);
 
   const take = async (files: Iterable<File>): Promise<void> => {
     const read = await readFiles(files, lessons, w);
@@ -48,10 +50,9 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
     await handIns.addFiles(read.found);
   };
   const takeChat = (): void => {
-    handIns.addCodes(chat, (number) => lessons.find((lesson) => lesson.number === number));
+    handIns.addCodes(chat, (number) => revisions.filter((lesson) => lesson.number === number));
     setProblems(mistypedIn(chat).map((code) => fill(w.mistyped, { code })));
   };
-  const taught = lessons.filter(({ id }) => rows.some(({ lesson }) => lesson === id));
   return (
     <div
       class="fields wide"
@@ -83,7 +84,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
             <button
               type="button"
               class="btn"
-              onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, taught, w), 'text/csv')}
+              onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, revisions, w), 'text/csv')}
             >
               {w.csv}
             </button>
@@ -98,20 +99,18 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           <p key={problem}>{problem}</p>
         ))}
       </div>
-      {taught.map((lesson) => (
-        <LessonTable key={lesson.id} {...{ w, lesson }} last={w.result}>
-          {rows
-            .filter((row) => row.lesson === lesson.id)
-            .map((row) => (
-              <tr key={row.key}>
-                <th scope="row">{row.name}</th>
-                <StepCells w={w} states={stepStatesOf(row, lesson)} />
-                <td>
-                  {resultOf(row, rows, w)}
-                  {row.state === 'codeOnly' && <small class="mute"> · {w.claims}</small>}
-                </td>
-              </tr>
-            ))}
+      {rowsByLesson(rows, revisions).map(([lesson, own]) => (
+        <LessonTable key={`${lesson.id} ${lesson.revision}`} {...{ w, lesson }} last={w.result}>
+          {own.map((row) => (
+            <tr key={row.key}>
+              <th scope="row">{row.name}</th>
+              <StepCells w={w} states={stepStatesOf(row, lesson)} />
+              <td>
+                {resultOf(row, rows, w)}
+                {row.state === 'codeOnly' && <small class="mute"> · {w.claims}</small>}
+              </td>
+            </tr>
+          ))}
         </LessonTable>
       ))}
     </div>

@@ -6,6 +6,7 @@ import { areHeldAlike, inBoardOrder, isAway, isStuck } from '../../state/class/b
 import { BoardState } from '../../state/class/board.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
+import { revisionWith, inEachRevision } from '../../state/class/revisions.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
@@ -46,9 +47,14 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
   const stuck = ordered.filter((row) => isStuck(row, now));
   const hands = ordered.filter(({ hand }) => hand);
   const age = board.secondsWithoutNews.value;
-  const taught = [...new Set(learners.map(({ standing }) => standing?.lesson))];
   const panel = learners.find(({ id }) => id === chosen);
-  const lessonOf = (lesson: string | undefined): LessonChoice | undefined => lessons.find(({ id }) => id === lesson);
+  const revisions = lessons.flatMap(inEachRevision);
+  const lessonOf = ({ standing }: LearnerRow) =>
+    revisionWith(
+      revisions.filter(({ id }) => id === standing?.lesson),
+      standing?.step,
+    );
+  const taught = [...new Set(learners.map(lessonOf))];
   return (
     <div class={`live-board ${big ? 'big' : ''}`}>
       <header class="row">
@@ -94,15 +100,15 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
       <Guesses {...{ w, locale, learners }} />
       <div class={`lessons ${panel && !big ? 'with-panel' : ''}`}>
         <div>
-          {taught.map((id) => (
-            <LessonTable key={id ?? ''} w={w} lesson={lessonOf(id)} last={w.heldBy}>
+          {taught.map((lesson) => (
+            <LessonTable key={`${lesson?.id} ${lesson?.revision}`} w={w} lesson={lesson} last={w.heldBy}>
               {learners
-                .filter(({ standing }) => standing?.lesson === id)
+                .filter((row) => lessonOf(row) === lesson)
                 .map((row) => (
                   <LearnerLine
                     key={row.id}
                     {...{ w, locale, row, now, big }}
-                    lesson={lessonOf(id)}
+                    lesson={lesson}
                     isChosen={!big && row.id === chosen}
                     onChoose={() => setChosen(row.id === chosen ? '' : row.id)}
                   />

@@ -20,6 +20,8 @@ export interface LessonChoice {
   readonly number: number;
   readonly title: string;
   readonly steps: readonly { readonly id: string; readonly title: string }[];
+  /** Its earlier revisions, oldest first. */
+  readonly earlier?: readonly Pick<LessonChoice, 'title' | 'steps'>[];
 }
 
 interface Props {

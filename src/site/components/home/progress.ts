@@ -1,12 +1,5 @@
 import { fill } from '../../words/index.ts';
-import {
-  continuation,
-  countedSteps,
-  isDone,
-  solvedIn,
-  storedStates,
-  type LessonState,
-} from '../../derived/course-progress.ts';
+import { continuation, isDone, solvedIn, storedLesson, type LessonState } from '../../derived/course-progress.ts';
 import { lastLessonKey } from '../../../client/storage/progress-store.ts';
 import { inCourse } from '../../state/course-storage.ts';
 
@@ -24,10 +17,9 @@ function lastLesson(): string | undefined {
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
 export function showProgress(): void {
   const words = document.querySelector<HTMLElement>('.course')!.dataset;
-  const lessons = [...document.querySelectorAll<HTMLAnchorElement>('[data-lesson]')].map(({ dataset }) => {
-    const states = storedStates(dataset['lesson']!);
-    return { id: dataset['id']!, steps: countedSteps(dataset['steps']!.split(' '), states), states };
-  });
+  const lessons = [...document.querySelectorAll<HTMLAnchorElement>('[data-lesson]')].map(({ dataset }) =>
+    storedLesson(dataset['id']!, dataset['lesson']!, dataset['steps']!),
+  );
   for (const lesson of lessons) {
     if (!lesson.states) continue;
     const state = isDone(lesson) ? 'done' : 'begun';

@@ -1,10 +1,11 @@
 import type { Moment } from '../../../client/moments.ts';
+import { gradedStep } from '../../../lessons/revisions.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { fill, lookUp } from '../../words/index.ts';
 
 /** The title of a step. */
 export const stepTitle = ({ lesson: runner, locale }: LabPage, id: string): string =>
-  runner?.lesson.steps[runner.indexOf(id)]?.title[locale].replaceAll('`', '') ?? id;
+  (runner && gradedStep(runner.lesson, id))?.title[locale].replaceAll('`', '') ?? id;
 
 /** The command, the action or the title of the step at a moment. */
 export function momentInWords(page: LabPage, { kind, text, host }: Moment): string {

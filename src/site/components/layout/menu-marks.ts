@@ -1,4 +1,4 @@
-import { countedSteps, isDone, solvedIn, storedStates } from '../../derived/course-progress.ts';
+import { isDone, solvedIn, storedLesson } from '../../derived/course-progress.ts';
 import { readResult } from '../../derived/challenge-result.ts';
 import { fill } from '../../words/index.ts';
 
@@ -9,9 +9,8 @@ export function markProgress(menu: HTMLElement): void {
     const { progress, counted, result } = link.dataset;
     if (result !== undefined && readResult(result)) mark(link, '✓', done!);
     if (progress === undefined) continue;
-    const states = storedStates(progress);
-    const lesson = { id: '', steps: countedSteps(counted!.split(' '), states), states };
-    if (!states) continue;
+    const lesson = storedLesson('', progress, counted!);
+    if (!lesson.states) continue;
     const count = { done: solvedIn(lesson), all: lesson.steps.length };
     if (isDone(lesson)) mark(link, '✓', done!);
     else mark(link, `${count.done}/${count.all}`, fill(begun!, count));

@@ -4,6 +4,7 @@ import { checkScript, type CheckedScript } from '../../../classroom/check-script
 import { toCsv } from '../../../classroom/csv.ts';
 import type { ReceivedFile } from '../../../classroom/hand-in-file.ts';
 import type { LabPort } from '../../../lab/index.ts';
+import { allRevisions, revisionOf } from '../../../lessons/revisions.ts';
 import type { Lesson } from '../../../lessons/schema.ts';
 import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../sharing/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
@@ -34,6 +35,8 @@ export interface HandIn {
   readonly name: string;
   /** The lesson's ID. */
   readonly lesson: string;
+  /** The revision of the lesson that was solved; absent for the first. */
+  readonly revision?: number;
   /**
    * The steps that the learner's page reported as solved, and those that were solved when the board replayed the labs.
    */
@@ -59,7 +62,21 @@ function stored(): readonly HandIn[] {
 /** What the board needs to know about a lesson to show its rows. */
 interface LessonOutline {
   readonly id: string;
+  /** The revision that has these steps; absent for the first. */
+  readonly revision?: number;
   readonly steps: readonly { readonly id: string }[];
+}
+
+/**
+ * The rows that belong to each revision of each lesson, for those that have any. Work on a revision that the board doesn't
+ * know yet is listed under the newest one that it does.
+ */
+export function rowsByLesson<T extends LessonOutline>(rows: readonly HandIn[], lessons: readonly T[]): [T, HandIn[]][] {
+  const lessonOf = ({ lesson, revision = 1 }: HandIn): T | undefined =>
+    lessons.findLast((each) => each.id === lesson && (each.revision ?? 1) <= revision);
+  return lessons
+    .map((lesson): [T, HandIn[]] => [lesson, rows.filter((row) => lessonOf(row) === lesson)])
+    .filter(([, own]) => own.length > 0);
 }
 
 interface Options {
@@ -94,9 +111,9 @@ export class HandIns {
   async addFiles(files: readonly { readonly file: ReceivedFile; readonly name: string }[]): Promise<void> {
     const found = files.map(({ file, name }) => {
       const labs = file.labs.map(digest);
-      const { lesson, solved } = file;
+      const { lesson, revision = 1, solved } = file;
       const key = [lesson, name, ...labs].join(' ');
-      const row: HandIn = { key, name, lesson, claimed: solved, state: 'checking', labs };
+      const row: HandIn = { key, name, lesson, revision, claimed: solved, state: 'checking', labs };
       return { row, file };
     });
     this.#add(found.map(({ row }) => row));
@@ -108,17 +125,18 @@ export class HandIns {
     }
   }
 
-  /** Adds the codes in a chat. `lessonOf` finds a lesson by its number in codes. */
-  addCodes(chat: string, lessonOf: (number: number) => LessonOutline | undefined): void {
+  /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */
+  addCodes(chat: string, revisionsOf: (number: number) => readonly LessonOutline[]): void {
     this.#add(
       codesIn(chat).flatMap(({ name, code, handedIn }): HandIn[] => {
-        const lesson = lessonOf(handedIn.lesson);
-        if (!lesson) return [];
-        const claimed = lesson.steps.flatMap(({ id }, i) => ((handedIn.steps[i] ?? 'open') === 'open' ? [] : [id]));
+        const { revision, steps } = handedIn;
+        const revisions = revisionsOf(handedIn.lesson);
+        const [lesson, known] = [revisions[0]?.id, revisions[revision - 1]];
+        if (lesson === undefined) return [];
+        const claimed = known?.steps.flatMap(({ id }, i) => ((steps[i] ?? 'open') === 'open' ? [] : [id])) ?? [];
         const writer = name || code;
-        return [
-          { key: `${lesson.id} ${writer}`, name: writer, lesson: lesson.id, claimed, state: 'codeOnly', labs: [] },
-        ];
+        const state = known ? 'codeOnly' : 'newer';
+        return [{ key: `${lesson} ${writer}`, name: writer, lesson, revision, claimed, state, labs: [] }];
       }),
     );
   }
@@ -129,9 +147,14 @@ export class HandIns {
     const labs = await Promise.all(file.labs.map((text) => fromText(text)));
     const lesson = await this.#options.loadLesson(file.lesson);
     if (!lesson) return { state: 'damaged' };
+    const { revision = 1 } = file;
+    if (revision > revisionOf(lesson)) return { state: 'newer' };
     const replays: CheckedScript[] = [];
     for (const lab of labs) replays.push(await this.#replay(lesson, lab));
-    const checked = [...new Set(replays.flatMap(({ solved }) => solved))];
+    // A lab may have been through several revisions.
+    const checked = allRevisions(lesson)[revision - 1]!.filter((id) =>
+      replays.some(({ solved }) => solved.includes(id)),
+    );
     if (file.solved.every((step) => checked.includes(step))) return { state: 'checked', checked };
     return replays.some(({ diverged }) => diverged) ? { state: 'diverged' } : { state: 'differs', checked };
   }
@@ -212,16 +235,14 @@ export const csvOf = (
 ): string =>
   toCsv([
     [w.learner, w.lesson, w.solvedCount, w.stepCount, w.result, w.reportedCount],
-    ...lessons.flatMap(({ id, title, steps }) =>
-      rows
-        .filter(({ lesson }) => lesson === id)
-        .map((row) => [
-          row.name,
-          title,
-          row.checked?.length ?? '',
-          steps.length,
-          resultOf(row, rows, w),
-          row.state === 'codeOnly' ? row.claimed.length : '',
-        ]),
+    ...rowsByLesson(rows, lessons).flatMap(([{ title, steps }, own]) =>
+      own.map((row) => [
+        row.name,
+        title,
+        row.checked?.length ?? '',
+        steps.length,
+        resultOf(row, rows, w),
+        row.state === 'codeOnly' ? row.claimed.length : '',
+      ]),
     ),
   ]);

@@ -1,0 +1,14 @@
+import { localeOf, type Language, type Text } from '../../lessons/text.ts';
+import type { TextEntry } from './schemas.ts';
+
+/** A text in a YAML file, in both languages of the interface. For `edition`, see `parseTexts`. */
+export function textOf(entry: TextEntry, edition: string | undefined): Text {
+  if (typeof entry === 'string') return { ko: entry, en: entry };
+  const pick = (language: Language): string =>
+    (edition !== undefined && localeOf(edition) === language ? entry[edition] : undefined) ??
+    entry[language] ??
+    entry['en'] ??
+    Object.values(entry)[0] ??
+    '';
+  return { ko: pick('ko'), en: pick('en') };
+}
