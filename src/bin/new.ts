@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'n
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { filesIn } from '../course/files-in.ts';
-import { isTextFile } from '../course/text/translations.ts';
+import { isTextFile } from '../course/names.ts';
 import { slugOf } from '../embed/scorm/names.ts';
 import { localeOf } from '../lessons/text.ts';
 import { siteFolder } from '../publish/toolkit.ts';

@@ -25,9 +25,13 @@ export class Mistakes {
     this.#found.set(JSON.stringify(mistake), mistake);
   }
 
+  /** In the order of their files and lines. */
+  get all(): Mistake[] {
+    return [...this.#found.values()].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
+  }
+
   /** @throws CourseError if there are any mistakes */
   throwIfAny(): void {
-    if (this.#found.size === 0) return;
-    throw new CourseError([...this.#found.values()].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line));
+    if (this.#found.size > 0) throw new CourseError(this.all);
   }
 }

@@ -7,6 +7,7 @@ import { openYaml } from './lab/lab-file.ts';
 import { builtInPrefix, courseFile, identifier } from './lab/schemas.ts';
 import { textOf } from './lab/text-entry.ts';
 import { Mistakes } from './mistakes.ts';
+import { reservedNames } from './names.ts';
 import { suggest } from './suggest.ts';
 import { pictureName, pictureProblem } from './text/pictures.ts';
 import { textFilesIn } from './text/translations.ts';
@@ -44,9 +45,6 @@ export interface CourseOptions {
 }
 
 const unlisted: Text = { ko: '새 레슨', en: 'New lessons' };
-
-/** Folders of the site that a lesson can't share. */
-const reserved = ['board', 'challenges', 'commands', 'emulated', 'glossary', 'guide', 'join', 'lab', 'menu', 'teach'];
 
 /** Hand-in codes have six bits for a lesson's number. */
 const maxLessons = 63;
@@ -145,7 +143,7 @@ function refuseCode(folder: DiskFolder, mistakes: Mistakes): void {
 function requireFreeNames(all: DiskFolder[], lessons: DiskFolder[], included: string[], mistakes: Mistakes): void {
   for (const folder of all) {
     const { name } = folder;
-    if (lessons.includes(folder) && reserved.includes(name))
+    if (lessons.includes(folder) && reservedNames.includes(name))
       reportOn(folder, mistakes, `The site has a page "${name}" of its own. Rename this lesson's folder.`);
     else if (included.includes(name) || all.find((other) => other.name === name) !== folder)
       reportOn(folder, mistakes, `The course already has a lesson called "${name}". Rename this folder.`);

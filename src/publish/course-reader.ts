@@ -2,8 +2,8 @@ import { resolve } from 'node:path';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
 import { Mistakes } from '../course/mistakes.ts';
 import { languages as interfaceLanguages } from '../lessons/text.ts';
+import { brokenReferences, withoutDeadLinks } from '../site/render/references.ts';
 import type { SiteSource } from '../site/render/site.ts';
-import { brokenReferences, withoutDeadLinks } from './references.ts';
 
 /** A course in all of its languages. */
 export type Editions = Pick<SiteSource, 'course' | 'translations'>;

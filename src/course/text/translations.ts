@@ -1,6 +1,7 @@
 import { languages, localeOf, type Language, type Text } from '../../lessons/text.ts';
 import type { Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
+import { isTextFile } from '../names.ts';
 import { SourceFile } from '../source-file.ts';
 import { MdxFile } from './mdx-file.ts';
 
@@ -18,10 +19,6 @@ export function optionalText<T>(all: Translations<T>, pick: (one: T) => string |
   const either = en ?? ko;
   return either === undefined ? undefined : { ko: ko ?? either, en: either };
 }
-
-/** A language, perhaps with a script or a region: `de`, `zh-Hans`, `pt-BR`, `es-419`. */
-export const isTextFile = (name: string): boolean =>
-  /^[a-z]{2,3}(-[A-Za-z]{4})?(-([A-Za-z]{2}|\d{3}))?\.mdx$/.test(name);
 
 /** The names of a folder's texts: `en.mdx`, `ko.mdx` … */
 export const textFilesIn = (folder: Folder): string[] => folder.entries().filter(isTextFile).sort();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { runJob } from '../../../src/embed/prove/lesson.ts';
+import { runJob as runInLanguage } from '../../../src/embed/prove/lesson.ts';
 import {
   deserialize,
   lessonId,
@@ -15,6 +15,7 @@ import { PreviewFrames } from '../../../src/site/components/workshop/lesson/prev
 import type { Job, JobResult, ToPreview } from '../../../src/site/components/workshop/lesson/protocol.ts';
 import { LessonSession } from '../../../src/site/components/workshop/lesson/session.ts';
 
+const runJob = (job: Omit<Job, 'language'>): Promise<JobResult> => runInLanguage({ ...job, language: 'en' });
 const example = exampleIn('en');
 const edited = (name: string, before: string, after: string, draft = example): Draft =>
   withFile(draft, name, (draft.files.get(name) as string).replace(before, after));
@@ -28,11 +29,22 @@ describe('jobs', () => {
     expect(JSON.stringify(outputs!['scale/tasks'])).toContain('shop_web.3');
   });
 
+  test('any translation can be previewed, with its terms, even if a link is dead', async () => {
+    const text = '[Ein](../x/) <Term id="task">Task</Term>';
+    const draft = edited('de.mdx', 'The sale', text, withNewFile(example, 'de.mdx'));
+    const result = await runInLanguage({ kind: 'read', draft, language: 'de' });
+    expect(placesOf(result)).toEqual(['de.mdx:6']);
+    expect(JSON.stringify(result.lesson!.documents.en)).toContain('Ein');
+    expect(Object.keys(result.lesson!.terms)).toEqual(['task']);
+  });
+
   test.each([
     ['read', edited('lab.yaml', 'running: 3', 'runing: 3'), 'lab.yaml:7'],
     ['read', edited('en.mdx', '<Hint>Run', '<Hint>{run}'), 'en.mdx:18'],
     ['read', edited('en.mdx', 'one container', 'one <Term id="contaner">container</Term>'), 'en.mdx:6'],
     ['read', withFile(example, 'tests.yaml', 'scale: {}\nother: {}\n'), 'tests.yaml:2'],
+    ['prove', edited('en.mdx', 'The sale', '[The sale](../sale/)'), 'en.mdx:6'],
+    ['read', edited('de.mdx', 'shop_web=3', 'shop_web=2', withNewFile(example, 'de.mdx')), 'en.mdx:22'],
     ['read', withFile(example, 'lab.ts', ''), 'lab.ts:1'],
     ['prove', edited('en.mdx', 'shop_web=3', 'shop_web=2'), 'lab.yaml:6'],
     ['prove', withFile(example, 'tests.yaml', 'deploy:\n  alternatives:\n    - [docker ps]\n'), 'tests.yaml:3'],
@@ -56,7 +68,7 @@ describe('names', () => {
   });
 
   test('a folder name becomes one that a course accepts', () => {
-    expect([' My Lesson (2)', 'pages', '레슨'].map(lessonId)).toEqual(['my-lesson-2', 'pages-lesson', undefined]);
+    expect([' My Lesson (2)', 'lab', '레슨'].map(lessonId)).toEqual(['my-lesson-2', 'lab-lesson', undefined]);
   });
 });
 
@@ -96,7 +108,8 @@ describe('with workers and storage', () => {
   test('only the latest job is answered, even if an earlier one never ends', () => {
     const runner = new JobRunner(startWorker);
     const answered: string[] = [];
-    const run = (id: string): void => runner.run({ kind: 'read', draft: { ...example, id } }, () => answered.push(id));
+    const run = (id: string): void =>
+      runner.run({ kind: 'read', draft: { ...example, id }, language: 'en' }, () => answered.push(id));
     for (const id of ['a', 'b', 'c']) run(id);
     workers[0]!.answer({ mistakes: [] });
     run('d');
@@ -108,17 +121,20 @@ describe('with workers and storage', () => {
   });
 
   test('a draft is stored whole, and another tab follows it', () => {
-    const [session, otherTab] = [new LessonSession(example, startWorker), new LessonSession(example, startWorker)];
+    const [session, otherTab] = [
+      new LessonSession(example, 'en', startWorker),
+      new LessonSession(example, 'en', startWorker),
+    ];
     const draft = withFile(edited('en.mdx', 'sale', '할인'), 'map.png', Uint8Array.of(0, 137, 255));
     session.edit(draft);
-    expect(new LessonSession(example, startWorker).draft.value).toEqual(draft);
+    expect(new LessonSession(example, 'en', startWorker).draft.value).toEqual(draft);
     otherTab.followStorage();
     expect(otherTab.draft.value).toEqual(draft);
     for (const damaged of ['null', '{}', serialize(draft).slice(0, -1)]) expect(deserialize(damaged)).toBeUndefined();
   });
 
   test('a storage that refuses the draft is noticed, and so is its recovery', () => {
-    const session = new LessonSession(example, startWorker);
+    const session = new LessonSession(example, 'en', startWorker);
     vi.spyOn(stored, 'set').mockImplementationOnce(() => {
       throw new DOMException('full', 'QuotaExceededError');
     });
@@ -129,7 +145,7 @@ describe('with workers and storage', () => {
   });
 
   test('an edit clears the proof, and a mistake keeps the last good lesson', async () => {
-    const session = new LessonSession(example, startWorker);
+    const session = new LessonSession(example, 'en', startWorker);
     const good = await runJob({ kind: 'read', draft: example });
     session.read();
     workers[0]!.answer(good);

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Mistake } from '../../../../course/mistakes.ts';
+import { isTextFile } from '../../../../course/names.ts';
+import { localeOf } from '../../../../lessons/text.ts';
 import { siteRoot } from '../../../state/class/membership.ts';
-import { locales, type Locale } from '../../../words/index.ts';
+import type { Locale } from '../../../words/index.ts';
 import { lessonEditorWords, type LessonEditorWords } from '../../../words/sections.ts';
 import { exampleIn } from './example.ts';
 import { Files, type Place } from './Files.tsx';
@@ -18,7 +20,9 @@ const askBeforeLeaving = (event: Event): void => event.preventDefault();
 /** Edits a lesson's folder, beside a preview that follows it. */
 export default function LessonEditor({ locale }: { locale: Locale }): JSX.Element {
   const w = lessonEditorWords[locale];
-  const [session] = useState(() => new LessonSession(exampleIn(locale), () => new Worker(`${embed()}prove.js`)));
+  const [session] = useState(
+    () => new LessonSession(exampleIn(locale), locale, () => new Worker(`${embed()}prove.js`)),
+  );
   useEffect(() => {
     const follow = (): void => session.followStorage();
     addEventListener('storage', follow);
@@ -42,12 +46,11 @@ export default function LessonEditor({ locale }: { locale: Locale }): JSX.Elemen
 }
 
 function Panes({ session, locale, w }: { session: LessonSession; locale: Locale; w: LessonEditorWords }): JSX.Element {
-  const [place, setPlace] = useState<Place>({ file: `${locale}.mdx` });
-  // The preview shows the translation that was opened last.
-  const [language, setLanguage] = useState(locale);
+  const [place, setPlace] = useState<Place>({ file: `${session.language.value}.mdx` });
   const go = (next: Place): void => {
     setPlace(next);
-    setLanguage(locales.find((each) => next.file === `${each}.mdx`) ?? language);
+    // The preview shows the translation that was opened last.
+    if (isTextFile(next.file)) session.setLanguage(next.file.replace(/\.mdx$/, ''));
   };
   const goToMistake = ({ file, line }: Mistake): void => go({ file, line });
   return (
@@ -56,7 +59,7 @@ function Panes({ session, locale, w }: { session: LessonSession; locale: Locale;
         <Files {...{ session, place, w }} onPlace={go} mistakes={mistakesOf(session)} />
         <Findings {...{ session, w }} onPick={goToMistake} />
       </div>
-      <Preview {...{ session, w }} address={`${embed()}${locale}/?preview`} locale={language} />
+      <Preview {...{ session, w }} address={`${embed()}${locale}/?preview`} locale={localeOf(session.language.value)} />
     </div>
   );
 }

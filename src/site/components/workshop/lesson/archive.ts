@@ -1,7 +1,8 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { isClutter } from '../../../../course/folder.ts';
+import { isTextFile } from '../../../../course/names.ts';
 import { decodeText } from '../../../../course/source-file.ts';
-import { DraftError, isLessonText, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
+import { DraftError, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 
 /* Drafts to and from the author's disk: a zip of a course folder, or single files. */
 
@@ -54,7 +55,7 @@ export async function openFiles(picked: readonly File[]): Promise<Opened> {
     files.set(name, contentOf(name, await bytesOf(file, limits.file)));
   }
   if (wanted.length === 1 && isExercise(...[...files][0]!)) throw new DraftError('exercise', { name: wanted[0]!.name });
-  const isWhole = files.has('lab.yaml') && [...files.keys()].some(isLessonText);
+  const isWhole = files.has('lab.yaml') && [...files.keys()].some(isTextFile);
   return isWhole ? { lessons: [{ id: fallbackId, open: () => ({ id: fallbackId, files }) }] } : { files };
 }
 
@@ -108,7 +109,7 @@ function lessonsIn(zipName: string, zip: Uint8Array): FoundLesson[] {
   const paths = new Set(entries.map(({ path }) => path));
   const folders = [...paths].flatMap((path) => {
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
-    const isLesson = isLessonText(path.slice(folder.length)) && paths.has(`${folder}lab.yaml`);
+    const isLesson = isTextFile(path.slice(folder.length)) && paths.has(`${folder}lab.yaml`);
     return isLesson && !/(^|\/)challenges\/[^/]+\/$/.test(folder) ? [folder] : [];
   });
   if (folders.length === 0) throw new DraftError('noLesson', { name: zipName });

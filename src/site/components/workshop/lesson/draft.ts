@@ -1,3 +1,5 @@
+import { isTextFile, reservedNames } from '../../../../course/names.ts';
+
 /* A lesson's folder as the workshop holds it, and the rules for the names in it. */
 
 export interface Draft {
@@ -33,9 +35,6 @@ export type Refusal =
   | 'zipNotAlone'
   | 'unreadable';
 
-/** Whether a file is the lesson's text in some language: `en.mdx`, `ko.mdx` … */
-export const isLessonText = (name: string): boolean => /^[a-z]{2,3}(-[A-Za-z]{2,4})?\.mdx$/.test(name);
-
 export const isPicture = (name: string): boolean => /\.(svg|png|jpe?g|gif|webp)$/i.test(name);
 
 /** Whether a name stays inside its folder, and can be unpacked on Windows too. */
@@ -49,15 +48,14 @@ export const isPortable = (name: string): boolean =>
 export function placeOf(given: string): string {
   const name = given.trim().normalize().replaceAll('\\', '/');
   if (!isPortable(name)) throw new DraftError('badName', { name });
-  if (name.startsWith('files/') || isLessonText(name) || isPicture(name)) return name;
+  if (name.startsWith('files/') || isTextFile(name) || isPicture(name)) return name;
   if (name.endsWith('.mdx')) throw new DraftError('noLanguage', { name });
   return ['lab.yaml', 'tests.yaml', 'lab.ts'].includes(name) ? name : `files/${name}`;
 }
 
 /** The names of the files in the order of their tabs: texts, `lab.yaml`, the rest at the top, then subfolders. */
 export function namesIn({ files }: Draft): string[] {
-  const rank = (name: string): number =>
-    isLessonText(name) ? 0 : name === 'lab.yaml' ? 1 : name.includes('/') ? 3 : 2;
+  const rank = (name: string): number => (isTextFile(name) ? 0 : name === 'lab.yaml' ? 1 : name.includes('/') ? 3 : 2);
   return [...files.keys()].sort((a, b) => rank(a) - rank(b) || a.localeCompare(b));
 }
 
@@ -80,16 +78,13 @@ export function withNewFile(draft: Draft, name: string): Draft {
   const contains = (a: string, b: string): boolean => `${b}/`.toLowerCase().startsWith(`${a}/`.toLowerCase());
   const taken = names.find((each) => contains(each, name) || contains(name, each));
   if (taken !== undefined) throw new DraftError('exists', { name: taken });
-  const original = isLessonText(name) ? names.find(isLessonText) : undefined;
+  const original = isTextFile(name) ? names.find(isTextFile) : undefined;
   return withFile(draft, name, original === undefined ? '' : draft.files.get(original)!);
 }
 
 /** A lesson can't do without its `lab.yaml` and one text. */
 export const canRemove = (draft: Draft, name: string): boolean =>
-  name !== 'lab.yaml' && !(isLessonText(name) && namesIn(draft).filter(isLessonText).length === 1);
-
-/** Folders of a course that hold something other than a lesson. */
-const reserved = ['pages', 'guide', 'challenges'];
+  name !== 'lab.yaml' && !(isTextFile(name) && namesIn(draft).filter(isTextFile).length === 1);
 
 /** The closest valid name for a lesson's folder; undefined if there is none. */
 export function lessonId(name: string): string | undefined {
@@ -98,7 +93,7 @@ export function lessonId(name: string): string | undefined {
     .slice(0, 60)
     .match(/[a-z\d]+/g);
   const id = words?.join('-');
-  return id !== undefined && reserved.includes(id) ? `${id}-lesson` : id;
+  return id !== undefined && [...reservedNames, 'pages'].includes(id) ? `${id}-lesson` : id;
 }
 
 /** A draft as text for the browser's storage. */

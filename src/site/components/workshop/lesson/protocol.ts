@@ -13,6 +13,8 @@ import type { Draft } from './draft.ts';
 export interface Job {
   readonly kind: 'read' | 'record' | 'prove';
   readonly draft: Draft;
+  /** The language to return the lesson in, such as `de`. All of them are checked. */
+  readonly language: string;
 }
 
 export interface ParsedLesson {
@@ -27,6 +29,7 @@ export type Outputs = Readonly<Record<string, readonly ShownLine[]>>;
 
 export interface JobResult {
   readonly mistakes: readonly Mistake[];
+  /** Also present if the only mistakes are dead links and unknown terms. */
   readonly lesson?: ParsedLesson;
   readonly outputs?: Outputs;
   /** Why the job couldn't be finished; empty if the worker didn't start. */

@@ -3,7 +3,7 @@ import { preference, savePreference } from '../../../state/preferences.ts';
 import { outputsKey } from './changes.ts';
 import { deserialize, serialize, type Draft } from './draft.ts';
 import { JobRunner, type JobWorker } from './job-runner.ts';
-import type { JobResult, Outputs, ParsedLesson } from './protocol.ts';
+import type { Job, JobResult, Outputs, ParsedLesson } from './protocol.ts';
 
 const storageName = 'workshop-lesson';
 /** Milliseconds from the last keystroke until the draft is parsed. */
@@ -12,11 +12,13 @@ const typingPause = 300;
 /** The lesson that an author is writing, and what is known about it. It stores every change at once. */
 export class LessonSession {
   readonly draft;
+  /** The language of the preview. */
+  readonly language;
   /** False after the browser has refused to store the draft. */
   readonly isStored = signal(true);
   /** The latest result of the parser. */
   readonly reading = signal<JobResult | undefined>(undefined);
-  /** The latest version without mistakes. */
+  /** The latest version that could be parsed. */
   readonly lesson = signal<ParsedLesson | undefined>(undefined);
   readonly outputs = signal<Outputs>({});
   readonly recording = signal<'running' | 'failed' | undefined>(undefined);
@@ -33,8 +35,9 @@ export class LessonSession {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param example the draft of an author who has none */
-  constructor(example: Draft, startWorker: () => JobWorker) {
+  constructor(example: Draft, language: string, startWorker: () => JobWorker) {
     this.draft = signal(deserialize(this.#stored ?? '') ?? example);
+    this.language = signal(language);
     this.#reader = new JobRunner(startWorker);
     this.#recorder = new JobRunner(startWorker);
     this.#prover = new JobRunner(startWorker);
@@ -72,7 +75,7 @@ export class LessonSession {
   read(): void {
     clearTimeout(this.#timer);
     const draft = this.draft.value;
-    this.#reader.run({ kind: 'read', draft }, (result) =>
+    this.#reader.run(this.#job('read', draft), (result) =>
       batch(() => {
         this.reading.value = result;
         if (!result.lesson) return;
@@ -82,9 +85,15 @@ export class LessonSession {
     );
   }
 
+  setLanguage(language: string): void {
+    if (language === this.language.value) return;
+    this.language.value = language;
+    this.read();
+  }
+
   prove(): void {
     this.proof.value = 'running';
-    this.#prover.run({ kind: 'prove', draft: this.draft.value }, (result) => {
+    this.#prover.run(this.#job('prove', this.draft.value), (result) => {
       this.#prover.stop();
       this.proof.value = result;
     });
@@ -93,6 +102,10 @@ export class LessonSession {
   close(): void {
     clearTimeout(this.#timer);
     for (const runner of [this.#reader, this.#recorder, this.#prover]) runner.stop();
+  }
+
+  #job(kind: Job['kind'], draft: Draft): Job {
+    return { kind, draft, language: this.language.value };
   }
 
   #show(draft: Draft): void {
@@ -116,7 +129,7 @@ export class LessonSession {
       return;
     }
     this.recording.value = 'running';
-    this.#recorder.run({ kind: 'record', draft }, ({ outputs }) =>
+    this.#recorder.run(this.#job('record', draft), ({ outputs }) =>
       batch(() => {
         this.outputs.value = outputs ?? {};
         this.recording.value = outputs ? undefined : 'failed';

@@ -1,11 +1,11 @@
-import type { Course } from '../course/index.ts';
-import type { Mistake } from '../course/mistakes.ts';
-import { suggest } from '../course/suggest.ts';
-import { mapLanguages } from '../course/text/translations.ts';
-import type { DocumentNode, LessonDocument } from '../lessons/document.ts';
-import type { Lesson } from '../lessons/schema.ts';
-import { hasPage } from '../site/render/optional-pages.ts';
-import { glossary } from '../site/words/glossary.ts';
+import type { Course } from '../../course/index.ts';
+import type { Mistake } from '../../course/mistakes.ts';
+import { suggest } from '../../course/suggest.ts';
+import { mapLanguages } from '../../course/text/translations.ts';
+import type { DocumentNode, LessonDocument } from '../../lessons/document.ts';
+import type { Lesson } from '../../lessons/schema.ts';
+import { hasPage, type CoursePages } from './optional-pages.ts';
+import { glossary } from '../words/glossary.ts';
 
 /* Checks the links and terms in a course's texts against what its site will have. */
 
@@ -14,7 +14,7 @@ const root = 'https://site.invalid/root/';
 const pathOf = ({ id, kind }: Pick<Lesson, 'id' | 'kind'>): string => (kind === 'guide' ? `guide/${id}` : id);
 
 /** Why a link from a lesson leads nowhere; undefined if it is fine, or leaves the lesson's language or the site. */
-function linkProblem(course: Course, from: Lesson, href: string): string | undefined {
+function linkProblem(course: CoursePages, from: Lesson, href: string): string | undefined {
   const folder = `${root}language/`;
   const address = new URL(href, `${folder}${pathOf(from)}/`);
   if (!address.href.startsWith(folder)) return undefined;
@@ -41,7 +41,7 @@ function termProblem(id: string): string | undefined {
   return ids.includes(id) ? undefined : `The glossary has no term "${id}". ${suggest(id, ids)}`;
 }
 
-export const brokenReferences = (course: Course): Mistake[] =>
+export const brokenReferences = (course: CoursePages & Pick<Course, 'references'>): Mistake[] =>
   [...course.lessons, ...course.guides].flatMap((lesson) =>
     (course.references.get(lesson.id) ?? []).flatMap(({ kind, target, file, line }) => {
       const message = kind === 'term' ? termProblem(target) : linkProblem(course, lesson, target);

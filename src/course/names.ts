@@ -1,0 +1,19 @@
+/* The names that a course's files and folders may have. */
+
+/** A language, perhaps with a script or a region: `de`, `zh-Hans`, `pt-BR`, `es-419`. */
+export const isTextFile = (name: string): boolean =>
+  /^[a-z]{2,3}(-[A-Za-z]{4})?(-([A-Za-z]{2}|\d{3}))?\.mdx$/.test(name);
+
+/** Folders of the site that a lesson can't share. */
+export const reservedNames = [
+  'board',
+  'challenges',
+  'commands',
+  'emulated',
+  'glossary',
+  'guide',
+  'join',
+  'lab',
+  'menu',
+  'teach',
+];
