@@ -2,7 +2,8 @@
  * `node scripts/screenshots.ts [NAME …]`: retakes the pictures in docs/images, or only the named ones. Run
  * `npm run build` first.
  */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -89,6 +90,19 @@ const scenes: Record<string, Scene> = {
     await page.locator('.live-board .lessons th button').first().click();
     await expect(page.locator('.live-board .panel .xterm-rows')).toContainText('root@');
     await page.locator('.live-board').evaluate((board) => board.scrollIntoView());
+    return page;
+  },
+  async 'course-preview'(page, later) {
+    const folder = mkdtempSync(join(tmpdir(), 'swarmbox-screenshots-'));
+    const course = join(folder, 'my-course');
+    execFileSync(process.execPath, ['scripts/swarmbox.mjs', 'new', course]);
+    const server = spawn(process.execPath, ['scripts/swarmbox.mjs', 'dev', course, '--port', '0']);
+    server.on('exit', () => rmSync(folder, { recursive: true }));
+    later(() => server.kill());
+    const [line] = (await once(createInterface(server.stdout), 'line')) as [string];
+    await page.setViewportSize({ width: 1440, height: 810 });
+    await page.goto(`${/http\S+/.exec(line)![0]}/en/first-service/`);
+    await run(page.locator('body'), 'docker service create -q --name web --replicas 2 nginx');
     return page;
   },
   'embed-poster': embedded('step="update"', 720),

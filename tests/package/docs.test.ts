@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lacking } from '../../scripts/lacking.ts';
 import { createLab } from '../../src/library/index.ts';
+import { writeFiles } from '../../src/publish/write-site.ts';
 import { blocksOf, type Block } from './blocks.ts';
 import { User } from './user.ts';
 
@@ -10,15 +11,24 @@ import { User } from './user.ts';
  * Runs the commands and programs of README and docs/ unchanged, for a user with a clone of Swarmbox and an empty
  * project beside it. The words after the language of a code block determine where it runs:
  *
- *   sh            in the project; `sh clone` in the clone, `sh lab` on the first host of a lab sh Node 22    in the
- *   project, on a newer Node than the machine may have sh git …      in git.test.ts js            a file of the
- *   project, named in its first line; it runs as soon as it is there needs …       not in a test, and why; `js in a
- *   page` belongs to the browser tests
+ *   sh            in the project
+ *   sh clone      in the clone
+ *   sh lab        on the first host of a lab
+ *   sh Node 22    in the project, on a newer Node than the machine may have
+ *   sh git …      in git.test.ts
+ *   js            a file of the project, named in its first line; it runs as soon as it is there
+ *   … file=PATH   a file of the tutorial's course, which is saved in the project
+ *   … needs …     not in a test, and why; `js in a page` belongs to the browser tests
  */
 
 const elsewhere = /^(needs .+|git \w+|in a page)$/;
 const pages = ['README.md', 'docs/library.md', ...globSync('docs/*.md').filter((page) => page !== 'docs/library.md')]
-  .map((page) => ({ page, blocks: blocksOf(page).filter(({ language }) => language === 'sh' || language === 'js') }))
+  .map((page) => ({
+    page,
+    blocks: blocksOf(page).filter(
+      ({ language, where }) => language === 'sh' || language === 'js' || where.startsWith('file=my-course/'),
+    ),
+  }))
   .filter(({ blocks }) => blocks.length > 0);
 
 const user = new User();
@@ -30,7 +40,7 @@ const files = {
 };
 
 beforeAll(() => {
-  const left = new Set(['.git', 'node_modules', 'lib', 'coverage', 'test-results']);
+  const left = new Set(['.git', 'node_modules', 'lib/esm', 'coverage', 'test-results']);
   cpSync('.', clone, {
     recursive: true,
     preserveTimestamps: true, // otherwise the site would be built again
@@ -80,6 +90,7 @@ describe('what the pages say', () => {
     for (const block of blocks) {
       const { place, language, where, text } = block;
       if (elsewhere.test(where)) console.log(`${place} is not run here: ${where}`);
+      else if (where.startsWith('file=')) writeFiles(user.folder, [[where.slice('file='.length), text]]);
       else if (language === 'js' && where === '') await runProgram(block);
       else if (where === 'lab') await typeIntoLab(text);
       else if (where === 'clone') running.push(...(await typeLines(text, clone, {})));

@@ -14,6 +14,7 @@ import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
  * with their files. The file is JSON:
  *
  *   swarmbox  1, the format
+ *   course    the storage prefix of another author's course; absent for ours
  *   saved     when it was written, ISO 8601
  *   stored    what the site keeps in localStorage, by key
  *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/sharing.md)
@@ -24,7 +25,7 @@ const workFile = record({
   labs: list(record({ name: text(), saved: count, lab: text() })),
 });
 
-/** Why a file is refused. `other`: it is another kind of file; `damaged`: it is incomplete; `newer`: of a later release. */
+/** Why a file is refused. `other`: it is another kind of file, or from another course; `damaged`: it is incomplete; `newer`: of a later release. */
 export type WorkFault = 'other' | 'damaged' | 'newer';
 
 export class WorkFileError extends Error {
@@ -47,7 +48,7 @@ const textOptions = { unlimited: true };
  * Writes all of the learner's work as the text of a file. `skipped` names the labs that are too damaged to be written.
  * @throws StorageError
  */
-export async function exportWork(store: LabStore): Promise<{ text: string; skipped: string[] }> {
+export async function exportWork(store: LabStore, course = ''): Promise<{ text: string; skipped: string[] }> {
   const { values } = store;
   const stored = Object.fromEntries(values.keys().flatMap((key) => (isExported(key) ? [[key, values.get(key)]] : [])));
   const labs: Read<typeof workFile>['labs'][number][] = [];
@@ -62,7 +63,7 @@ export async function exportWork(store: LabStore): Promise<{ text: string; skipp
       skipped.push(name);
     }
   }
-  const file = { swarmbox: 1, saved: new Date().toISOString(), stored, labs };
+  const file = { swarmbox: 1, ...(course && { course }), saved: new Date().toISOString(), stored, labs };
   return { text: `${JSON.stringify(file, undefined, 1)}\n`, skipped };
 }
 
@@ -79,8 +80,8 @@ export interface ImportResult {
  *
  * @throws WorkFileError if the file as a whole cannot be read; StorageError if not even the progress can be stored
  */
-export async function importWork(store: LabStore, source: string): Promise<ImportResult> {
-  const file = parse(source);
+export async function importWork(store: LabStore, source: string, course = ''): Promise<ImportResult> {
+  const file = parse(source, course);
   for (const [key, value] of Object.entries(file.stored)) addValue(store.values, key, value);
   const skipped: { name: string; cause: unknown }[] = [];
   let labs = 0;
@@ -101,7 +102,10 @@ export async function importWork(store: LabStore, source: string): Promise<Impor
 const hasCurrentLab = (key: string, labs: readonly { name: string }[]): boolean =>
   key.startsWith('start ') && labs.some(({ name }) => name === `lab ${key.slice('start '.length)}`);
 
-function parse(source: string): { stored: Record<string, string>; labs: Read<typeof workFile>['labs'] } {
+function parse(
+  source: string,
+  course: string,
+): { stored: Record<string, string>; labs: Read<typeof workFile>['labs'] } {
   let value: unknown;
   try {
     value = JSON.parse(source.replace(/^\ufeff/, ''));
@@ -111,6 +115,7 @@ function parse(source: string): { stored: Record<string, string>; labs: Read<typ
   const format = isPlain(value) ? value['swarmbox'] : undefined;
   if (typeof format !== 'number') throw new WorkFileError('other');
   if (format !== 1) throw new WorkFileError('newer');
+  if (((value as { course?: unknown }).course ?? '') !== course) throw new WorkFileError('other');
   const file = read(workFile, value);
   if (!file) throw new WorkFileError('damaged');
   return { labs: file.labs, stored: readable(file.stored, (key) => (isExported(key) ? text() : undefined)) };

@@ -25,7 +25,7 @@ export class LocalRecorder {
     this.#root = root;
   }
 
-  /** The recordings of one version of the course. They fail with a CourseError where a lesson can't be solved. */
+  /** The recordings of one version of the course. They fail with a CourseError where a lesson waits in vain. */
   of(course: Course): LabRecordings {
     return {
       outputsOf: (id) => this.#get('outputs', course, id),

@@ -147,3 +147,10 @@ test('a file of an earlier release is imported whole', async () => {
   expect(typedIn(await named.startOf('Mine'))).toEqual(['echo start\r']);
   expect(typedIn(await to.load('lab Mine'))).toEqual(['echo mine\r']);
 });
+
+test('work can only be imported into the course that it came from', async () => {
+  const { text } = await exportWork(await browserWith({ nodes: lab(1, 'ls') }), 'course:mine:');
+  await expect(importWork(newBrowser(), text)).rejects.toMatchObject({ fault: 'other' });
+  await expect(importWork(newBrowser(), text, 'course:yours:')).rejects.toMatchObject({ fault: 'other' });
+  expect(await importWork(newBrowser(), text, 'course:mine:')).toMatchObject({ labs: 1 });
+});

@@ -1,0 +1,164 @@
+import { relative } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { CourseError } from '../../../src/course/index.ts';
+import { allNodes } from '../../../src/lessons/document.ts';
+import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
+import { LocalRecorder, revisionOf } from '../../../src/publish/recordings/local.ts';
+import { Site } from '../../../src/site/render/site.ts';
+import { writeCourse } from '../course/sample.ts';
+
+type Files = NonNullable<Parameters<typeof writeCourse>[0]>;
+
+const text = (title: string, prose = 'Some words.', command = 'docker service create --name web nginx'): string =>
+  `---\ntitle: ${title}\n---\n\n${prose}\n\n<Step id="one" title="One">\n\n\`\`\`sh run\n${command}\n\`\`\`\n\n<Goal>Do it.</Goal>\n\n</Step>\n`;
+const lab =
+  'steps:\n  one:\n    checks: [{ service: web, running: 1 }]\n    outputs: { list: { run: docker service ls } }\n';
+const outline = (lessons: string, more = ''): string =>
+  `title: Mine\n${more}parts:\n  - title: Basics\n    lessons: [${lessons}]\n`;
+
+const rootOf = (files: Files): string =>
+  writeCourse({ 'scaling/en.mdx': text('Scaling'), 'scaling/lab.yaml': lab, ...files }).root;
+const read = (files: Files): Promise<Editions> => new CourseReader(rootOf(files)).read();
+const siteOf = (editions: Editions, address?: URL): Site =>
+  new Site({ ...editions, recordings: new LocalRecorder('.').of(editions.course), address });
+
+async function mistakesOf(files: Files): Promise<string[]> {
+  const root = rootOf(files);
+  const error: unknown = await new CourseReader(root).read().then(
+    () => new CourseError([]),
+    (thrown: unknown) => thrown,
+  );
+  if (!(error instanceof CourseError)) throw error;
+  return error.mistakes.map(({ file, line, message }) => `${relative(root, file)}:${line}: ${message}`);
+}
+
+describe('languages', () => {
+  test('a course in one other language has only that, with the English interface', async () => {
+    const site = siteOf(await read({ 'scaling/en.mdx': undefined, 'scaling/de.mdx': text('Skalieren') }));
+    const course = site.edition('de');
+    expect(site.languages).toEqual(['de']);
+    expect([course.locale, course.interfaceLanguage, course.href('lab/')]).toEqual(['en', 'en', '/de/lab/']);
+    expect(course.lessons[0]!.title.en).toBe('Skalieren');
+    expect([site.languageFor('en'), site.languageFor('ko')]).toEqual(['de', 'de']);
+  });
+
+  test('each language gets its own text and titles', async () => {
+    const site = siteOf(
+      await read({
+        'course.yaml': outline('scaling').replace('Mine', '{ en: Mine, pt-BR: Meu, ko: 내 것 }'),
+        'scaling/ko.mdx': text('늘리기'),
+        'scaling/pt-BR.mdx': text('Escalar'),
+        'scaling/ar.mdx': text('توسيع'),
+      }),
+    );
+    const editions = site.languages.map((language) => site.edition(language));
+    expect(
+      editions.map((each) => [each.language, each.title, each.lessons[0]!.title[each.locale], each.direction]),
+    ).toEqual([
+      ['ko', '내 것', '늘리기', undefined],
+      ['en', 'Mine', 'Scaling', undefined],
+      ['ar', 'Mine', 'توسيع', 'rtl'],
+      ['pt-BR', 'Meu', 'Escalar', undefined],
+    ]);
+  });
+
+  test('a translation with other commands is a mistake that names both files', async () => {
+    expect(await mistakesOf({ 'scaling/de.mdx': text('Skalieren', '', 'docker ps') })).toEqual([
+      'scaling/en.mdx:7: The commands of this step differ from those in de.mdx. Make them the same.',
+    ]);
+  });
+});
+
+describe('our lessons in another course', () => {
+  test('are numbered by their position, and lose their links to lessons that are left out', async () => {
+    const { course } = await read({ 'course.yaml': outline('scaling, swarmbox/secrets') });
+    expect(course.lessons.map(({ id, number }) => [id, number])).toEqual([
+      ['scaling', 1],
+      ['secrets', 2],
+    ]);
+    expect(course.published.get('secrets')).toEqual({ builtIn: true, number: 2 });
+    const { recap } = course.documents.get('secrets')!.en;
+    expect(recap).not.toEqual([]);
+    expect(allNodes(recap).filter((node) => node.type === 'element' && node.tag === 'a')).toEqual([]);
+  });
+
+  test('must exist', async () => {
+    expect(await mistakesOf({ 'course.yaml': outline('scaling, swarmbox/secret') })).toEqual([
+      'course.yaml:4: Swarmbox has no lesson "secret". Did you mean "secrets"?',
+    ]);
+  });
+});
+
+test.each<[string, Files, string]>([
+  ['code', { 'scaling/lab.ts': 'throw new Error("run")' }, "scaling/lab.ts:1: A course can't contain code."],
+  ['a page’s name', { 'lab/en.mdx': text('Lab'), 'lab/lab.yaml': lab }, 'lab/en.mdx:1: The site has a page "lab"'],
+  ['a name with spaces', { 'My Lesson/en.mdx': text('Mine') }, "My Lesson/en.mdx:1: Rename this lesson's folder"],
+  [
+    'the name of an included lesson',
+    { 'course.yaml': outline('scaling, swarmbox/jobs'), 'jobs/en.mdx': text('Jobs') },
+    'jobs/en.mdx:1: The course already has a lesson called "jobs"',
+  ],
+  [
+    'a missing logo',
+    { 'course.yaml': outline('scaling', 'logo: logo.svg\n') },
+    'course.yaml:2: There is no picture "logo.svg"',
+  ],
+  [
+    'a logo outside the folder',
+    { 'course.yaml': outline('scaling', 'logo: ../logo.svg\n') },
+    'course.yaml:2: Copy the picture',
+  ],
+  [
+    'an unknown term',
+    { 'scaling/en.mdx': text('S', '<Term id="servise">it</Term>') },
+    'scaling/en.mdx:5: The glossary has no term "servise". Did you mean "service"?',
+  ],
+  [
+    'a dead link',
+    { 'scaling/en.mdx': text('S', '[a](../scalin/)') },
+    'scaling/en.mdx:5: The link "../scalin/" leads to no page.',
+  ],
+  [
+    'a link to a file',
+    { 'scaling/en.mdx': text('S', '[a](notes.pdf)') },
+    'scaling/en.mdx:5: The link "notes.pdf" leads to no page.',
+  ],
+  [
+    'a link to a page that only our site has',
+    { 'scaling/en.mdx': text('S', '[a](../real/)') },
+    'scaling/en.mdx:5: The link',
+  ],
+  [
+    'a link to a missing step',
+    { 'scaling/en.mdx': text('S', '[a](#on)') },
+    'scaling/en.mdx:5: The lesson "scaling" has no step "on".',
+  ],
+])('reports %s', async (_, files, start) => {
+  expect((await mistakesOf(files)).map((mistake) => mistake.slice(0, start.length))).toEqual([start]);
+});
+
+test('accepts links to its own pages and to other sites', async () => {
+  const links = '[a](../) [b](#one) [c](../scaling/#one) [d](../lab/) [e](../../../blog/) [f](https://example.com/x)';
+  expect(await mistakesOf({ 'scaling/en.mdx': text('S', links) })).toEqual([]);
+});
+
+test('a course has its own storage, and whole addresses only where its address is known', async () => {
+  const editions = await read({ 'course.yaml': outline('scaling', 'id: mine-1\n') });
+  expect(siteOf(editions).storagePrefix).toBe('course:mine-1:');
+  expect(siteOf(editions).absolute('/en/')).toBeUndefined();
+  expect(siteOf(editions, new URL('https://learn.example/a/')).absolute('/en/')).toBe('https://learn.example/a/en/');
+});
+
+test('a lab’s revision follows its commands, and not its words', async () => {
+  const revision = async (mdx: string): Promise<string> =>
+    revisionOf((await read({ 'scaling/en.mdx': mdx })).course, 'scaling');
+  const first = await revision(text('Scaling'));
+  expect(await revision(text('Growing', 'Other words.').replace('Do it', 'Try it'))).toBe(first);
+  expect(await revision(text('Scaling', '', 'docker service create --name web redis'))).not.toBe(first);
+});
+
+test('an output of a lab whose set-up never ends is a mistake with a file and a line', async () => {
+  const root = rootOf({ 'scaling/lab.yaml': `setup: [until: { service: db, running: 1 }]\n${lab}` });
+  const { course } = await new CourseReader(root).read();
+  await expect(new LocalRecorder(root).of(course).outputsOf('scaling')).rejects.toThrow(/scaling.lab\.yaml:1: setup/);
+});
