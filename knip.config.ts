@@ -17,7 +17,7 @@ export default {
         'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
-        'bench/{index,page,map,class,emulator,offline,build}.ts',
+        'bench/{index,page,map,class,emulator,offline,build,preview}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
