@@ -15,7 +15,7 @@ const source = (path: string): string => fileURLToPath(new URL(`../src/site/${pa
 const files: Readonly<Record<string, readonly string[]>> = {
   /** What pages without a lab need too. */
   common: [
-    'words/index.ts',
+    'words/from-page.ts',
     'state/preferences.ts',
     'components/lesson/go-to-step.ts',
     'derived/challenge-result.ts',

@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { Icon, Logo } from '../site/components/icons.tsx';
-import type { Words } from './words.ts';
+import type { EmbedWords } from '../site/words/sections.ts';
 
 /** The top line of a frame. It does not change when the lab starts. */
 export function Header(props: {
   title: string;
-  w: Words;
+  w: EmbedWords;
   /** Whether the lab already has a window of its own. */
   isFullSize?: boolean;
   onFullSize?: (event: MouseEvent) => void;

@@ -4,7 +4,7 @@ import type { View } from '../lab/index.ts';
 import { Glyph, Hex, Status } from '../site/components/status.tsx';
 import { hostRows } from '../site/derived/hosts.ts';
 import type { Palette } from '../site/derived/services.ts';
-import type { Words } from './words.ts';
+import type { EmbedWords } from '../site/words/sections.ts';
 
 /** The most tasks that a card lists: more would push the other hosts out of view. */
 const tasksShown = 12;
@@ -13,7 +13,13 @@ const tasksShown = 12;
  * The cluster in little space: each host with its state and its tasks. The poster shows it as a picture, the running
  * lab live.
  */
-export function HostCards(props: { view: View; palette: Palette; t: Messages; w: Words; live?: boolean }): JSX.Element {
+export function HostCards(props: {
+  view: View;
+  palette: Palette;
+  t: Messages;
+  w: EmbedWords;
+  live?: boolean;
+}): JSX.Element {
   const { view, palette, t, w } = props;
   // On the poster, the step's goal is the heading.
   const Name = props.live ? 'h3' : 'b';

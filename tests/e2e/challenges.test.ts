@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { common as en } from '../../src/site/words/en.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
-import { challengeWords } from '../../src/site/words/challenges.ts';
+import { challengeWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';
 
@@ -67,7 +67,7 @@ test.describe('on a phone', () => {
     await expect(link).toHaveValue('good');
     await expect(page.locator('.sticky-step')).toContainText('5/5', { timeout: 40_000 });
     await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
-    await expect(page.locator('.ending')).toContainText(challengeWords.noCommands.ko);
+    await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(width).toBeLessThanOrEqual(360);
   });

@@ -1,9 +1,8 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { classWords, sharingWords } from '../../src/site/words/sections.ts';
+import { classWords, planWords, sharingWords } from '../../src/site/words/sections.ts';
 import { common as en } from '../../src/site/words/en.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
-import { planWords } from '../../src/site/words/plans.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 import { readLesson } from '../content.ts';
@@ -11,7 +10,7 @@ import { readLesson } from '../content.ts';
 const jobs = await readLesson('jobs');
 
 const w = classWords.en;
-const plan = (word: keyof typeof planWords): string => planWords[word].en;
+const plan = planWords.en;
 
 test('without a server, a class link prepares the lab, and the board checks what is handed in', async ({
   page,
@@ -61,7 +60,7 @@ test('without a server, a class link prepares the lab, and the board checks what
 test('keys turn the slides of a lesson, and the teacher’s window follows and turns them too', async ({ page }) => {
   await page.goto('/en/jobs/?slides');
   const opening = page.waitForEvent('popup');
-  await page.getByRole('link', { name: plan('window') }).click();
+  await page.getByRole('link', { name: plan.window }).click();
   const notes = await opening;
   const [first, second, third] = jobs.steps.map(({ title }) => title.en);
   const noted = (title: string): Promise<void> =>
@@ -74,7 +73,7 @@ test('keys turn the slides of a lesson, and the teacher’s window follows and t
   await noted(second!);
   await expect(notes.locator('.next-slide')).toContainText(third!);
   expect(await violations(notes)).toEqual([]);
-  await notes.getByRole('button', { name: plan('next'), exact: true }).click();
+  await notes.getByRole('button', { name: plan.next, exact: true }).click();
   await shown(third!);
   await notes.keyboard.press('ArrowLeft');
   await shown(second!);

@@ -1,8 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { lessons } from '../../src/course/loaders.ts';
-import { challengeWords } from '../../src/site/words/challenges.ts';
-import { cheatSheetWords } from '../../src/site/words/commands.ts';
+import { challengeWords, cheatSheetWords } from '../../src/site/words/sections.ts';
 import { common as en } from '../../src/site/words/en.ts';
 import { test } from './fixtures.ts';
 import { languages, openLesson } from './host-terminal.ts';
@@ -50,9 +49,9 @@ for (const language of languages)
       { ko: `수업 ${course.length}개를 모두 마쳤어요`, en: `all ${course.length} lessons` }[language],
     );
     await page.locator('.hero .primary').click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.title[language]);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords[language].title);
     await page.goto(`/${language}/commands/`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.all[language]);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords[language].all);
     const card = page.locator('.sheet-cards section').nth(2);
     await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
     await expect(card).toContainText({ ko: '태스크 수 바꾸기', en: 'Change the number of tasks' }[language]);
@@ -61,7 +60,7 @@ for (const language of languages)
     await page.evaluate(() => {
       globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
     });
-    await page.getByRole('button', { name: cheatSheetWords.print[language] }).click();
+    await page.getByRole('button', { name: cheatSheetWords[language].print }).click();
     await expect(page.locator('html')).toHaveAttribute('data-printed');
     await page.emulateMedia({ media: 'print' });
     await expect(card).toBeVisible();
@@ -80,7 +79,7 @@ for (const size of [
     const phone = size.width < 900;
     const showTerminal = (): Promise<void> =>
       page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
-    const card = page.getByRole('complementary', { name: cheatSheetWords.learnt.en });
+    const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
     const manager = await openLesson(page, 'en', '#on-your-own');
     if (phone) await showTerminal();
     await manager.enter();

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
-import { cheatSheetWords } from '../../src/site/words/commands.ts';
+import { cheatSheetWords } from '../../src/site/words/sections.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, languages, openLesson, sharedLesson, type Language } from './host-terminal.ts';
@@ -81,7 +81,7 @@ for (const language of languages)
     await manager.run('docker service create --name agent --mode global nginx');
     await manager.run('docker service create --name api --replicas 5 nginx');
     await expect(goalOf(page, 'on-your-own', language)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
-    await expect(page.getByRole('complementary', { name: cheatSheetWords.learnt[language] })).toBeVisible();
+    await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();
   });
 
 test('a removed container is replaced, and stays in the history', async () => {

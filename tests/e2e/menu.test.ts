@@ -1,8 +1,7 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { common as en } from '../../src/site/words/en.ts';
-import { menuWords } from '../../src/site/words/menu.ts';
-import { searchWords } from '../../src/site/words/search.ts';
+import { menuWords, searchWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
 import { openLesson } from './host-terminal.ts';
@@ -27,7 +26,7 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await manager.expectPrompt();
 
   const title = page.getByRole('button', { name: '3 · Service modes' });
-  const menu = page.getByRole('dialog', { name: menuWords.menu.en });
+  const menu = page.getByRole('dialog', { name: menuWords.en.menu });
   await title.focus();
   await page.keyboard.press('Space');
   await releaseTopBar();
@@ -46,9 +45,9 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await expect(page).toHaveURL(/#scale-up$/);
 
   await page.getByRole('button', { name: en.search }).click();
-  const search = page.getByRole('dialog', { name: searchWords.title.en });
+  const search = page.getByRole('dialog', { name: searchWords.en.title });
   await search.getByRole('searchbox').fill('kubernetes');
-  await expect(search.getByRole('status')).toHaveText(searchWords.nothing.en);
+  await expect(search.getByRole('status')).toHaveText(searchWords.en.nothing);
   await search.getByRole('searchbox').fill('zero downtime');
   const found = search.getByRole('listitem').first();
   await expect(found).toContainText('Lesson 7 · Update a single replica without downtime');
@@ -62,8 +61,8 @@ test.describe('on a phone', () => {
 
   test('the menu button leads from a lab of one’s own to lessons and challenges', async ({ page }) => {
     await page.goto('/ko/lab/');
-    await page.getByRole('button', { name: menuWords.menu.ko }).tap();
-    const menu = page.getByRole('dialog', { name: menuWords.menu.ko });
+    await page.getByRole('button', { name: menuWords.ko.menu }).tap();
+    const menu = page.getByRole('dialog', { name: menuWords.ko.menu });
     await expect(menu.getByRole('link', { name: '첫 스웜 만들기' })).toBeVisible();
     expect(await violations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);

@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test';
-import { offlineWords as w } from '../../src/site/offline/words.ts';
+import { menuWords, offlineWords } from '../../src/site/words/sections.ts';
 import { common as en } from '../../src/site/words/en.ts';
-import { menuWords } from '../../src/site/words/menu.ts';
 import { startClassServer } from './class-server.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { hold } from './hold.ts';
@@ -16,6 +15,8 @@ import {
   storedPaths,
   test,
 } from './offline-fixtures.ts';
+
+const w = offlineWords.en;
 
 /* Downloads that go wrong, and what else lives beside the site. Part of `npm run test:more`. */
 
@@ -68,7 +69,7 @@ test('files of a release that arrives during the download are not stored as the 
 
   server.switchOn();
   await backOnline(page);
-  await expect(page.getByText(w.newRelease.en)).toBeVisible();
+  await expect(page.getByText(w.newRelease)).toBeVisible();
   server.switchOff();
   await page.goto(server.origin + late);
   await expectRelease(page, 'second');
@@ -98,10 +99,10 @@ test('a page whose release left the server before it was stored gets no files of
     return false;
   };
   await page.goto(server.origin + glossary);
-  await expect(page.getByText(w.newRelease.en)).toBeVisible();
+  await expect(page.getByText(w.newRelease)).toBeVisible();
   await expectRelease(page, 'first');
   await openMenu(page);
-  await expect(page.getByText(menuWords.failed.en)).toBeVisible();
+  await expect(page.getByText(menuWords.en.failed)).toBeVisible();
 });
 
 for (const [when, estimate] of [
@@ -127,15 +128,15 @@ for (const [when, estimate] of [
     if (estimate) await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 2_000_000 });
 
     await openMenu(page);
-    await page.getByRole('button', { name: w.download.en }).click();
-    await expect(page.getByText(w.full.en)).toBeVisible();
+    await page.getByRole('button', { name: w.download }).click();
+    await expect(page.getByText(w.full)).toBeVisible();
     expect((await storedPaths(page)).filter((path) => path.includes('/_astro/'))).toEqual([]);
     expect(server.requests.some((path) => path.includes('/_astro/awk'))).toBe(estimate !== undefined);
     await expect(page.getByText('Menu of the first release')).toBeVisible();
 
     await devtools.send('Storage.overrideQuotaForOrigin', { origin });
     await (await starts).evaluate(() => Reflect.deleteProperty(navigator.storage, 'estimate'));
-    await page.getByRole('button', { name: w.tryAgain.en }).click();
+    await page.getByRole('button', { name: w.tryAgain }).click();
     await expectCopy(page, 'complete');
   });
 
@@ -157,7 +158,7 @@ test('copies of the site in two folders, one inside the other, keep their own re
   for (const [place, name] of copies) {
     await page.goto(`${server.origin}${place}en/glossary/`);
     await expectCopy(page, 'complete');
-    await expect(page.getByText(w.newRelease.en)).toBeHidden();
+    await expect(page.getByText(w.newRelease)).toBeHidden();
     await openMenu(page);
     await expect(page.getByText(`Menu of the ${name} release`)).toBeVisible();
   }
@@ -171,7 +172,7 @@ test('the offline copy is removed when its address no longer has the site', asyn
   await page.reload();
   await expectCopy(page, 'unavailable');
   expect(await storedPaths(page)).toEqual([]);
-  await page.getByRole('button', { name: w.reload.en, exact: true }).click();
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
   await expect(page.getByText('Another site')).toBeVisible();
 });
 
@@ -234,8 +235,8 @@ test('a new release is offered in every tab while the old service worker is stil
 
   server.sites.set(folder, releases.second);
   await checkForRelease(page, server);
-  for (const tab of [page, other]) await expect(tab.getByText(w.newRelease.en)).toBeVisible();
+  for (const tab of [page, other]) await expect(tab.getByText(w.newRelease)).toBeVisible();
   server.switchOff();
-  await page.getByRole('button', { name: w.reload.en, exact: true }).click();
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
   await expectRelease(page, 'second');
 });

@@ -3,7 +3,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { NotLoaded } from '../../src/emulator/sim/index.ts';
 import type { SaveDetail } from '../../src/site/offline/reload.ts';
-import { offlineWords as w } from '../../src/site/offline/words.ts';
+import { offlineWords } from '../../src/site/words/sections.ts';
 import { common as en } from '../../src/site/words/en.ts';
 import { HostTerminal } from './host-terminal.ts';
 import {
@@ -16,6 +16,8 @@ import {
   storedPaths,
   test,
 } from './offline-fixtures.ts';
+
+const w = offlineWords.en;
 
 /* Offline use as most learners meet it. offline-troubles.test.ts has the rare cases. */
 
@@ -43,7 +45,7 @@ test('after one visit, the whole course works without the server', async ({ page
   await manager.run('vi stack.yml');
   await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
   await openMenu(page);
-  await expect(page.getByText(w.complete.en)).toBeVisible();
+  await expect(page.getByText(w.complete)).toBeVisible();
   await page.locator('#menu [data-result]').first().click();
   await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);
   await manager.enter();
@@ -87,16 +89,16 @@ test('a new release is offered and keeps the lab, while another tab keeps the fi
   const other = await context.newPage();
   await other.goto(`${site}en/glossary/`);
   await expectCopy(other, 'complete');
-  await expect(other.getByText(w.newRelease.en)).toBeHidden();
+  await expect(other.getByText(w.newRelease)).toBeHidden();
 
   server.sites.set(folder, releases.second);
   await checkForRelease(page, server);
-  await expect(other.getByText(w.newRelease.en)).toBeVisible();
+  await expect(other.getByText(w.newRelease)).toBeVisible();
   // Of the scripts and style sheets, only what has changed is downloaded.
   expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);
   expect((await new AxeBuilder({ page: other }).include('.new-release').analyze()).violations).toEqual([]);
-  await other.getByRole('button', { name: w.later.en }).click();
-  await expect(other.getByText(w.newRelease.en)).toBeHidden();
+  await other.getByRole('button', { name: w.later }).click();
+  await expect(other.getByText(w.newRelease)).toBeHidden();
 
   server.switchOff();
   await page.evaluate(() =>
@@ -105,13 +107,13 @@ test('a new release is offered and keeps the lab, while another tab keeps the fi
       (event as CustomEvent<SaveDetail>).detail.waitUntil(saving);
     }),
   );
-  await page.getByRole('button', { name: w.reload.en, exact: true }).click();
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
   await expectRelease(page, 'second');
   expect(await page.evaluate(() => sessionStorage.getItem('saved'))).toBe('before the reload');
   await manager.enter();
   expect(await manager.output('cat note')).toBe('kept');
   await expectCopy(page, 'complete');
-  await expect(page.getByText(w.newRelease.en)).toBeHidden();
+  await expect(page.getByText(w.newRelease)).toBeHidden();
 
   // The service worker must not depend on its memory.
   const devtools = await context.newCDPSession(other);
@@ -144,13 +146,13 @@ test('while the browser asks to save data, the course is downloaded only on requ
   await openMenu(page);
   expect((await new AxeBuilder({ page }).include('.offline-status').analyze()).violations).toEqual([]);
   await page.getByRole('button', { name: /^Download \(\d+ MB\)$/ }).click();
-  await expect(page.getByText(w.complete.en)).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByText(w.complete)).toBeVisible({ timeout: 120_000 });
 
   // The same goes for the next release. Its pages come from the network, and the stored ones serve when that is down.
   server.sites.set(folder, releases.second);
   await page.reload();
   await expectCopy(page, 'on-request');
-  await page.getByRole('button', { name: w.reload.en, exact: true }).click();
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
   await expectRelease(page, 'second');
   await expectCopy(page, 'on-request');
   expect(server.requests).not.toContain(`${folder}_astro/second.js`);

@@ -5,7 +5,7 @@ import { parse } from 'node-html-parser';
 import { parseSync } from 'rolldown/utils';
 import { violations } from '../axe.ts';
 import { common as en } from '../../src/site/words/en.ts';
-import { homeWords } from '../../src/site/words/home.ts';
+import { homeWords } from '../../src/site/words/sections.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
 import { test } from './fixtures.ts';
 import { hold } from './hold.ts';

@@ -2,8 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
-import { playgroundWords, timelineWords } from '../../src/site/words/sections.ts';
-import { recallWords } from '../../src/site/words/recall.ts';
+import { playgroundWords, recallWords, timelineWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal, languages, openLesson, type Language } from './host-terminal.ts';
@@ -214,7 +213,7 @@ test('the terminal suggests the commands of the text, and those that are asked f
   const known = suggestions.filter({ hasText: 'docker service ps web' });
   await expect(known).toHaveCount(0);
   await tab(page, 'text').tap();
-  await page.locator('[data-step="kill-one"]').getByText(recallWords.show.en).first().tap();
+  await page.locator('[data-step="kill-one"]').getByText(recallWords.en.show).first().tap();
   await tab(page, 'terminal').tap();
   await expect(known).toHaveCount(1);
   await page.goto('/en/first-swarm/#join-one');

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { savedWorkWords } from '../../src/site/words/saved-work.ts';
+import { savedWorkWords } from '../../src/site/words/sections.ts';
 import { testOnDisk as test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal } from './host-terminal.ts';

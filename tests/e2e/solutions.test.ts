@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
-import { cheatSheetWords } from '../../src/site/words/commands.ts';
+import { cheatSheetWords } from '../../src/site/words/sections.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
 import { asCommand } from '../../src/lessons/actions.ts';
 import { test } from './fixtures.ts';
@@ -64,5 +64,5 @@ for (const [lesson, language] of [
       const next = page.getByRole('button', { name: t.next, exact: true });
       if (await next.isVisible()) await next.click();
     }
-    await expect(page.getByRole('complementary', { name: cheatSheetWords.learnt[language] })).toBeVisible();
+    await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();
   });

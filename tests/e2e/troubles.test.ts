@@ -1,7 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
-import { searchWords } from '../../src/site/words/search.ts';
-import { timelineWords } from '../../src/site/words/sections.ts';
+import { searchWords, timelineWords } from '../../src/site/words/sections.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { test, testOnDisk } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
@@ -467,7 +466,7 @@ test('the search that is asked for before its script is there opens when it come
   await manager.expectPrompt();
   await page.getByRole('button', { name: en.search }).click();
   await release();
-  const dialog = page.getByRole('dialog', { name: searchWords.title.en });
+  const dialog = page.getByRole('dialog', { name: searchWords.en.title });
   await expect(dialog).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

@@ -1,7 +1,7 @@
 import { lessons as allLessons } from '../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
-import { cheatSheetWords } from '../../src/site/words/commands.ts';
+import { cheatSheetWords } from '../../src/site/words/sections.ts';
 import { progressKey } from '../../src/client/storage/progress-store.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
@@ -32,7 +32,7 @@ for (const lesson of lessons)
       const step = page.locator(`[data-step="${id}"]`);
       await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
       await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
-      await expect(page.getByRole('complementary', { name: cheatSheetWords.learnt.en })).toBeHidden();
+      await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
       if (i < steps.length - 1) await page.getByRole('button', { name: en.skip, exact: true }).click();
     }
     const states = Object.values(await storedSteps(page, lesson));

@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { violations } from '../axe.ts';
-import { workshopWords } from '../../src/site/words/workshop.ts';
+import { lessonEditorWords, workshopWords } from '../../src/site/words/sections.ts';
 import { exampleIn } from '../../src/site/components/workshop/lesson/example.ts';
-import { lessonEditorWords } from '../../src/site/words/sections.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { test } from './fixtures.ts';
 

@@ -28,7 +28,7 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     resolve: { conditionNames: [...(input.endsWith('worker.ts') ? ['worker'] : []), 'browser', 'import', 'default'] },
     transform: {
       // A classic script has no `import.meta`.
-      define: { 'import.meta.env.SSR': 'false', 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
+      define: { 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
     },
     checks: { missingNameOptionForIifeExport: false, bundlerTimings: false },
   });

@@ -1,5 +1,5 @@
 import { fill } from '../../site/words/index.ts';
-import { words } from '../words.ts';
+import { embedWords } from '../../site/words/sections.ts';
 import { nearestLesson } from './nearest-lesson.ts';
 import { framePageId, type FramePage } from './page.ts';
 
@@ -9,7 +9,7 @@ import { framePageId, type FramePage } from './page.ts';
  */
 
 const { locale, lessons = [] } = JSON.parse(document.getElementById(framePageId)!.textContent) as FramePage;
-const w = words[locale];
+const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
 const near = nearestLesson(name, lessons);

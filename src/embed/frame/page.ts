@@ -1,5 +1,5 @@
 import type { Locale } from '../../site/words/index.ts';
-import type { Words } from '../words.ts';
+import type { EmbedWords } from '../../site/words/sections.ts';
 
 /** The words that the frame's script needs. The script itself is the same for all languages, and small without any. */
 export const frameWords = [
@@ -15,7 +15,7 @@ export const frameWords = [
   'damaged',
   'large',
   'mistakes',
-] as const satisfies readonly (keyof Words)[];
+] as const satisfies readonly (keyof EmbedWords)[];
 
 /** The data that a frame's page passes to its script: JSON in the element `frame`. */
 export interface FramePage {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { messages } from '../../site/words/index.ts';
+import { commonWords, embedWords } from '../../site/words/sections.ts';
 import type { Exercise } from '../../lessons/exercise/index.ts';
 import { Icon } from '../../site/components/icons.tsx';
 import { LiveRegion } from '../../site/components/lab/LiveRegion.tsx';
@@ -12,7 +12,6 @@ import { TimeBar } from '../../site/components/lab/TimeBar.tsx';
 import { StepNotice } from '../../site/components/lesson/StepNotice.tsx';
 import { Header } from '../Header.tsx';
 import { HostCards } from '../HostCards.tsx';
-import { words } from '../words.ts';
 import { FileEditor } from './FileEditor.tsx';
 import { openFullSize, shareLab } from './full-size.ts';
 import type { ViewName } from './options.ts';
@@ -52,8 +51,8 @@ interface Props {
 export function EmbeddedLab(props: Props): JSX.Element {
   const { exercise, scope, hasLessonText, isDraft, view: shown, controls, first, source } = props;
   const { locale } = scope;
-  const t = messages(locale);
-  const w = words[locale];
+  const t = commonWords[locale];
+  const w = embedWords[locale];
   const page = useLab();
   const { hosts, lesson } = page;
   const onFullSize = (event: MouseEvent): void => {

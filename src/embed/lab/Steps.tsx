@@ -8,9 +8,8 @@ import { useLesson } from '../../site/components/lab/context.tsx';
 import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
 import { richText } from '../../site/components/RichText.tsx';
 import { condition } from '../../site/words/conditions/index.ts';
-import { fill, messages } from '../../site/words/index.ts';
-import { recallWords } from '../../site/words/recall.ts';
-import { words } from '../words.ts';
+import { fill } from '../../site/words/index.ts';
+import { commonWords, embedWords, recallWords } from '../../site/words/sections.ts';
 import { TextNodes, type TextScope } from './TextNodes.tsx';
 
 interface Props {
@@ -59,7 +58,7 @@ function StepSection({ exercise, scope, step, runner }: Props & { step: Step; ru
       )}
       <h2 id={`${step.id}-title`}>{richText(step.title[locale])}</h2>
       {own && <TextNodes nodes={own.body} scope={inStep} />}
-      {own && step.own && <p class="mute">{recallWords.own[locale]}</p>}
+      {own && step.own && <p class="mute">{recallWords[locale].own}</p>}
       {step.checks.length > 0 && (
         <GoalBox
           locale={locale}
@@ -71,7 +70,7 @@ function StepSection({ exercise, scope, step, runner }: Props & { step: Step; ru
       {own && isDone && <TextNodes nodes={own.afterwards} scope={inStep} />}
       {step === lesson.steps.at(-1) && isDone && recap.length > 0 && (
         <>
-          <h3>{recallWords.recap[locale]}</h3>
+          <h3>{recallWords[locale].recap}</h3>
           <TextNodes nodes={recap} scope={scope} />
         </>
       )}
@@ -81,7 +80,7 @@ function StepSection({ exercise, scope, step, runner }: Props & { step: Step; ru
 
 /** Stays in view while the text scrolls: the step's number, how far its goal is met, and the way to the other steps. */
 function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: TextScope }): JSX.Element | null {
-  const [t, w] = [messages(locale), words[locale]];
+  const [t, w] = [commonWords[locale], embedWords[locale]];
   const { lesson, progress, shownStep } = runner;
   const { steps } = lesson;
   const at = runner.indexOf(shownStep);

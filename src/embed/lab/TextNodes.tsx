@@ -10,7 +10,8 @@ import { useLesson } from '../../site/components/lab/context.tsx';
 import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
 import { PredictBox } from '../../site/components/lesson/PredictBox.tsx';
 import { richText } from '../../site/components/RichText.tsx';
-import { messages, type Locale } from '../../site/words/index.ts';
+import type { Locale } from '../../site/words/index.ts';
+import { commonWords } from '../../site/words/sections.ts';
 import type { LessonText } from './lesson-text.ts';
 
 /** What the nodes of a text refer to. */
@@ -90,7 +91,7 @@ function addressOf(href: string, base: string | undefined): string | undefined {
 
 function Part({ node }: { node: Exclude<DocumentNode, string | ElementNode> }): JSX.Element | null {
   const { lesson, locale, step = '' } = useScope();
-  const t = messages(locale);
+  const t = commonWords[locale];
   switch (node.type) {
     case 'command':
       return <CommandBlock host={node.host ?? firstHost(lesson)} line={node.line} locale={locale} />;
@@ -136,7 +137,7 @@ function Listing(props: {
 }): JSX.Element {
   const { text, file, isRecorded, children } = props;
   const { lesson, locale } = useScope();
-  const t = messages(locale);
+  const t = commonWords[locale];
   const isOutput = isRecorded && file === undefined;
   // Columns, and the indentation of YAML, need whole lines.
   const isWhole = !isOutput || text.split('\n').some(isHeader);

@@ -1,7 +1,7 @@
 import { copyText } from '../../site/components/clipboard.ts';
 import { toText } from '../../sharing/index.ts';
 import { windowNameOf } from '../fragment.ts';
-import { words, type Words } from '../words.ts';
+import { embedWords, type EmbedWords } from '../../site/words/sections.ts';
 import type { LabPage } from '../../site/state/lab-page.ts';
 
 /** A lab in its present state, packed for an address; undefined if it does not fit into one. */
@@ -23,17 +23,17 @@ export async function openFullSize(page: LabPage, exercise: string | undefined):
   const packed = await pack(page, exercise);
   const opened = packed && window.open(addressOf(packed), windowNameOf(packed));
   if (opened) opened.opener = null;
-  else showAddress(packed && addressOf(packed), words[page.locale].blocked, words[page.locale]);
+  else showAddress(packed && addressOf(packed), embedWords[page.locale].blocked, embedWords[page.locale]);
 }
 
 /** Shows a lab's address to copy. */
 export async function shareLab(page: LabPage, exercise: string | undefined): Promise<void> {
   const packed = await pack(page, exercise);
-  showAddress(packed && addressOf(packed), words[page.locale].share, words[page.locale]);
+  showAddress(packed && addressOf(packed), embedWords[page.locale].share, embedWords[page.locale]);
 }
 
 /** Shows an address to copy. Without one, it says that the lab is too large. */
-function showAddress(address: string | undefined, about: string, w: Words): void {
+function showAddress(address: string | undefined, about: string, w: EmbedWords): void {
   const dialog = document.createElement('dialog');
   dialog.className = 'address';
   dialog.setAttribute('aria-label', w.address);

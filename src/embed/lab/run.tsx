@@ -12,9 +12,7 @@ import { enterTerminal, shownFrame } from '../../site/components/lab/terminal/en
 import { showMeanings } from '../../site/components/lesson/meanings.ts';
 import { MarkupContext } from '../../site/components/RichText.tsx';
 import { LabPage } from '../../site/state/lab-page.ts';
-import { common as en } from '../../site/words/en.ts';
-import { setMessages, type Locale } from '../../site/words/index.ts';
-import { common as ko } from '../../site/words/ko.ts';
+import type { Locale } from '../../site/words/index.ts';
 import { asSaved } from '../fragment.ts';
 import { EmbeddedLab } from './EmbeddedLab.tsx';
 import { textOfExercise } from './lesson-text.ts';
@@ -46,7 +44,6 @@ export function run(options: Prepared): RunningLab {
   const root = document.createElement('div');
   root.className = 'frame';
   const draw = (locale: Locale): void => {
-    setMessages({ ko, en }[locale]);
     page.locale = document.documentElement.lang = locale;
     const scope = { lesson: exercise.lesson, text, locale, lessonPage };
     render(

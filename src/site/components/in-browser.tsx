@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ComponentType, JSX } from 'preact';
-import { messages, type Locale } from '../words/index.ts';
+import type { Locale } from '../words/index.ts';
+import { commonWords } from '../words/sections.ts';
 
 /**
  * A component that is rendered in the browser only. Hydrating a prerendered form would lose what the visitor has
@@ -10,6 +11,6 @@ export function inBrowser<P extends { locale: Locale }>(Component: ComponentType
   return function InBrowser(props) {
     const [here, setHere] = useState(false);
     useEffect(() => setHere(true), []);
-    return here ? <Component {...props} /> : <p class="none">{messages(props.locale).loading}</p>;
+    return here ? <Component {...props} /> : <p class="none">{commonWords[props.locale].loading}</p>;
   };
 }

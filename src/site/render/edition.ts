@@ -5,9 +5,8 @@ import type { Lesson } from '../../lessons/schema.ts';
 import { localeOf } from '../../lessons/text.ts';
 import { recalled, recallKey, stepsOf } from '../derived/recall.ts';
 import { usagesOf, type Usage } from '../derived/taught-commands.ts';
-import { challengeWords } from '../words/challenges.ts';
-import { fill, messages, type Locale } from '../words/index.ts';
-import { searchWords } from '../words/search.ts';
+import { challengeWords, commonWords, searchWords } from '../words/sections.ts';
+import { fill, type Locale } from '../words/index.ts';
 import { hasPage } from './optional-pages.ts';
 
 /** A course in one language, as its pages show it. */
@@ -100,13 +99,13 @@ export class Edition {
     const title = lesson.title[this.locale];
     if (lesson.kind === 'guide') return title;
     if (lesson.kind === 'challenge') return `${this.labelOf(lesson)} · ${title}`;
-    return fill(messages(this.locale).lessonTitle, { n: this.numberOf(lesson), title });
+    return fill(commonWords[this.locale].lessonTitle, { n: this.numberOf(lesson), title });
   }
 
   /** What a lesson is called beside the title of one of its steps: `Lesson 7`. */
   labelOf(lesson: Lesson): string {
     if (lesson.kind === 'guide') return lesson.title[this.locale];
-    const words = lesson.kind === 'challenge' ? challengeWords.number : searchWords.lesson;
-    return fill(words[this.locale], { n: this.numberOf(lesson) });
+    const label = lesson.kind === 'challenge' ? challengeWords[this.locale].number : searchWords[this.locale].lesson;
+    return fill(label, { n: this.numberOf(lesson) });
   }
 }

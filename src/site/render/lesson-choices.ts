@@ -2,7 +2,7 @@ import { codeNumber } from '../../classroom/hand-in-code.ts';
 import { asLesson } from '../../lessons/challenge.ts';
 import { gradedStep } from '../../lessons/revisions.ts';
 import type { LessonChoice } from '../components/class/Teach.tsx';
-import { revisionWords } from '../words/revisions.ts';
+import { revisionWords } from '../words/sections.ts';
 import { fill } from '../words/index.ts';
 import type { Edition } from './edition.ts';
 
@@ -16,7 +16,7 @@ export const lessonChoices = (course: Edition): LessonChoice[] =>
     steps: lesson.steps.map((step) => ({ id: step.id, title: step.title[course.locale] })),
     ...(lesson.revisions && {
       earlier: lesson.revisions.map((ids, i) => ({
-        title: fill(revisionWords.earlier[course.locale], { title: course.titleOf(lesson), n: i + 1 }),
+        title: fill(revisionWords[course.locale].earlier, { title: course.titleOf(lesson), n: i + 1 }),
         steps: ids.map((id) => ({ id, title: gradedStep(lesson, id)?.title[course.locale] ?? id })),
       })),
     }),

@@ -9,7 +9,8 @@ import type { HostSpec, Input, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Walkthrough } from '../../lessons/walkthrough.ts';
-import { messages, type Locale, type Messages } from '../words/index.ts';
+import type { Locale, Messages } from '../words/index.ts';
+import { commonWords } from '../words/sections.ts';
 import { Advice } from './advice.ts';
 import { Announcer } from './announcer.ts';
 import { BrowserPane } from './browser-pane.ts';
@@ -89,7 +90,7 @@ export class LabPage {
 
   /** The words of the interface. */
   get t(): Messages {
-    return messages(this.locale);
+    return commonWords[this.locale];
   }
 
   /** False while a component is rendered without a lab: when the site is built, and during hydration. */

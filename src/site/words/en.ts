@@ -1245,3 +1245,455 @@ export const mistakes = {
     unexpected: 'unexpected {text}',
   },
 };
+
+/** The menu, and the links at the end of lessons and pages. */
+export const menu = {
+  menu: 'Menu',
+  title: 'All lessons and labs',
+  about: 'The way to every lesson, every challenge and a lab of your own.',
+  steps: 'Steps of this lesson',
+  ownLab: 'Your own lab',
+  challenges: 'Challenges',
+  lessons: 'Lessons',
+  real: 'On your own servers',
+  done: 'done',
+  /** Steps that are solved, for screen readers. */
+  begun: '{done} of {all} steps done',
+  failed: 'The menu could not be loaded. Check your connection and open it again.',
+};
+
+/** The search. */
+export const search = {
+  title: 'Search the lessons',
+  found: '{n} {n|place|places} found',
+  failed: 'Search could not be loaded.',
+  /** The search shows the lesson of each result. */
+  lesson: 'Lesson {n}',
+  instead: 'Other ways to find it',
+  lessons: 'All lessons',
+  nothing: 'Nothing found. Try fewer words, a command, or the text of an error.',
+};
+
+/** The front page. */
+export const home = {
+  headline: { first: 'Three hosts are running in this tab.', second: 'Learn Docker Swarm on their command line.' },
+  honest:
+    'An emulator with the `docker` commands and output of a real Docker Swarm. Nothing to install, no account, no time limit.',
+  all: 'All lessons',
+  begin: 'Start lesson {n}',
+  resume: 'Resume lesson {n}, step {step}',
+  far: '{done} of {all} lessons done',
+  allDone: 'You have finished all {all} lessons. The cluster below is yours to experiment with.',
+  afterAll: 'Fix a broken swarm',
+  running: 'The running cluster',
+  noScript: 'The lab needs JavaScript. You can read the lessons without it.',
+  hint: 'Choose one to run it',
+  endOne: 'Kill a container',
+  course: 'Lessons',
+  courseNote: 'Every step comes with the cluster it needs, so you can start anywhere.',
+  forWhom:
+    'For developers and operators who have run a container before. Afterwards you can join servers into a swarm, release without downtime, and find and repair faults. The whole course takes about {n} hours.',
+  done: 'Done',
+  begun: 'Resume {done}/{all}',
+  minutes: '{n} min',
+  others: 'For your class and your docs',
+  teach: 'Follow everyone’s cluster live, or just send a link. No accounts.',
+  embed: 'Two lines of HTML put a running cluster into your page.',
+  real: 'What works like real Docker, and what does not',
+  realText: {
+    emulator:
+      'The Docker in this tab is an emulator written in TypeScript. Its commands, output, error messages and timings are compared with recordings of a real swarm.',
+    limits:
+      'There is no Linux kernel inside the containers. Small programs stand in for each image. What is not emulated is not faked: you get a one-line message instead.',
+  },
+  facts: {
+    version: 'the version of Docker Engine and CLI that is emulated',
+    lessons: 'lessons, each with a lab',
+    requests: 'requests that the lab sends outside this tab',
+  },
+};
+
+/** Commands that learners have to recall. */
+export const recall = {
+  show: 'Show the command',
+  own: 'This step has no commands. Open a hint if you get stuck.',
+  recap: 'Recap',
+  showAnswer: 'Show the answer',
+  lookBack: 'Do you remember this from the last lesson?',
+};
+
+/** The cheat sheet, and the cards below the lessons. */
+export const cheatSheet = { learnt: 'Commands of this lesson', all: 'Cheat sheet', print: 'Print' };
+
+/** The challenges, and the guide to diagnosis. */
+export const challenges = {
+  title: 'Fix a broken swarm',
+  about: 'You get one symptom and no steps. Any fix that leaves the swarm healthy counts.',
+  guide: 'Find the fault in seven steps',
+  number: 'Challenge {n}',
+  stars: 'Difficulty {n} of 3',
+  colleague: 'A colleague says',
+  rules: "Removing the service doesn't count. You are done once the swarm has been healthy for 15 seconds.",
+  stuck: 'Not sure where to start?',
+  solved: 'Repaired',
+  took: 'It took {time}',
+  minutes: '{m} min {s} s',
+  commands: 'Commands you used: {n}',
+  noCommands: 'You used no command.',
+  cause: 'What was wrong',
+  ways: 'Ways to repair it',
+  practice: 'Use what you learned to repair:',
+  next: 'Next challenge',
+  all: 'All challenges',
+};
+
+/** Saving all of a learner's work to a file, and opening it. */
+export const savedWork = {
+  title: 'Take your work along',
+  what: 'Your progress, labs and files are kept in this browser only. Save them to a file, and open it in another browser or on another computer.',
+  save: 'Save to a file',
+  open: 'Open a saved file',
+  making: 'Writing the file',
+  reading: 'Reading the file',
+  opened: 'Added: {lessons} {lessons|lesson|lessons} with progress and {labs} {labs|lab|labs}.',
+  notWritten: 'The file could not be written: your browser does not let this site read what it stored.',
+  notSaved: 'The file has everything except these labs, which are damaged: {names}.',
+  skipped: {
+    damaged: 'These labs are damaged in the file, so they were left out: {names}.',
+    full: 'Your browser’s storage is full, so these labs were not added: {names}.',
+    blocked: 'Your browser blocks storage, so these labs were not added: {names}.',
+  },
+  faults: {
+    full: 'Your browser’s storage is full. Free up some space, then open the file again.',
+    blocked: 'Your browser blocks storage for this site, so nothing was added.',
+    other: 'This file holds no work saved from this site.',
+    damaged: 'A part of this file is missing or changed, so nothing was opened. Save it again where it comes from.',
+    newer: 'This file comes from a newer version of this site. Reload the page, then open it again.',
+    encoding: 'This file is not saved as UTF-8 text. Use the file as it was saved, without opening it in an editor.',
+  },
+  safari:
+    'Safari deletes your progress and labs after seven days of use without a visit to this site. A file keeps them.',
+};
+
+/** The offline copy, and new releases. */
+export const offline = {
+  complete: 'The whole course is available offline.',
+  downloading: 'Downloading the course for offline use.',
+  progress: 'Download progress',
+  onRequest: "Data saving is on, so the course hasn't been downloaded for offline use.",
+  download: 'Download',
+  interrupted: 'The offline download is paused. It will continue when the site can be reached again.',
+  full: "Your browser doesn't have enough storage to keep the course offline.",
+  again: 'Resume',
+  tryAgain: 'Try again',
+  newRelease: 'A new version is available. Reloading keeps your lab and your progress.',
+  reload: 'Reload',
+  later: 'Later',
+};
+
+/** Teaching plans, handouts and slides. */
+export const plans = {
+  plans: 'Plans',
+  // A lesson's number, as a link in a plan
+  lessonNumber: '{n}',
+  begins: 'The class begins at',
+  print: 'Print',
+  day: 'Day {n}',
+  time: 'Time',
+  what: 'What',
+  who: 'Who',
+  end: 'End',
+  minutes: '{n} min',
+  hours: '{n} {n|hour|hours}',
+  daily: '{time} a day',
+  late: 'If you are late, leave this out: saves {n} min',
+  lateSteps: 'If you are late, leave out (saves {n} min):',
+  atEnd: 'At the end',
+  fast: 'For those who are done early:',
+  slides: 'Slides',
+  window: "Teacher's window",
+  noSlides:
+    'Open the slides of a lesson in the same browser. Then this window shows questions with their answers, and the next slide.',
+  nextSlide: 'Next slide',
+  next: 'Next',
+  back: 'Back',
+  since: 'open for {n} min',
+  handout: 'Handout',
+  goals: 'Goals',
+  commands: 'Commands',
+  recall: 'Do you remember?',
+  answers: 'Answers',
+  formats: {
+    shown: 'You show it',
+    everybody: 'Everybody',
+    pairs: 'In pairs',
+    teams: 'In teams',
+  },
+  pauses: { short: 'Break', lunch: 'Lunch' },
+};
+
+/** The glossary's table of task states, in the order in which a task goes through them. */
+export const taskStates = {
+  title: 'Task states',
+  state: 'State',
+  means: 'Meaning',
+  causes: 'Usual causes',
+  states: {
+    New: { means: 'It exists, but has no network address yet.', causes: 'The overlay network has no addresses left.' },
+    Pending: {
+      means: 'It waits for a node.',
+      causes:
+        'No node fits. Under ERROR, `no suitable node` is followed by the reason, such as constraints or reserved resources.',
+    },
+    Assigned: {
+      means: 'It has a node, which has yet to accept it.',
+      causes: 'The node has just lost power or its connection.',
+    },
+    Accepted: { means: 'The node has accepted it.', causes: 'Normally it moves on at once.' },
+    Preparing: {
+      means: 'The node gets the image and the networks ready.',
+      causes: 'The image is big, or the registry is slow.',
+    },
+    Ready: {
+      means: 'Everything is prepared, and it waits to start.',
+      causes: 'The task before it has died, and the restart delay is not over.',
+    },
+    Starting: { means: 'Its container has started, but is not ready.', causes: 'The health check has not passed yet.' },
+    Running: {
+      means: 'Its container is running.',
+      causes: 'All is well. If DESIRED STATE is Shutdown, the node is Down, and this is what it last reported.',
+    },
+    Complete: {
+      means: 'It has ended with exit code 0.',
+      causes: 'Its work is done, somebody ran `docker stop`, or it was a shell without input.',
+    },
+    Shutdown: {
+      means: 'The managers have stopped it.',
+      causes: 'An update or a rollback has replaced it, or its node was drained.',
+    },
+    Failed: {
+      means: 'It has ended with an error.',
+      causes: 'The app crashed, was killed for lack of memory (exit code 137), or failed its health check.',
+    },
+    Rejected: {
+      means: "The node couldn't start it.",
+      causes: "The image's tag doesn't exist, the registry wants a login, or a directory to mount is missing.",
+    },
+    Orphaned: {
+      means: 'Its node has been Down for over a day, and the managers have stopped waiting for it.',
+      causes: 'A broken node was never removed with `docker node rm`.',
+    },
+    Remove: {
+      means: 'Only under DESIRED STATE: once it has stopped, it leaves the list.',
+      causes: 'The service was scaled down or removed.',
+    },
+  },
+};
+
+/** The page that lists what is emulated. */
+export const emulated = {
+  figures: {
+    commands: {
+      figure: '{emulated} of {all}',
+      meaning: 'commands work. The others tell you that they are not emulated.',
+    },
+    flags: { figure: '{flags}', meaning: 'flags of the commands that work' },
+    score: { figure: '{score} %', meaning: 'of the commands recorded on a real swarm print the same here' },
+  },
+  meaning:
+    'For the last figure, commands recorded on a real swarm with Docker Engine 28 are run in the emulator. Apart from values that change every time, such as IDs and times, the output and exit status must be the same, and the command must take about as long. Where chance decides the result, such as which node gets a task, a match in one of several runs counts.',
+  images:
+    'Of about 860 image repositories, tags, ports and configuration are known. For any other name that could exist, a stand-in runs in its place: it says so in its first log line and on its page, answers on its service’s ports and passes the usual health checks. Mistyped names and tags that do not exist fail as in life.',
+  filter: 'Find a command or flag',
+  onlyRefused: 'Only what is not emulated',
+  shown: '{n} commands',
+  working: '{n} of {all} work',
+  command: 'Command',
+  flagsHead: 'Flags',
+  state: 'State',
+  yes: 'works',
+  no: 'not emulated',
+  also: 'Also: {names}',
+  idle: 'Accepted without effect: {n} flags',
+  refusedFlags: 'Not emulated: {n} flags',
+  top: 'Commands without a group',
+  refused: 'Plugins and other commands',
+};
+
+/** The list of steps that were checked on a real swarm. */
+export const checkedSteps = {
+  count: '{n} of {all} checked',
+  countPartly: '{n} of {all} checked, {partly} partly',
+  status: {
+    checked: 'checked',
+    partly: 'partly checked',
+    unchecked: "can't be checked",
+    pending: 'not recorded yet',
+  },
+  challenges: 'Challenges',
+  others: 'Lessons that are not recorded yet: {titles}',
+};
+
+/** Labs in other sites' pages. */
+export const embed = {
+  start: 'Start the lab',
+  loading: 'Loading',
+  fullSize: 'Open full size',
+  hosts: '{n} {n|host|hosts}',
+  steps: '{n} {n|step|steps}',
+  minutes: 'about {n} min',
+  cost: 'Nothing is downloaded before you press it. Then it loads {n} KB.',
+  recorded: 'This address contains a lab that somebody recorded. It replays inside this frame only.',
+  continues: 'The lab picks up where you left off.',
+  noStep: 'There is no step “{name}”, so the lab starts at the first one.',
+  notLoaded: 'The lab could not be loaded. Check your connection and press the button again.',
+  damaged: 'The recorded lab in this address cannot be read. Check that the address was copied to its end.',
+  mistakes: 'The definition of this lab has mistakes.',
+  notKept: 'Closing this page loses the lab.',
+  keepIt: 'Open it full size to keep going',
+  blocked: 'This page does not let the lab open a window. Copy the address and open it yourself.',
+  share: 'This address holds the lab with all that was done in it. Whoever opens it can go on from here.',
+  address: 'Address of the lab',
+  large: 'This lab is too large to fit into an address.',
+  noLesson: 'There is no lesson “{name}”.',
+  nearLesson: 'Do you mean “{name}”?',
+  noFile: 'The file of this lab cannot be read. {name}',
+  own: 'Docker Swarm lab',
+  cluster: 'Cluster',
+  more: '{n} more',
+  previous: 'Previous step',
+  next: 'Next step',
+  stepOf: 'Step {n} of {all}',
+  solved: 'Solved',
+  allSolved: 'All solved',
+};
+
+/** The page for addresses that do not exist. */
+export const notFound = {
+  title: 'Page not found',
+  cause: 'The address may have changed or been mistyped.',
+  home: 'Go to the home page',
+};
+
+/** The workshop's form for JSON exercises. */
+export const workshop = {
+  exercise: 'Exercise',
+  title: 'Title',
+  hosts: 'Hosts',
+  setup: 'Set-up commands',
+  setupHint: 'One per line; end a line with \\ to continue it. They run on the first host before the lab starts.',
+  step: 'Step {n}',
+  addStep: 'Add a step',
+  removeStep: 'Remove step {n}',
+  moveStep: { up: 'Move step {n} up', down: 'Move step {n} down' },
+  file: 'File {n}',
+  addFile: 'Add a file',
+  removeFile: 'Remove file {n}',
+  filePath: 'Path',
+  fileContent: 'Content',
+  text: 'Text',
+  textHint:
+    'You can use `code`, *emphasis*, [links](https://…), lists and fenced code blocks. A block that starts with ```sh run gets a Run button.',
+  checks: 'Goal',
+  check: 'Condition {n}',
+  addCheck: 'Add a condition',
+  removeCheck: 'Remove condition {n}',
+  asJson: 'This condition is written as JSON.',
+  question: 'Question',
+  addQuestion: 'Add a question',
+  options: 'Answers',
+  optionsHint: 'One in each line.',
+  answer: 'Right answer',
+  reason: 'Reason, shown after the right answer',
+  hint: 'First hint',
+  noHint: 'No help: neither hints nor advice on commands that fail',
+  solution: 'Solution',
+  solutionHint: 'One command in each line. Readers can ask for it, and “Check it” tries it.',
+  json: 'JSON',
+  jsonHint: 'Edit it or paste an exercise here: the form follows.',
+  unreadable: 'The form waits until the JSON can be read.',
+  fine: 'No mistakes in the JSON.',
+  mistakes: '{n} {n|mistake|mistakes}',
+  warnings: '{n} {n|warning|warnings} about Markdown',
+  tryIt: 'Try it',
+  tried: 'The exercise as readers see it',
+  proveIt: 'Check it',
+  proving: 'Checking: the solution is being tried',
+  proved: 'It starts unsolved, and the solution solves it.',
+  notProved: 'The check could not run. Check your connection and try again.',
+  startAgain: 'Start anew',
+  sure: 'Replace the draft with the example?',
+  take: 'Take it away',
+  takeFirst: 'Mend the mistakes first.',
+  element: 'Element',
+  frame: 'Frame, where no scripts are allowed',
+  link: 'Link',
+  saveJson: 'Save the JSON file',
+  savePackage: 'Save the course package (SCORM 1.2)',
+  making: 'Making the package',
+  places: {
+    title: 'title',
+    hosts: 'hosts',
+    text: 'text',
+    goal: 'goal',
+    hint: 'hint',
+    setup: 'set-up',
+    run: 'commands at the start',
+    solution: 'solution',
+    checks: 'conditions',
+  },
+  numbered: { check: 'condition {n}', action: 'item {n}', value: 'value {n}' },
+  groups: {
+    services: 'Services',
+    tasks: 'Tasks and containers',
+    placement: 'Placement',
+    jobs: 'Jobs and health',
+    nodes: 'Nodes and the swarm',
+    networks: 'Networks and requests',
+    files: 'Volumes, files, secrets',
+    others: 'Others',
+  },
+  values: {
+    name: 'Name',
+    host: 'Host',
+    text: 'Text',
+    n: 'Number',
+    seconds: 'Seconds',
+    port: 'Port',
+    value: 'Value',
+    check: 'Condition',
+    what: 'Text',
+    constraint: 'Constraint',
+    question: 'Question',
+    op: 'Comparison',
+    mode: 'Mode',
+    state: 'State',
+    kind: 'Kind',
+    role: 'Role',
+    column: 'Column',
+    how: 'Port mode',
+    where: 'Where',
+    stored: 'Kind',
+    token: 'What',
+    setting: 'Setting',
+    field: 'Field',
+  },
+  example: {
+    title: 'Scale the shop',
+    step: 'Run six tasks',
+    text: 'The shop is busy. Give `shop` six tasks.',
+    hint: 'Look at `docker service --help`.',
+    newStep: 'New step',
+    newQuestion: 'How many managers does the swarm have?',
+    newOptions: { a: 'One', b: 'Three' },
+    newReason: '`docker node ls` shows one Leader and no other manager.',
+  },
+};
+
+/** Lessons whose steps have changed. */
+export const revisions = {
+  changed:
+    'This lesson has new steps since you started it. What you solved still counts, and if you had finished the lesson, it stays finished.',
+  moved: 'Now taught in another lesson:',
+  earlier: '{title} (earlier version {n})',
+};

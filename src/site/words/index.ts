@@ -1,27 +1,12 @@
-import { common as en } from './en.ts';
-import { common as ko } from './ko.ts';
+import type { common } from './en.ts';
 
-export type Messages = typeof en;
+export type Messages = typeof common;
 export type Locale = 'ko' | 'en';
 
-const languages: Record<Locale, Messages> = { ko, en };
 export const locales = ['ko', 'en'] as const satisfies readonly Locale[];
 
-/** The ID of the element that holds the words of the page's language for its scripts. */
+/** The ID of the element that holds the section `common` in the page's language. */
 export const messagesId = 'messages';
-
-let read: Messages | undefined;
-
-/** The words of a language. In the browser they are part of the page, so that no other language is loaded. */
-export function messages(locale: Locale): Messages {
-  if (import.meta.env.SSR) return languages[locale];
-  return (read ??= JSON.parse(document.getElementById(messagesId)!.textContent) as Messages);
-}
-
-/** Replaces the words in the browser, if the document has none or its language changes. */
-export function setMessages(words: Messages): void {
-  read = words;
-}
 
 /** Puts values into a message: `{name}`, and `{n|one|many}` by number. */
 export function fill(template: string, values: Readonly<Record<string, string | number>>): string {

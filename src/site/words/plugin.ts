@@ -2,7 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 import * as sections from './sections.ts';
 
-const sectionsFile = normalizePath(fileURLToPath(new URL('sections.ts', import.meta.url)));
+const beside = (name: string): string => normalizePath(fileURLToPath(new URL(name, import.meta.url)));
+const sectionsFile = beside('sections.ts');
 const prefix = 'swarmbox:words/';
 const namedImport = /import\s*\{([^}]*)\}\s*from\s*["']([^"']*\/sections\.ts)["'];?/g;
 
@@ -27,7 +28,10 @@ export const wordSections = (): Plugin => ({
       return { code, map: null };
     },
   },
-  resolveId: { filter: { id: new RegExp(`^${prefix}`) }, handler: (id) => `\0${id}` },
+  resolveId: {
+    filter: { id: new RegExp(`^${prefix}`) },
+    handler: (id) => (id === `${prefix}commonWords` ? beside('from-page.ts') : `\0${id}`),
+  },
   load: {
     filter: { id: new RegExp(`^\0${prefix}`) },
     handler(id) {

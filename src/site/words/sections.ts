@@ -6,6 +6,7 @@ import * as ko from './ko.ts';
  * site's build turns each of them into a module of its own (plugin.ts).
  */
 
+export const commonWords = { en: en.common, ko: ko.common };
 export const timelineWords = { en: en.timeline, ko: ko.timeline };
 export const denseMapWords = { en: en.denseMap, ko: ko.denseMap };
 export const mapLayerWords = { en: en.mapLayers, ko: ko.mapLayers };
@@ -19,6 +20,22 @@ export const scormWords = { en: en.scorm, ko: ko.scorm };
 export const elementWords = { en: en.element, ko: ko.element };
 export const conditionWords = { en: en.conditions, ko: ko.conditions };
 export const mistakeWords = { en: en.mistakes, ko: ko.mistakes };
+export const menuWords = { en: en.menu, ko: ko.menu };
+export const searchWords = { en: en.search, ko: ko.search };
+export const homeWords = { en: en.home, ko: ko.home };
+export const recallWords = { en: en.recall, ko: ko.recall };
+export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
+export const challengeWords = { en: en.challenges, ko: ko.challenges };
+export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
+export const offlineWords = { en: en.offline, ko: ko.offline };
+export const planWords = { en: en.plans, ko: ko.plans };
+export const taskStateWords = { en: en.taskStates, ko: ko.taskStates };
+export const emulatedWords = { en: en.emulated, ko: ko.emulated };
+export const checkedStepWords = { en: en.checkedSteps, ko: ko.checkedSteps };
+export const embedWords = { en: en.embed, ko: ko.embed };
+export const notFoundWords = { en: en.notFound, ko: ko.notFound };
+export const workshopWords = { en: en.workshop, ko: ko.workshop };
+export const revisionWords = { en: en.revisions, ko: ko.revisions };
 
 export type ClassWords = typeof en.classroom;
 export type PlaygroundWords = typeof en.playground;
@@ -26,3 +43,5 @@ export type RehearsalWords = typeof en.rehearsal;
 export type LessonEditorWords = typeof en.lessonEditor;
 export type ConditionWords = typeof en.conditions;
 export type MistakeWords = typeof en.mistakes;
+export type EmbedWords = typeof en.embed;
+export type WorkshopWords = typeof en.workshop;

@@ -38,7 +38,7 @@ test('both languages have the same keys and the same placeholders', () => {
 
 test('every section is exported with both of its languages', () => {
   const pairs = Object.entries(en).map(([name, english]) => ({ en: english, ko: ko[name as keyof typeof ko] }));
-  expect(Object.values(sections)).toEqual(expect.arrayContaining(pairs.filter((pair) => pair.en !== en.common)));
+  expect(Object.values(sections)).toEqual(expect.arrayContaining(pairs));
 });
 
 test("a condition's placeholders are the groups of its pattern", () => {

@@ -16,7 +16,7 @@ import {
   written,
 } from '../../../src/site/components/workshop/draft.ts';
 import { mistakeInForm, placeInWords } from '../../../src/site/components/workshop/places.ts';
-import { workshopWords } from '../../../src/site/words/workshop.ts';
+import { workshopWords } from '../../../src/site/words/sections.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];
 

@@ -6,7 +6,7 @@ import type { Action } from '../../../lessons/schema.ts';
 import { inMinutes } from '../../derived/challenge-result.ts';
 import { island, LabContext } from '../lab/context.tsx';
 import { challengeStep } from '../../../lessons/challenge.ts';
-import { challengeWords } from '../../words/challenges.ts';
+import { challengeWords } from '../../words/sections.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
@@ -16,32 +16,30 @@ function Report({ locale }: { locale: Locale }): JSX.Element | null {
   const { challenge, lesson } = useContext(LabContext) ?? {};
   if (!challenge || !lesson?.progress.isSolved(challengeStep)) return null;
   const { content: now, result } = challenge;
-  const w = challengeWords;
+  const w = challengeWords[locale];
   const { took, commands = [] } = result.value ?? {};
   return (
     <section class="box">
       <header>
         <Icon name="check" />
-        <span>{w.solved[locale]}</span>
+        <span>{w.solved}</span>
         <span class="grow" />
-        {took !== undefined && (
-          <span class="num aside">{fill(w.took[locale], { time: inMinutes(took, w.minutes[locale]) })}</span>
-        )}
+        {took !== undefined && <span class="num aside">{fill(w.took, { time: inMinutes(took, w.minutes) })}</span>}
       </header>
       <div class="in report">
-        <h3>{w.cause[locale]}</h3>
+        <h3>{w.cause}</h3>
         <p>{richText(now.why[locale])}</p>
         {result.value && (
           <details>
-            <summary>{fill(w.commands[locale], { n: commands.length })}</summary>
+            <summary>{fill(w.commands, { n: commands.length })}</summary>
             {commands.length === 0 ? (
-              <p>{w.noCommands[locale]}</p>
+              <p>{w.noCommands}</p>
             ) : (
               <pre>{commands.map(({ host, command }) => `${host}$ ${command}\n`)}</pre>
             )}
           </details>
         )}
-        <h3>{w.ways[locale]}</h3>
+        <h3>{w.ways}</h3>
         <ul>
           {now.ways.map((way) => (
             <li key={way.name.en}>

@@ -2,7 +2,8 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Teacher } from '../../state/class/own-classes.ts';
 import { classFromAddress } from '../../state/class/own-classes.ts';
-import { messages, type Locale } from '../../words/index.ts';
+import type { Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { HandInBoard } from './HandInBoard.tsx';
 import { LiveBoard } from './LiveBoard.tsx';
 import type { LessonChoice } from './Teach.tsx';
@@ -11,9 +12,9 @@ import type { LessonChoice } from './Teach.tsx';
 export default function Board({ locale, lessons }: { locale: Locale; lessons: readonly LessonChoice[] }): JSX.Element {
   const [teacher, setTeacher] = useState<Teacher | undefined | 'unknown'>('unknown');
   useEffect(() => setTeacher(classFromAddress()), []);
-  if (teacher === 'unknown') return <p class="none">{messages(locale).loading}</p>;
+  if (teacher === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
   return teacher ? (
-    <LiveBoard {...{ locale, lessons, teacher }} t={messages(locale)} />
+    <LiveBoard {...{ locale, lessons, teacher }} t={commonWords[locale]} />
   ) : (
     <HandInBoard {...{ locale, lessons }} />
   );

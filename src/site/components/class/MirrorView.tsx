@@ -5,8 +5,8 @@ import { RefusedByServer } from '../../../classroom/server-connection.ts';
 import { moments } from '../../../client/moments.ts';
 import { terminalOf } from '../../../client/script.ts';
 import { Mirror } from '../../state/class/mirror.ts';
-import { fill, messages, type Locale } from '../../words/index.ts';
-import type { ClassWords } from '../../words/sections.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords, type ClassWords } from '../../words/sections.ts';
 import { LabContext, useLab } from '../lab/context.tsx';
 import { MapView } from '../lab/map/MapView.tsx';
 import { startScrolling } from '../lab/scrolling.ts';
@@ -26,7 +26,7 @@ interface Props {
 export function MirrorView({ name, w, locale, ask, every, onInput }: Props): JSX.Element {
   const [mirror, setMirror] = useState<Mirror>();
   const [isTooLarge, setTooLarge] = useState(false);
-  const t = messages(locale);
+  const t = commonWords[locale];
   const latestAsk = useRef(ask);
   latestAsk.current = ask;
   useEffect(() => {

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import type { HostSpec, View } from '../../../lab/index.ts';
 import { createPalette } from '../../derived/services.ts';
-import { messages, type Locale } from '../../words/index.ts';
+import type { Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { LabPlaceholder } from '../lab/context.tsx';
 import { MapView } from '../lab/map/MapView.tsx';
 
@@ -10,7 +11,7 @@ export function FrontMap(props: { locale: Locale; hosts: readonly HostSpec[]; vi
   const { locale, hosts, view } = props;
   return (
     <LabPlaceholder locale={locale} hosts={hosts}>
-      <MapView hosts={hosts} view={view} palette={createPalette()} t={messages(locale)} />
+      <MapView hosts={hosts} view={view} palette={createPalette()} t={commonWords[locale]} />
     </LabPlaceholder>
   );
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { shownLine } from '../../../lessons/actions.ts';
 import { placeName } from '../../../lessons/places.ts';
 import { Icon } from '../icons.tsx';
@@ -7,7 +8,7 @@ import { isLong, CommandWords } from '../CommandWords.tsx';
 
 /** A command with its buttons, the same as `Run.astro` renders; `command-buttons.ts` handles both. */
 export function CommandBlock({ host, line, locale }: { host: string; line: string; locale: Locale }): JSX.Element {
-  const t = messages(locale);
+  const t = commonWords[locale];
   const place = placeName(host)[locale];
   return (
     <div class={isLong(line) ? 'cmd long' : 'cmd'}>

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import { fill, messages, type Locale, type Messages } from '../../words/index.ts';
+import { fill, type Locale, type Messages } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import type { Step } from '../../../lessons/schema.ts';
 import { Icon } from '../icons.tsx';
 import { lazy } from '../lazy.tsx';
@@ -22,7 +23,7 @@ interface Props {
 
 /** A step's goal: one line for each condition, with the present state where it does not hold. */
 export function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
-  const t = messages(locale);
+  const t = commonWords[locale];
   const page = useContext(LabContext);
   const runner = page?.lesson;
   page?.checkTexts.set(step, checks);

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
-import { fill, messages, type Locale, type Messages } from '../../words/index.ts';
+import { fill, type Locale, type Messages } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { firstHost, shownLine } from '../../../lessons/actions.ts';
 import { hintsOf, type Hint } from '../../../lessons/hints.ts';
 import { placeName } from '../../../lessons/places.ts';
@@ -35,7 +36,7 @@ export default function Hints(props: {
 
 function HintBody({ hint, ...rest }: { hint: Hint; host: string; locale: Locale }): JSX.Element {
   const { locale } = rest;
-  const t = messages(locale);
+  const t = commonWords[locale];
   if ('text' in hint) return <HintText text={hint.text[locale]} {...rest} />;
   if (hint.level === 2)
     return (

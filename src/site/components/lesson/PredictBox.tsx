@@ -1,6 +1,7 @@
 import { useContext, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { messages, type Locale } from '../../words/index.ts';
+import type { Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { rightAnswer } from '../../../lessons/answers.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
@@ -22,7 +23,7 @@ interface Props {
  * is met; learners who have not answered can still do so until that command has run.
  */
 export function PredictBox({ locale, step, id, question, options }: Props): JSX.Element {
-  const t = messages(locale);
+  const t = commonWords[locale];
   const page = useContext(LabContext);
   const runner = page?.lesson;
   const picked = runner?.progress.current.predictions[`${step}/${id}`];

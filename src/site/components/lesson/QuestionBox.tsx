@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import type { Question } from '../../../lessons/question.ts';
 import { richText } from '../RichText.tsx';
 import { useLesson } from '../lab/context.tsx';
@@ -13,7 +14,7 @@ export function QuestionBox(props: {
   locale: Locale;
 }): JSX.Element {
   const { question, number, locale } = props;
-  const t = messages(locale);
+  const t = commonWords[locale];
   const runner = useLesson();
   const given = runner?.progress.answerTo(question);
   return (

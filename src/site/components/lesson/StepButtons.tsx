@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { goBack, goForward } from '../../state/steps.ts';
 import { island, useLesson } from '../lab/context.tsx';
@@ -10,7 +11,7 @@ import { wayOn } from '../../state/way-on.ts';
  * to the next lesson.
  */
 function StepButtons({ locale }: { locale: Locale }): JSX.Element {
-  const t = messages(locale);
+  const t = commonWords[locale];
   const runner = useLesson();
   const { steps = [] } = runner?.lesson ?? {};
   const at = runner?.indexOf(runner.shownStep) ?? -1;

@@ -1,5 +1,6 @@
 import { effect } from '@preact/signals';
-import { fill, messages, type Locale } from '../../words/index.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { goToStep } from './go-to-step.ts';
 
@@ -15,7 +16,7 @@ function open(mark: Element): void {
  * the last step, what follows the lesson shows once that step is solved.
  */
 export function startStepBars(runner: LessonRunner, locale: Locale): void {
-  const t = messages(locale);
+  const t = commonWords[locale];
   document.querySelector<HTMLElement>('.body')!.addEventListener('click', ({ target, clientX }) => {
     const marks = [...((target as Element).closest('[data-steps]')?.children ?? [])];
     const mark = marks.find((each) => clientX <= each.getBoundingClientRect().right);

@@ -9,8 +9,8 @@ import type { SavedLab } from '../../../client/storage/saved-lab.ts';
 import { browserStore } from '../../state/browser-store.ts';
 import type { SiteLab } from '../lab/site-page.ts';
 import { textIn } from '../../state/text-in.ts';
-import { fill, lookUp, messages, type Locale } from '../../words/index.ts';
-import { playgroundWords, sharingWords } from '../../words/sections.ts';
+import { fill, lookUp, type Locale } from '../../words/index.ts';
+import { commonWords, playgroundWords, sharingWords } from '../../words/sections.ts';
 import { inBrowser } from '../in-browser.tsx';
 import { lazy } from '../lazy.tsx';
 import { addressOf, keepInLanguageLink, labInAddress } from './address.ts';
@@ -41,7 +41,7 @@ function Playground(props: {
 }): JSX.Element {
   const { locale, header, titles } = props;
   const w = playgroundWords[locale];
-  const t = messages(locale);
+  const t = commonWords[locale];
   const [found, setFound] = useState<Found>();
   const [problem, setProblem] = useState('');
   const [running, setRunning] = useState<SiteLab>();

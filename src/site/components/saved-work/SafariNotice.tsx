@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { noteTold } from '../../state/safari-storage.ts';
 import type { Locale, Messages } from '../../words/index.ts';
-import { savedWorkWords } from '../../words/saved-work.ts';
+import { savedWorkWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { saveWork } from './save.ts';
 import { useLab } from '../lab/context.tsx';

@@ -7,7 +7,7 @@ import { importWork, WorkFileError } from '../../../client/storage/work-file.ts'
 import { browserStore } from '../../state/browser-store.ts';
 import { storagePrefix } from '../../state/course-storage.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { savedWorkWords } from '../../words/saved-work.ts';
+import { savedWorkWords } from '../../words/sections.ts';
 import { showProgress } from '../home/progress.ts';
 import { inBrowser } from '../in-browser.tsx';
 import { saveWork } from './save.ts';

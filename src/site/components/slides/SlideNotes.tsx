@@ -2,11 +2,12 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from '../../state/slides.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { planWords as w } from '../../words/plans.ts';
+import { planWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
 
 /** The teacher's window beside the slides: the clock, the notes on the slide that is shown, and the next slide. */
 export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element {
+  const w = planWords[locale];
   const [news, setNews] = useState<SlideNews>();
   const [ask, setAsk] = useState<(request: SlideRequest) => void>();
   useEffect(() => {
@@ -24,10 +25,10 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
         <>
           <p class="row">
             <button type="button" class="btn" onClick={() => ask?.('back')}>
-              {w.back[locale]}
+              {w.back}
             </button>
             <button type="button" class="btn primary" onClick={() => ask?.('next')}>
-              {w.next[locale]}
+              {w.next}
             </button>
             <span class="mute">
               {news.lesson} · {news.at} / {news.all}
@@ -46,13 +47,13 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
           </section>
           {news.next !== undefined && (
             <section class="box next-slide">
-              <header>{w.nextSlide[locale]}</header>
+              <header>{w.nextSlide}</header>
               <div class="in" dangerouslySetInnerHTML={{ __html: news.next }} />
             </section>
           )}
         </>
       ) : (
-        <p>{w.noSlides[locale]}</p>
+        <p>{w.noSlides}</p>
       )}
     </>
   );
@@ -71,7 +72,7 @@ function Clock({ locale }: { locale: Locale }): JSX.Element {
   return (
     <p class="now-teaching">
       <b class="num">{new Date(now).toLocaleTimeString(locale, { hour: 'numeric', minute: '2-digit' })}</b>{' '}
-      <span class="mute">{fill(w.since[locale], { n: Math.floor((now - begun) / 60_000) })}</span>
+      <span class="mute">{fill(planWords[locale].since, { n: Math.floor((now - begun) / 60_000) })}</span>
     </p>
   );
 }

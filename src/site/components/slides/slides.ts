@@ -7,7 +7,7 @@ import { currentPage } from '../../state/current-page.ts';
 import { goBack, goForward } from '../../state/steps.ts';
 import type { Locale } from '../../words/index.ts';
 import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from '../../state/slides.ts';
-import { planWords } from '../../words/plans.ts';
+import { planWords } from '../../words/sections.ts';
 
 /** Shows the page's lesson as slides: one step at a time in large type, beside its lab. */
 export async function startSlides(): Promise<void> {
@@ -79,7 +79,7 @@ function addWindowLink(locale: Locale): void {
   link.className = 'btn s quiet';
   link.href = '../teach/notes/';
   link.target = 'swarmbox-notes';
-  link.textContent = planWords.window[locale];
+  link.textContent = planWords[locale].window;
   link.addEventListener('click', (event) => {
     event.preventDefault();
     open(link.href, link.target, 'width=720,height=900');

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Problem } from '../../../lessons/exercise/prove.ts';
 import type { Locale } from '../../words/index.ts';
-import type { WorkshopWords } from '../../words/workshop.ts';
+import type { WorkshopWords } from '../../words/sections.ts';
 import { placeInWords } from './places.ts';
 
 /** Problems or warnings, each after its place. */

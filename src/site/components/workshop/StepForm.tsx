@@ -19,8 +19,7 @@ export function StepForm({ form, step, i, count }: { form: Form; step: Json; i: 
   });
   const add = (check: unknown): void => change(['steps', i, 'checks'], [...checks, check]);
   const question = (): unknown => {
-    const { newQuestion, newOptions, newReason } = w.example;
-    const options = { a: newOptions[0], b: newOptions[1] };
+    const { newQuestion, newOptions: options, newReason } = w.example;
     return ['ask', { question: newQuestion, options, answer: 'a', reason: newReason }];
   };
   const move = (to: number, { currentTarget }: TargetedMouseEvent<HTMLElement>): void => {

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
-import type { WorkshopWords } from '../../words/workshop.ts';
+import type { WorkshopWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { CodeToCopy } from '../sharing/CodeToCopy.tsx';
 import { packageMaker } from '../sharing/package-maker.ts';

@@ -1,0 +1,17 @@
+import { messagesId, type Locale, type Messages } from './index.ts';
+
+let parsed: Messages | undefined;
+const read = (): Messages => (parsed ??= JSON.parse(document.getElementById(messagesId)!.textContent) as Messages);
+
+/**
+ * Takes the place of `commonWords` in the built site's scripts (plugin.ts). A page carries this section in its own
+ * language, which is the only one that its scripts ask for.
+ */
+export default {
+  get en() {
+    return read();
+  },
+  get ko() {
+    return read();
+  },
+} satisfies Record<Locale, Messages>;
