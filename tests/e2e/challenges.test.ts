@@ -36,7 +36,7 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await expect(goal(page)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
 
   const report = page.locator('.ending');
-  await expect(report).toContainText(/It took \d min/);
+  await expect(report).toContainText(/Time taken: \d min/);
   await report.getByText('Commands you used: 3').click();
   await expect(report).toContainText('swarm-manager$ docker service ls');
   await expect(report).toContainText('Label the workers');

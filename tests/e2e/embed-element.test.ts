@@ -58,7 +58,7 @@ test('a lab that is removed and made again, twice, is one lab', async ({ page, s
 });
 
 for (const [what, html, message] of [
-  ['lesson', '<swarm-lab lesson="roling-update"></swarm-lab>', 'Do you mean “rolling-updates”?'],
+  ['lesson', '<swarm-lab lesson="roling-update"></swarm-lab>', 'Did you mean “rolling-updates”?'],
   ['file', '<main lang="ko"><swarm-lab src="none.json"></swarm-lab></main>', '읽을 수 없어요'],
 ] as const)
   test(`a wrong ${what} is named in the lab's place`, async ({ page, show }) => {

@@ -453,7 +453,7 @@ test('a lab opens in a new window with all that was done, and asks before it rep
   await again.expectRow(/^안녕$/);
   // The same address is a stranger's lab in any other window.
   await page.goto(large.url());
-  await expect(page.locator('#note')).toContainText('somebody recorded');
+  await expect(page.locator('#note')).toContainText('someone recorded');
 });
 
 test('a damaged lab in an address is refused with a message', async ({ page, baseURL }) => {
