@@ -33,7 +33,12 @@ const starter = fileURLToPath(new URL('../../starter', import.meta.url));
 const name = basename(resolve(folder));
 const source = installSource();
 const tarball = 'swarmbox.tgz';
+const sampleTexts = {
+  en: { description: 'Hands-on Docker Swarm lessons that run in your browser.', part: 'Getting started' },
+  ko: { description: '브라우저에서 직접 실습하며 배우는 Docker Swarm 수업이에요.', part: '시작하기' },
+};
 const placeholders: Readonly<Record<string, string>> = {
+  ...sampleTexts[localeOf(lang)],
   title: values.title?.trim() ?? name.replaceAll(/[-_]+/g, ' ').replace(/^./, (first) => first.toUpperCase()),
   // Two courses on one origin must not share an ID, even if their folders have the same name.
   id: `${slugOf(name) || 'course'}-${randomBytes(2).toString('hex')}`,
