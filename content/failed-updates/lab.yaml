@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 8
-minutes: 15
+minutes: 20
 highlights: [service rollback]
 
 setup:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 9
-minutes: 12
+minutes: 15
 highlights: [--health-cmd]
 
 steps:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 5
-minutes: 14
+minutes: 15
 highlights: [node ls, service ps]
 
 setup:

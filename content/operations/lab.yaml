@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 21
-minutes: 13
+minutes: 20
 highlights: [service logs, events]
 
 setup:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 17
-minutes: 14
+minutes: 22
 highlights: [--constraint]
 
 steps:

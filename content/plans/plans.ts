@@ -1,10 +1,17 @@
-import type { Pause, Plan } from '../../src/lessons/plan.ts';
+import type { Pause, Plan, Talk } from '../../src/lessons/plan.ts';
 import { discussions } from './discussions.ts';
 
 const rest: Pause = { pause: 'short', minutes: 15 };
 const lunch: Pause = { pause: 'lunch', minutes: 60 };
-const why = { ko: '서버 한 대로는 왜 부족할까요?', en: 'Why one server is not enough' };
-const lookBack = { ko: '돌아보기', en: 'Looking back' };
+const why = { ko: '서버 한 대로는 왜 부족할까요?', en: "Why one server isn't enough" };
+const wrapUp = { ko: '돌아보기', en: 'Wrap-up' };
+
+const welcome = (minutes: number): Talk => ({
+  talk: { ko: '인사와 접속', en: 'Welcome and joining' },
+  joining: true,
+  minutes,
+  asks: [],
+});
 
 /** The plans of the page `teach/`, each with a page of its own. */
 export const plans: readonly Plan[] = [
@@ -15,42 +22,39 @@ export const plans: readonly Plan[] = [
     minutes: 60,
     days: [
       [
+        welcome(5),
         { talk: why, minutes: 5, asks: [discussions.oneServer] },
-        { lesson: 'first-swarm', steps: ['init', 'join-one', 'join-two'], who: 'shown' },
-        {
-          lesson: 'service-modes',
-          who: 'everybody',
-          late: ['switch-mode', 'on-your-own'],
-          fast: 'stuck-at-zero',
-        },
+        { lesson: 'first-swarm', who: 'everybody' },
+        { lesson: 'services-and-tasks', steps: ['create', 'find-it'], who: 'everybody' },
         { lesson: 'self-healing', steps: ['kill-one', 'how-it-died'], who: 'everybody' },
-        { lesson: 'node-failure', steps: ['power-off', 'replaced', 'comes-back'], who: 'everybody', fast: 'lazy-node' },
         { lesson: 'rolling-updates', steps: ['before', 'update'], who: 'everybody', late: 'all' },
-        { talk: lookBack, minutes: 5, asks: [discussions.repairs] },
+        { talk: wrapUp, minutes: 5, asks: [discussions.repairs] },
       ],
     ],
   },
   {
     id: 'half-day',
     title: { ko: '반나절', en: 'Half a day' },
-    aim: { ko: '서비스를 운영하고 안전하게 업데이트해요.', en: 'Run a service, and update it safely.' },
+    aim: {
+      ko: '서비스를 운영하고 안전하게 업데이트한 뒤, Compose 파일을 스택으로 배포해요.',
+      en: 'Run a service, update it safely, and deploy a Compose file as a stack.',
+    },
     minutes: 240,
     days: [
       [
+        welcome(10),
         { talk: why, minutes: 5, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
         { lesson: 'services-and-tasks', who: 'everybody' },
-        { lesson: 'service-modes', who: 'everybody', fast: 'stuck-at-zero' },
+        { lesson: 'service-modes', who: 'everybody', late: ['switch-mode', 'on-your-own'], fast: 'stuck-at-zero' },
         rest,
         { lesson: 'self-healing', who: 'pairs' },
-        { lesson: 'node-failure', who: 'pairs' },
-        { lesson: 'rebalancing', who: 'pairs', late: 'all' },
+        { lesson: 'node-failure', who: 'pairs', late: ['stop-engine', 'cut-cable'], fast: 'lazy-node' },
         rest,
         { lesson: 'rolling-updates', who: 'everybody' },
-        { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'] },
-        { lesson: 'ingress', who: 'everybody' },
-        { lesson: 'service-discovery', who: 'everybody', late: 'all' },
-        { talk: lookBack, minutes: 10, asks: [discussions.staying, discussions.repairs] },
+        { lesson: 'failed-updates', steps: ['paused', 'rollback'], who: 'everybody', late: 'all' },
+        { lesson: 'stacks', who: 'everybody' },
+        { talk: wrapUp, minutes: 10, asks: [discussions.staying, discussions.repairs] },
       ],
     ],
   },
@@ -61,6 +65,7 @@ export const plans: readonly Plan[] = [
     minutes: 390,
     days: [
       [
+        welcome(15),
         { talk: why, minutes: 10, asks: [discussions.oneServer] },
         { lesson: 'first-swarm', who: 'everybody' },
         { lesson: 'services-and-tasks', who: 'everybody' },
@@ -73,30 +78,26 @@ export const plans: readonly Plan[] = [
         lunch,
         { lesson: 'rolling-updates', who: 'everybody' },
         { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'] },
-        { challenge: 'no-way-back', who: 'pairs', late: 'all' },
         rest,
         { lesson: 'health-checks', who: 'everybody' },
         { lesson: 'stacks', who: 'everybody' },
-        { lesson: 'secrets', who: 'everybody' },
-        { challenge: 'wrong-drawer', who: 'pairs', late: 'all' },
-        { talk: lookBack, minutes: 10, asks: [discussions.staying, discussions.token] },
+        { talk: wrapUp, minutes: 15, asks: [discussions.staying, discussions.repairs] },
       ],
       [
-        { lesson: 'configs', who: 'everybody', late: 'all' },
+        welcome(5),
+        { lesson: 'secrets', who: 'everybody' },
         { lesson: 'volumes', who: 'everybody' },
         { lesson: 'ingress', who: 'everybody' },
         rest,
         { lesson: 'overlay-networks', who: 'everybody' },
-        { lesson: 'service-discovery', who: 'everybody' },
         { lesson: 'nodes', who: 'pairs' },
-        { lesson: 'placement', who: 'everybody' },
+        { challenge: 'ghosts', who: 'pairs', late: 'all' },
         lunch,
-        { lesson: 'stack-data', who: 'everybody', late: 'all' },
+        { lesson: 'placement', who: 'everybody', late: ['max', 'reserve'] },
         { lesson: 'quorum', who: 'pairs' },
-        { lesson: 'operations', who: 'everybody' },
         rest,
         { lesson: 'voting-app', who: 'teams' },
-        { talk: lookBack, minutes: 15, asks: [discussions.goodNews, discussions.atNight] },
+        { talk: wrapUp, minutes: 10, asks: [discussions.token, discussions.atNight] },
       ],
     ],
   },

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 20
-minutes: 15
+minutes: 22
 highlights: [--force-new-cluster]
 hosts: [swarm-manager, swarm-manager2, swarm-manager3, swarm-worker1]
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 6
-minutes: 8
+minutes: 12
 highlights: [service update --force]
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 4
-minutes: 12
+minutes: 15
 highlights: [rm -f, service ps]
 
 setup:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 2
-minutes: 12
+minutes: 15
 highlights: [service create, service ps]
 
 steps:

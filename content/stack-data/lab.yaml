@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 23
-minutes: 12
+minutes: 18
 highlights: [stack rm, 'configs:', 'volumes:']
 
 setup:

@@ -26,6 +26,8 @@ export interface ChallengePart {
 /** Something to talk about, without a lab. */
 export interface Talk {
   readonly talk: Text;
+  /** Learners open the site and join the class during this part. */
+  readonly joining?: true;
   readonly minutes: number;
   readonly asks: readonly Discussion[];
 }

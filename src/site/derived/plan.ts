@@ -47,8 +47,14 @@ const stepsOf = (lesson: Lesson, ids: readonly string[]): Step[] => [
   ...new Set(ids.map((id) => stepFor(lesson, id) ?? found(lesson.steps, id))),
 ];
 
-const minutesFor = (lesson: Lesson, steps: number, who: Who): number =>
-  Math.ceil((lesson.minutes * pace[who] * steps) / lesson.steps.length);
+/** Rounded up to fives, so that the timetable has times that people can remember. */
+const inClass = (minutes: number, who: Who): number => Math.ceil((minutes * pace[who]) / 5) * 5;
+
+/** How long a class takes for some steps of a lesson. */
+export const minutesFor = (lesson: Lesson, steps: number, who: Who): number =>
+  inClass((lesson.minutes * steps) / lesson.steps.length, who);
+
+export const minutesForChallenge = ({ stars }: Challenge, who: Who): number => inClass(stars * minutesPerStar, who);
 
 function ofLesson(part: LessonPart, { lessons, challenges }: Course): Omit<Slot, 'at'> {
   const lesson = found(lessons, part.lesson);
@@ -64,7 +70,7 @@ function slotOf(part: Part, course: Course): Omit<Slot, 'at'> {
   if ('lesson' in part) return ofLesson(part, course);
   if (!('challenge' in part)) return { part, minutes: part.minutes, spare: 0, steps: [], late: [] };
   const challenge = found(course.challenges, part.challenge);
-  const minutes = Math.ceil(challenge.stars * minutesPerStar * pace[part.who]);
+  const minutes = minutesForChallenge(challenge, part.who);
   return { part, minutes, spare: part.late ? minutes : 0, steps: [], late: [], challenge };
 }
 

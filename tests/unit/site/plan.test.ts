@@ -23,6 +23,13 @@ describe.each(plans)('the plan $id', (plan) => {
     }
   });
 
+  it('begins each day with time to join, and has its times in fives', () => {
+    for (const day of scheduleOf(plan, course)) {
+      expect(day[0]!.part).toMatchObject({ joining: true });
+      expect(day.filter(({ minutes }) => minutes % 5 !== 0)).toEqual([]);
+    }
+  });
+
   it('leaves room for being late, and has a break after two hours at most', () => {
     for (const day of scheduleOf(plan, course)) {
       expect(day.reduce((sum, { spare }) => sum + spare, 0)).toBeGreaterThanOrEqual(plan.minutes / 30);
@@ -51,10 +58,14 @@ test('the minutes of a part follow from its lesson, its steps and who works', ()
       { lesson: lesson.id, steps: [first, second], who: 'everybody', late: 'all' },
     ),
   ).toEqual([
-    [0, 12, 0],
-    [12, 18, 4],
-    [30, 9, 9],
+    [0, 15, 0],
+    [15, 20, 5],
+    [35, 10, 10],
   ]);
+});
+
+test('half a day includes stacks', () => {
+  expect(plans.find(({ id }) => id === 'half-day')!.days[0]).toContainEqual({ lesson: 'stacks', who: 'everybody' });
 });
 
 test('a plan that names a step which is gone has no schedule', () => {
