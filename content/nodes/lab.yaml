@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 16
-minutes: 12
+minutes: 16
 highlights: [node update --availability]
 
 setup:
@@ -14,6 +14,9 @@ steps:
   label:
     checks:
       - { node: swarm-worker1, label: disk=ssd }
+    solution:
+      - docker node update --label-add disk=ssd swarm-worker1
+      - docker node inspect --pretty swarm-worker1
     outputs:
       labelled:
         run: docker node inspect --pretty swarm-worker1
