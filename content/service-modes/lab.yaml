@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 3
-minutes: 12
+minutes: 14
 highlights: [--replicas, --mode global]
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]
@@ -49,8 +49,9 @@ steps:
 
   new-node:
     checks:
-      - { tasks: global_web, node: swarm-worker3, running: 1 }
-      - { tasks: myweb, kept: true }
+      # Their usual words would answer the prediction.
+      - { id: new-node-works, tasks: global_web, node: swarm-worker3, running: 1 }
+      - { id: hands-off, tasks: myweb, kept: true }
     solution:
       - docker swarm join-token worker
       - host: swarm-worker3

@@ -90,6 +90,9 @@ to-zero:
     - at: start
       run: docker service scale -d myweb=0; docker service ls
       stdout: 4/0
+    - run: docker service stop myweb
+      stderr: unknown command
+      exit: 1
 
 global:
   alternatives:
@@ -128,22 +131,22 @@ new-node:
   nearMisses:
     - actions:
         - docker service scale myweb=5
-      unmet: { tasks: global_web, node: swarm-worker3, running: 1 }
+      unmet: new-node-works
       message:
-        en: 'Tasks of global_web per node: swarm-manager 1 / swarm-worker1 1 / swarm-worker2 1.'
-        ko: global_web의 태스크 배치가 swarm-manager 1 / swarm-worker1 1 / swarm-worker2 1이에요.
+        en: swarm-worker3 isn't running the expected task yet.
+        ko: swarm-worker3에 떠야 할 태스크가 아직 없어요.
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
         - docker service update --force myweb
-      unmet: { tasks: myweb, kept: true }
+      unmet: hands-off
       message:
         en: Running tasks of myweb were replaced. Undo and try again.
         ko: myweb의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
     - actions:
         - host: swarm-worker3
           run: docker swarm join-token worker
-      unmet: { tasks: global_web, node: swarm-worker3, running: 1 }
+      unmet: new-node-works
       diagnosis: no-swarm
   expects:
     - run: docker swarm join-token worker
@@ -180,6 +183,9 @@ switch-mode:
       stderr: |
         unknown flag: --mode
       exit: 125
+    - run: docker service create -d --name myweb nginx
+      stderr: name conflicts with an existing object
+      exit: 1
 
 on-your-own:
   alternatives:

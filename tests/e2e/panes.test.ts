@@ -162,10 +162,16 @@ test('one Undo takes back a change of a link', async ({ page }) => {
 });
 
 test('an output that answers a prediction is hidden until the learner has guessed', async ({ page }) => {
-  await page.goto('/en/service-modes/#scale-up');
-  const step = page.locator('[data-step="scale-up"]');
+  await page.goto('/en/service-modes/#new-node');
+  const step = page.locator('[data-step="new-node"]');
   const output = step.locator('.out pre').first();
   await expect(step.locator('.quiz.open')).toBeVisible();
+  await expect(output).toBeHidden();
+  // Our lessons show such outputs only after the step is solved, but an author may put one right below the prediction.
+  await step.evaluate((section) =>
+    section.querySelector('.quiz')!.parentElement!.after(section.querySelector('.out')!),
+  );
+  await expect(step.locator('.out')).toBeVisible();
   await expect(output).toBeHidden();
   await step.locator('.quiz label').first().click();
   await expect(output).toBeVisible();
@@ -173,27 +179,27 @@ test('an output that answers a prediction is hidden until the learner has guesse
 
 test('an answer that is picked before its script has loaded counts afterwards', async ({ page }) => {
   const release = await hold(page, /PredictBox\..*\.js$/);
-  await page.goto('/en/service-modes/#scale-up');
-  const step = page.locator('[data-step="scale-up"]');
+  await page.goto('/en/service-modes/#new-node');
+  const step = page.locator('[data-step="new-node"]');
   await step.locator('.quiz label').first().click();
   await expect(step.locator('astro-island[ssr] .quiz')).toBeVisible();
   await release();
   await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
-  await expect(step.locator('.out pre').first()).toBeVisible();
+  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
 });
 
 test('an answer that is picked before the lesson has loaded stays', async ({ page }) => {
   const release = await hold(page, lessons);
-  await page.goto('/en/service-modes/#scale-up', { waitUntil: 'commit' });
-  const step = page.locator('[data-step="scale-up"]');
+  await page.goto('/en/service-modes/#new-node', { waitUntil: 'commit' });
+  const step = page.locator('[data-step="new-node"]');
   await step.locator('.quiz label').first().click();
   await release();
   // The page prepares the step after the lesson has loaded.
   await expect(page.locator('.xterm-rows').first()).toContainText('root@swarm-manager:~#');
   await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
-  await expect(step.locator('.out pre').first()).toBeVisible();
+  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
   await page.reload();
-  await expect(step.locator('.out pre').first()).toBeVisible();
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
 });
 
 test('the sizes of the panes are the same after a reload', async ({ page }) => {
