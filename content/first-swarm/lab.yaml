@@ -1,29 +1,18 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 1
 minutes: 10
-highlights: [swarm init, swarm join]
+highlights: [swarm init, swarm join, service create]
 swarm: []
 
 steps:
   init:
     checks:
       - { node: swarm-manager, role: manager }
-    outputs:
-      initialized:
-        at: start
-        run: docker swarm init --advertise-addr 192.168.99.101
-        keep: initialized|join --token
-        mark: join --token
 
   join-one:
     checks:
       - { node: swarm-worker1, role: worker }
       - { swarm: { ready: 2 } }
-    outputs:
-      joined:
-        at: start
-        host: swarm-worker1
-        run: docker swarm join --token {worker-token} 192.168.99.101:2377
 
   join-two:
     checks:
@@ -33,42 +22,61 @@ steps:
         run: docker swarm join --token {worker-token} 192.168.99.101:2377
       - docker node ls
     outputs:
-      listed:
+      nodes:
         run: docker node ls
         mark: Leader
         columns: [ID, HOSTNAME, STATUS, MANAGER STATUS]
 
-  three-columns:
+  first-service:
     checks:
-      - question: power
-      - question: drain
-      - question: promote
+      - { service: web, running: 3, publish: 8080:80 }
     outputs:
-      about:
-        run: docker info
-        keep: 'Swarm:|Is Manager|Managers:|Nodes:'
-        mark: 'Nodes:'
+      placed:
+        run: docker service ps web
+        columns: [NAME, NODE, CURRENT STATE]
+
+  requests:
+    checks:
+      - { port: 8080, answered: 6 }
+    outputs:
+      answers:
+        # Without a terminal, curl would add its progress meter.
+        run: for i in $(seq 6); do curl -s -m 2 192.168.99.101:8080; done
+
+  power-off:
+    checks:
+      - { host: swarm-worker1, power: off }
+      - { node: swarm-worker1, status: down }
+      - { tasks: web, on-ready-nodes: 3 }
+    solution:
+      - { power: off, host: swarm-worker1 }
+      - docker node ls
+    outputs:
+      replaced:
+        run: docker service ps web
+        mark: \\_
+        columns: [NAME, NODE, DESIRED STATE, CURRENT STATE]
+
+revisions:
+  - [init, join-one, join-two, three-columns, rotate, on-your-own]
+
+removed:
+  three-columns:
+    title: { en: Tell the three columns apart, ko: 노드의 세 가지 상태 구분하기 }
+    replacedBy: first-service
+    movedTo: nodes#label
 
   rotate:
+    title: { en: Replace a leaked token, ko: 유출된 토큰 교체하기 }
     checks:
       - { swarm: { changed: worker-token } }
       - { swarm: { ready: 3 }, confirmed: true }
-    outputs:
-      rotated:
-        at: start
-        run: docker swarm join-token --rotate worker
-        keep: rotated|join --token
-        mark: rotated
+    replacedBy: first-service
+    movedTo: nodes#leave
 
   on-your-own:
-    own: true
-    setup:
-      - host: swarm-worker2
-        run: docker swarm leave
-      - until: { swarm: { ready: 2 } }
+    title: { en: Bring a host back, ko: 나간 호스트 다시 참가시키기 }
     checks:
       - { swarm: { ready: 3 } }
-    solution:
-      - docker swarm join-token worker
-      - host: swarm-worker2
-        run: docker swarm join --token {worker-token} 192.168.99.101:2377
+    replacedBy: first-service
+    movedTo: nodes#leave

@@ -97,70 +97,75 @@ join-two:
         swarm-worker1 Ready Active 
         swarm-worker2 Ready Active 
 
-three-columns:
+first-service:
   alternatives:
-    - - docker node inspect --pretty swarm-worker1
-    - - docker node ls --format json
+    - - docker service create -d --name web --replicas=3 --publish published=8080,target=80 demo/web:1.0
+    - - docker service create --name web -p 8080:80 demo/web:1.0
+      - docker service scale web=3
   nearMisses:
     - actions:
-        - docker node update --availability drain swarm-worker1
-        - docker node ls
-      unmet: power
-      message:
-        en: Not answered yet.
-        ko: 아직 답하지 않았어요.
+        - docker run -d --name web -p 8080:80 demo/web:1.0
+      unmet: { service: web, running: 3 }
     - actions:
-        - docker node ls
-      unmet: promote
-  expects:
-    - run: docker info --format '{{.Swarm.Nodes}} {{.Swarm.Managers}}'
-      stdout: |
-        3 1
-    - run: docker node update --availability drain swarm-worker1 && docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}}'
-      stdout: |
-        swarm-worker1 Ready Drain
-    - run: docker node promote swarm-worker1 && sleep 5 && docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'
-      stdout: |
-        swarm-worker1 Reachable
-
-rotate:
-  alternatives:
-    - - docker swarm join-token -q --rotate worker
-    - - docker swarm ca --rotate -d -q
-  nearMisses:
+        - docker service create --name web -p 8080:80 demo/web:1.0
+      unmet: { service: web, running: 3 }
     - actions:
-        - docker swarm join-token --rotate manager
-      unmet: { swarm: { changed: worker-token } }
-      message:
-        en: The worker join token has not changed yet.
-        ko: 워커 참가 토큰이 아직 그대로예요.
+        - docker service create --name web --replicas 3 -p 80:8080 demo/web:1.0
+      unmet: { service: web, publish: 8080:80 }
     - actions:
-        - host: swarm-worker2
-          run: docker swarm leave
-        - docker swarm join-token --rotate worker
-        - sleep 20
-      unmet: { swarm: { ready: 3 }, confirmed: true }
-      message:
-        en: 'Ready nodes: 2 of 3.'
-        ko: Ready 노드가 2대예요. 3대가 필요해요.
+        - host: swarm-worker1
+          run: docker service create --name web --replicas 3 -p 8080:80 demo/web:1.0
+      unmet: { service: web, running: 3 }
+      diagnosis: on-a-worker
   expects:
     - at: start
-      run: docker swarm join-token --rotate worker
+      run: docker service create --name web --replicas 3 -p 8080:80 demo/web:1.0
+      stdout: converged
+    - run: docker service ps --format '{{.Node}}' web | sort
       stdout: |
-        Successfully rotated worker join token.
-    - host: swarm-worker2
-      run: docker swarm leave; docker swarm join --token $(echo {worker-token} | sed 's/-[^-]*$/-0000000000000000000000000/') 192.168.99.101:2377
-      stderr: A valid join token is necessary to join this cluster
-      exit: 1
+        swarm-manager
+        swarm-worker1
+        swarm-worker2
+    - run: docker service ls
+      stdout: '*:8080->80/tcp'
 
-on-your-own:
+requests:
   alternatives:
-    - - host: swarm-worker2
-        run: docker swarm join --token {manager-token} 192.168.99.101:2377
+    - - for i in $(seq 6); do curl -m 2 192.168.99.102:8080; done
+    - - for i in 1 2 3; do curl 192.168.99.101:8080; curl 192.168.99.103:8080; done
   nearMisses:
     - actions:
-        - docker node update --availability active swarm-worker2
-      unmet: { swarm: { ready: 3 } }
+        - curl -m 2 192.168.99.101:8080
+      unmet: { port: 8080, answered: 6 }
     - actions:
-        - docker swarm join --token {worker-token} 192.168.99.101:2377
-      unmet: { swarm: { ready: 3 } }
+        - for i in $(seq 6); do curl -m 2 192.168.99.101:80; done
+      unmet: { port: 8080, answered: 6 }
+  expects:
+    # Through any node, each of the three replicas answers twice.
+    - run: for n in 1 2 3; do for i in $(seq 6); do curl -s 192.168.99.10$n:8080; done | sort | uniq -c | awk '{printf $1}'; echo; done
+      stdout: |
+        222
+        222
+        222
+
+power-off:
+  alternatives:
+    - - { power: off, host: swarm-worker1 }
+  nearMisses:
+    - actions:
+        - { power: off, host: swarm-worker2 }
+      unmet: { host: swarm-worker1, power: off }
+    - actions:
+        - { power: off, host: swarm-worker1 }
+        - sleep 2
+        - { power: on, host: swarm-worker1 }
+      unmet: { node: swarm-worker1, status: down }
+  expects:
+    - run: docker service ls
+      stdout: 4/3
+    - run: docker service ps -f desired-state=shutdown --format '{{.Node}} {{.CurrentState}}' web
+      stdout: swarm-worker1 Running
+    - run: for i in $(seq 6); do curl -s -m 2 192.168.99.101:8080; done | sort | uniq -c | awk '{printf $1}'
+      stdout: '222'
+    - run: curl -s -m 2 192.168.99.102:8080
+      exit: 28

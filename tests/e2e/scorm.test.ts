@@ -33,6 +33,7 @@ test.beforeAll(async () => {
   test.setTimeout(180_000);
   execFileSync('npm', ['run', '-s', 'build:scorm']);
   files = unzipSync(readFileSync('scorm/jobs-en.zip'));
+  const firstLesson = unzipSync(readFileSync('scorm/first-swarm-en.zip'));
   const system = `<!doctype html><title>Learning system</title><script src="/scorm12.js"></script>
     <script>
       const kept = JSON.parse(localStorage.getItem('cmi') ?? '{}');
@@ -43,10 +44,12 @@ test.beforeAll(async () => {
       const set = API.LMSSetValue.bind(API);
       window.values = {};
       API.LMSSetValue = (name, value) => (values[name] = set(name, value) === 'true' ? value : 'refused');
-    </script><iframe src="/package/jobs.html" style="width: 1200px; height: 800px"></iframe>`;
+    </script><iframe style="width: 1200px; height: 800px"></iframe>
+    <script>document.querySelector('iframe').src = location.hash.slice(1) || '/package/jobs.html';</script>`;
   server = createServer(({ url = '' }, response) => {
     const path = url.replace(/\?.*/, '');
-    const file = path.startsWith('/package/') ? files[path.slice('/package/'.length)] : undefined;
+    const [, folder, name = ''] = /^\/(package|first)\/(.*)/.exec(path) ?? [];
+    const file = (folder === 'first' ? firstLesson : files)[name];
     const content =
       path === '/'
         ? system
@@ -92,6 +95,22 @@ test('a package starts, resumes, scores and completes in a learning system', asy
     // A learner who comes back after solving a step goes on with the next one.
     await page.reload();
   }
+});
+
+test('a package keeps the score of an earlier revision, and resumes at a step that still exists', async ({ page }) => {
+  const solved = '1 init join-one join-two three-columns rotate';
+  const core = { lesson_status: 'incomplete', lesson_location: 'on-your-own', score: { raw: '83' } };
+  await page.addInitScript(
+    (cmi) => window === window.top && localStorage.setItem('cmi', cmi),
+    JSON.stringify({ core, suspend_data: solved }),
+  );
+  await page.goto(`${origin}/#/first/first-swarm.html`);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('first-service');
+  await lab!.type('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
+  await expect.poll(async () => (await kept(page)).suspend_data).toBe(`${solved} first-service`);
+  expect((await kept(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '83' } });
 });
 
 test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {

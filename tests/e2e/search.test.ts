@@ -67,11 +67,13 @@ const amongThree: Record<string, Record<string, string>> = {
     쿼럼: 'quorum/#no-quorum',
     재시작: 'self-healing/#slower',
     환경변수: 'rolling-updates/#what-replaces',
-    토큰: 'first-swarm/#rotate',
+    토큰: 'nodes/#leave',
+    쿠버네티스: 'first-swarm/#init',
+    '토큰 재발급': 'nodes/#leave',
   },
   en: {
     'task: non-zero exit (137)': 'self-healing/#kill-one',
-    '--replicas': 'service-modes/#replicated',
+    '--replicas': 'first-swarm/#first-service',
     'environment variables': 'secrets/#use',
     'sevice discovry': 'service-discovery/#by-name',
   },
@@ -88,5 +90,5 @@ for (const language of ['ko', 'en'])
       expect.soft(urls(query, 1), query).toEqual([`${language}/${step}`]);
     for (const [query, step] of Object.entries(amongThree[language]!))
       expect.soft(urls(query, 3), query).toContain(`${language}/${step}`);
-    for (const query of ['쿠버네티스', 'terraform', '?', '']) expect.soft(urls(query, 1), query).toEqual([]);
+    for (const query of ['앤서블', 'terraform', '?', '']) expect.soft(urls(query, 1), query).toEqual([]);
   });

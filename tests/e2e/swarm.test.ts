@@ -64,6 +64,16 @@ test.describe('in Korean', () => {
       await worker.run(join!);
       await finish(page, step, language);
     }
+    await manager.enter();
+    await manager.run('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
+    await finish(page, 'first-service', language);
+    await manager.enter();
+    await manager.run('for i in $(seq 6); do curl -m 2 192.168.99.101:8080; done');
+    await finish(page, 'requests', language);
+    await press(page.getByRole('button', { name: onHost(t.powerOff, 'swarm-worker1') }));
+    await press(page.getByRole('button', { name: t.settle }));
+    await finish(page, 'power-off', language);
+    await expect(page.locator('.recap')).toBeVisible();
   });
 
   test('a node fails and comes back, controlled on the map by keyboard', async ({ page }) => {

@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
 import { cheatSheetWords } from '../../src/site/words/sections.ts';
 import { progressKey } from '../../src/client/storage/progress-store.ts';
+import { readLesson } from '../content.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 
@@ -84,20 +85,22 @@ test('fast-forward is offered only while waiting can meet the goal', async ({ pa
 });
 
 test('a question shows at once whether the answer is right, and why', async ({ page }) => {
-  await page.goto('/en/first-swarm/#three-columns');
+  const asked = (await readLesson('operations')).steps[0]!.checks[0]!.question!;
+  await page.goto('/en/operations/#events');
   await new HostTerminal(page, 'swarm-manager').enter();
-  const goal = page.locator('[data-step="three-columns"]').getByRole('region', { name: en.goal });
+  const goal = page.locator('[data-step="events"]').getByRole('region', { name: en.goal });
   const question = goal.locator('.ask').first();
   await expect(question.locator('.because')).toBeEmpty();
-  const options = question.locator('label');
-  await options.filter({ hasText: 'AVAILABILITY' }).click();
-  await expect(options.filter({ hasText: 'AVAILABILITY' })).toContainText(en.wrong);
+  const rightAt = Object.keys(asked.options).indexOf(asked.answer as string);
+  const [right, wrong] = [question.locator('label').nth(rightAt), question.locator('label').nth(rightAt > 0 ? 0 : 1)];
+  await wrong.click();
+  await expect(wrong).toContainText(en.wrong);
   // The reason would give the answer away.
   await expect(question.locator('.because')).toBeEmpty();
   await expect(goal.locator('.checks .ok')).toHaveCount(0);
-  await options.filter({ hasText: /^STATUS/ }).click();
-  await expect(options.filter({ hasText: /^STATUS/ })).toContainText(en.right);
-  await expect(question).toContainText('When heartbeats stop, the manager changes STATUS to Down.');
+  await right.click();
+  await expect(right).toContainText(en.right);
+  await expect(question).toContainText(asked.reason.en.replaceAll('`', ''));
   await expect(question.getByText(en.wrong)).toHaveCount(0);
   await expect(goal.locator('.checks .ok')).toHaveCount(1);
   // A step that begins again has no answers, and the page says so.
@@ -107,16 +110,16 @@ test('a question shows at once whether the answer is right, and why', async ({ p
 });
 
 test('a prediction is not graded: once the goal is met it shows the answer', async ({ page }) => {
-  await page.goto('/en/first-swarm/#join-two');
+  await page.goto('/en/first-swarm/#requests');
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
-  const step = page.locator('[data-step="join-two"]');
+  const step = page.locator('[data-step="requests"]');
   const prediction = step.getByRole('region', { name: en.predict });
   await prediction.locator('label').first().click();
   await step.getByRole('button', { name: en.run, exact: true }).first().click();
   await expect(step.getByRole('region', { name: en.goal })).toHaveClass(/\bmet\b/, { timeout: 20_000 });
   await expect(prediction.locator('label').last()).toContainText(en.answer);
-  await expect(prediction).toContainText('Only managers know the state of the swarm');
+  await expect(prediction).toContainText('port belongs to the whole swarm');
   await expect(prediction.getByText(en.wrong)).toHaveCount(0);
 });
 
@@ -166,4 +169,15 @@ test('the map shows a swarm that was made by mistake, and how to leave it', asyn
   await worker.run((await map.locator('.note-line code').textContent())!);
   await expect(panel).toContainText(en.notInSwarm);
   await expect(map.locator('.note-line')).toHaveCount(0);
+});
+
+test('the command in a hint runs on its host', async ({ page }) => {
+  await page.goto('/en/first-swarm/#join-two');
+  await new HostTerminal(page, 'swarm-manager').enter();
+  const goal = page.locator('[data-step="join-two"] .goal');
+  const nextHint = goal.locator(':scope > .acts button').first();
+  await nextHint.click();
+  await nextHint.click();
+  await goal.locator('.hints').getByRole('button', { name: en.run, exact: true }).click();
+  await expect(goal).toHaveClass(/\bmet\b/);
 });

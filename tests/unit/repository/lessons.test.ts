@@ -1,6 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
+import { allRevisions } from '../../../src/lessons/revisions.ts';
+import publishedSteps from './published-steps.json' with { type: 'json' };
 
 /** In the order of their numbers in hand-in codes, beginning with 1: learners have such codes. A new lesson follows. */
 const numbered =
@@ -13,6 +15,12 @@ test('a hand-in code goes on naming its lesson, wherever that is in the course',
   const released = numbered.split(' ').map((id, i) => ({ id, number: i + 1 }));
   expect(byNumber.slice(0, released.length)).toMatchObject(released);
   expect(new Set(byNumber.map(({ number }) => number)).size).toBe(byNumber.length);
+});
+
+test('a lesson keeps every list of steps that was published as one of its revisions', () => {
+  // If this fails, see "Changing a published lesson" in docs/lessons.md, and append the new list to the JSON file.
+  const revisions = course.lessons.map((lesson) => [lesson.id, allRevisions(lesson).map((steps) => steps.join(' '))]);
+  expect(Object.fromEntries(revisions)).toMatchObject(publishedSteps);
 });
 
 test('course.yaml gives every lesson its place', () => {
