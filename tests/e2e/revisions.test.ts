@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { progressKey } from '../../src/client/storage/progress-store.ts';
-import { revisionWords } from '../../src/site/words/revisions.ts';
+import { revisionWords } from '../../src/site/words/sections.ts';
 import old from '../lessons/first-swarm-revision-1.json' with { type: 'json' };
 import { EmbeddedLab } from './embed-host.ts';
 import { test } from './fixtures.ts';
@@ -18,7 +18,7 @@ test('a link to a step that has moved opens it in its new lesson', async ({ page
 
 test('someone who finished the old lesson keeps it, and is told about the new steps', async ({ page }) => {
   await page.goto('/en/first-swarm/');
-  const notice = page.getByRole('note').filter({ hasText: revisionWords.changed.en });
+  const notice = page.getByRole('note').filter({ hasText: revisionWords.en.changed });
   await new HostTerminal(page, 'swarm-manager').enter();
   await expect(notice).toBeHidden();
 
