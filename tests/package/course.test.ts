@@ -127,7 +127,7 @@ it('builds a site without dead links, which keeps its own progress and works off
   await solveFirstStep(page);
   await page.goto(`${origin}/site/de/service-modes/`);
   await runFirstCommand(page);
-  await see(page.locator('.step[data-now] .afterwards')).toBeVisible();
+  await see(page.locator('.foot .btn.primary')).toBeVisible();
   await page.goto(`${origin}/site/de/`);
   await see(page.locator('.course a.begun')).toHaveCount(2);
   await page.locator('[data-opens="search"]').click();

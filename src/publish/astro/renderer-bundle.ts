@@ -11,7 +11,8 @@ export const rendererBundle = (): Plugin => ({
   name: 'swarmbox:renderer-bundle',
   apply: 'build',
   enforce: 'pre',
-  configEnvironment: (name) => (name === 'ssr' ? { resolve: { noExternal: true }, build: { target: 'node20' } } : null),
+  configEnvironment: (name) =>
+    name === 'ssr' ? { resolve: { noExternal: true }, build: { target: 'node20', minify: true } } : null,
   applyToEnvironment: ({ name }) => name === 'ssr',
   resolveId: (_, importer, { kind }) =>
     kind === 'dynamic-import' && importer?.startsWith(sources) ? { id: 'swarmbox:browser-only', external: true } : null,

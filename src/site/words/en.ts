@@ -481,7 +481,7 @@ export const classroom = {
   running: 'Classes you started in this browser',
   challenges: 'Challenges',
   noServer:
-    'This site has no class server. To teach a live class, run npm start -- class in a copy of Swarmbox’s source on your computer.',
+    'This site has no class server. To teach a live class, run “swarmbox class” on your computer, and add “--course FOLDER” for a course of your own.',
   link: 'Class link without a server',
   linkText:
     'Everyone starts with the same cluster. At the end, they hand in a code or a file, and you review their work on the class board.',

@@ -472,7 +472,7 @@ export const classroom: typeof en.classroom = {
   running: '이 브라우저에서 시작한 클래스',
   challenges: '챌린지',
   noServer:
-    '이 사이트에는 클래스 서버가 없어요. 실시간 클래스를 열려면 내 컴퓨터에 받아 둔 Swarmbox 소스 폴더에서 npm start -- class를 실행하세요.',
+    '이 사이트에는 클래스 서버가 없어요. 실시간 클래스를 열려면 내 컴퓨터에서 “swarmbox class” 명령을 실행하세요. 직접 만든 과정이라면 “--course 폴더” 옵션도 붙이세요.',
   link: '서버 없이 쓰는 클래스 링크',
   linkText: '모두 같은 클러스터로 시작해요. 학습자가 끝나고 코드나 파일을 제출하면 클래스 현황판에서 확인할 수 있어요.',
   steps: '열어 둘 단계',
