@@ -17,6 +17,8 @@ export async function buildSite() {
   const hasRenderer = existsSync(join('lib', 'renderer', 'toolkit.json'));
   if (hasRenderer && existsSync(built) && statSync(built).mtimeMs >= Math.max(...sources.map(changed))) return;
   process.env.ASTRO_TELEMETRY_DISABLED = '1';
+  // With any other value in the user's environment, the pages would be those for development.
+  process.env.NODE_ENV = 'production';
   const { build } = await import('astro');
   await build({});
 }
