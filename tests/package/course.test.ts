@@ -57,6 +57,8 @@ beforeAll(async () => {
   const lesson = inProject('kurs/first-service/de.mdx');
   const german = readFileSync(lesson, 'utf8').replace('Run a service', 'Dienste starten');
   writeFileSync(lesson, `\ufeff${german.replaceAll('\n', '\r\n')}`);
+  const built = swarmbox('build', 'kurs', '--out', 'site', '--url', 'https://learn.example/kurs');
+  expect(built.status, built.stderr).toBe(0);
 
   server = createServer(siteFiles(user.folder));
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
@@ -109,8 +111,6 @@ it('previews a change at the same step and in the same cluster, and a mistake wi
 });
 
 it('builds a site without dead links, which keeps its own progress and works offline', async () => {
-  const built = swarmbox('build', 'kurs', '--out', 'site', '--url', 'https://learn.example/kurs');
-  expect(built.status, built.stderr).toBe(0);
   const dead = globSync('site/**/*.html', { cwd: user.folder }).flatMap((file) =>
     [...readFileSync(inProject(file), 'utf8').matchAll(/ (?:href|src)="(\.[^"#?]*)/g)]
       .filter(([, link]) => !existsSync(inProject(join(dirname(file), link!))))
@@ -131,7 +131,7 @@ it('builds a site without dead links, which keeps its own progress and works off
   await page.goto(`${origin}/site/de/`);
   await see(page.locator('.course a.begun')).toHaveCount(2);
   await page.locator('[data-opens="search"]').click();
-  await page.getByRole('searchbox').fill('Besucher');
+  await page.getByRole('searchbox').fill('Traffic has grown');
   await see(page.locator('#search ol a')).toHaveAttribute('href', /de\/first-service\/#scale$/);
 
   const ours = await open(`${origin}/node_modules/swarmbox/dist/en/menu/`);
