@@ -12,8 +12,8 @@ const unsearched =
   '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recall :is(.show, .does code)';
 
 /**
- * The search entries of a page: one for each step of a lesson, term of the glossary or task state, and a single one for any
- * other page.
+ * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task
+ * state, and a single one for any other page.
  *
  * @param page its file, from the site's root: `ko/nodes/index.html`
  */
@@ -33,8 +33,13 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
     });
   const steps = within('.step', 'h2');
   if (steps.length > 0) return steps;
-  const terms = within('.glossary [id]', 'dt, th');
-  const others = terms.length > 0 ? terms : [{ url, of, title: '', text: textOf(main) }];
+  const topics = main.querySelectorAll('.topic').map((topic) => {
+    const heading = topic.querySelector('h2, h3')?.remove();
+    const place = heading ? { url: `${url}#${heading.id}`, title: textOf(heading) } : { url, title: '' };
+    return { ...place, of, text: textOf(topic) };
+  });
+  const parts = [...topics, ...within('.glossary [id]', 'dt, th')];
+  const others = parts.length > 0 ? parts : [{ url, of, title: '', text: textOf(main) }];
   return others.map((place) => ({ ...place, aside: true }));
 }
 

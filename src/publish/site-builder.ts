@@ -55,11 +55,12 @@ export class SiteBuilder {
   }
 
   *#entries(paths: readonly string[]): Generator<Entry> {
-    const { course, address } = this.#source;
+    const { course, address, manual } = this.#source;
     const { languages, logo } = course;
     const stored = (file: string): Entry => [file, () => readFile(join(siteFolder, file))];
     yield* this.#toolkit.assets.map(stored);
     for (const path of paths) yield [fileOf(path), () => this.#render(path)];
+    for (const [path, picture] of manual?.pictures ?? []) yield [fileOf(path), () => picture];
 
     for (const { id } of course.lessons) {
       const [file, published] = [`${embedFolder}lessons/${id}.js`, course.published.get(id)];

@@ -2,11 +2,17 @@
 import { defineMiddleware } from 'astro:middleware';
 import { course } from '../../course/built-in.ts';
 import { Site } from '../../site/render/site.ts';
+import { readManual } from '../manual/read-manual.ts';
 import { LocalRecorder } from '../recordings/local.ts';
 
-const site = new Site({ course, translations: new Map(), recordings: new LocalRecorder('content').of(course) });
+const source = { course, translations: new Map(), recordings: new LocalRecorder('content').of(course) };
+const site = new Site(source);
 
-export const onRequest = defineMiddleware(({ locals }, next) => {
-  locals.site = site;
+export const onRequest = defineMiddleware(async ({ locals, url }, next) => {
+  // Vite doesn't watch `docs/`, so the manual is read again for each of its pages.
+  const manual = url.pathname.split('/')[2] === 'docs' ? await readManual() : undefined;
+  const picture = manual?.pictures.get(url.pathname);
+  if (picture) return new Response(picture);
+  locals.site = manual ? new Site({ ...source, manual }) : site;
   return next();
 });

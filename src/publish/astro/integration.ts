@@ -6,6 +6,7 @@ import { contentFolder } from '../../course/index.ts';
 import { buildScripts, type BuiltFiles } from '../../embed/build/scripts.ts';
 import type { LabRecordings } from '../../site/render/site.ts';
 import { CourseReader } from '../course-reader.ts';
+import { readManual } from '../manual/read-manual.ts';
 import { clusterOf } from '../recordings/record.ts';
 import type { Recorder } from '../recordings/recorder.ts';
 import { SiteBuilder } from '../site-builder.ts';
@@ -78,7 +79,7 @@ export function publish({ address, licenses }: Options): AstroIntegration {
         };
         const editions = await new CourseReader(contentFolder.root).read();
         const toolkit = await loadToolkit();
-        const site = new SiteBuilder({ ...editions, recordings, address }, toolkit);
+        const site = new SiteBuilder({ ...editions, recordings, address, manual: await readManual() }, toolkit);
         logger.info((await writeSite(site, siteFolder, toolkit)).size);
       },
     },

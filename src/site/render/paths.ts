@@ -2,6 +2,7 @@ import { getCollection } from 'astro:content';
 import { plans } from '../../../content/plans/plans.ts';
 import { locales } from '../words/index.ts';
 import type { Edition } from './edition.ts';
+import { manualPath } from './manual.ts';
 import type { Site } from './site.ts';
 
 /** The files that the routes render for a site, from its root. A path that ends in a slash is a page. */
@@ -16,7 +17,8 @@ export async function pathsOf(site: Site): Promise<string[]> {
   const previews = site.source.address
     ? site.languages.flatMap((language) => lessons.map(({ id }) => `/oembed/${language}/${id}.json`))
     : [];
-  return ['/', '/404', ...pages, ...embedded, ...previews];
+  const manual = [...(site.source.manual?.pages.keys() ?? [])].map(manualPath);
+  return ['/', '/404', ...pages, ...manual, ...embedded, ...previews];
 }
 
 /** @param texts the folders of `content/pages` */

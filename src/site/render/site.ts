@@ -5,6 +5,7 @@ import type { ShownLine } from '../../lessons/shown.ts';
 import { localeOf } from '../../lessons/text.ts';
 import type { Locale } from '../words/index.ts';
 import { Edition } from './edition.ts';
+import type { Manual } from './manual.ts';
 import type { PageLab } from './page-lab.ts';
 
 /** What pages show of labs. The renderer has no emulator, so it asks for these. All languages share them. */
@@ -24,6 +25,8 @@ export interface SiteSource {
   /** The course in each of its other languages. */
   readonly translations: ReadonlyMap<string, Course>;
   readonly recordings: LabRecordings;
+  /** Only our own site has it. */
+  readonly manual?: Manual;
   /** The site's public address, ending in a slash. Only metadata for other sites needs it. */
   readonly address?: URL | undefined;
   /** In an author's preview: a name that changes with a lesson's lab, so that an outdated lab is not restored. */

@@ -1256,6 +1256,8 @@ export const menu = {
   challenges: 'Challenges',
   lessons: 'Lessons',
   real: 'On your own servers',
+  manual: 'Manual',
+  wholeManual: 'Manual: all topics',
   done: 'done',
   /** Steps that are solved, for screen readers. */
   begun: '{done} of {all} steps done',

@@ -1233,6 +1233,8 @@ export const menu: typeof en.menu = {
   challenges: '챌린지',
   lessons: '수업',
   real: '실제 서버에서',
+  manual: '매뉴얼',
+  wholeManual: '매뉴얼 목차',
   done: '완료',
   /** Steps that are solved, for screen readers. */
   begun: '{all}단계 중 {done}단계 완료',

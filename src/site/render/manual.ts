@@ -1,0 +1,25 @@
+/** A Markdown file of `docs/`, as a page of our own site. */
+export interface ManualPage {
+  readonly title: string;
+  readonly description: string;
+  /** Everything after the title. */
+  readonly html: string;
+}
+
+/** The documentation for authors, teachers and hosts. */
+export interface Manual {
+  /** By their names: `hosting` for `docs/hosting.md`. */
+  readonly pages: ReadonlyMap<string, ManualPage>;
+  /** By their paths from the site's root. */
+  readonly pictures: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
+}
+
+/** The manual has one language. Its index, `content/pages/docs`, exists in the others too. */
+export const manualLanguage = 'en';
+
+export const manualRoot = `/${manualLanguage}/docs/`;
+
+export const manualPath = (name: string): string => `${manualRoot}${name}/`;
+
+/** Whether a path is that of a page of the manual, which has no translations. */
+export const isManualPage = (path: string): boolean => path.startsWith(manualRoot) && path !== manualRoot;
