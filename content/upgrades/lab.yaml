@@ -82,6 +82,7 @@ steps:
 
   on-your-own:
     own: true
+    review: false # It continues the upgrade of the steps before, with a script that the text shows.
     setup:
       - file: /root/upgrade.sh
         from: upgrade.sh

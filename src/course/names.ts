@@ -18,6 +18,7 @@ export const reservedNames = [
   'lab',
   'menu',
   'real',
+  'review',
   'serve',
   'teach',
   'workshop',

@@ -47,6 +47,7 @@ export function mergeStep(texts: Translations<StepText>, entry: StepEntry, conte
     id,
     ...(entry.was !== undefined && { was: entry.was }),
     ...(entry.own && { own: true }),
+    ...(entry.review === false && { review: false }),
     ...(entry.unaided && { unaided: true }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),
     goal: mapLanguages(texts, ({ goal }) => goal ?? ''),

@@ -38,7 +38,7 @@ export interface RemovedStepData extends Omit<RemovedStep, 'checks'> {
   readonly checks: readonly CheckCall[];
 }
 
-export interface LessonData extends Omit<Lesson, 'setup' | 'steps' | 'removed'> {
+export interface LessonData extends Omit<Lesson, 'setup' | 'prepared' | 'steps' | 'removed'> {
   readonly setup?: readonly ActionData[];
   readonly steps: readonly StepData[];
   readonly removed?: readonly RemovedStepData[];

@@ -66,6 +66,8 @@ export interface Step {
   readonly was?: string;
   /** Whether the learner solves the step alone, at the end of a lesson: its text contains no commands. */
   readonly own?: true;
+  /** Keeps an `own` step off the review page, because it makes no sense without the steps before it. */
+  readonly review?: false;
   readonly title: Text;
   readonly goal: Text;
   /** Performed before the step begins. */
@@ -107,13 +109,15 @@ export interface Lesson {
   readonly minutes: number;
   /** The final lesson of the course, which may take longer than the others. */
   readonly capstone?: true;
-  /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`. */
-  readonly kind?: 'challenge' | 'guide';
+  /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTask`. */
+  readonly kind?: 'challenge' | 'guide' | 'review';
   readonly start: StartName | Topology;
   /** Images and logins of registries, besides the public images that every lab has. */
   readonly own?: OwnRegistries;
   /** Performed once, before the first step. */
   readonly setup?: readonly Action[];
+  /** Steps that are solved after the set-up, and that the learner never sees. Only a review task has them. */
+  readonly prepared?: readonly Step[];
   readonly steps: readonly Step[];
   /** The step IDs of each earlier revision, oldest first: see `revisions.ts`. */
   readonly revisions?: readonly (readonly string[])[];

@@ -55,6 +55,11 @@ export function* solve(lesson: Lesson, step: Step, view: View, actions = step.so
  */
 export function* walkthroughTo(lesson: Lesson, stepId: string, view: View): Walkthrough<View> {
   let now = yield* perform(lesson, lesson.setup ?? [], 'setup', view);
+  for (const step of lesson.prepared ?? []) {
+    // These steps get no marks, so the timeline doesn't offer them.
+    yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, now);
+    now = yield* solve(lesson, step, yield { type: 'begin', step });
+  }
   for (const step of lesson.steps) {
     now = yield* begin(lesson, step, now);
     if (step.id === stepId) return now;

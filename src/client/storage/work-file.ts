@@ -2,16 +2,18 @@ import { isPlain } from '../../lab/checks.ts';
 import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
 import { mergeProgress } from '../../lessons/progress.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
+import { mergeHistories, parseHistory } from '../review-schedule.ts';
 import { startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import type { LabStore } from './lab-store.ts';
 import { applyWrite } from './lab-write.ts';
 import { progressKey, progressPrefix, storedProgress } from './progress-store.ts';
+import { reviewPrefix } from './review-store.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 
 /*
- * Everything that a learner has in this browser as one file: progress, results of challenges, settings, and the labs
- * with their files. The file is JSON:
+ * Everything that a learner has in this browser as one file: progress, reviews, results of challenges, settings, and
+ * the labs with their files. The file is JSON:
  *
  *   swarmbox  1, the format
  *   course    the storage prefix of another author's course; absent for ours
@@ -121,10 +123,12 @@ function parse(
   return { labs: file.labs, stored: readable(file.stored, (key) => (isExported(key) ? text() : undefined)) };
 }
 
-/** Adds a stored value of the file. If this browser has the key too, only progress is merged. */
+/** Adds a stored value of the file. If this browser has the key too, only progress and reviews are merged. */
 function addValue(values: KeyValueStore, key: string, value: string): void {
   const own = values.get(key);
   if (own === undefined) values.set(key, value);
+  else if (key.startsWith(reviewPrefix))
+    values.set(key, JSON.stringify(mergeHistories(parseHistory(own), parseHistory(value))));
   else if (key.startsWith(progressPrefix)) {
     const lesson = key.slice(progressPrefix.length);
     values.set(key, JSON.stringify(mergeProgress(storedProgress(own, lesson), storedProgress(value, lesson))));

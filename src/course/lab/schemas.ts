@@ -90,6 +90,10 @@ const output = z.strictObject({
 const step = z.strictObject({
   was: identifier.optional().describe('The ID of a removed step whose links should lead here.'),
   own: z.boolean().optional().describe('The learner works out the commands, so the text shows none.'),
+  review: z
+    .boolean()
+    .optional()
+    .describe("The review page repeats a lesson's last `own` step, unless this is `false`."),
   unaided: z.boolean().optional().describe('Turns off hints, and the advice after a failed command.'),
   setup: actions('Performed before the step begins.').optional(),
   checks: checks.describe('The step is solved at the first moment when all of these hold.'),

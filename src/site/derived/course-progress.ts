@@ -21,7 +21,7 @@ export interface Continuation {
   readonly skipped: boolean;
 }
 
-function storedProgress(key: string): Partial<Progress> {
+export function storedProgress(key: string): Partial<Progress> {
   try {
     return { ...(JSON.parse(localStorage.getItem(inCourse(key)) ?? '{}') as Partial<Progress>) };
   } catch {
@@ -45,7 +45,7 @@ export function storedLesson(id: string, key: string, revisions: string): Lesson
   return all.slice(revision - 1).findLast(isDone) ?? all.at(-1)!;
 }
 
-const isSolved = (state: StepState | undefined): boolean => state === 'solved' || state === 'shown';
+export const isSolved = (state: StepState | undefined): boolean => state === 'solved' || state === 'shown';
 
 /** The ID of the task at the end of each lesson, which the learner solves alone. */
 export const ownTask = 'on-your-own';

@@ -5,7 +5,7 @@ import type { Lesson } from '../../lessons/schema.ts';
 import { localeOf } from '../../lessons/text.ts';
 import { recalled, recallKey, stepsOf } from '../derived/recall.ts';
 import { usagesOf, type Usage } from '../derived/taught-commands.ts';
-import { challengeWords, commonWords, searchWords } from '../words/sections.ts';
+import { challengeWords, commonWords, reviewWords, searchWords } from '../words/sections.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { hasPage } from './optional-pages.ts';
 
@@ -98,13 +98,14 @@ export class Edition {
   titleOf(lesson: Lesson): string {
     const title = lesson.title[this.locale];
     if (lesson.kind === 'guide') return title;
-    if (lesson.kind === 'challenge') return `${this.labelOf(lesson)} · ${title}`;
+    if (lesson.kind) return `${this.labelOf(lesson)} · ${title}`;
     return fill(commonWords[this.locale].lessonTitle, { n: this.numberOf(lesson), title });
   }
 
   /** What a lesson is called beside the title of one of its steps: `Lesson 7`. */
   labelOf(lesson: Lesson): string {
     if (lesson.kind === 'guide') return lesson.title[this.locale];
+    if (lesson.kind === 'review') return reviewWords[this.locale].title;
     const label = lesson.kind === 'challenge' ? challengeWords[this.locale].number : searchWords[this.locale].lesson;
     return fill(label, { n: this.numberOf(lesson) });
   }

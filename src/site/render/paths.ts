@@ -1,5 +1,6 @@
 import { getCollection } from 'astro:content';
 import { plans } from '../../../content/plans/plans.ts';
+import { reviewedStep } from '../../lessons/review-task.ts';
 import { locales } from '../words/index.ts';
 import type { Edition } from './edition.ts';
 import { manualPath } from './manual.ts';
@@ -24,10 +25,11 @@ export async function pathsOf(site: Site): Promise<string[]> {
 /** @param texts the folders of `content/pages` */
 function pagesOf(site: Site, course: Edition, texts: readonly string[]): string[] {
   const folders = [
-    ...['menu', 'challenges', ...texts].filter((page) => course.hasPage(page)),
+    ...['menu', 'challenges', 'review', ...texts].filter((page) => course.hasPage(page)),
     ...course.lessons.flatMap(({ id }) => [id, `teach/handouts/${id}`]),
     ...course.guides.map(({ id }) => `guide/${id}`),
     ...course.challenges.map(({ id }) => `challenges/${id}`),
+    ...course.lessons.filter(reviewedStep).map(({ id }) => `review/${id}`),
     'teach/notes',
     ...(site.isBuiltIn ? plans.map(({ id }) => `teach/${id}`) : []),
   ];

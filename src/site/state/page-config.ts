@@ -7,6 +7,8 @@ export interface PageConfig {
   readonly header: LabHeader;
   /** The name of the lesson, challenge or guide; absent on the home page. */
   readonly lesson?: string;
+  /** Whether the page has the lesson's review task instead of the lesson. */
+  readonly isReview?: true;
   /** The command that the first host of a new lab runs before the learner can type. */
   readonly setup?: string;
   /** In an author's preview: the version of the lesson's lab. Each version is saved on its own. */

@@ -16,6 +16,7 @@ export const playgroundWords = { en: en.playground, ko: ko.playground };
 export const rehearsalWords = { en: en.rehearsal, ko: ko.rehearsal };
 export const composeWords = { en: en.compose, ko: ko.compose };
 export const lessonEditorWords = { en: en.lessonEditor, ko: ko.lessonEditor };
+export const reviewWords = { en: en.review, ko: ko.review };
 export const scormWords = { en: en.scorm, ko: ko.scorm };
 export const elementWords = { en: en.element, ko: ko.element };
 export const conditionWords = { en: en.conditions, ko: ko.conditions };

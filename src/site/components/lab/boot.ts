@@ -1,7 +1,8 @@
 import { effect } from '@preact/signals';
+import type { LabStore } from '../../../client/storage/lab-store.ts';
 import { readFragment } from '../../state/class/link.ts';
 import type { LabPage } from '../../state/lab-page.ts';
-import { loadFromCourse } from '../../state/load-lesson.ts';
+import { loadFromCourse, type LoadedLesson } from '../../state/load-lesson.ts';
 import { readPageConfig } from '../../state/page-config.ts';
 import { removePreference, savePreference } from '../../state/preferences.ts';
 import { connectSteps, firstStep } from '../../state/steps.ts';
@@ -10,10 +11,14 @@ import { keepAboveKeyboard } from './keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
 import { showScreen } from './terminal/screens.ts';
 
-/** The entry of a lesson, a challenge and the home page: opens the lab and shows its first terminal. */
+/** A lesson, with its own store if it must not be saved in the browser. */
+type PageLesson = LoadedLesson & { readonly store?: LabStore };
+
+/** The entry of a lesson, a challenge, a review task and the home page: opens the lab and shows its first terminal. */
 export async function boot(): Promise<void> {
-  const { locale, header, lesson: name, setup, revision } = readPageConfig();
-  const lesson = name === undefined ? undefined : await loadFromCourse(name).catch(() => undefined);
+  const { locale, header, lesson: name, isReview, setup, revision } = readPageConfig();
+  const load = isReview ? loadReview : loadFromCourse;
+  const lesson: PageLesson | undefined = name === undefined ? undefined : await load(name).catch(() => undefined);
   if (name !== undefined && !lesson) return reportMissingCode();
   // A class link has a seed of its own. Its lab is saved apart from the learner's.
   const seed = readFragment(location.hash)?.seed;
@@ -23,6 +28,7 @@ export async function boot(): Promise<void> {
     header: { ...header, seed: seed ?? header.seed },
     name: [name ?? 'home', seed, revision].filter((part) => part !== undefined).join(' '),
     lesson: lesson && { ...lesson, first: firstStep() },
+    store: lesson?.store,
     setup: setup === undefined ? [] : [{ type: 'exec', id: 'set-up', host, command: setup }],
   });
   if (!lesson) rememberHomeLab(page);
@@ -35,6 +41,11 @@ export async function boot(): Promise<void> {
   startStepBars(page.lesson, locale);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
+}
+
+async function loadReview(name: string): Promise<PageLesson | undefined> {
+  const [lesson, { reviewLab }] = await Promise.all([loadFromCourse(name), import('../../state/review-lab.ts')]);
+  return lesson && reviewLab(lesson.content);
 }
 
 /** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */
@@ -61,7 +72,8 @@ const endStart = (): void => document.documentElement.classList.remove('starting
 /** Ends the start as soon as the prompt has been painted, or it is clear that the prompt will take longer. */
 function endStartAtPrompt({ lab, lesson }: LabPage, frame: HTMLElement): void {
   const [first] = lesson?.lesson.steps ?? [];
-  const isPrepared = !first || first.id !== lesson?.shownStep || Boolean(lesson.lesson.setup ?? first.setup);
+  const isPrepared =
+    !first || first.id !== lesson?.shownStep || Boolean(lesson.lesson.prepared ?? lesson.lesson.setup ?? first.setup);
   // A phone shows the text first.
   if (isPrepared || frame.querySelector('.glass')?.clientHeight === 0) return endStart();
   effect(() => {

@@ -8,8 +8,11 @@ import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
 import { connectPage } from './connect-page.ts';
 import { inCourse } from '../../state/course-storage.ts';
 
-/** What a page of the site says about its lab. Storage and the emulator are the same on all of them. */
-export type SiteLab = Omit<LabPageOptions, 'connect' | 'store' | 'tabs'>;
+/** What a page of the site says about its lab. The emulator is the same on all of them. */
+export type SiteLab = Omit<LabPageOptions, 'connect' | 'store' | 'tabs'> & {
+  /** Replaces the browser's storage. Other tabs then don't hear of the lab. */
+  readonly store?: LabPageOptions['store'] | undefined;
+};
 
 declare global {
   /** The emulator's worker, if the page's head has already started it. */
@@ -23,8 +26,8 @@ export function createSitePage(options: SiteLab): LabPage {
   const page = new LabPage({
     ...options,
     setup: [...files.map((file): Input => ({ type: 'file.write', host, ...file })), ...(options.setup ?? [])],
-    store: browserStore(),
-    tabs: new BroadcastChannel(inCourse('swarmbox:labs')),
+    store: options.store ?? browserStore(),
+    tabs: options.store ? undefined : new BroadcastChannel(inCourse('swarmbox:labs')),
     connect: () => {
       const worker = globalThis.startedWorker;
       globalThis.startedWorker = undefined;
@@ -47,6 +50,8 @@ export function startSitePage(page: LabPage): void {
       requestAnimationFrame(() => setTimeout(() => document.documentElement.toggleAttribute('data-prompt', true)));
     }),
   );
+  // A class's board would take a review for the learner's progress in the lesson.
+  if (page.lesson?.lesson.kind === 'review') return;
   const [member, hints = []] = [membership(), readFragment(location.hash)?.hints];
   // `connectPage` reports code that cannot be fetched.
   if (member || hints.length > 0)

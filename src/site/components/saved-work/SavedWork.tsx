@@ -35,6 +35,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
       });
       setSaid([fill(w.opened, added), ...problems].join(' '));
       showProgress();
+      dispatchEvent(new Event('swarmbox:imported'));
     } catch (error) {
       if (error instanceof EncodingError) setSaid(error.encoding === undefined ? w.faults.other : w.faults.encoding);
       else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);

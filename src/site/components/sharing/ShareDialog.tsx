@@ -20,7 +20,8 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
   const page = useLab();
   const { lab, timeline, locale } = page;
   const { header } = lab;
-  const own = page.lesson?.lesson;
+  // A review task is shared as a plain lab: it can't be handed in or embedded.
+  const own = page.lesson?.lesson.kind === 'review' ? undefined : page.lesson?.lesson;
   const lesson = own?.id;
   const commands = page.transcript.commands.value;
   const w = sharingWords[locale];
