@@ -18,7 +18,8 @@ async function storeDone(page: Page, count?: number): Promise<void> {
   await page.goto('/en/');
   await page.locator('[data-lesson]').evaluateAll((links, end) => {
     for (const { dataset } of (links as HTMLElement[]).slice(0, end)) {
-      const steps = Object.fromEntries(dataset['steps']!.split(' ').map((id) => [id, 'solved']));
+      const current = dataset['steps']!.split(',').at(-1)!;
+      const steps = Object.fromEntries(current.split(' ').map((id) => [id, 'solved']));
       localStorage.setItem(dataset['lesson']!, JSON.stringify({ version: 1, lesson: dataset['id'], steps }));
     }
   }, count);
@@ -90,7 +91,8 @@ for (const size of [
     await expect(beside.getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
     if (phone) await page.getByRole('navigation', { name: en.views }).getByText(en.text, { exact: true }).click();
     await expect(card).toContainText('docker service scale SERVICE=N');
-    if (!phone) await expect(card).toBeInViewport({ ratio: 1 });
+    // The text scrolls to the step's explanation, which the recap and the card follow.
+    if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
     expect(await violations(page, { within: '.work > main' })).toEqual([]);
     await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
     await card.getByRole('link', { name: 'Next lesson: ' }).click();

@@ -39,12 +39,14 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
     const isNew = isOver && !ending.hasAttribute('data-now') && now === before;
     before = now;
     ending.toggleAttribute('data-now', isOver);
-    if (isNew) ending.scrollIntoView({ block: 'nearest' });
     for (const [i, { id }] of steps.entries()) {
       const section = document.getElementById(id);
       section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
       section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
     }
+    // The last step's explanation comes first, and is only shown once its section is marked as solved.
+    const next = isNew && (document.querySelector(`#${CSS.escape(now)} > .afterwards, .recap`) ?? ending);
+    if (next) next.scrollIntoView({ block: 'nearest' });
     for (const bar of document.querySelectorAll('[data-steps]')) {
       bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {
