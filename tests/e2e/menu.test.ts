@@ -31,7 +31,7 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await page.keyboard.press('Space');
   await releaseTopBar();
   await expect(menu.getByRole('link', { name: 'Your first swarm' })).toContainText('1/6');
-  await expect(menu.getByRole('link', { name: 'Create a service without a mode' })).toContainText('✓');
+  await expect(menu.getByRole('link', { name: 'Ask for a number' })).toContainText('✓');
   await expect(menu.getByRole('link', { name: 'Service modes' })).toHaveAttribute('aria-current', 'page');
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Escape');
@@ -39,14 +39,14 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await expect(title).toBeFocused();
 
   await title.click();
-  await menu.getByRole('link', { name: 'Create a global service' }).click();
+  await menu.getByRole('link', { name: 'Run one task on every node' }).click();
   await expect(page).toHaveURL(/\/en\/service-modes\/#global$/);
   await bar.nth(1).click();
   await expect(page).toHaveURL(/#scale-up$/);
 
   await page.getByRole('button', { name: en.search }).click();
   const search = page.getByRole('dialog', { name: searchWords.en.title });
-  await search.getByRole('searchbox').fill('kubernetes');
+  await search.getByRole('searchbox').fill('terraform');
   await expect(search.getByRole('status')).toHaveText(searchWords.en.nothing);
   await search.getByRole('searchbox').fill('zero downtime');
   const found = search.getByRole('listitem').first();
