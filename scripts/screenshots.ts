@@ -1,6 +1,6 @@
 /*
  * `node scripts/screenshots.ts [NAME …]`: retakes the pictures in docs/images, or only the named ones. Run
- * `npm run build` first.
+ * `npm run build` first. The build fails if a picture is missing, so take a new one before a page refers to it.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
