@@ -20,11 +20,13 @@ interface DockerCommand {
   readonly arguments: readonly number[];
 }
 
-/** Reads a line that begins with `docker`; undefined for others. */
+/** Reads the first command of a line that begins with `docker`; undefined for other lines. */
 export function dockerCommand(line: string): DockerCommand | undefined {
-  const [program, first = '', second = '', ...rest] = (
-    line.replace(/^sudo +/, '').match(/(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s"'])+/g) ?? []
-  ).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+  const tokens = line.replace(/^sudo +/, '').match(/(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s"';|&])+|[;|&]/g) ?? [];
+  const end = tokens.findIndex((token) => /^[;|&]$/.test(token));
+  const [program, first = '', second = '', ...rest] = tokens
+    .slice(0, end < 0 ? undefined : end)
+    .map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
   if (program !== 'docker') return undefined;
   const grouped = managementCommands.test(first);
   const name = grouped ? `${first} ${second}` : first;

@@ -56,7 +56,7 @@ export const containerRules: readonly Rule[] = [
     output: /No such container: CONTAINER/,
     message: text(
       '`docker ps`에 `-q`를 붙이면 ID만 나와요. 그래야 다른 명령에 넣을 수 있어요.',
-      'Add `-q` to `docker ps`. It then prints IDs only, which other commands can use.',
+      'Add `-q` to `docker ps` so that it prints only the IDs, which is what the outer command expects.',
     ),
   },
   {
@@ -66,7 +66,7 @@ export const containerRules: readonly Rule[] = [
     values: () => ({ typed: '`docker ps -q … | head -1`' }),
     message: text(
       '조건에 맞는 컨테이너가 여러 개예요. {typed}처럼 하나만 고르세요.',
-      'Several containers match. Pick one of them: {typed}.',
+      'More than one container matches. Pick the first with {typed}.',
     ),
   },
   {
@@ -82,10 +82,11 @@ export const containerRules: readonly Rule[] = [
   },
   {
     rule: 'service-for-container',
-    command: /^docker (?:container )?(?<wrong>stop|kill|pause|start|unpause|restart|rm) +(?:-\w+ +)*(?<name>[\w-]+)$/,
+    // Not `kill` or `rm`: with those, learners remove one container to watch the swarm replace it.
+    command: /^docker (?:container )?(?<wrong>stop|pause|start|unpause|restart) +(?:-\w+ +)*(?<name>[\w-]+)$/,
     output: /No such container: /,
     values: ({ wrong = '', name = '' }, { view }) => {
-      const meant = serviceLine(wrong, name);
+      const meant = serviceLine(wrong, name, view);
       return view && serviceNamed(view, name) && meant ? { name, meant } : undefined;
     },
     message: serviceNotContainer,
@@ -101,8 +102,8 @@ export const containerRules: readonly Rule[] = [
         : { H: situation.host, holder: hosts[0]! };
     },
     message: text(
-      '{H}에서는 그런 컨테이너가 실행되지 않아요. {holder}에 있으니 그 탭에서 실행해 보세요.',
-      'No such container runs on {H}. There is one on {holder}: use the tab of that host.',
+      '그 컨테이너는 {H|이/가} 아니라 {holder}에 있어요. {holder} 탭에서 실행해 보세요.',
+      'That container is on {holder}, not {H}. Run the command in the {holder} tab.',
     ),
   },
   {
@@ -115,8 +116,8 @@ export const containerRules: readonly Rule[] = [
       return found ? { name, typed: `\`${line}\`` } : undefined;
     },
     message: text(
-      '서비스의 컨테이너 이름은 {name}보다 길어요. {typed}처럼 쓰면 찾아 줘요.',
-      'Containers of a service have longer names than {name}. This finds one: {typed}.',
+      '서비스의 컨테이너는 {name} 뒤에 태스크 ID 등이 붙은 긴 이름을 써요. {typed}처럼 쓰면 그중 하나를 찾아 줘요.',
+      "{name} is only the start of the container's name. Let Docker look up the rest: {typed}.",
     ),
   },
   {
@@ -125,7 +126,7 @@ export const containerRules: readonly Rule[] = [
     output: notFound,
     message: text(
       '`docker ps`의 조건에 맞는 컨테이너가 없어요. 이름을 확인해 보세요.',
-      'No running container matches the filter of `docker ps`. Check the name.',
+      'No running container matches the `docker ps` filter. Check the name.',
     ),
   },
 ];

@@ -27,6 +27,9 @@ const names: Readonly<Record<string, (view: View) => string[]>> = {
   host: ({ hosts }) => Object.keys(hosts),
 };
 
+const isStack = (name: string, view: View | undefined): boolean =>
+  view !== undefined && names['stack']!(view).includes(name);
+
 /**
  * The name that the learner probably meant: a similar one, or the only one that contains the typed text, such as
  * `worker1`.
@@ -77,7 +80,7 @@ export const nameRules: readonly Rule[] = [
     },
     message: text(
       '{wrong} 이미지는 없어요. {meant|을/를} 쓰려던 건가요? 서비스는 그대로 있으니 {typed|으로/로} 고치세요.',
-      'There is no image {wrong}. Did you mean {meant}? The service still exists: correct it with {typed}.',
+      "There's no image called {wrong}. Did you mean {meant}? The service still exists, so you can fix it with {typed}.",
     ),
   },
   {
@@ -91,8 +94,8 @@ export const nameRules: readonly Rule[] = [
       return { holder, image, typed: `\`docker service update --image ${meant} ${holder}\`` };
     },
     message: text(
-      '없는 이미지 {image|을/를} 쓰는 서비스 {holder|이/가} 남아 있어요. {typed|으로/로} 고치거나 `docker service rm {holder}` 명령으로 지우세요.',
-      'The service {holder} is still there, with the image {image}, which does not exist. Mend it with {typed}, or remove it with `docker service rm {holder}`.',
+      '서비스 {holder|이/가} 이미 있는데, 존재하지 않는 이미지 {image|을/를} 쓰고 있어요. 새로 만들지 않아도 {typed|으로/로} 고칠 수 있어요.',
+      "The {holder} service already exists, but its image, {image}, doesn't. You can fix it in place with {typed}.",
     ),
   },
   {
@@ -104,8 +107,21 @@ export const nameRules: readonly Rule[] = [
       return tasksOf(view, holder).some(isAlive) ? undefined : { holder };
     },
     message: text(
-      '서비스 {holder|이/가} 이미 있는데, 실행 중인 태스크가 없어요. `docker service ps {holder}` 명령으로 이유를 보거나 `docker service rm {holder}` 명령으로 지우세요.',
-      'There is already a service {holder}, but none of its tasks is running. See why with `docker service ps {holder}`, or remove it with `docker service rm {holder}`.',
+      '서비스 {holder|이/가} 이미 있는데, 실행 중인 태스크가 없어요. `docker service ps --no-trunc {holder}` 명령으로 이유를 확인해 보세요.',
+      'The {holder} service already exists, but none of its tasks are running. Find out why with `docker service ps --no-trunc {holder}`.',
+    ),
+  },
+  {
+    rule: 'name-taken',
+    command: /^(?=.*--mode[ =](?<mode>[\w-]+)).*--name[ =](?<name>[\w.-]+)/,
+    output: taken,
+    values: ({ name = '', mode, holder }, { view }) => {
+      const have = view && name === holder ? serviceNamed(view, name)?.mode : undefined;
+      return have === undefined || have === mode ? undefined : { name, have };
+    },
+    message: text(
+      '{name} 서비스가 이미 {have} 모드로 있고, 모드는 나중에 바꿀 수 없어요. 다른 이름을 쓰거나, 교체하려는 거라면 먼저 `docker service rm {name}` 명령으로 지우세요.',
+      "{name} already exists in {have} mode, and a service's mode can't be changed. Choose another name or, if you mean to replace it, run `docker service rm {name}` first.",
     ),
   },
   {
@@ -114,16 +130,17 @@ export const nameRules: readonly Rule[] = [
     output: taken,
     values: ({ name, holder }) => (name === holder ? { name: name! } : undefined),
     message: text(
-      '{name|이라는/라는} 서비스가 이미 있어요. `docker service rm {name}` 명령으로 지우거나 다른 이름을 쓰세요.',
-      'There is already a service named {name}. Remove it with `docker service rm {name}`, or choose another name.',
+      '{name|이라는/라는} 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
+      'A service named {name} already exists. Use `docker service update` to change it, or choose another name for a second one.',
     ),
   },
   {
     rule: 'container-name-taken',
     output: /The container name "\/(?<name>[\w.-]+)" is already in use/,
+    values: ({ name = '' }, { host }) => ({ H: host, name }),
     message: text(
-      '{name|이라는/라는} 컨테이너가 이미 있어요. `docker rm -f {name}` 명령으로 지우거나 다른 이름을 쓰세요.',
-      'There is already a container named {name}. Remove it with `docker rm -f {name}`, or choose another name.',
+      '{H}에 {name|이라는/라는} 컨테이너가 이미 있어요. `docker ps -a`로 확인해 보고, 하나 더 띄우려면 다른 이름을 쓰세요.',
+      '{H} already has a container named {name}. Check on it with `docker ps -a`, or choose another name for a second one.',
     ),
   },
   {
@@ -133,7 +150,17 @@ export const nameRules: readonly Rule[] = [
       /(?:(?:service|node|network|secret|config|stack) |no such \w+: |stack: )(?<name>[\w.-]+),(?: not found)?$/im,
     message: text(
       '`{name}` 뒤의 쉼표를 지우세요. 이름은 공백으로만 구분해요.',
-      'Remove the comma after `{name}`. Only spaces separate names.',
+      'Remove the comma after `{name}`. Separate names with spaces only.',
+    ),
+  },
+  {
+    rule: 'stack-not-service',
+    command: /\bservice (?:rm|remove)\b/,
+    output: /(?:no such service: |\bservice (?=\S+ not found))(?<name>[\w.-]+)/,
+    values: ({ name = '' }, { view }) => (isStack(name, view) ? { name } : undefined),
+    message: text(
+      '{name|은/는} 서비스가 아니라 스택이에요. 서비스 이름은 `docker stack services {name}` 명령으로 확인하세요. `docker stack rm {name}` 명령은 스택의 서비스를 모두 지워요.',
+      '{name} is a stack, not a service. `docker stack services {name}` lists its services, and `docker stack rm {name}` removes all of them.',
     ),
   },
   {
@@ -141,8 +168,8 @@ export const nameRules: readonly Rule[] = [
     command: /\bservice (?<verb>\w+)/,
     output: /(?:no such service: |\bservice (?=\S+ not found))(?<name>[\w.-]+)/,
     values: ({ verb = '', name = '' }, { view }) => {
-      if (!view || !names['stack']!(view).includes(name)) return undefined;
-      const same = /^(?:rm|remove|ps)$/.test(verb) ? verb : 'services';
+      if (!isStack(name, view)) return undefined;
+      const same = verb === 'ps' ? verb : 'services';
       return { name, typed: `\`docker stack ${same} ${name}\`` };
     },
     message: text(
@@ -159,14 +186,17 @@ export const nameRules: readonly Rule[] = [
       const meant = nameMeant(host ? 'host' : stack ? 'stack' : (kind ?? other ?? 'service'), typed, view);
       return meant === undefined || meant === typed ? undefined : { name: typed, meant };
     },
-    message: text('{name|은/는} 없어요. {meant|을/를} 입력하려던 건가요?', 'There is no {name}. Did you mean {meant}?'),
+    message: text(
+      '{name|은/는} 없어요. {meant|을/를} 입력하려던 건가요?',
+      "{name} doesn't exist. Did you mean {meant}?",
+    ),
   },
   {
     rule: 'no-such-service',
     output: /(?:no such (?:task or )?service: |\bservice (?=\S+ not found))(?<name>[\w.-]+)/,
     message: text(
       '{name|이라는/라는} 서비스가 없어요. `docker service ls`로 이름을 확인해 보세요.',
-      'There is no service named {name}. `docker service ls` lists the services.',
+      "There's no service named {name}. Check the name with `docker service ls`.",
     ),
   },
   {
@@ -174,7 +204,7 @@ export const nameRules: readonly Rule[] = [
     output: /\bnode (?<name>[\w.-]+) not found/,
     message: text(
       '{name|이라는/라는} 노드가 없어요. `docker node ls`로 이름을 확인해 보세요.',
-      'There is no node named {name}. `docker node ls` lists the nodes.',
+      "There's no node named {name}. Check the name with `docker node ls`.",
     ),
   },
   {
@@ -183,7 +213,7 @@ export const nameRules: readonly Rule[] = [
     output: /\bnetwork (?<name>[\w.-]+) not found/,
     message: text(
       '스웜에 {name|이라는/라는} 네트워크가 없어요. 서비스가 쓸 네트워크는 `docker network create -d overlay {name}` 명령으로 만들어요.',
-      'The swarm has no network named {name}. Create networks for services with `docker network create -d overlay {name}`.',
+      'The swarm has no network named {name}. Services need an overlay network, which you can create with `docker network create -d overlay {name}`.',
     ),
   },
   {
@@ -193,7 +223,7 @@ export const nameRules: readonly Rule[] = [
     values: ({ kind, other, name = '' }) => ({ name, typed: `\`docker ${kind ?? other} ls\`` }),
     message: text(
       '{name|은/는} 아직 없어요. 먼저 만들거나 {typed|으로/로} 이름을 확인해 보세요.',
-      '{name} does not exist yet. Create it first, or check the name with {typed}.',
+      "{name} doesn't exist yet. Create it first, or check the name with {typed}.",
     ),
   },
 ];

@@ -32,17 +32,17 @@ function takenForImage(command: string): { wrong: string; before: string; meant:
 
 /** Explanations of the words in capitals in Docker's usage lines. */
 const nouns: Readonly<Record<string, Text>> = {
-  SERVICE: text('서비스 이름', 'the name of a service'),
-  NODE: text('노드 이름', 'the name of a node'),
-  NETWORK: text('네트워크 이름', 'the name of a network'),
-  SECRET: text('시크릿 이름', 'the name of a secret'),
-  CONFIG: text('컨피그 이름', 'the name of a config'),
-  STACK: text('스택 이름', 'the name of a stack'),
-  CONTAINER: text('컨테이너 이름', 'the name of a container'),
-  IMAGE: text('이미지 이름', 'the name of an image'),
-  VOLUME: text('볼륨 이름', 'the name of a volume'),
-  PATH: text('`Dockerfile`이 있는 폴더(보통 `.`)', 'the folder of the `Dockerfile`, mostly `.`,'),
-  'HOST:PORT': text('매니저의 주소', 'the address of a manager'),
+  SERVICE: text('서비스 이름', 'a service name'),
+  NODE: text('노드 이름', 'a node name'),
+  NETWORK: text('네트워크 이름', 'a network name'),
+  SECRET: text('시크릿 이름', 'a secret name'),
+  CONFIG: text('컨피그 이름', 'a config name'),
+  STACK: text('스택 이름', 'a stack name'),
+  CONTAINER: text('컨테이너 이름', 'a container name'),
+  IMAGE: text('이미지 이름', 'an image name'),
+  VOLUME: text('볼륨 이름', 'a volume name'),
+  PATH: text('`Dockerfile`이 있는 폴더(보통 `.`)', 'the folder that contains the `Dockerfile` (usually `.`)'),
+  'HOST:PORT': text('매니저의 주소', "a manager's address"),
 };
 
 export const orderRules: readonly Rule[] = [
@@ -54,7 +54,7 @@ export const orderRules: readonly Rule[] = [
     },
     message: text(
       'Docker는 {wrong|을/를} 이미지로 읽었어요. 이름은 `--name` 뒤에 공백 없이 쓰고, {meant|은/는} 맨 끝에 쓰세요.',
-      'Docker took {wrong} for the image. Put the name after `--name`, without spaces, and {meant} at the end.',
+      'Docker read {wrong} as the image. Put the name after `--name`, without spaces, and put {meant} last.',
     ),
   },
   {
@@ -63,7 +63,7 @@ export const orderRules: readonly Rule[] = [
     values: (_, { command }) => takenForImage(command),
     message: text(
       '{wrong} 앞에 공백이 있어서 Docker는 이것을 이미지로 읽었어요. 옵션 값은 공백 없이 붙여 쓰세요.',
-      'There is a space before {wrong}, so Docker took it for the image. Write the value of an option without spaces.',
+      "Docker read {wrong} as the image because of the space before it. Write the option's value without spaces.",
     ),
   },
   {
@@ -74,7 +74,7 @@ export const orderRules: readonly Rule[] = [
     },
     message: text(
       '{wrong|은/는} 이미지 이름 앞에 쓰세요. {image} 뒤에 쓴 것은 컨테이너가 실행할 명령이 돼요.',
-      'Put {wrong} before the image. What follows {image} is the command that the container runs.',
+      "Put {wrong} before the image. Anything after {image} becomes the container's command.",
     ),
   },
   {
@@ -83,8 +83,8 @@ export const orderRules: readonly Rule[] = [
     output: /requires 1 argument/,
     values: ({ image = '', tag = '' }) => ({ image, meant: `\`${image}:${tag}\`` }),
     message: text(
-      '이미지 이름과 태그는 콜론으로 붙여 쓰세요. {meant|이에요/예요}.',
-      'Write the image and its tag with a colon and no space: {meant}.',
+      '이미지 이름과 태그는 {meant}처럼 콜론으로 붙여 쓰세요.',
+      'Join the image and its tag with a colon and no space: {meant}.',
     ),
   },
   {
@@ -104,7 +104,7 @@ export const orderRules: readonly Rule[] = [
       const image = found.map((at) => words[at]!).find((word) => knownImage(word));
       return image === undefined ? undefined : { meant: `\`--image ${image}\`` };
     },
-    message: text('새 이미지는 {meant|으로/로} 지정하세요.', 'Give the new image with {meant}.'),
+    message: text('새 이미지는 {meant|으로/로} 지정하세요.', 'Pass the new image as {meant}.'),
   },
   {
     rule: 'swapped',
@@ -115,7 +115,17 @@ export const orderRules: readonly Rule[] = [
       if (node !== undefined) return { typed: `\`docker node update --label-add ${label} ${node}\`` };
       return knownImage(image) ? { typed: `\`docker service update --image ${image} ${service}\`` } : undefined;
     },
-    message: text('두 값의 자리가 바뀌었어요. {typed}처럼 쓰세요.', 'The last two have changed places. Write {typed}.'),
+    message: text(
+      '마지막 두 값의 순서가 바뀌었어요. {typed}처럼 쓰세요.',
+      'The last two arguments are in the wrong order. Try {typed}.',
+    ),
+  },
+  {
+    rule: 'one-file-per-option',
+    command:
+      /\bstack (?:deploy|up|config)\b.* (?:-c|--compose-file)[ =](?<files>\S+\.ya?ml(?:,? +[\w./~][^\s,]*\.ya?ml)+)/,
+    values: ({ files = '' }) => ({ typed: `\`-c ${files.split(/,? +/).join(' -c ')}\`` }),
+    message: text('파일마다 `-c`를 따로 붙여야 해요. {typed}처럼 쓰세요.', 'Each file needs its own `-c`: {typed}.'),
   },
   {
     rule: 'takes-no-name',
@@ -128,8 +138,8 @@ export const orderRules: readonly Rule[] = [
         : undefined;
     },
     message: text(
-      '{wrong|은/는} 이름을 받지 않아요. 하나만 보려면 {typed|을/를} 실행하세요.',
-      '{wrong} takes no name. To look at one, run {typed}.',
+      '{wrong} 뒤에는 이름을 쓸 수 없어요. 태스크를 보려면 {typed|을/를} 실행하세요.',
+      "{wrong} doesn't take a name. To see its tasks, run {typed}.",
     ),
   },
   {
@@ -139,7 +149,7 @@ export const orderRules: readonly Rule[] = [
       const noun = nouns[what];
       return noun && dockerCommand(command)?.arguments.length === 0 ? { what: noun } : undefined;
     },
-    message: text('명령 끝에 {what|이/가} 빠졌어요.', 'At the end of the command, {what} is missing.'),
+    message: text('명령 끝에 {what|이/가} 빠졌어요.', 'The command needs {what} at the end.'),
   },
   {
     rule: 'scale-form',
@@ -150,15 +160,16 @@ export const orderRules: readonly Rule[] = [
     }),
     message: text(
       '이름과 개수는 공백 없이 `=`로 이어요. {typed}처럼 쓰세요.',
-      'Join the name and the number by `=`, without spaces: {typed}.',
+      'Join the name and the number with `=` and no spaces: {typed}.',
     ),
   },
 ];
 
 /** What is wrong with the order of a command's words, as far as the command alone tells. */
 export function wrongOrder(command: string): Text | undefined {
-  for (const { output, values, message } of orderRules) {
-    const found = output ? undefined : values?.({}, { command, host: '', output: '' });
+  for (const { command: pattern = /^/, output, values, message } of orderRules) {
+    const match = output ? null : pattern.exec(command);
+    const found = match && values?.({ ...match.groups }, { command, host: '', output: '' });
     if (found) return say(message, found);
   }
   return undefined;

@@ -16,7 +16,7 @@ export const portRules: readonly Rule[] = [
     output: /port '(?<port>\d+)' is already in use by service '(?<holder>[^']+)'/,
     message: text(
       '{port}번 포트는 이미 서비스 {holder|이/가} 쓰고 있어요. 두 서비스가 같은 포트를 공개할 수는 없어요.',
-      "Port {port} is already used by the service {holder}. Two services can't publish the same port.",
+      "The {holder} service already uses port {port}, and two services can't publish the same port.",
     ),
   },
   {
@@ -25,7 +25,7 @@ export const portRules: readonly Rule[] = [
     values: ({ port, other }, { host }) => ({ H: host, port: port ?? other ?? '' }),
     message: text(
       '{H}에서 {port}번 포트를 이미 쓰고 있어요. 다른 포트를 고르세요.',
-      'Port {port} is taken on {H}. Choose another one.',
+      'Port {port} is already in use on {H}. Choose a different one.',
     ),
   },
   {
@@ -46,7 +46,7 @@ export const portRules: readonly Rule[] = [
     command: /\bservice create\b.* (?:-p|--publish)[ =](?<port>\d+) /,
     message: text(
       '`-p {port}`만 쓰면 임의의 포트로 공개돼요. 포트를 정하려면 `-p {port}:{port}`처럼 쓰세요.',
-      "`-p {port}` publishes on a port of the swarm's choice. To choose it yourself, write `-p {port}:{port}`.",
+      'With `-p {port}`, the swarm picks the published port for you. To choose it yourself, write `-p {port}:{port}`.',
     ),
   },
   {
@@ -60,8 +60,8 @@ export const portRules: readonly Rule[] = [
         : undefined;
     },
     message: text(
-      '이 포트는 host 모드로 공개돼 있어요. 같은 명령에 {typed|을/를} 넣어 먼저 없애세요.',
-      'This port is published in host mode. Remove that in the same command with {typed}.',
+      '이 포트는 이미 host 모드로 공개돼 있어요. 바꾸려면 같은 명령에 {typed|을/를} 함께 쓰세요.',
+      'This port is already published in host mode. To replace it, add {typed} to the same command.',
     ),
   },
   {
@@ -69,8 +69,8 @@ export const portRules: readonly Rule[] = [
     command: /--publish-(?:add|rm)[ =]/,
     output: /duplicate published ports provided/,
     message: text(
-      '이 서비스가 이미 공개한 포트예요. `--publish-rm`으로 먼저 없애세요.',
-      'The service publishes this port already. Remove it with `--publish-rm` first.',
+      '이 서비스가 이미 공개한 포트예요. 매핑을 바꾸려면 같은 명령에서 `--publish-rm`으로 기존 매핑을 빼세요.',
+      'The service already publishes this port. To change its mapping, add `--publish-rm` for the old one to the same command.',
     ),
   },
   {
@@ -85,7 +85,7 @@ export const portRules: readonly Rule[] = [
     },
     message: text(
       '`--publish-rm`에는 컨테이너 안의 포트를 써요. {wrong}번 포트를 없애려면 {typed|을/를} 쓰세요.',
-      '`--publish-rm` takes the port inside the container. To close port {wrong}, write {typed}.',
+      "`--publish-rm` takes the container's port, not the published one. To close port {wrong}, use {typed}.",
     ),
   },
 ];

@@ -25,7 +25,7 @@ const options = (
 
 const promptMessage = {
   ko: '맨 앞의 `$`나 `#` 기호는 프롬프트예요. 그 뒤의 명령만 입력하세요.',
-  en: 'The `$` or `#` at the beginning is the prompt. Enter only what follows it.',
+  en: "The leading `$` or `#` is the shell's prompt. Type only what comes after it.",
 };
 
 /** Commands that people type without their group. */
@@ -48,13 +48,34 @@ export const typingRules: readonly Rule[] = [
   },
   { rule: 'prompt-pasted', command: /^[#$>] *(?:sudo |docker |curl )/, message: promptMessage },
   {
+    rule: 'line-split',
+    // An option, a join token, an image with its tag, an address with its port, or an operator of the shell.
+    command: /^(?<start>--?[a-z][\w-]*|SWMTKN|[\w][\w./:-]*:\w[\w.-]*(?= |$)|&&?|\|\|?)/,
+    output: /^-?bash: .*(?:command not found|No such file or directory|syntax error near unexpected token)/m,
+    values: ({ start = '' }) => ({ typed: `\`${start}\`` }),
+    message: {
+      ko: '{typed} 부분은 앞 명령에 이어지는 내용 같아요. 화면에서 줄이 바뀌어 보여도 명령은 한 줄이니, 끝까지 입력한 뒤 Enter를 누르세요.',
+      en: '{typed} looks like the rest of the previous command. A command that wraps on screen is still one line, so type all of it before you press Enter.',
+    },
+  },
+  {
+    rule: 'line-unfinished',
+    command: /(?:^| )(?<last>[<>]|--?[a-z][\w-]*)$/,
+    output: /flag needs an argument: |syntax error near unexpected token `newline'/,
+    values: ({ last = '' }) => ({ typed: `\`${last}\`` }),
+    message: {
+      ko: '{typed} 뒤에 올 내용이 빠졌어요. 화면에서 줄이 바뀌어 보여도 명령은 한 줄이니, 끝까지 입력한 뒤 Enter를 누르세요.',
+      en: 'Something is missing after {typed}. A command that wraps on screen is still one line, so type all of it before you press Enter.',
+    },
+  },
+  {
     rule: 'docker-missing',
     command: /^(?:sudo )?(?<line>(?:service|swarm|node|stack|network|volume|secret|config) [a-z-]+)/,
     output: /command not found|unrecognized service|^Usage: service|Cannot find module/m,
     values: ({ line = '' }) => ({ typed: `\`docker ${line}\`` }),
     message: {
       ko: '앞에 `docker`가 빠졌어요. {typed}처럼 쓰세요.',
-      en: 'It begins with `docker`: {typed}.',
+      en: 'The command needs `docker` in front: {typed}.',
     },
   },
   {
@@ -71,7 +92,7 @@ export const typingRules: readonly Rule[] = [
     command: /^(?:help|man|도움말)\b/,
     message: {
       ko: '`docker --help`를 실행하면 Docker 명령이 나와요. 수업에서는 목표 아래에 힌트도 있어요.',
-      en: '`docker --help` lists the commands of Docker. In a lesson, there are hints below the goal too.',
+      en: "`docker --help` lists Docker's commands. In a lesson, you'll also find hints below the goal.",
     },
   },
   {
@@ -80,7 +101,7 @@ export const typingRules: readonly Rule[] = [
     output: /syntax error near unexpected token|: command not found/,
     message: {
       ko: "괄호나 백틱이 있는 값은 작은따옴표(`'`)로 감싸세요. 그러지 않으면 셸이 명령으로 읽어요.",
-      en: "Put a value with parentheses or backticks in single quotes (`'`). Otherwise, the shell takes them for commands.",
+      en: "Put single quotes (`'`) around a value that contains parentheses or backticks, or the shell will try to run it.",
     },
   },
   {
@@ -89,20 +110,20 @@ export const typingRules: readonly Rule[] = [
     values: ({ wrong = '' }) => (nearest(wrong, ['docker']) ? { wrong } : undefined),
     message: {
       ko: '`{wrong}` 명령은 없어요. `docker`를 입력하려던 건가요?',
-      en: 'There is no command `{wrong}`. Did you mean `docker`?',
+      en: "`{wrong}` isn't a command. Did you mean `docker`?",
     },
   },
   {
     rule: 'no-such-verb',
     command: /\bservice [a-z]+ +(?<name>[a-z][\w.-]*)?/,
     output: /unknown command: docker service (?<wrong>[a-z]+)/,
-    values: ({ name, wrong = '' }) => {
-      const meant = serviceLine(wrong, name);
+    values: ({ name, wrong = '' }, { view }) => {
+      const meant = serviceLine(wrong, name, view);
       return meant === undefined ? undefined : { wrong, meant };
     },
     message: {
       ko: '서비스에는 `{wrong}` 명령이 없어요. 대신 {meant|을/를} 쓰세요.',
-      en: 'Services have no `{wrong}`. Use {meant}.',
+      en: "There's no `{wrong}` command for services. Try {meant} instead.",
     },
   },
   {
@@ -113,8 +134,8 @@ export const typingRules: readonly Rule[] = [
       return group === undefined ? undefined : { typed: `\`docker ${group} ${wrong}\`` };
     },
     message: {
-      ko: '이 명령은 {typed|이에요/예요}.',
-      en: 'This command is called {typed}.',
+      ko: '전체 명령은 {typed|이에요/예요}.',
+      en: 'The full command is {typed}.',
     },
   },
   {
@@ -130,7 +151,7 @@ export const typingRules: readonly Rule[] = [
     },
     message: {
       ko: '{typed} 명령은 없어요. {meant|을/를} 입력하려던 건가요?',
-      en: 'There is no command {typed}. Did you mean {meant}?',
+      en: "{typed} isn't a command. Did you mean {meant}?",
     },
   },
   {
@@ -143,7 +164,7 @@ export const typingRules: readonly Rule[] = [
     },
     message: {
       ko: '이미 있는 서비스를 바꿀 때는 `--{name}-add`나 `--{name}-rm`을 써요.',
-      en: 'For a service that exists, use `--{name}-add` or `--{name}-rm`.',
+      en: 'To change an existing service, use `--{name}-add` or `--{name}-rm`.',
     },
   },
   {
@@ -161,8 +182,8 @@ export const typingRules: readonly Rule[] = [
       /invalid argument "(?<have>[^"]*)" for "[^"]*" flag: strconv\.Parse(?:Ui|I)nt|invalid replicas value (?<wrong>\S+):/,
     values: ({ have, wrong }) => ({ have: `\`${have ?? wrong ?? ''}\`` }),
     message: {
-      ko: '{have} 자리에는 0 이상의 숫자를 쓰세요.',
-      en: 'A number belongs where {have} is, from 0 up.',
+      ko: '{have} 자리에는 0 이상의 정수를 쓰세요.',
+      en: 'Replace {have} with a whole number, 0 or greater.',
     },
   },
   {
@@ -174,7 +195,7 @@ export const typingRules: readonly Rule[] = [
     },
     message: {
       ko: '`--{wrong}` 옵션은 없어요. {meant|을/를} 입력하려던 건가요?',
-      en: 'There is no option `--{wrong}`. Did you mean {meant}?',
+      en: "There's no `--{wrong}` option. Did you mean {meant}?",
     },
   },
   {
@@ -182,7 +203,7 @@ export const typingRules: readonly Rule[] = [
     command: /^docker .*[“”‘’]/,
     message: {
       ko: '명령에 둥근따옴표(“ ”)가 있어요. 셸은 곧은따옴표(`"`, `\'`)만 따옴표로 읽어요.',
-      en: 'There are curly quotes (“ ”) in the command. The shell only understands straight ones: `"` and `\'`.',
+      en: 'This command contains curly quotes (“ ”). The shell only understands straight ones: `"` and `\'`.',
     },
   },
   {
@@ -190,7 +211,7 @@ export const typingRules: readonly Rule[] = [
     command: /^docker .* -?[–—]-?(?<name>[a-z][\w-]*)/,
     message: {
       ko: '`{name}` 앞에 긴 줄표가 있어요. `--{name}`처럼 하이픈 두 개를 쓰세요.',
-      en: 'There is a long dash before `{name}`. Type two hyphens: `--{name}`.',
+      en: "There's a long dash before `{name}`. Type two hyphens instead: `--{name}`.",
     },
   },
   {
@@ -198,7 +219,7 @@ export const typingRules: readonly Rule[] = [
     command: /^docker .*\\ +-/,
     message: {
       ko: '`\\`는 줄 맨 끝에서만 다음 줄로 이어 줘요. 한 줄에 쓸 때는 지우세요.',
-      en: 'A `\\` continues a command only at the very end of a line. On a single line, leave it out.',
+      en: "A `\\` only continues a command when it's the last character on the line. If you type everything on one line, leave it out.",
     },
   },
 ];

@@ -1,5 +1,6 @@
 import type { View } from '../lab/index.ts';
 import { containerRules } from './diagnose-containers.ts';
+import { membershipRules } from './diagnose-membership.ts';
 import { nameRules } from './diagnose-names.ts';
 import { orderRules } from './diagnose-order.ts';
 import { portRules } from './diagnose-ports.ts';
@@ -11,37 +12,22 @@ import { unpulledImage } from './unpulled-image.ts';
 
 const text = (ko: string, en: string): Text => ({ ko, en });
 
-/** Common mistakes. The first rule that matches is used. */
+/**
+ * Common mistakes. The first rule that matches is used. A tip names the host that it's about, and suggests removing
+ * something only if the learner asked for that or there is no other way.
+ */
 const rules: readonly Rule[] = [
   ...typingRules,
   ...containerRules,
   ...orderRules,
-  {
-    rule: 'no-swarm',
-    output: /^(?:Error response from daemon: )?this node is not a swarm manager\. Use "docker swarm init"/im,
-    message: text(
-      '이 호스트는 아직 스웜에 참가하지 않았어요. 매니저가 있다면 그 탭에서 실행하고, 없다면 `docker swarm init`부터 실행하세요.',
-      'This host is not part of a swarm yet. Use the tab of a manager, or start with `docker swarm init`.',
-    ),
-  },
-  {
-    rule: 'on-a-worker',
-    // Logs of programs that asked a worker have the same words within their lines.
-    output: /^Error response from daemon: This node is not a swarm manager/m,
-    values: (_, { view }) => ({
-      H: Object.values(view?.swarm?.nodes ?? {}).find(({ leader }) => leader)?.hostname ?? 'swarm-manager',
-    }),
-    message: text(
-      '이 명령은 매니저에서만 실행돼요. {H} 탭을 눌러 보세요.',
-      'This command only works on a manager. Open the {H} tab.',
-    ),
-  },
+  ...membershipRules,
   {
     rule: 'engine-stopped',
     output: /^Cannot connect to the Docker daemon at unix:/m,
+    values: (_, { host }) => ({ H: host }),
     message: text(
-      '이 호스트의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
-      'Docker is stopped on this host. Start it with `systemctl start docker`, or use the tab of another host.',
+      '{H}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
+      "Docker isn't running on {H}. Start it with `systemctl start docker`, or switch to another host's tab.",
     ),
   },
   {
@@ -49,7 +35,7 @@ const rules: readonly Rule[] = [
     output: /unknown command: (?<wrong>docker[\w -]*)/,
     message: text(
       '`{wrong}` 명령은 없어요. 오타가 없는지 확인해 보세요.',
-      'There is no `{wrong}` command. Check the spelling.',
+      "`{wrong}` isn't a command. Check the spelling.",
     ),
   },
   ...nameRules,
@@ -59,8 +45,8 @@ const rules: readonly Rule[] = [
     command: /service update\b.*--mode/,
     output: /unknown flag: --mode/,
     message: text(
-      '모드는 서비스를 만들 때만 정할 수 있어요. 서비스를 지우고 다시 만드세요.',
-      'You can only set the mode when you create a service. Remove it and create it again.',
+      '모드는 서비스를 만들 때만 정할 수 있어요. 모드를 바꾸려면 서비스를 새로 만들어야 해요.',
+      "A service's mode is set when you create it, so switching modes means creating a new service.",
     ),
   },
   {
@@ -68,7 +54,7 @@ const rules: readonly Rule[] = [
     output: /(?:scale|replicas) can only be used with replicated/,
     message: text(
       '글로벌 서비스는 레플리카 수를 정할 수 없어요. 노드마다 태스크가 하나씩 떠요.',
-      "You can't scale a global service. It always runs one task per node.",
+      "You can't scale a global service, because it always runs one task per node.",
     ),
   },
   {
@@ -76,7 +62,7 @@ const rules: readonly Rule[] = [
     output: /"(?<image>[^"]*:)" is not a valid repository\/tag/,
     message: text(
       '`{image}` 뒤에 공백이 있어요. 이미지 이름과 태그는 붙여 쓰세요.',
-      'There is a space after `{image}`. Write the image and its tag without one.',
+      'Remove the space after `{image}`. An image and its tag are written as one word.',
     ),
   },
   {
@@ -85,7 +71,7 @@ const rules: readonly Rule[] = [
     output: /invalid reference format/,
     message: text(
       '`{image}` 뒤에 공백이 있어요. 이미지 이름과 태그는 붙여 쓰세요.',
-      'There is a space after `{image}`. Write the image and its tag without one.',
+      'Remove the space after `{image}`. An image and its tag are written as one word.',
     ),
   },
   {
@@ -93,8 +79,8 @@ const rules: readonly Rule[] = [
     command: /\bservice create\b/,
     output: /unknown flag: --(?:subnet|gateway|ip-range|attachable|ingress|internal)\b/,
     message: text(
-      '네트워크를 만드는 명령은 `docker network create`예요.',
-      'The command that creates a network is `docker network create`.',
+      '네트워크를 만들 때 쓰는 옵션이에요. `docker network create`를 입력하려던 건가요?',
+      'That option is for networks. Did you mean `docker network create`?',
     ),
   },
   {
@@ -102,8 +88,8 @@ const rules: readonly Rule[] = [
     command: /\bnetwork create\b/,
     output: /plugin "(?<wrong>[^"]+)" not found/,
     message: text(
-      '`{wrong}` 드라이버는 없어요. 스웜의 네트워크에는 `overlay`를 쓰세요.',
-      'There is no driver `{wrong}`. For a network of the swarm, use `overlay`.',
+      '`{wrong}` 드라이버는 없어요. 여러 노드에 걸친 네트워크에는 `overlay`를 쓰세요.',
+      "There's no `{wrong}` driver. For a network that spans the swarm, use `overlay`.",
     ),
   },
   {
@@ -111,15 +97,7 @@ const rules: readonly Rule[] = [
     output: /(?:invalid mount path: '|must be an absolute path: )(?<path>[^'\s]+)/,
     message: text(
       '컨테이너 안의 경로는 `/`로 시작해야 해요. `/{path}`처럼 쓰세요.',
-      'The path inside the container must begin with `/`. Write `/{path}`.',
-    ),
-  },
-  {
-    rule: 'token-refused',
-    output: /invalid join token|A valid join token is necessary/,
-    message: text(
-      '이 토큰으로는 참가할 수 없어요. 매니저에서 `docker swarm join-token worker`를 실행하면 전체 명령이 나와요.',
-      'The swarm does not accept this token. On a manager, `docker swarm join-token worker` prints the whole command.',
+      'The path inside the container must start with `/`, as in `/{path}`.',
     ),
   },
   {
@@ -127,7 +105,7 @@ const rules: readonly Rule[] = [
     output: /name must be valid as a DNS name component/,
     message: text(
       '서비스 이름에는 영문자, 숫자, `-`, `_`만 쓸 수 있어요.',
-      'The name of a service may have letters, digits, `-` and `_` only.',
+      'A service name can only contain letters, digits, `-` and `_`.',
     ),
   },
   {
@@ -142,8 +120,8 @@ const rules: readonly Rule[] = [
       return kept === undefined ? undefined : { have: `\`${kept}\`` };
     },
     message: text(
-      '제약 조건은 공백까지 똑같이 써야 지워져요. 지금 있는 것은 {have|이에요/예요}.',
-      'A constraint is only removed if it is written exactly as it is, spaces too: {have}.',
+      '제약 조건은 공백까지 똑같이 써야 지워져요. 지금 설정된 조건은 {have|이에요/예요}.',
+      'To remove a constraint, type it exactly as it was added, including any spaces: {have}.',
     ),
   },
   {
@@ -151,7 +129,7 @@ const rules: readonly Rule[] = [
     output: /invalid Availability: "(?<wrong>[^"]*)"/,
     message: text(
       '{wrong} 대신 `active`, `pause`, `drain` 중 하나를 쓰세요.',
-      'Instead of {wrong}, use `active`, `pause` or `drain`.',
+      'Use `active`, `pause` or `drain` instead of {wrong}.',
     ),
   },
   {
@@ -159,15 +137,16 @@ const rules: readonly Rule[] = [
     output: /invalid memory value (?<have>\d+): /,
     message: text(
       '단위가 없으면 바이트로 읽어요. `{have}M`처럼 쓰세요.',
-      'Without a unit, memory is counted in bytes. Write `{have}M`.',
+      'Without a unit, Docker reads this as bytes. Did you mean `{have}M`?',
     ),
   },
   {
     rule: 'stack-without-file',
-    output: /Specify a Compose file/,
+    command: /^(?!.* (?:-c|--compose-file)\b)/,
+    output: /Specify a Compose file|'docker stack deploy' requires 1 argument/,
     message: text(
-      '스택 파일은 `-c`로 지정하세요. `docker stack deploy -c docker-compose.yml` 뒤에 스택 이름을 쓰면 돼요.',
-      'Name the file with `-c`: `docker stack deploy -c docker-compose.yml`, then the name of the stack.',
+      '스택 파일은 `-c`로 지정하고 그 뒤에 스택 이름을 써요. `docker stack deploy -c 파일 스택`처럼요.',
+      "Pass the stack file with `-c`, then the stack's name: `docker stack deploy -c FILE STACK`.",
     ),
   },
   {
@@ -176,8 +155,8 @@ const rules: readonly Rule[] = [
     output: /(?:\bopen (?<path>[^\s/]+)|^bash: (?:line \d+: )?(?<read>[^\s/]+)): no such file or directory/im,
     values: ({ path, read = '' }, { host }) => ({ H: host, path: path ?? read }),
     message: text(
-      '{H}의 이 디렉터리에는 {path} 파일이 없어요. `ls`로 확인해 보세요.',
-      'There is no {path} in this directory of {H}. `ls` lists what there is.',
+      '{H}의 현재 디렉터리에는 {path} 파일이 없어요. 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
+      "There's no {path} in this directory on {H}. Each host has its own files, so check that you're in the right tab, then look with `ls`.",
     ),
   },
   {
@@ -185,7 +164,7 @@ const rules: readonly Rule[] = [
     output: /invalid image reference for service (?<S>\S+): invalid reference format/,
     message: text(
       '{S}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
-      'The image of {S} has no valid name. If the file has a variable such as `$TAG`, set it: `TAG=1.0 docker …`.',
+      "The image name for {S} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
     ),
   },
   {
@@ -193,35 +172,18 @@ const rules: readonly Rule[] = [
     command: /\bpush\b/,
     output: /repository \[docker\.io\/library\/(?<name>[\w.-]+)\][^]*(?:denied: |does not exist locally)/,
     message: text(
-      '이름에 주소가 없어서 Docker Hub에 올리려고 했어요. `docker tag`로 `주소/{name}` 이름을 붙이고 그 이름을 올리세요.',
-      'The name has no address, so Docker tried Docker Hub. Use `docker tag` to add the name `ADDRESS/{name}`, and push that.',
+      '이미지 이름에 레지스트리 주소가 없어서 Docker Hub에 푸시하려고 했어요. `docker tag`로 `주소/{name}` 형태의 이름을 붙인 뒤 그 이름으로 푸시하세요.',
+      "The image name doesn't include a registry, so Docker tried Docker Hub. Use `docker tag` to name it `REGISTRY/{name}`, then push that.",
     ),
   },
   {
     rule: 'not-logged-in',
     command: /\b(?:push|pull|build|run) .*?(?<name>[\w.-]+:\d+|[\w-]+\.[\w.-]+)\//,
     output: /no basic auth credentials/,
+    values: ({ name = '' }, { host }) => ({ H: host, name }),
     message: text(
-      '이 호스트에서 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
-      'You are not logged in to the registry on this host. Run `docker login {name}` first.',
-    ),
-  },
-  {
-    rule: 'swarm-exists',
-    command: /\bswarm init\b/,
-    output: /This node is already part of a swarm/,
-    message: text(
-      '이 호스트는 이미 스웜에 속해 있어서 새로 만들 필요가 없어요.',
-      'This host is in a swarm already, so there is none to create.',
-    ),
-  },
-  {
-    rule: 'role-missing',
-    command: /\bswarm join-token\b/,
-    output: /requires 1 argument|unknown role/,
-    message: text(
-      '어느 토큰인지 끝에 `worker`나 `manager`로 쓰세요.',
-      'Say whose token at the end: `worker` or `manager`.',
+      '{H}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
+      "You haven't logged in to the registry on {H}. Run `docker login {name}` first.",
     ),
   },
   {
@@ -233,19 +195,11 @@ const rules: readonly Rule[] = [
     ),
   },
   {
-    rule: 'already-in-a-swarm',
-    output: /This node is already part of a swarm/,
-    message: text(
-      '이 호스트는 이미 스웜에 속해 있어요. 다른 스웜에 참가하려면 먼저 `docker swarm leave`로 나가세요. 매니저라면 `--force`도 붙이세요.',
-      'This host is in a swarm already. To join another one, leave it with `docker swarm leave` first. A manager also needs `--force`.',
-    ),
-  },
-  {
     rule: 'colon-after-option',
     output: /unknown flag: (?<wrong>--[\w-]+):/,
     message: text(
       '`{wrong}` 뒤에 콜론(`:`)이 있어요. 콜론을 지우고 한 칸 띄우세요.',
-      'There is a colon after `{wrong}`. Use a space instead.',
+      'Replace the colon after `{wrong}` with a space.',
     ),
   },
   {
@@ -259,15 +213,6 @@ const rules: readonly Rule[] = [
     message: text(
       '제약 조건에는 `==`나 `!=`를 써요. 예를 들면 `node.role==manager`예요.',
       'A constraint uses `==` or `!=`, as in `node.role==manager`.',
-    ),
-  },
-  {
-    rule: 'node-is-up',
-    command: /\bnode rm\b/,
-    output: /is not down and can't be removed/,
-    message: text(
-      'Ready인 노드는 지울 수 없어요. 그 노드에서 `docker swarm leave`를 실행하고 Down이 될 때까지 기다리세요.',
-      "You can't remove a node that is Ready. Run `docker swarm leave` on it and wait until it is Down.",
     ),
   },
   ...schedulingRules,
@@ -284,7 +229,7 @@ const rules: readonly Rule[] = [
     },
     message: text(
       '노드가 `{image}` 이미지를 내려받지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
-      'The nodes could not pull `{image}`. If the name and the tag are right, send your login with `--with-registry-auth`.',
+      "The nodes couldn't pull `{image}`. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
     ),
   },
   {
@@ -293,7 +238,7 @@ const rules: readonly Rule[] = [
     output: /(?:Rejected .*|\d+\/\d+: )No such image: (?<image>[\w./:-]+)/,
     message: text(
       '`{image}` 이미지가 레지스트리에 없어요. 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
-      'The registry has no image `{image}`. Check the tag. The service still exists, so you only need to update its image.',
+      "`{image}` isn't in the registry, so check the tag. The service still exists, and you only need to update its image.",
     ),
   },
   {
@@ -302,7 +247,7 @@ const rules: readonly Rule[] = [
     output: /image (?<image>[\w.-]+:\d+\/\S+) could not be accessed on a registry(?![^]*converged)/,
     message: text(
       '레지스트리에서 `{image}` 이미지를 조회하지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
-      'Docker could not look up `{image}` in the registry. If the name and the tag are right, send your login with `--with-registry-auth`.',
+      "Docker couldn't look up `{image}` in the registry. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
     ),
   },
   {
@@ -311,7 +256,7 @@ const rules: readonly Rule[] = [
     output: /image (?<image>\S+) could not be accessed on a registry(?![^]*converged)/,
     message: text(
       '레지스트리에서 `{image}` 이미지를 찾지 못했어요. 이름과 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
-      'Docker could not find `{image}` in the registry. Check the name and the tag. The service still exists, so you only need to update its image.',
+      "Docker couldn't find `{image}` in the registry, so check the name and tag. The service still exists, and you only need to update its image.",
     ),
   },
   {
@@ -319,15 +264,15 @@ const rules: readonly Rule[] = [
     output: /failed to update (?:secret|config) (?<name>[\w.-]+): .*only updates to Labels are allowed/,
     message: text(
       '{name}의 내용은 바꿀 수 없어요. 스택 파일에서 이름을 바꾸면 새로 만들어져요.',
-      "You can't change the content of {name}. Give it a new name in the stack file, and a new one is created.",
+      "You can't change the contents of {name}. Give it a new name in the stack file, and the next deployment will create a new one.",
     ),
   },
   {
     rule: 'data-is-fixed',
     output: /(?:secret|config) (?<name>[\w.-]+) already exists/,
     message: text(
-      '{name|이라는/라는} 이름은 이미 있어요. 저장한 내용은 바꿀 수 없으니 새 이름으로 만드세요.',
-      "{name} already exists, and its content can't be changed. Create a new one under another name.",
+      '{name|이라는/라는} 이름은 이미 있어요. 저장한 내용은 바꿀 수 없으니, 다른 내용을 넣으려면 새 이름으로 만드세요.',
+      "{name} already exists, and its contents can't be changed. To store something else, use a new name.",
     ),
   },
   {
@@ -336,7 +281,7 @@ const rules: readonly Rule[] = [
     output: /invalid field '' must be a key=value pair|invalid field: *$/m,
     message: text(
       '쉼표 뒤에 공백이 있어요. 옵션 값은 공백 없이 붙여 쓰세요.',
-      'There is a space after the comma. Write the value of the option without spaces.',
+      "Remove the space after the comma. This option's value can't contain spaces.",
     ),
   },
   {
@@ -344,15 +289,15 @@ const rules: readonly Rule[] = [
     output: /(?:secret|config) '(?<name>[^']+)' is in use by the following services?: (?<holder>\S.*)/,
     message: text(
       '{name|은/는} 서비스 {holder|이/가} 쓰고 있어요. 서비스에서 먼저 빼야 지울 수 있어요.',
-      '{name} is in use by {holder}. Take it out of the service first.',
+      '{name} is in use by {holder}. You can only remove it once no service uses it.',
     ),
   },
   {
     rule: 'not-attachable',
     output: /network (?<name>[\w.-]+) not manually attachable/,
     message: text(
-      '{name} 네트워크에는 서비스만 연결할 수 있어요. `--attachable`로 만든 오버레이를 쓰세요.',
-      'Only services can use {name}. For a container, use an overlay created with `--attachable`.',
+      '{name} 네트워크에는 서비스만 연결할 수 있어요. 일반 컨테이너는 `--attachable`로 만든 오버레이 네트워크에 연결하세요.',
+      'Only services can use {name}. A standalone container needs an overlay network created with `--attachable`.',
     ),
   },
   {
@@ -364,8 +309,8 @@ const rules: readonly Rule[] = [
     rule: 'in-background',
     output: /Operation continuing in background/,
     message: text(
-      'Ctrl-C를 눌러도 화면에서 기다리는 것만 멈춰요. 스웜은 작업을 계속해요.',
-      'Ctrl-C only stops the waiting. The swarm carries on with the work.',
+      'Ctrl+C를 누르면 진행 상황 표시만 멈춰요. 스웜은 백그라운드에서 작업을 계속해요.',
+      'Ctrl+C only stops the progress display. The swarm keeps working in the background.',
     ),
   },
 ];

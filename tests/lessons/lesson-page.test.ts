@@ -1,6 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { stepsIn } from '../../src/client/script.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
+import { Advice } from '../../src/site/state/advice.ts';
+import { Transcript } from '../../src/site/state/transcript.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { lessons } from './lessons.ts';
 
@@ -147,4 +149,29 @@ test('the next step keeps the cluster only if the step was solved in this run', 
   await page.reaches(last!.id);
   expect(page.runner.rebuild.value).toBe('skipped');
   expect(await earlierOf(page)).toEqual([before!.id]);
+});
+
+test('a tip shows only in the tab of its host', async () => {
+  const page = new Page(selfHealing, first);
+  const { lab, terminals, runner } = page;
+  const advice = new Advice({
+    locale: 'en',
+    lab,
+    terminals,
+    lesson: runner,
+    transcript: new Transcript(lab, terminals),
+    editor: { adviceOn: () => undefined },
+    announcer: { say: () => undefined },
+  });
+  await page.reaches(first);
+  await page.types('dokcer ps', 'command not found');
+  await eventually(() => expect(advice.tip.value?.en).toContain('Did you mean `docker`?'));
+  terminals.show('swarm-worker1');
+  expect(advice.tip.value).toBeUndefined();
+  await page.types('docker node ls', 'not a swarm manager', 'swarm-worker1');
+  await eventually(() => expect(advice.tip.value?.en).toContain('swarm-worker1 is a worker'));
+  advice.dismiss();
+  expect(advice.tip.value).toBeUndefined();
+  terminals.show(page.host);
+  expect(advice.tip.value?.en).toContain('Did you mean `docker`?');
 });

@@ -189,7 +189,7 @@ describe('diagnose', () => {
       'docker node ls',
       "Error response from daemon: This node is not a swarm manager. Worker nodes can't be used",
       'on-a-worker',
-      '이 명령은 매니저에서만 실행돼요. swarm-manager 탭을 눌러 보세요.',
+      'swarm-manager는 워커라서 이 명령을 실행할 수 없어요. 매니저 탭에서 실행하세요.',
     ],
     [
       'docker service scael myweb=1',
@@ -201,7 +201,7 @@ describe('diagnose', () => {
       'docker service create --name myweb nginx',
       'Error response from daemon: rpc error: code = AlreadyExists desc = name conflicts with an existing object: service myweb already exists',
       'name-taken',
-      'myweb이라는 서비스가 이미 있어요. `docker service rm myweb` 명령으로 지우거나 다른 이름을 쓰세요.',
+      'myweb이라는 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
     ],
     [
       'docker service create -p 80:80 nginx',
@@ -219,7 +219,7 @@ describe('diagnose', () => {
       'docker run --rm --network inner alpine true',
       'docker: Error response from daemon: Could not attach to network inner: rpc error: code = PermissionDenied desc = network inner not manually attachable',
       'not-attachable',
-      'inner 네트워크에는 서비스만 연결할 수 있어요. `--attachable`로 만든 오버레이를 쓰세요.',
+      'inner 네트워크에는 서비스만 연결할 수 있어요. 일반 컨테이너는 `--attachable`로 만든 오버레이 네트워크에 연결하세요.',
     ],
     [
       'docker service update --restart-delay 15 web',
@@ -237,13 +237,13 @@ describe('diagnose', () => {
       'docker service update --image nginx:1.25 web',
       'Operation continuing in background.',
       'in-background',
-      'Ctrl-C를 눌러도 화면에서 기다리는 것만 멈춰요. 스웜은 작업을 계속해요.',
+      'Ctrl+C를 누르면 진행 상황 표시만 멈춰요. 스웜은 백그라운드에서 작업을 계속해요.',
     ],
     [
       'docker node ls',
       'Error response from daemon: This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.',
       'no-swarm',
-      '이 호스트는 아직 스웜에 참가하지 않았어요. 매니저가 있다면 그 탭에서 실행하고, 없다면 `docker swarm init`부터 실행하세요.',
+      '이 명령을 쓰려면 스웜이 있어야 해요. 아직 만들지 않았다면 매니저로 쓸 호스트에서 `docker swarm init`을 실행하세요.',
     ],
     [
       'docker service create --constraint node.role=manager redis',
@@ -255,7 +255,7 @@ describe('diagnose', () => {
       'docker node rm swarm-worker2',
       "Error response from daemon: rpc error: code = FailedPrecondition desc = node abc is not down and can't be removed",
       'node-is-up',
-      'Ready인 노드는 지울 수 없어요. 그 노드에서 `docker swarm leave`를 실행하고 Down이 될 때까지 기다리세요.',
+      'Ready인 노드는 지울 수 없어요. 정말 빼려면 그 노드에서 `docker swarm leave`를 실행하고 Down이 될 때까지 기다리세요.',
     ],
     [
       'docker service ps cache',
@@ -273,7 +273,7 @@ describe('diagnose', () => {
       'docker service ps --no-trunc mem',
       'Pending 5 seconds ago "no suitable node (insufficient resources on 3 nodes)"',
       'resources-short',
-      '예약한 만큼 자원이 남은 노드가 없어요. 예약을 줄이거나 노드를 추가하세요.',
+      '예약한 만큼 CPU나 메모리가 남은 노드가 없어요. 예약을 줄이거나 노드를 추가하세요.',
     ],
     ['애찯ㄱ ps', 'command not found', 'hangul', '한글 자판으로 입력한 것 같아요. `docker`를 입력하려던 건가요?'],
     ['ㅇㅐㅊㅏㄷㄱ ps', 'command not found', 'hangul', '한글 자판으로 입력한 것 같아요. `docker`를 입력하려던 건가요?'],

@@ -20,6 +20,13 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['$ docker service ls', 'prompt-pasted'],
   ['root@swarm-manager:~# docker service ls', 'prompt-pasted'],
   ['# docker service ls', 'prompt-pasted'],
+  // A command that wraps on screen, typed as two lines
+  [' --advertise-addr 10.0.0.1', 'line-split', '`--advertise-addr`'],
+  ['hub:5000/shop:1', 'line-split', '`hub:5000/shop:1`'],
+  ['nginx:1.25', 'line-split', '`nginx:1.25`'],
+  ['&', 'line-split', '`&`'],
+  ['./missing.sh', undefined],
+  ['docker swarm join --token', 'line-unfinished', '`--token`'],
   // The name of the command
   ['help', 'help'],
   ['odkcer ps', 'docker-misspelt', '`odkcer`'],
@@ -59,7 +66,12 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['docker service create --name v1 -v /root:root nginx', 'volume-flag'],
   // Names
   ['docker service create -d --name web -p 8080:80 nginx', undefined],
-  ['docker service create -d --name web nginx', 'name-taken', '`docker service rm web`'],
+  ['docker service create -d --name web nginx', 'name-taken', '`docker service update`'],
+  ['docker service create -d --name web --mode replicated nginx', 'name-taken', '`docker service update`'],
+  ['docker service create -d --name web --mode global nginx', 'name-taken', '`docker service rm web`'],
+  ['docker service start web', 'no-such-verb', '`docker service ps web`'],
+  ['docker service kill web', 'no-such-verb', '`docker service scale web=0`'],
+  ['docker run -d --name twice nginx; docker run -d --name twice nginx', 'container-name-taken', '`docker ps -a`'],
   ['docker service ps nope', 'no-such-service', 'nope'],
   ['docker service scale wbe=3', 'name-misspelt', 'web'],
   ['docker service update --image nginx nope', 'no-such-service', 'nope'],
@@ -75,6 +87,10 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['curl swarm-woker1:8080', 'name-misspelt', 'swarm-worker1'],
   ['curl localhost:8081', 'not-published', '8080'],
   ['docker stack deploy app', 'stack-without-file', '-c'],
+  ['docker stack deploy app.yml app', 'stack-without-file', '-c'],
+  ['docker stack deploy -c a.yml b.yml app', 'one-file-per-option', '`-c a.yml -c b.yml`'],
+  ['docker stack config -c a.yml, b.yml c.yaml', 'one-file-per-option', '`-c a.yml -c b.yml -c c.yaml`'],
+  ['docker stack deploy -c a.yml -c b.yml app', 'no-such-file', 'a.yml'],
   ['docker stack deploy -c app.yml app', 'no-such-file', 'app.yml'],
   // The order of the words, and missing ones
   ['docker service create -d shop --replicas 2 nginx', 'name-as-image', 'shop'],
@@ -98,10 +114,12 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['swarm-worker2$ docker exec $(docker ps -f name=only) ls', 'ids-only'],
   ['docker exec $(docker ps -q -f name=onyl) ls', 'nothing-matches'],
   ['docker stop only', 'service-for-container', '`docker service scale only=0`'],
+  ['docker rm -f only', 'container-elsewhere', 'swarm-worker2'],
+  ['swarm-worker2$ docker kill only', 'name-not-whole', '`docker kill $(docker ps'],
   // Services that do not start
   ['docker service create -d --name typo -p 8090:80 ngnix; sleep 5', 'image-misspelt', '--image nginx typo'],
   ['docker service create -d --name typo -p 8090:80 nginx:1.25', 'broken-before', '--image nginx:1.25 typo'],
-  ['docker service create -d --name typo2 -p 8090:80 nginx:1.25', 'broken-before', '`docker service rm typo`'],
+  ['docker service create -d --name typo2 -p 8090:80 nginx:1.25', 'broken-before', '--image nginx:1.25 typo'],
   ['docker service ps typo', 'image-misspelt', 'ngnix'],
   ['docker service update --image nginx typo', undefined],
   ['docker service ps typo', undefined],
@@ -172,10 +190,12 @@ const cases = slips.map(([typed, rule, part = '']) => ({ typed, rule, part }));
 test.each(cases)('$typed', async ({ typed, rule, part }) => {
   const [, host = 'swarm-manager', command = typed] = /^([\w-]+)\$ (.*)$/.exec(typed) ?? [];
   const { stdout, stderr } = await runCommand(lab, host, command);
-  const found = diagnose({ command, host, output: stdout + stderr }, lab.view());
+  const found = diagnose({ command: command.trim(), host, output: stdout + stderr }, lab.view());
   expect(found?.rule).toBe(rule);
   expect(found?.message.ko ?? '').toContain(part);
   expect(found?.message.en ?? '').toContain(part);
+  // A tip may suggest removing something only where the table expects it.
+  if (!part.includes(' rm ')) expect(found?.message.en ?? '').not.toMatch(/`docker (?:\w+ )?(?:rm|leave)\b/);
 });
 
 test('what was typed on a Korean keyboard is read as its Latin keys', () => {

@@ -17,6 +17,7 @@ const missing = { state: 'rejected', error: 'No such image: ngnix:latest', image
 test('a missing image is named, with the one that was meant', () => {
   const found = findStuckCommand(waiting('docker service create --name web ngnix', missing));
   expect(found?.message.en).toContain('Did you mean nginx?');
+  expect(found?.host).toBe('swarm-manager');
   expect(findStuckCommand(waiting('docker service ps web', missing))).toBeUndefined();
 });
 
@@ -24,7 +25,7 @@ test('an image that the registry has, but gives to no node, is not called missin
   const image = 'hub:5000/shop:1@sha256:576798e2cb61';
   const refused = { state: 'rejected', error: `No such image: ${image}`, image } as const;
   const found = findStuckCommand(waiting('docker service create --name web hub:5000/shop:1', refused));
-  expect(found?.message.en).toContain('The nodes cannot pull `hub:5000/shop:1`');
+  expect(found?.message.en).toContain("The nodes can't pull `hub:5000/shop:1`");
   expect(found?.message.en).toContain('--with-registry-auth');
 });
 

@@ -4,7 +4,7 @@ import { useLab } from '../context.tsx';
 import { Icon } from '../../icons.tsx';
 import { richText } from '../../RichText.tsx';
 
-/** Advice on the last command, below the terminal. */
+/** Advice on the last command of the host in front, below the terminal. */
 export function Tip({ t }: { t: Messages }): JSX.Element | null {
   const { advice, locale } = useLab();
   const tip = advice.tip.value?.[locale];
@@ -13,7 +13,7 @@ export function Tip({ t }: { t: Messages }): JSX.Element | null {
     <div class="notice tip">
       <Icon name="bulb" />
       <p class="grow">{richText(tip)}</p>
-      <button type="button" class="btn s quiet" onClick={() => (advice.tip.value = undefined)}>
+      <button type="button" class="btn s quiet" onClick={() => advice.dismiss()}>
         {t.close}
       </button>
     </div>
