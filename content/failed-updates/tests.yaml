@@ -8,13 +8,13 @@ paused:
         - docker service update --image demo/web:1.1 web
       unmet: { service: web, update: paused }
       message:
-        en: 'State of the update of web: completed.'
+        en: The update status for web is completed.
         ko: web의 업데이트 상태가 completed예요.
     - actions:
         - docker service update --image demo/web:2.0-crash web
       unmet: reached
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - at: start
@@ -38,7 +38,7 @@ rollback:
         - docker service update --image demo/web:1.1 web
       unmet: { service: web, image: demo/web:1.0 }
       message:
-        en: 'Tasks of web still on demo/web:1.1: 3.'
+        en: web still has 3 tasks on demo/web:1.1.
         ko: web의 태스크 3개가 아직 demo/web:1.1 이미지를 써요.
   expects:
     - at: start
@@ -83,7 +83,7 @@ automatic:
         - docker service update -d --update-failure-action rollback --image demo/web:2.0-crash web
       unmet: { service: web, update-failure-action: rollback }
       message:
-        en: The update failure action of web is pause.
+        en: The update failure action for web is pause.
         ko: web의 업데이트 실패 시 동작이 pause예요.
     - actions:
         - docker service update --update-failure-action rollback web

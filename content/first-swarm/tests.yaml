@@ -10,7 +10,7 @@ init:
           run: docker swarm init --advertise-addr 192.168.99.102
       unmet: { node: swarm-manager, role: manager }
       message:
-        en: swarm-manager is not a manager of the swarm yet.
+        en: swarm-manager isn't a swarm manager yet.
         ko: swarm-manager가 아직 스웜의 매니저가 아니에요.
     - actions:
         - docker node ls
@@ -41,14 +41,14 @@ join-one:
         - docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { swarm: { ready: 2 } }
       message:
-        en: 'Ready nodes: 1 of 2.'
+        en: 1 node is Ready, and you need 2.
         ko: Ready 노드가 1대예요. 2대가 필요해요.
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token {manager-token} 192.168.99.101:2377
       unmet: { node: swarm-worker1, role: worker }
       message:
-        en: swarm-worker1 is not a worker of the swarm yet.
+        en: swarm-worker1 isn't a swarm worker yet.
         ko: swarm-worker1이 아직 스웜의 워커가 아니에요.
     - actions:
         - host: swarm-worker1
@@ -78,7 +78,7 @@ join-two:
           run: docker node ls
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 'Ready nodes: 2 of 3.'
+        en: 2 nodes are Ready, and you need 3.
         ko: Ready 노드가 2대예요. 3대가 필요해요.
       diagnosis: no-swarm
     - actions:

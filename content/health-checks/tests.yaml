@@ -15,7 +15,7 @@ too-early:
         - curl -sS localhost:8081
       unmet: { requests: slow, refused: true }
       message:
-        en: No request has been refused yet while all of slow was running.
+        en: No request has been refused yet while all the slow tasks were running.
         ko: slow가 모두 실행 중일 때 거부된 요청이 아직 없어요.
     - actions:
         - docker service create -d --name slow demo/slow:1
@@ -40,21 +40,21 @@ add-check:
         - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s slow
       unmet: { service: slow, running: all }
       message:
-        en: 'Running tasks of slow: 0 of 1.'
-        ko: 'slow: 1개 중 0개가 실행 중이에요.'
+        en: slow has 0 of 1 task running.
+        ko: slow의 태스크 1개 중 0개가 실행 중이에요.
     # The container is healthy at once, while the server is still starting.
     - actions:
         - docker service update --health-cmd true --health-interval 1s slow
       unmet: { service: slow, health-check: true }
       message:
-        en: No health check has had an answer from slow yet.
+        en: No health check has had a response from slow yet.
         ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
     - actions:
         - docker service update --no-healthcheck slow
       unmet: { tasks: slow, healthy: 1 }
       message:
-        en: 'Healthy tasks of slow: 0 of 1.'
-        ko: 'slow: 1개 중 0개가 정상(healthy)이에요.'
+        en: slow has 0 of 1 task healthy.
+        ko: slow의 태스크 1개 중 0개가 정상(healthy)이에요.
   expects:
     - at: start
       run: docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow -d >/dev/null; sleep 8; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1; sleep 10; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1
@@ -89,14 +89,14 @@ safe-release:
         - docker service update --image demo/web:2.0-sick web
       unmet: { requests: web, answered-by: 2 }
       message:
-        en: 'Tasks of web that have answered so far: 0.'
+        en: So far, 0 tasks in web responded.
         ko: 지금까지 응답한 web의 태스크가 0개예요.
     - actions:
         - docker service update -q --no-healthcheck --update-order start-first --update-failure-action rollback web
         - docker service update --image demo/web:2.0-sick web
       unmet: { service: web, image: demo/web:1.0 }
       message:
-        en: 'Tasks of web still on demo/web:2.0-sick: 2.'
+        en: web still has 2 tasks on demo/web:2.0-sick.
         ko: web의 태스크 2개가 아직 demo/web:2.0-sick 이미지를 써요.
   expects:
     - at: start
@@ -124,7 +124,7 @@ falls-ill:
           run: docker rm -f $(docker ps -q -f name=web)
       unmet: { tasks: web, unhealthy: 1 }
       message:
-        en: 'Tasks of web replaced because they were unhealthy: 0.'
+        en: So far, web has had 0 unhealthy tasks replaced.
         ko: web에서 비정상(unhealthy)이라 교체된 태스크가 0개예요.
     - actions:
         - host: '@web'
@@ -152,12 +152,12 @@ on-your-own:
         - docker service update --health-cmd true --health-interval 2s shop
       unmet: { service: shop, health-check: /health }
       message:
-        en: No health check has had an answer from shop yet.
+        en: No health check has had a response from shop yet.
         ko: shop의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
     # This server answers any path with its front page, even when it is unhealthy.
     - actions:
         - docker service update --health-cmd 'wget -qO- http://localhost/status || exit 1' --health-interval 2s shop
       unmet: { service: shop, health-check: /health }
       message:
-        en: The health check of shop does not ask for /health.
+        en: The health check for shop doesn't request /health.
         ko: shop의 헬스 체크가 /health를 확인하지 않아요.

@@ -9,7 +9,7 @@ publish:
         - docker service create -d --name hostname --replicas 4 alicek106/book:hostname
       unmet: { service: hostname, publish: 80:80 }
       message:
-        en: hostname publishes no port yet.
+        en: hostname doesn't publish a port yet.
         ko: hostname이 아직 포트를 공개하지 않았어요.
     - actions:
         - docker service create -d --name hostname --replicas 4 -p 8080:80 alicek106/book:hostname
@@ -42,13 +42,13 @@ any-door:
         - for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done
       unmet: { port: 80, host: swarm-worker2, answered: 1 }
       message:
-        en: 'Answers from swarm-worker2:80: 0 of 1.'
+        en: You've had 0 responses from swarm-worker2:80, and you need 1.
         ko: swarm-worker2:80에서 받은 응답이 0개예요. 1개가 필요해요.
     - actions:
         - open: http://swarm-worker1/
       unmet: { requests: hostname, answered-by: 4 }
       message:
-        en: 'Tasks of hostname that have answered so far: 1.'
+        en: So far, 1 task in hostname responded.
         ko: 지금까지 응답한 hostname의 태스크가 1개예요.
   expects:
     - run: for i in 1 2; do for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done; done | sort -u | wc -l
@@ -74,7 +74,7 @@ empty-node:
         - for h in 101 102 103; do curl -s 192.168.99.$h; echo; done
       unmet: { service: hostname, running: 1 }
       message:
-        en: The number of tasks of hostname is set to 4; it should be 1.
+        en: hostname is set to run 4 tasks, but it should run 1.
         ko: hostname의 태스크 수가 4개로 설정돼 있어요. 1개여야 해요.
   expects:
     - run: for h in 101 102 103; do curl -s 192.168.99.$h; echo; done | sort -u | wc -l
@@ -99,7 +99,7 @@ busy-port:
         - curl -s 192.168.99.102:8080; echo
       unmet: { service: hostname, publish: 8080:80 }
       message:
-        en: 'hostname publishes more ports: 80:80.'
+        en: hostname also publishes 80:80.
         ko: 'hostname에 공개된 포트가 더 있어요: 80:80.'
     - actions:
         - docker service create -d --name second -p 80:80 nginx
@@ -140,8 +140,8 @@ host-mode:
         - curl -s 192.168.99.102:9090
       unmet: { service: local, running: all }
       message:
-        en: 'Running tasks of local: 3 of 4.'
-        ko: 'local: 4개 중 3개가 실행 중이에요.'
+        en: local has 3 of 4 tasks running.
+        ko: local의 태스크 4개 중 3개가 실행 중이에요.
   expects:
     - run: curl -s 192.168.99.102:9090
       stdout: ' from 192.168.99.101'

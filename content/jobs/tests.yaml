@@ -8,14 +8,14 @@ once:
         - docker service create -d --name migrate alpine sh -c 'echo migrating; sleep 2'
       unmet: { service: migrate, mode: replicated-job }
       message:
-        en: The mode of migrate is replicated.
+        en: migrate is in replicated mode.
         ko: migrate의 모드가 replicated예요.
     - actions:
         - docker service create -d --name migrate --mode replicated-job alpine false
       unmet: { service: migrate, completed: 1 }
       message:
-        en: 'Completed runs of migrate: 0 of 1.'
-        ko: 'migrate: 1회 중 0회 끝났어요.'
+        en: migrate has completed 0 of 1 run.
+        ko: migrate가 1회 중 0회 완료됐어요.
   expects:
     - run: docker service ls --format '{{.Mode}} {{.Replicas}}'
       stdout: |
@@ -35,14 +35,14 @@ batch:
         - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
       unmet: more-than-two
       message:
-        en: 'This should not have happened: more than two tasks of `batch` running at once. Undo and try again.'
-        ko: '피해야 할 일이 생겼어요: `batch`의 태스크가 동시에 3개 이상 실행되는 것. 실행 취소를 누르고 다시 해 보세요.'
+        en: 'You need to avoid this: more than two tasks of `batch` running at once. Press Undo and try again.'
+        ko: '`batch`의 태스크가 동시에 3개 이상 실행되는 것은 피해야 해요. 실행 취소를 누르고 다시 해 보세요.'
     - actions:
         - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
       unmet: { service: batch, completed: 5 }
       message:
-        en: 'Completed runs of batch: 2 of 5.'
-        ko: 'batch: 5회 중 2회 끝났어요.'
+        en: batch has completed 2 of 5 runs.
+        ko: batch가 5회 중 2회 완료됐어요.
   expects:
     - run: docker service ls -f name=batch --format '{{.Replicas}}'
       stdout: |
@@ -57,15 +57,15 @@ per-node:
         - docker service create -d --name sweep --mode replicated-job --replicas 3 alpine hostname
       unmet: { service: sweep, mode: global-job }
       message:
-        en: The mode of sweep is replicated-job.
+        en: sweep is in replicated-job mode.
         ko: sweep의 모드가 replicated-job이에요.
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service create -d --name sweep --mode global-job alpine hostname
       unmet: { service: sweep, completed: 3 }
       message:
-        en: 'Completed runs of sweep: 2 of 3.'
-        ko: 'sweep: 3회 중 2회 끝났어요.'
+        en: sweep has completed 2 of 3 runs.
+        ko: sweep이 3회 중 2회 완료됐어요.
   expects:
     - run: docker service ps --format '{{.Node}} {{.DesiredState}}' sweep | sort
       stdout: |
@@ -83,13 +83,13 @@ again:
         - docker service create --name migrate --mode replicated-job alpine true
       unmet: { service: migrate, reruns: '>= 1' }
       message:
-        en: migrate has not been run again yet.
+        en: migrate hasn't been rerun yet.
         ko: migrate가 아직 다시 실행되지 않았어요.
     - actions:
         - docker service rollback migrate
       unmet: { service: migrate, reruns: '>= 1' }
       message:
-        en: migrate has not been run again yet.
+        en: migrate hasn't been rerun yet.
         ko: migrate가 아직 다시 실행되지 않았어요.
   expects:
     - run: docker service ls -f name=migrate --format '{{.Replicas}}'

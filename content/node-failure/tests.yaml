@@ -12,13 +12,13 @@ power-off:
           run: systemctl stop docker
       unmet: { host: swarm-worker1, power: off }
       message:
-        en: swarm-worker1 is still switched on.
+        en: swarm-worker1 is still powered on.
         ko: swarm-worker1이 아직 켜져 있어요.
     - actions:
         - docker node update --availability drain swarm-worker1
       unmet: { node: swarm-worker1, status: down }
       message:
-        en: STATUS of swarm-worker1 is ready; it should be down.
+        en: On swarm-worker1, STATUS is ready, but it should be down.
         ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
     - actions:
         - { power: off, host: swarm-worker1 }
@@ -26,7 +26,7 @@ power-off:
         - { power: on, host: swarm-worker1 }
       unmet: { node: swarm-worker1, status: down }
       message:
-        en: STATUS of swarm-worker1 is ready; it should be down.
+        en: On swarm-worker1, STATUS is ready, but it should be down.
         ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
   expects:
     - run: docker node inspect --format '{{.Status.State}}' swarm-worker1
@@ -46,13 +46,13 @@ replaced:
         - docker service scale -d web=8
       unmet: { service: web, running: 6 }
       message:
-        en: The number of tasks of web is set to 8; it should be 6.
+        en: web is set to run 8 tasks, but it should run 6.
         ko: web의 태스크 수가 8개로 설정돼 있어요. 6개여야 해요.
     - actions:
         - docker service ls
       unmet: replicas
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - run: docker service ls --format '{{.Name}} {{.Replicas}}'
@@ -72,7 +72,7 @@ comes-back:
         - docker node update --availability active swarm-worker1
       unmet: { node: swarm-worker1, status: ready }
       message:
-        en: STATUS of swarm-worker1 is down; it should be ready.
+        en: On swarm-worker1, STATUS is down, but it should be ready.
         ko: swarm-worker1의 STATUS가 아직 down이에요. ready여야 해요.
     - actions:
         - docker service update --force agent -d
@@ -105,7 +105,7 @@ stop-engine:
           run: service docker stop
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 'Ready nodes: 2 of 3.'
+        en: 2 nodes are Ready, and you need 3.
         ko: Ready 노드가 2대예요. 3대가 필요해요.
     - actions:
         - host: swarm-worker2
@@ -151,7 +151,7 @@ cut-cable:
         - { link: cut, between: [swarm-worker1, swarm-worker2] }
       unmet: { node: swarm-worker2, status: down }
       message:
-        en: STATUS of swarm-worker2 is ready; it should be down.
+        en: On swarm-worker2, STATUS is ready, but it should be down.
         ko: swarm-worker2의 STATUS가 아직 ready예요. down이어야 해요.
   expects:
     - host: swarm-worker2

@@ -8,7 +8,7 @@ label:
         - docker node update --label-add disk=hdd swarm-worker1
       unmet: { node: swarm-worker1, label: disk=ssd }
       message:
-        en: disk of swarm-worker1 is hdd; it should be ssd.
+        en: On swarm-worker1, disk is hdd, but it should be ssd.
         ko: swarm-worker1의 disk가 아직 hdd예요. ssd여야 해요.
     - actions:
         - docker service update -d --label-add disk=ssd web
@@ -35,7 +35,7 @@ pause:
         - docker service scale -d web=9
       unmet: { node: swarm-worker2, availability: pause }
       message:
-        en: AVAILABILITY of swarm-worker2 is active; it should be pause.
+        en: On swarm-worker2, AVAILABILITY is active, but it should be pause.
         ko: swarm-worker2의 AVAILABILITY가 아직 active예요. pause여야 해요.
     - actions:
         - docker node update --availability drain swarm-worker2
@@ -56,14 +56,14 @@ drain:
         - docker node update --availability pause swarm-worker1
       unmet: { node: swarm-worker1, availability: drain }
       message:
-        en: AVAILABILITY of swarm-worker1 is pause; it should be drain.
+        en: On swarm-worker1, AVAILABILITY is pause, but it should be drain.
         ko: swarm-worker1의 AVAILABILITY가 아직 pause예요. drain이어야 해요.
     - actions:
         - docker node update --availability drain swarm-worker1
         - docker service scale -d web=6
       unmet: { service: web, running: 9 }
       message:
-        en: The number of tasks of web is set to 6; it should be 9.
+        en: web is set to run 6 tasks, but it should run 9.
         ko: web의 태스크 수가 6개로 설정돼 있어요. 9개여야 해요.
   expects:
     - host: swarm-worker1
@@ -86,13 +86,13 @@ return:
         - docker node update --availability active swarm-worker1
       unmet: { node: swarm-worker2, availability: active }
       message:
-        en: AVAILABILITY of swarm-worker2 is pause; it should be active.
+        en: On swarm-worker2, AVAILABILITY is pause, but it should be active.
         ko: swarm-worker2의 AVAILABILITY가 아직 pause예요. active여야 해요.
     - actions:
         - docker service scale -d web=10
       unmet: { node: swarm-worker1, availability: active }
       message:
-        en: AVAILABILITY of swarm-worker1 is drain; it should be active.
+        en: On swarm-worker1, AVAILABILITY is drain, but it should be active.
         ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
   expects:
     - run: docker node ps -f desired-state=running --format '{{.Name}}' swarm-worker1 | cut -d. -f1
@@ -125,7 +125,7 @@ leave:
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { node: swarm-worker2, listed: 1 }
       message:
-        en: 'Rows for swarm-worker2 in the list of nodes: 2. There should be 1.'
+        en: The node list has 2 rows for swarm-worker2, but it should have 1.
         ko: 노드 목록에 swarm-worker2가 2줄 있어요. 1줄이어야 해요.
     - actions:
         - host: swarm-worker2
@@ -134,13 +134,13 @@ leave:
         - docker node rm swarm-worker2
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 'Ready nodes: 2 of 3.'
+        en: 2 nodes are Ready, and you need 3.
         ko: Ready 노드가 2대예요. 3대가 필요해요.
     - actions:
         - docker node rm swarm-worker2
       unmet: { node: swarm-worker2, rejoined: true }
       message:
-        en: swarm-worker2 has not joined as a new node yet.
+        en: swarm-worker2 hasn't joined as a new node yet.
         ko: swarm-worker2가 아직 새 노드로 참가하지 않았어요.
       diagnosis: node-is-up
   expects:
@@ -171,5 +171,5 @@ on-your-own:
         - { power: on, host: swarm-worker1 }
       unmet: swarm-worker1-drained
       message:
-        en: 'Not seen yet: swarm-worker1 drained and without tasks.'
-        ko: '아직 확인하지 못했어요: swarm-worker1이 드레인돼 비워진 것.'
+        en: 'You need to see this first: swarm-worker1 drained and without tasks.'
+        ko: 먼저 swarm-worker1이 드레인돼 비워진 것을 확인해야 해요.

@@ -8,7 +8,7 @@ events:
         - docker service ls
       unmet: which
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
     - actions:
         - docker events --since 1m --until 0s --filter type=service
@@ -30,14 +30,14 @@ logs:
         - docker service update --force web
       unmet: { tasks: web, kept: true, except: swarm-manager }
       message:
-        en: Running tasks of web were replaced. Undo and try again.
+        en: That replaced the running web tasks. Press Undo and try again.
         ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
     - actions:
         - host: swarm-worker1
           run: docker rm -f $(docker ps -q -f name=web)
       unmet: { tasks: web, replaced-on: swarm-manager }
       message:
-        en: The faulty task of web is still running.
+        en: The faulty web task is still running.
         ko: web의 비정상 태스크가 아직 실행 중이에요.
   expects:
     - at: start
@@ -62,15 +62,15 @@ why:
         - docker service update -d --force report
       unmet: { service: report, running: 1 }
       message:
-        en: 'Running tasks of report: 0 of 1.'
-        ko: 'report: 1개 중 0개가 실행 중이에요.'
+        en: report has 0 of 1 task running.
+        ko: report의 태스크 1개 중 0개가 실행 중이에요.
     - actions:
         - docker service scale -d report=0
         - docker service scale -d report=1
       unmet: { service: report, running: 1 }
       message:
-        en: 'Running tasks of report: 0 of 1.'
-        ko: 'report: 1개 중 0개가 실행 중이에요.'
+        en: report has 0 of 1 task running.
+        ko: report의 태스크 1개 중 0개가 실행 중이에요.
   expects:
     - at: start
       run: docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' report | sed 's/^Pending [^"]*//'
@@ -126,8 +126,8 @@ autolock:
         - docker swarm update --autolock=true
       unmet: swarm-manager-locked
       message:
-        en: 'Not seen yet: `swarm-manager` locked after a restart.'
-        ko: '아직 확인하지 못했어요: 재시작한 `swarm-manager`가 잠긴 것.'
+        en: 'You need to see this first: `swarm-manager` locked after a restart.'
+        ko: 먼저 재시작한 `swarm-manager`가 잠긴 것을 확인해야 해요.
     - actions:
         - docker swarm update --autolock=true
         - systemctl restart docker

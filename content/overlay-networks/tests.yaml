@@ -7,13 +7,13 @@ list:
         - docker network ls
       unmet: spanning
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
     - actions:
         - docker network ls
       unmet: gateway
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - run: docker network ls -f name=ingress -f name=docker_gwbridge --format '{{.Name}} {{.Driver}} {{.Scope}}'
@@ -30,7 +30,7 @@ cards:
         - docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig
       unmet: twice
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth0
@@ -48,20 +48,20 @@ create:
         - 'docker network create --subnet: 10.0.9.0/24 -d overlay myoverlay'
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
-        en: Network myoverlay does not exist.
+        en: There's no network named myoverlay.
         ko: 네트워크 myoverlay가 없어요.
       diagnosis: colon-after-option
     - actions:
         - docker network create --subnet 10.0.9.0/24 myoverlay
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
-        en: 'Network myoverlay: driver is bridge.'
+        en: The myoverlay network's driver is bridge.
         ko: 네트워크 myoverlay의 driver가 bridge예요.
     - actions:
         - docker network create -d overlay myoverlay
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
-        en: 'Network myoverlay: subnet is 10.0.1.0/24.'
+        en: The myoverlay network's subnet is 10.0.1.0/24.
         ko: 네트워크 myoverlay의 subnet이 10.0.1.0/24예요.
   expects:
     - run: docker network create --subnet 10.0.9.0/24 -d overlay twin; docker network inspect -f '{{json .IPAM.Config}}' twin
@@ -86,13 +86,13 @@ attach:
         - docker service create --name api --replicas 2 demo/web:1.0
       unmet: { service: api, network: myoverlay }
       message:
-        en: api is not attached to myoverlay yet.
+        en: api isn't attached to myoverlay yet.
         ko: api가 아직 myoverlay 네트워크에 연결되지 않았어요.
     - actions:
         - docker service create --name api --network myoverlay demo/web:1.0
       unmet: { service: api, running: 2 }
       message:
-        en: The number of tasks of api is set to 1; it should be 2.
+        en: api is set to run 1 task, but it should run 2.
         ko: api의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
@@ -115,14 +115,14 @@ two-networks:
         - docker exec $(docker ps -q -f name=client) wget -qO- http://api
       unmet: { requests: api, from: client, answered-by: 1 }
       message:
-        en: client cannot reach api.
+        en: client can't reach api.
         ko: client에서 api를 호출할 수 없어요.
     - actions:
         - docker service update -q --publish-add 8080:80 api
         - docker exec $(docker ps -q -f name=client) wget -qO- http://192.168.99.102:8080
       unmet: { requests: api, from: client, answered-by: 1 }
       message:
-        en: No request from client to api yet.
+        en: client hasn't sent a request to api yet.
         ko: client에서 api로 보낸 요청이 아직 없어요.
   expects:
     - at: start
@@ -156,8 +156,8 @@ attachable:
         - docker run -d --name probe --network myoverlay alpine sleep 10000
       unmet: { container: probe, on-overlay: true }
       message:
-        en: No standalone container probe is attached to an overlay yet.
-        ko: 오버레이에 연결된 일반 컨테이너 probe가 아직 없어요.
+        en: No standalone container named probe is attached to an overlay network yet.
+        ko: 오버레이 네트워크에 연결된 일반 컨테이너 probe가 아직 없어요.
       diagnosis: not-attachable
     - actions:
         - docker network create -d overlay --attachable lab

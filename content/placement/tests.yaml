@@ -20,7 +20,7 @@ role:
         - docker service create --name portainer -d --constraint node.role=manager -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
       unmet: { service: portainer, running: 1 }
       message:
-        en: Service portainer does not exist.
+        en: There's no service named portainer.
         ko: 서비스 portainer가 없어요.
       diagnosis: constraint-operator
     - actions:
@@ -29,8 +29,8 @@ role:
         - docker service ps --no-trunc portainer
       unmet: { service: portainer, running: 1 }
       message:
-        en: 'Running tasks of portainer: 0 of 1.'
-        ko: 'portainer: 1개 중 0개가 실행 중이에요.'
+        en: portainer has 0 of 1 task running.
+        ko: portainer의 태스크 1개 중 0개가 실행 중이에요.
       diagnosis: constraints-unmet
   expects:
     - at: start
@@ -70,15 +70,15 @@ label:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
       unmet: cache-waiting-pending
       message:
-        en: 'Not seen yet: `cache` waiting in the `Pending` state.'
-        ko: '아직 확인하지 못했어요: `cache`가 `Pending` 상태로 기다리는 것.'
+        en: 'You need to see this first: `cache` waiting in the `Pending` state.'
+        ko: 먼저 `cache`가 `Pending` 상태로 기다리는 것을 확인해야 해요.
     - actions:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
         - docker node update --label-add disk=SDD swarm-worker1
       unmet: { service: cache, running: 1 }
       message:
-        en: 'Running tasks of cache: 0 of 1.'
-        ko: 'cache: 1개 중 0개가 실행 중이에요.'
+        en: cache has 0 of 1 task running.
+        ko: cache의 태스크 1개 중 0개가 실행 중이에요.
   expects:
     - at: start
       run: docker service create -d -q --name cache --constraint node.labels.disk==ssd redis; sleep 3; docker service ps --no-trunc cache
@@ -110,8 +110,8 @@ label-moves:
         - docker service ps --no-trunc cache
       unmet: { service: cache, running: 1 }
       message:
-        en: 'Running tasks of cache: 0 of 1.'
-        ko: 'cache: 1개 중 0개가 실행 중이에요.'
+        en: cache has 0 of 1 task running.
+        ko: cache의 태스크 1개 중 0개가 실행 중이에요.
       diagnosis: constraints-unmet
   expects:
     - run: docker service ps --no-trunc cache
@@ -132,14 +132,14 @@ spread:
         - docker service create -d --name wide --replicas 6 nginx
       unmet: { tasks: wide, node: swarm-worker2, running: 3 }
       message:
-        en: 'Tasks of wide per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2.'
-        ko: wide의 태스크 배치가 swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2예요.
+        en: 'wide tasks per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2.'
+        ko: 'wide의 노드별 태스크 수: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2.'
     - actions:
         - docker service create -d --name wide --replicas 6 --constraint node.labels.rack==r2 nginx
       unmet: { tasks: wide, node: swarm-worker2, running: 3 }
       message:
-        en: 'Tasks of wide per node: swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6.'
-        ko: wide의 태스크 배치가 swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6이에요.
+        en: 'wide tasks per node: swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6.'
+        ko: 'wide의 노드별 태스크 수: swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6.'
   expects:
     - run: docker service ps --format '{{.Node}}' wide | sort | uniq -c | sed 's/^ *//'
       stdout: |
@@ -160,15 +160,15 @@ max:
         - docker service ps --no-trunc one
       unmet: { service: one, running: all }
       message:
-        en: 'Running tasks of one: 3 of 4.'
-        ko: 'one: 4개 중 3개가 실행 중이에요.'
+        en: one has 3 of 4 tasks running.
+        ko: one의 태스크 4개 중 3개가 실행 중이에요.
       diagnosis: node-limit
     - actions:
         - docker service create -d --name one --replicas 3 --replicas-max-per-node 1 nginx
       unmet: one-three-four
       message:
-        en: 'Not seen yet: `one` with three of its four replicas running.'
-        ko: '아직 확인하지 못했어요: `one`의 레플리카 4개 중 3개만 실행 중인 것.'
+        en: 'You need to see this first: `one` with three of its four replicas running.'
+        ko: 먼저 `one`의 레플리카 4개 중 3개만 실행 중인 것을 확인해야 해요.
   expects:
     - at: start
       run: docker service create -d -q --name one --replicas 4 --replicas-max-per-node 1 nginx; sleep 5; docker service ls
@@ -190,8 +190,8 @@ reserve:
         - docker service ps --no-trunc mem
       unmet: { service: mem, running: 1 }
       message:
-        en: 'Running tasks of mem: 0 of 1.'
-        ko: 'mem: 1개 중 0개가 실행 중이에요.'
+        en: mem has 0 of 1 task running.
+        ko: mem의 태스크 1개 중 0개가 실행 중이에요.
       diagnosis: resources-short
   expects:
     - at: start

@@ -14,13 +14,13 @@ three:
         - docker node promote swarm-manager2
       unmet: { swarm: { managers: 3 } }
       message:
-        en: 'Managers that answer: 2 of 2.'
+        en: The swarm has 2 managers, with 2 responding.
         ko: 전체 매니저 2대 중 2대가 응답해요.
     - actions:
         - docker node update --label-add role=manager swarm-manager2
       unmet: { swarm: { managers: 3 } }
       message:
-        en: 'Managers that answer: 1 of 1.'
+        en: The swarm has 1 manager, with 1 responding.
         ko: 전체 매니저 1대 중 1대가 응답해요.
   expects:
     - run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'
@@ -40,7 +40,7 @@ leader-dies:
         - { engine: stop, host: swarm-manager }
       unmet: { host: swarm-manager, power: off }
       message:
-        en: swarm-manager is still switched on.
+        en: swarm-manager is still powered on.
         ko: swarm-manager가 아직 켜져 있어요.
     - actions:
         - { power: off, host: swarm-manager2 }
@@ -80,7 +80,7 @@ no-quorum:
           run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
       unmet: { host: swarm-manager3, power: off }
       message:
-        en: swarm-manager3 is still switched on.
+        en: swarm-manager3 is still powered on.
         ko: swarm-manager3이 아직 켜져 있어요.
     - actions:
         - host: swarm-worker1
@@ -96,7 +96,7 @@ no-quorum:
           run: docker ps
       unmet: { port: 80, host: swarm-worker1, answered: 1 }
       message:
-        en: 'Answers from swarm-worker1:80: 0 of 1.'
+        en: You've had 0 responses from swarm-worker1:80, and you need 1.
         ko: swarm-worker1:80에서 받은 응답이 0개예요. 1개가 필요해요.
   expects:
     - host: swarm-manager2
@@ -158,7 +158,7 @@ two-are-worse:
           run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
       unmet: { node: swarm-manager3, listed: 0 }
       message:
-        en: 'Rows for swarm-manager3 in the list of nodes: 1. There should be 0.'
+        en: The node list has 1 row for swarm-manager3, but it should have 0.
         ko: 노드 목록에 swarm-manager3이 1줄 있어요. 0줄이어야 해요.
     - actions:
         - host: swarm-manager2
@@ -195,7 +195,7 @@ rebuild:
           run: docker swarm leave --force; docker swarm join --token {worker-token} 192.168.99.104:2377
       unmet: { swarm: { managers: 3 } }
       message:
-        en: 'Managers that answer: 2 of 2.'
+        en: The swarm has 2 managers, with 2 responding.
         ko: 전체 매니저 2대 중 2대가 응답해요.
     - actions:
         - host: swarm-manager2

@@ -13,13 +13,13 @@ scale-trick:
         - docker service scale web=6
       unmet: { tasks: web, balanced: true }
       message:
-        en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-        ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+        en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
     - actions:
         - docker service scale web=1
       unmet: { service: web, running: 6 }
       message:
-        en: The number of tasks of web is set to 1; it should be 6.
+        en: web is set to run 1 task, but it should run 6.
         ko: web의 태스크 수가 1개로 설정돼 있어요. 6개여야 해요.
     - actions:
         - docker service update --force web
@@ -59,8 +59,8 @@ force:
         - docker service update web
       unmet: { tasks: web, per-active-node: 1 }
       message:
-        en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-        ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+        en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
   expects:
     - at: start
       run: docker service ps -q -f desired-state=running web | sort > before; docker service update --force web >/dev/null; docker service ps -q -f desired-state=running web | sort | comm -12 before - | wc -l
@@ -82,15 +82,15 @@ grow-into:
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { tasks: web, node: swarm-worker3, running: '>= 2' }
       message:
-        en: 'Tasks of web per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
-        ko: web의 태스크 배치가 swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0이에요.
+        en: 'web tasks per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
+        ko: 'web의 노드별 태스크 수: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
         - docker service update --force web
       unmet: { tasks: web, kept: true }
       message:
-        en: Running tasks of web were replaced. Undo and try again.
+        en: That replaced the running web tasks. Press Undo and try again.
         ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
 
 shrink:
@@ -104,14 +104,14 @@ shrink:
         - docker service scale web=5
       unmet: { service: web, running: 4 }
       message:
-        en: The number of tasks of web is set to 5; it should be 4.
+        en: web is set to run 5 tasks, but it should run 4.
         ko: web의 태스크 수가 5개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker node update --availability drain swarm-worker3
         - docker service scale web=3
       unmet: { service: web, running: 4 }
       message:
-        en: The number of tasks of web is set to 3; it should be 4.
+        en: web is set to run 3 tasks, but it should run 4.
         ko: web의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
   expects:
     - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1}' | tr -d '\n'

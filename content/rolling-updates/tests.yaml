@@ -10,13 +10,13 @@ before:
         - docker service create --name myweb2 nginx:1.10
       unmet: { service: myweb2, running: 3 }
       message:
-        en: The number of tasks of myweb2 is set to 1; it should be 3.
+        en: myweb2 is set to run 1 task, but it should run 3.
         ko: myweb2의 태스크 수가 1개로 설정돼 있어요. 3개여야 해요.
     - actions:
         - docker service create --name myweb2 --replicas 3 nginx
       unmet: { service: myweb2, image: nginx:1.10 }
       message:
-        en: 'Tasks of myweb2 still on nginx:latest: 3.'
+        en: myweb2 still has 3 tasks on nginx:latest.
         ko: myweb2의 태스크 3개가 아직 nginx:latest 이미지를 써요.
   expects:
     - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' myweb2
@@ -33,13 +33,13 @@ update:
         - docker service ps myweb2
       unmet: { service: myweb2, update: completed }
       message:
-        en: myweb2 has not been updated yet.
+        en: myweb2 hasn't been updated yet.
         ko: myweb2를 아직 업데이트하지 않았어요.
     - actions:
         - docker service update --force myweb2
       unmet: { service: myweb2, image: nginx:1.11 }
       message:
-        en: 'Tasks of myweb2 still on nginx:1.10: 3.'
+        en: myweb2 still has 3 tasks on nginx:1.10.
         ko: myweb2의 태스크 3개가 아직 nginx:1.10 이미지를 써요.
   expects:
     - run: docker service ps myweb2 | grep -c '\\_ myweb2\.[123]   nginx:1.10.*Shutdown'
@@ -60,19 +60,19 @@ policy:
         - 'docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx: 1.10'
       unmet: { service: myweb3, running: 4 }
       message:
-        en: Service myweb3 does not exist.
+        en: There's no service named myweb3.
         ko: 서비스 myweb3이 없어요.
     - actions:
         - docker service create --replicas 4 --name myweb3 --update-parallelism 2 nginx:1.10
       unmet: { service: myweb3, update-delay: 10s }
       message:
-        en: The update delay of myweb3 is 0s.
+        en: The update delay for myweb3 is 0s.
         ko: myweb3의 업데이트 간격이 0s예요.
     - actions:
         - docker service create --replicas 4 --name myweb3 --rollback-delay 10s --rollback-parallelism 2 nginx:1.10
       unmet: { service: myweb3, update-parallelism: 2 }
       message:
-        en: The update parallelism of myweb3 is 1.
+        en: The update parallelism for myweb3 is 1.
         ko: myweb3의 동시 업데이트 수가 1이에요.
   expects:
     - at: start
@@ -97,13 +97,13 @@ timed:
         - docker service update -d --image nginx:1.11 myweb3
       unmet: { service: myweb3, update: completed }
       message:
-        en: 'State of the update of myweb3: updating.'
+        en: The update status for myweb3 is updating.
         ko: myweb3의 업데이트 상태가 updating이에요.
     - actions:
         - docker service update --image nginx:1.10 myweb3
       unmet: { service: myweb3, image: nginx:1.11 }
       message:
-        en: 'Tasks of myweb3 still on nginx:1.10: 4.'
+        en: myweb3 still has 4 tasks on nginx:1.10.
         ko: myweb3의 태스크 4개가 아직 nginx:1.10 이미지를 써요.
   expects:
     - at: start
@@ -144,13 +144,13 @@ no-gap:
         - docker service update --image demo/web:1.1 solo
       unmet: { service: solo, update-order: start-first }
       message:
-        en: The update order of solo is stop-first.
+        en: The update order for solo is stop-first.
         ko: solo의 업데이트 순서가 stop-first예요.
     - actions:
         - docker service update --update-order start-first --image demo/web:1.1 solo
       unmet: { requests: solo, answered-by: 2 }
       message:
-        en: 'Tasks of solo that have answered so far: 0.'
+        en: So far, 0 tasks in solo responded.
         ko: 지금까지 응답한 solo의 태스크가 0개예요.
   expects:
     - at: start
@@ -187,7 +187,7 @@ what-replaces:
         - docker service ps solo
       unmet: keeper
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - at: start

@@ -9,7 +9,7 @@ make:
         - echo 1q2w3e4r | docker config create my_mysql_password -
       unmet: { secret: my_mysql_password }
       message:
-        en: Secret my_mysql_password does not exist.
+        en: There's no secret named my_mysql_password.
         ko: 시크릿 my_mysql_password가 없어요.
     - actions:
         - host: swarm-worker1
@@ -42,14 +42,14 @@ use:
         - docker service create -d --name mysql -e MYSQL_ROOT_PASSWORD=1q2w3e4r mysql:8.4
       unmet: { service: mysql, password-in-env: false }
       message:
-        en: The password is visible in MYSQL_ROOT_PASSWORD, an environment variable of mysql.
+        en: mysql exposes the password in the MYSQL_ROOT_PASSWORD environment variable.
         ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 보여요.
     - actions:
         - docker service create -d --name mysql --secret my_mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
       unmet: { service: mysql, stable-for: 5s }
       message:
-        en: 'Running tasks of mysql: 0 of 1.'
-        ko: 'mysql: 1개 중 0개가 실행 중이에요.'
+        en: mysql has 0 of 1 task running.
+        ko: mysql의 태스크 1개 중 0개가 실행 중이에요.
   expects:
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
       stdout: mysql_root_password mysql_password
@@ -81,7 +81,7 @@ rotate:
         - printf n3w | docker secret create my_mysql_password_v2 -
       unmet: { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       message:
-        en: /run/secrets/mysql_root_password in mysql is my_mysql_password; it should be my_mysql_password_v2.
+        en: mysql mounts my_mysql_password at /run/secrets/mysql_root_password, but it should mount my_mysql_password_v2.
         ko: mysql의 /run/secrets/mysql_root_password에 my_mysql_password가 마운트돼 있어요. my_mysql_password_v2여야 해요.
     - actions:
         - printf n3w | docker secret update my_mysql_password -
@@ -113,7 +113,7 @@ clean:
         - docker secret rm my_mysql_password_v2
       unmet: { secret: my_mysql_password, exists: false }
       message:
-        en: Secret my_mysql_password still exists.
+        en: The my_mysql_password secret still exists.
         ko: 시크릿 my_mysql_password가 아직 있어요.
       diagnosis: in-use
     - actions:
@@ -121,7 +121,7 @@ clean:
         - docker secret rm my_mysql_password
       unmet: { service: mysql, running: 1 }
       message:
-        en: Service mysql does not exist.
+        en: There's no service named mysql.
         ko: 서비스 mysql이 없어요.
   expects:
     - run: docker secret rm my_mysql_password_v2

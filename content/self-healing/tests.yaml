@@ -9,7 +9,7 @@ kill-one:
         - docker stop $(docker ps -q -f name=web)
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: 'Tasks of web that ended as Failed: 0.'
+        en: So far, 0 tasks in web ended as Failed.
         ko: web에서 Failed로 끝난 태스크가 0개예요.
     - actions:
         - { power: off, host: swarm-worker1 }
@@ -17,7 +17,7 @@ kill-one:
         - { power: on, host: swarm-worker1 }
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: Tasks that ended because their host or engine went off do not count.
+        en: Tasks that stopped because their host or engine went down don't count.
         ko: 호스트나 엔진이 꺼져서 끝난 태스크는 세지 않아요.
     - actions:
         - host: swarm-worker1
@@ -28,7 +28,7 @@ kill-one:
         - docker service scale -d web=2
       unmet: { service: web, running: 3 }
       message:
-        en: The number of tasks of web is set to 2; it should be 3.
+        en: web is set to run 2 tasks, but it should run 3.
         ko: web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
   expects:
     - at: start
@@ -65,7 +65,7 @@ how-it-died:
           run: docker stop $(docker ps -q -f name=web)
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: 'Tasks of web that ended as Failed: 0.'
+        en: So far, 0 tasks in web ended as Failed.
         ko: web에서 Failed로 끝난 태스크가 0개예요.
   expects:
     - run: docker service ps --format '{{.CurrentState}}|{{.Error}}|' web | sed 's/ [0-9].*ago//' | sort | uniq
@@ -92,7 +92,7 @@ slower:
         - docker rm -f $(docker ps -q -f name=web)
       unmet: { service: web, restart-delay: 15s }
       message:
-        en: The restart delay of web is 5s.
+        en: The restart delay for web is 5s.
         ko: web의 재시작 간격이 5s예요.
       diagnosis: unit-missing
     - actions:
@@ -134,7 +134,7 @@ crash-loop:
         - docker service create -d --name loop demo/web:2.0-crash
       unmet: { tasks: loop, stopped: true }
       message:
-        en: loop still has a task that has not ended.
+        en: loop still has a task that hasn't stopped.
         ko: loop에 아직 끝나지 않은 태스크가 있어요.
     - actions:
         - docker service create -d --name loop demo/web:2.0-crash
@@ -142,7 +142,7 @@ crash-loop:
         - docker service rm loop
       unmet: { tasks: loop, stopped: true }
       message:
-        en: Service loop does not exist.
+        en: There's no service named loop.
         ko: 서비스 loop가 없어요.
   expects:
     - run: docker service ps -q loop | wc -l
@@ -173,13 +173,13 @@ exits-zero:
         - docker service update -d --restart-condition none shell
       unmet: { service: shell, stable-for: 10s }
       message:
-        en: 'Running tasks of shell: 0 of 1.'
-        ko: 'shell: 1개 중 0개가 실행 중이에요.'
+        en: shell has 0 of 1 task running.
+        ko: shell의 태스크 1개 중 0개가 실행 중이에요.
     - actions:
         - docker service create -d --name shell alpine sleep 10000
       unmet: { tasks: shell, complete: 1 }
       message:
-        en: 'Tasks of shell that ended as Complete: 0.'
+        en: So far, 0 tasks in shell ended as Complete.
         ko: shell에서 Complete로 끝난 태스크가 0개예요.
 
 on-your-own:

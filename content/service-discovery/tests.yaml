@@ -14,14 +14,14 @@ by-name:
         - curl -s http://api
       unmet: { requests: api, from: client, answered-by: 2 }
       message:
-        en: No request from client to api yet.
+        en: client hasn't sent a request to api yet.
         ko: client에서 api로 보낸 요청이 아직 없어요.
     - actions:
         - host: '@client'
           run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
       unmet: { requests: api, from: client, answered-by: 2 }
       message:
-        en: 'Tasks of api that have answered so far: 1.'
+        en: So far, 1 task in api responded.
         ko: 지금까지 응답한 api의 태스크가 1개예요.
   expects:
     - host: '@client'
@@ -49,7 +49,7 @@ grow-b:
           run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
       unmet: { requests: api, from: client, answered-by: 3 }
       message:
-        en: 'Tasks of api that have answered so far: 1.'
+        en: So far, 1 task in api responded.
         ko: 지금까지 응답한 api의 태스크가 1개예요.
     - actions:
         - docker service scale api=3
@@ -58,7 +58,7 @@ grow-b:
           run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- http://api; done'
       unmet: { tasks: client, kept: true }
       message:
-        en: Running tasks of client were replaced. Undo and try again.
+        en: That replaced the running client tasks. Press Undo and try again.
         ko: client의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
   expects:
     - host: '@client'
@@ -73,7 +73,7 @@ tasks-name:
           run: docker exec $(docker ps -q -f name=client) nslookup api
       unmet: listed
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
   expects:
     - host: '@client'
@@ -127,13 +127,13 @@ dnsrr:
         - docker service create --name direct --network app --replicas 3 demo/web:1.0
       unmet: { service: direct, endpoint-mode: dnsrr }
       message:
-        en: The endpoint mode of direct is vip.
+        en: The endpoint mode for direct is vip.
         ko: direct의 엔드포인트 모드가 vip예요.
     - actions:
         - docker service create --name direct --endpoint-mode dnsrr --replicas 3 demo/web:1.0
       unmet: { service: direct, network: app }
       message:
-        en: direct is not attached to app yet.
+        en: direct isn't attached to app yet.
         ko: direct가 아직 app 네트워크에 연결되지 않았어요.
   expects:
     - host: '@client'

@@ -9,19 +9,19 @@ replicated:
         - docker service create --name myweb -p 80:80 nginx
       unmet: { service: myweb, running: 2 }
       message:
-        en: The number of tasks of myweb is set to 1; it should be 2.
+        en: myweb is set to run 1 task, but it should run 2.
         ko: myweb의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
     - actions:
         - docker service create --name myweb --mode global -p 80:80 nginx
       unmet: { service: myweb, mode: replicated }
       message:
-        en: The mode of myweb is global.
+        en: myweb is in global mode.
         ko: myweb의 모드가 global이에요.
     - actions:
         - docker service create --name web --replicas 2 -p 80:80 nginx
       unmet: { service: myweb, running: 2 }
       message:
-        en: Service myweb does not exist.
+        en: There's no service named myweb.
         ko: 서비스 myweb이 없어요.
   expects:
     - run: docker service create -d --name plain nginx && docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' plain
@@ -38,7 +38,7 @@ scale-up:
         - docker service scale myweb=3
       unmet: { service: myweb, running: 4 }
       message:
-        en: The number of tasks of myweb is set to 3; it should be 4.
+        en: myweb is set to run 3 tasks, but it should run 4.
         ko: myweb의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scael myweb=4
@@ -71,20 +71,20 @@ to-zero:
         - docker service scale myweb=2
       unmet: myweb-no-tasks
       message:
-        en: 'Not seen yet: myweb with no tasks.'
-        ko: '아직 확인하지 못했어요: myweb이 0개로 줄어든 것.'
+        en: 'You need to see this first: myweb with no tasks.'
+        ko: 먼저 myweb이 0개로 줄어든 것을 확인해야 해요.
     - actions:
         - docker service rm myweb
         - docker service create --name myweb --replicas 2 -p 80:80 nginx
       unmet: myweb-no-tasks
       message:
-        en: 'Not seen yet: myweb with no tasks.'
-        ko: '아직 확인하지 못했어요: myweb이 0개로 줄어든 것.'
+        en: 'You need to see this first: myweb with no tasks.'
+        ko: 먼저 myweb이 0개로 줄어든 것을 확인해야 해요.
     - actions:
         - docker service scale myweb=0
       unmet: { service: myweb, running: 2 }
       message:
-        en: The number of tasks of myweb is set to 0; it should be 2.
+        en: myweb is set to run 0 tasks, but it should run 2.
         ko: myweb의 태스크 수가 0개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
@@ -103,13 +103,13 @@ global:
         - docker service create --name global_web --replicas 3 nginx
       unmet: { service: global_web, mode: global }
       message:
-        en: The mode of global_web is replicated.
+        en: global_web is in replicated mode.
         ko: global_web의 모드가 replicated예요.
     - actions:
         - docker service create --name global_web --mode global --constraint node.role==worker nginx
       unmet: { service: global_web, running: 3 }
       message:
-        en: The number of tasks of global_web is set to 2; it should be 3.
+        en: global_web is set to run 2 tasks, but it should run 3.
         ko: global_web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
     - actions:
         - docker service scale global_web=3
@@ -141,7 +141,7 @@ new-node:
         - docker service update --force myweb
       unmet: hands-off
       message:
-        en: Running tasks of myweb were replaced. Undo and try again.
+        en: That replaced the running myweb tasks. Press Undo and try again.
         ko: myweb의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
     - actions:
         - host: swarm-worker3
@@ -171,7 +171,7 @@ switch-mode:
         - docker service scale myweb=4
       unmet: { service: myweb, mode: global }
       message:
-        en: The mode of myweb is replicated.
+        en: myweb is in replicated mode.
         ko: myweb의 모드가 replicated예요.
     - actions:
         - docker service create --name myweb --mode global nginx

@@ -9,13 +9,13 @@ create:
         - docker service create --name myweb --replicas 2 nginx
       unmet: { service: myweb, publish: 80:80 }
       message:
-        en: myweb publishes no port yet.
+        en: myweb doesn't publish a port yet.
         ko: myweb이 아직 포트를 공개하지 않았어요.
     - actions:
         - docker service create --name myweb -p 80:80 nginx
       unmet: { service: myweb, running: 2 }
       message:
-        en: The number of tasks of myweb is set to 1; it should be 2.
+        en: myweb is set to run 1 task, but it should run 2.
         ko: myweb의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
@@ -32,7 +32,7 @@ find-it:
         - docker service ls
       unmet: where
       message:
-        en: Not answered yet.
+        en: You haven't answered yet.
         ko: 아직 답하지 않았어요.
     - actions:
         - docker service ps myweb
@@ -74,7 +74,7 @@ mark-one:
           run: docker exec $(docker ps -q -f name=myweb) sh -c 'echo hi > /usr/share/nginx/html/index.html'
       unmet: { requests: myweb, answered-by: 2 }
       message:
-        en: 'Tasks of myweb that have answered so far: 0.'
+        en: So far, 0 tasks in myweb responded.
         ko: 지금까지 응답한 myweb의 태스크가 0개예요.
   expects:
     - run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done | sort | uniq -c | sed 's/^ *//'
@@ -98,14 +98,14 @@ bad-image:
         - docker service ps typo
       unmet: { service: typo, running: 1 }
       message:
-        en: 'Running tasks of typo: 0 of 1.'
-        ko: 'typo: 1개 중 0개가 실행 중이에요.'
+        en: typo has 0 of 1 task running.
+        ko: typo의 태스크 1개 중 0개가 실행 중이에요.
       diagnosis: no-such-image
     - actions:
         - docker service create --name typo nginx:1.25
       unmet: { tasks: typo, rejected: 1 }
       message:
-        en: 'Tasks of typo that ended as Rejected: 0.'
+        en: So far, 0 tasks in typo ended as Rejected.
         ko: typo에서 Rejected로 끝난 태스크가 0개예요.
   expects:
     - at: start
@@ -129,13 +129,13 @@ remove:
           run: docker rm -f $(docker ps -q -f name=myweb)
       unmet: { service: myweb, exists: false }
       message:
-        en: Service myweb still exists.
+        en: The myweb service still exists.
         ko: 서비스 myweb이 아직 있어요.
     - actions:
         - docker service scale myweb=0 typo=0
       unmet: { service: typo, exists: false }
       message:
-        en: Service typo still exists.
+        en: The typo service still exists.
         ko: 서비스 typo가 아직 있어요.
   expects:
     - at: start
@@ -162,5 +162,5 @@ on-your-own:
         - docker service create --name shop --replicas 3 nginx:1.25
       unmet: { service: shop, publish: 8080:80 }
       message:
-        en: shop publishes no port yet.
+        en: shop doesn't publish a port yet.
         ko: shop이 아직 포트를 공개하지 않았어요.

@@ -8,13 +8,13 @@ deploy:
         - docker stack deploy -c shop.yml store
       unmet: { service: shop_web, running: 2 }
       message:
-        en: Service shop_web does not exist.
+        en: There's no service named shop_web.
         ko: 서비스 shop_web이 없어요.
     - actions:
         - sed "/^  redis:/,$ d" shop.yml | docker stack deploy -c - shop
       unmet: { service: shop_redis, running: 1 }
       message:
-        en: Service shop_redis does not exist.
+        en: There's no service named shop_redis.
         ko: 서비스 shop_redis가 없어요.
   expects:
     - at: start
@@ -48,13 +48,13 @@ edit:
           from: edit/shop.yml
       unmet: { service: shop_web, running: 4 }
       message:
-        en: The number of tasks of shop_web is set to 2; it should be 4.
+        en: shop_web is set to run 2 tasks, but it should run 4.
         ko: shop_web의 태스크 수가 2개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scale shop_web=4
       unmet: { stack: shop, redeployed: redis }
       message:
-        en: shop_redis has not been deployed again yet.
+        en: shop_redis hasn't been redeployed yet.
         ko: shop_redis를 아직 다시 배포하지 않았어요.
     - actions:
         - file: /root/shop.yml
@@ -64,7 +64,7 @@ edit:
         - docker stack deploy -c shop.yml shop
       unmet: { tasks: shop_redis, kept: true }
       message:
-        en: Running tasks of shop_redis were replaced. Undo and try again.
+        en: That replaced the running shop_redis tasks. Press Undo and try again.
         ko: shop_redis의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
   expects:
     - run: docker stack deploy -c shop.yml shop
@@ -79,7 +79,7 @@ drift:
         - docker service scale shop_web=1
       unmet: { service: shop_web, running: 4 }
       message:
-        en: The number of tasks of shop_web is set to 1; it should be 4.
+        en: shop_web is set to run 1 task, but it should run 4.
         ko: shop_web의 태스크 수가 1개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scale shop_web=1
@@ -114,7 +114,7 @@ compose-keys:
         - docker stack deploy -c shop.yml shop
       unmet: { service: shop_web, restart-condition: on-failure }
       message:
-        en: The restart condition of shop_web is any.
+        en: The restart condition for shop_web is any.
         ko: shop_web의 재시작 조건이 any예요.
   expects:
     - at: start

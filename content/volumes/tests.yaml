@@ -10,7 +10,7 @@ run-v:
         - docker run -dit -v /root:/root ubuntu:14.04
       unmet: { volume: myvolume, in-use-on: swarm-manager }
       message:
-        en: No container on swarm-manager uses the volume myvolume.
+        en: No container on swarm-manager uses the myvolume volume.
         ko: swarm-manager에 볼륨 myvolume을 쓰는 컨테이너가 없어요.
     - actions:
         - docker run -dit --name volume_case -v myvolume:/root ubuntu:14.04
@@ -50,7 +50,7 @@ mount:
         - docker service create --name store -v notes:/data alpine sleep 10000
       unmet: { service: store, running: 1 }
       message:
-        en: Service store does not exist.
+        en: There's no service named store.
         ko: 서비스 store가 없어요.
       diagnosis: volume-flag
     - actions:
@@ -59,7 +59,7 @@ mount:
           run: docker exec $(docker ps -q -f name=store) sh -c "echo memo > /memo"
       unmet: { file: /data/memo, service: store, contains: memo }
       message:
-        en: /data/memo in store does not contain "memo".
+        en: /data/memo in store doesn't contain "memo".
         ko: store의 /data/memo에 memo가 없어요.
   expects:
     - host: '@store'
@@ -79,7 +79,7 @@ moved:
         - docker service scale -d store=2
       unmet: { tasks: store, moved: true }
       message:
-        en: store has not moved to another node yet.
+        en: store hasn't moved to another node yet.
         ko: store가 아직 다른 노드로 옮겨지지 않았어요.
   expects:
     - host: '@store'
@@ -112,7 +112,7 @@ pin:
         - docker service update -d --constraint-rm node.hostname!={before:store} --constraint-add node.labels.data==notes store
       unmet: { file: /data/memo, service: store, contains: memo }
       message:
-        en: /data/memo in store does not contain "memo".
+        en: /data/memo in store doesn't contain "memo".
         ko: store의 /data/memo에 memo가 없어요.
   expects:
     - host: '@store'
@@ -138,8 +138,8 @@ bind:
         - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
       unmet: { service: conf, running: all }
       message:
-        en: 'Running tasks of conf: 1 of 3.'
-        ko: 'conf: 3개 중 1개가 실행 중이에요.'
+        en: conf has 1 of 3 tasks running.
+        ko: conf의 태스크 3개 중 1개가 실행 중이에요.
     - actions:
         - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
         - until: { tasks: conf, rejected: 1 }
@@ -147,13 +147,13 @@ bind:
         - docker node update --availability drain swarm-worker2
       unmet: { swarm: { active-workers: [swarm-worker1, swarm-worker2] } }
       message:
-        en: AVAILABILITY of swarm-worker1 is drain; it should be active.
+        en: On swarm-worker1, AVAILABILITY is drain, but it should be active.
         ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
     - actions:
         - docker service create -d --name conf --mode global --mount source=conf,target=/conf alpine sleep 10000
       unmet: { service: conf, bind: /srv/conf, target: /conf }
       message:
-        en: /conf is not in conf.
+        en: /conf isn't mounted in conf.
         ko: conf에서 /conf를 찾을 수 없어요.
   expects:
     - at: start

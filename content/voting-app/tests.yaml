@@ -43,7 +43,7 @@ write:
         - docker stack deploy -c app.yml app
       unmet: { service: app_worker, shares-network-with: app_redis }
       message:
-        en: app_worker and app_redis share no network.
+        en: app_worker and app_redis don't share a network.
         ko: app_worker와 app_redis가 함께 쓰는 네트워크가 없어요.
     - actions:
         - file: /root/app.yml
@@ -93,7 +93,7 @@ vote:
         - open: http://swarm-manager3:5001/
       unmet: { database: app_db, votes: 1 }
       message:
-        en: 'Votes stored in app_db: 0.'
+        en: app_db holds 0 votes.
         ko: app_db에 저장된 표가 0개예요.
     # Only a browser runs the script that fills in the result.
     - actions:
@@ -101,7 +101,7 @@ vote:
         - curl -s swarm-manager3:5001
       unmet: { port: 5001, opened-in-browser: true }
       message:
-        en: The page on port 5001 has not been opened in the browser yet.
+        en: You haven't opened port 5001 in the browser yet.
         ko: 5001번 포트의 페이지를 아직 브라우저에서 열지 않았어요.
   expects:
     - host: '@app_db'
@@ -123,7 +123,7 @@ secret:
         - docker stack deploy -c app.yml app
       unmet: { service: app_db, secret: db_password }
       message:
-        en: /run/secrets/db_password is not in app_db.
+        en: /run/secrets/db_password isn't mounted in app_db.
         ko: app_db에서 /run/secrets/db_password를 찾을 수 없어요.
     - actions:
         - printf s3cret | docker secret create db_password -
@@ -132,7 +132,7 @@ secret:
         - docker stack deploy -c app.yml app
       unmet: { database: app_db, password: postgres }
       message:
-        en: app_db does not accept the password postgres.
+        en: app_db doesn't accept the password postgres.
         ko: 비밀번호 postgres로 app_db에 접속할 수 없어요.
   expects:
     - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_db
@@ -160,7 +160,7 @@ data:
           run: docker rm -f $(docker ps -q -f name=app_db)
       unmet: { database: app_db, votes-survived: true }
       message:
-        en: No vote has survived a replaced container of app_db yet.
+        en: No vote has survived a container replacement in app_db yet.
         ko: app_db의 컨테이너가 교체된 뒤에도 남은 표가 아직 없어요.
     - actions:
         - docker service update -d --mount-add source=votes,target=/var/lib/postgresql/data app_db
@@ -278,7 +278,7 @@ release:
         - docker stack deploy -c app.yml app
       unmet: { requests: app_vote, answered-by: 2 }
       message:
-        en: 'Tasks of app_vote that have answered so far: 0.'
+        en: So far, 0 tasks in app_vote responded.
         ko: 지금까지 응답한 app_vote의 태스크가 0개예요.
   expects:
     - run: curl -s localhost:5000 | grep title
@@ -313,7 +313,7 @@ storm:
           run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
       unmet: { swarm: { ready: 5 } }
       message:
-        en: 'Ready nodes: 3 of 5.'
+        en: 3 nodes are Ready, and you need 5.
         ko: Ready 노드가 3대예요. 5대가 필요해요.
 
 hand-over:
@@ -328,11 +328,11 @@ hand-over:
         - docker stack deploy -c app.yml app
       unmet: { service: app_vote, redeployed: unchanged }
       message:
-        en: app_vote differed from the file, so it has changed. Deploy again to check.
-        ko: app_vote가 파일과 달라서 바뀌었어요. 다시 배포해 확인하세요.
+        en: The deployment changed app_vote, because it didn't match the file. Deploy again to check that it does now.
+        ko: app_vote의 설정이 파일과 달라서 이번 배포로 바뀌었어요. 한 번 더 배포해서 확인하세요.
     - actions:
         - docker stack services app
       unmet: { service: app_vote, redeployed: unchanged }
       message:
-        en: app_vote has not been deployed again yet.
+        en: app_vote hasn't been redeployed yet.
         ko: app_vote를 아직 다시 배포하지 않았어요.

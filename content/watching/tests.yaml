@@ -59,7 +59,7 @@ metrics:
         - docker service ls
       unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
       message:
-        en: Service mon_exporter does not exist.
+        en: There's no service named mon_exporter.
         ko: 서비스 mon_exporter가 없어요.
     - actions:
         - docker stack deploy --detach=false -c monitor.yml mon

@@ -78,7 +78,7 @@ export function asLesson(challenge: Challenge): Lesson {
         checks: [...checks, steady(checks, healthyFor)],
         hint: {
           ko: `진단 ${rung}단계: ${hints[0].ko}`,
-          en: `Diagnosis, step ${rung}: ${hints[0].en}`,
+          en: `Troubleshooting step ${rung}: ${hints[0].en}`,
         },
         secondHint: hints[1],
         solution: first.actions,

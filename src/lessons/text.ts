@@ -16,14 +16,16 @@ const slot = /\{(\w+)(?:\|([^/}]+)\/([^}]+))?\}/g;
 
 /**
  * Fills a template: `{S}` is replaced with the value of S, `{S|이/가}` with the value and the Korean particle that fits it.
- * Unknown placeholders stay as they are.
+ * In English, `{n|task/tasks}` is replaced with the number and the singular or plural. Unknown placeholders stay as they are.
  */
 export function fill(template: string, values: Values, language: Language): string {
-  return template.replace(slot, (whole, name: string, afterConsonant?: string, afterVowel?: string) => {
+  return template.replace(slot, (whole, name: string, first?: string, second?: string) => {
     const value = values[name];
     if (value === undefined) return whole;
     const word = typeof value === 'object' ? value[language] : String(value);
-    return afterConsonant && afterVowel ? word + particle(word, afterConsonant, afterVowel) : word;
+    if (!first || !second) return word;
+    if (language === 'en' && typeof value === 'number') return `${word} ${value === 1 ? first : second}`;
+    return word + particle(word, first, second);
   });
 }
 

@@ -26,12 +26,14 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   expect(await manager.output('docker service ps --no-trunc api')).toContain('scheduling constraints not satisfied');
   await expect(page.locator('.tip')).toHaveCount(0);
   await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
-  await expect(goal(page).locator('.hints')).toContainText('Diagnosis, step 3');
+  await expect(goal(page).locator('.hints')).toContainText('Troubleshooting step 3');
 
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
-  await expect(goal(page).locator('.checks')).toContainText('Leave it like this for another', { timeout: 30_000 });
+  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/, {
+    timeout: 30_000,
+  });
   await page.getByRole('radio', { name: '10×', exact: true }).click();
   await expect(goal(page)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
 

@@ -127,9 +127,9 @@ test('the browser opens the page of a published port, which counts for no goal a
   await page.getByRole('tab', { name: en.browser, exact: true }).click();
   await expect(shown).toContainText('Hello');
   await expect(page.locator('.statusline')).toContainText(en.openedByItself);
-  await expect(goal).toContainText('Answers from swarm-manager:80: 0 of 1.');
+  await expect(goal).toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
   await address.press('Enter');
-  await expect(goal).not.toContainText('Answers from swarm-manager:80: 0 of 1.');
+  await expect(goal).not.toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
 
   // The pane opens a port that is published later, and the focus stays in the terminal.
   await page.goto('/en/service-modes/');

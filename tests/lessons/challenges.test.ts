@@ -105,7 +105,5 @@ it('says that waiting is enough while nodes reconnect to a new leader', async ()
   const lab = await labAt(lesson, step);
   await runWork(lab.run(perform(lesson, [step.solution[0]!], 'force', lab.view)));
   const verdict = lab.tracker.standing.verdicts[step.checks.findIndex(({ name }) => name === 'nodes=ready')];
-  expect(verdict?.message?.en).toBe(
-    'Nodes that have yet to reconnect to the new leader: 2. This can take some seconds.',
-  );
+  expect(verdict?.message?.en).toBe("2 nodes haven't reconnected to the new leader yet. This can take a few seconds.");
 });

@@ -14,7 +14,7 @@ nearMisses:
       - docker service update --publish-add 6379:6379 data_db
     unmet: { service: front_api, resolves: db, to: data_db }
     message:
-      en: front_api cannot reach db.
+      en: front_api can't reach db.
       ko: front_api에서 db를 호출할 수 없어요.
   - actions:
       - docker network create -d overlay shared
@@ -22,12 +22,12 @@ nearMisses:
       - docker service update --network-add shared data_db
     unmet: { service: front_api, resolves: db, to: data_db }
     message:
-      en: front_api cannot reach db.
+      en: front_api can't reach db.
       ko: front_api에서 db를 호출할 수 없어요.
   # This starts a second database, without the data of the first.
   - actions:
       - docker stack deploy -d -c front.yml -c data.yml front
     unmet: { service: front_api, resolves: db, to: data_db }
     message:
-      en: In front_api, db is front_db.
-      ko: front_api에서 db는 front_db예요.
+      en: From front_api, db resolves to front_db.
+      ko: front_api에서 db를 조회하면 front_db가 나와요.

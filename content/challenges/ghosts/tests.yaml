@@ -13,12 +13,12 @@ nearMisses:
       - docker swarm join-token worker
     unmet: { swarm: { changed: worker-token } }
     message:
-      en: The worker join token has not changed yet.
+      en: The worker join token hasn't changed yet.
       ko: 워커 참가 토큰이 아직 그대로예요.
   - actions:
       - docker swarm join-token --rotate worker
       - docker node rm swarm-worker2
     unmet: { swarm: { ready: all } }
     message:
-      en: 'Nodes that are not Ready: 2.'
+      en: 2 nodes aren't Ready.
       ko: Ready가 아닌 노드가 2대예요.

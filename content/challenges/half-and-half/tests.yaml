@@ -9,8 +9,8 @@ nearMisses:
       - docker service scale -d web=2
     unmet: { tasks: web, running: 4 }
     message:
-      en: 'Running tasks of web: 0 of 4.'
-      ko: 'web: 4개 중 0개가 실행 중이에요.'
+      en: web has 0 of 4 tasks running.
+      ko: web의 태스크 4개 중 0개가 실행 중이에요.
   - actions:
       - docker service update -d --force web
     unmet: { tasks: web, running: 4 }

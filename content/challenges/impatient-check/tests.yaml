@@ -10,8 +10,8 @@ nearMisses:
       - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' slow
     unmet: { service: slow, running: 3 }
     message:
-      en: 'Running tasks of slow: 0 of 3.'
-      ko: 'slow: 3개 중 0개가 실행 중이에요.'
+      en: slow has 0 of 3 tasks running.
+      ko: slow의 태스크 3개 중 0개가 실행 중이에요.
   - actions:
       - docker service update -d --health-start-period 15s slow
     unmet: { service: slow, running: 3 }
@@ -19,5 +19,5 @@ nearMisses:
       - docker service update --no-healthcheck slow
     unmet: { service: slow, health-check: true }
     message:
-      en: No health check has had an answer from slow yet.
+      en: No health check has had a response from slow yet.
       ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.

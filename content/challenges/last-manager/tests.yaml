@@ -17,7 +17,7 @@ nearMisses:
       - sleep 30
     unmet: { swarm: { ready: all } }
     message:
-      en: 'Nodes that are not Ready: 1.'
+      en: 1 node isn't Ready.
       ko: Ready가 아닌 노드가 1대예요.
   - actions:
       - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
@@ -25,11 +25,11 @@ nearMisses:
       - docker node promote swarm-worker1
     unmet: { swarm: { managers: odd } }
     message:
-      en: 'Managers that answer: 2 of 2.'
+      en: The swarm has 2 managers, with 2 responding.
       ko: 전체 매니저 2대 중 2대가 응답해요.
   - actions:
       - docker swarm leave --force; docker swarm init --advertise-addr 192.168.99.101
     unmet: { service: web, min-replicas: 3 }
     message:
-      en: Service web does not exist.
+      en: There's no service named web.
       ko: 서비스 web이 없어요.

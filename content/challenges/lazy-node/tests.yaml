@@ -10,13 +10,13 @@ nearMisses:
       - docker node update --availability active swarm-worker1
     unmet: { tasks: web, per-ready-node: 1 }
     message:
-      en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-      ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3이에요.
+      en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+      ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
   - actions:
       - docker node update --availability active swarm-worker1
       - docker service scale web=0
       - docker service scale web=6
     unmet: web-below-five
     message:
-      en: 'This should not have happened: web below five tasks. Undo and try again.'
-      ko: '피해야 할 일이 생겼어요: web이 5개 아래로 줄어드는 것. 실행 취소를 누르고 다시 해 보세요.'
+      en: 'You need to avoid this: web below five tasks. Press Undo and try again.'
+      ko: web이 5개 아래로 줄어드는 것은 피해야 해요. 실행 취소를 누르고 다시 해 보세요.

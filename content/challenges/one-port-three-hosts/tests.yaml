@@ -23,18 +23,18 @@ nearMisses:
       - docker service scale edge=3
     unmet: { service: edge, min-replicas: 4 }
     message:
-      en: The number of tasks of edge is set to 3; it should be 4 or more.
+      en: edge is set to run 3 tasks, but it should run at least 4.
       ko: edge의 태스크 수가 3개로 설정돼 있어요. 4개 이상이어야 해요.
   - actions:
       - docker service rm edge
       - docker service create --name edge --replicas 4 --publish 8080:80 demo/web:1.0
     unmet: { swarm: { services-kept: true } }
     message:
-      en: edge was removed and created again. Undo, and repair the one that was there.
+      en: edge was removed and recreated. Press Undo and repair the original instead.
       ko: edge를 지우고 새로 만들었어요. 실행 취소를 누르고 원래 있던 서비스를 고쳐 보세요.
   - actions:
       - docker service update --publish-rm mode=host,published=8080,target=80 edge
     unmet: { service: edge, reachable-on: 8080 }
     message:
-      en: Port 8080 is not published yet.
+      en: Port 8080 isn't published yet.
       ko: 8080번 포트가 아직 공개되지 않았어요.

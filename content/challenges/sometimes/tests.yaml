@@ -21,17 +21,17 @@ nearMisses:
       - docker service update --constraint-add node.role==manager web
     unmet: { tasks: web, per-ready-node: 1 }
     message:
-      en: 'Tasks of web per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
-      ko: web의 태스크 배치가 swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0이에요.
+      en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
+      ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
   - actions:
       - docker service update --force web
     unmet: { service: web, reachable-on: 8080 }
     message:
-      en: Some requests to port 8080 get no answer.
-      ko: 8080번 포트로 보낸 요청 가운데 응답받지 못하는 것이 있어요.
+      en: Some requests to port 8080 get no response.
+      ko: 8080번 포트로 보낸 요청 중 일부가 응답을 받지 못해요.
   - actions:
       - docker service scale web=1
     unmet: { service: web, min-replicas: 3 }
     message:
-      en: The number of tasks of web is set to 1; it should be 3 or more.
+      en: web is set to run 1 task, but it should run at least 3.
       ko: web의 태스크 수가 1개로 설정돼 있어요. 3개 이상이어야 해요.

@@ -12,5 +12,5 @@ nearMisses:
       - docker service scale -d api=0
     unmet: { service: api, running: 3 }
     message:
-      en: The number of tasks of api is set to 0; it should be 3.
+      en: api is set to run 0 tasks, but it should run 3.
       ko: api의 태스크 수가 0개로 설정돼 있어요. 3개여야 해요.

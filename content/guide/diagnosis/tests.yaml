@@ -28,5 +28,5 @@ one-change:
         - curl localhost:8080
       unmet: { port: 8080, status: 200 }
       message:
-        en: Port 8080 has not answered with status 200 yet.
+        en: Port 8080 hasn't returned a 200 response yet.
         ko: 8080번 포트에서 200 응답을 아직 받지 못했어요.

@@ -12,32 +12,32 @@ const text = (ko: string, en: string): Text => ({ ko, en });
 
 /** The messages of these checks. They are here because every lesson loads the other messages. */
 export const repairMessages = {
-  notReady: text('Ready가 아닌 노드가 {n}대예요.', 'Nodes that are not Ready: {n}.'),
+  notReady: text('Ready가 아닌 노드가 {n}대예요.', "{n|node isn't/nodes aren't} Ready."),
   notHeard: text(
     '새 리더에 아직 연결되지 않은 노드가 {n}대예요. 몇 초 걸릴 수 있어요.',
-    'Nodes that have yet to reconnect to the new leader: {n}. This can take some seconds.',
+    "{n|node hasn't/nodes haven't} reconnected to the new leader yet. This can take a few seconds.",
   ),
   recreated: text(
     '{S|을/를} 지우고 새로 만들었어요. 실행 취소를 누르고 원래 있던 서비스를 고쳐 보세요.',
-    '{S} was removed and created again. Undo, and repair the one that was there.',
+    '{S} was removed and recreated. Press Undo and repair the original instead.',
   ),
   removed: text(
     '{S|을/를} 지웠어요. 실행 취소를 누르고 그 서비스를 고쳐 보세요.',
-    '{S} was removed. Undo, and repair it.',
+    '{S} was removed. Press Undo and repair it instead.',
   ),
   tooFew: text(
     '{S}의 태스크 수가 {have}개로 설정돼 있어요. {n}개 이상이어야 해요.',
-    'The number of tasks of {S} is set to {have}; it should be {n} or more.',
+    '{S} is set to run {have|task/tasks}, but it should run at least {n}.',
   ),
-  otherService: text('{S}에서 {name|은/는} {have|이에요/예요}.', 'In {S}, {name} is {have}.'),
-  images: text('{S}의 태스크가 쓰는 이미지가 {have}가지예요.', 'Images that the tasks of {S} use: {have}.'),
-  shutPort: text('{p}번 포트가 아직 공개되지 않았어요.', 'Port {p} is not published yet.'),
+  otherService: text('{S}에서 {name|을/를} 조회하면 {have|이/가} 나와요.', 'From {S}, {name} resolves to {have}.'),
+  images: text('{S}의 태스크가 쓰는 이미지가 {have}가지예요.', 'The {S} tasks use {have|image/different images}.'),
+  shutPort: text('{p}번 포트가 아직 공개되지 않았어요.', "Port {p} isn't published yet."),
   unanswered: text(
-    '{p}번 포트로 보낸 요청 가운데 응답받지 못하는 것이 있어요.',
-    'Some requests to port {p} get no answer.',
+    '{p}번 포트로 보낸 요청 중 일부가 응답을 받지 못해요.',
+    'Some requests to port {p} get no response.',
   ),
-  notWorking: text('{p}번 포트에서 200 응답을 아직 받지 못했어요.', 'Port {p} has not answered with status 200 yet.'),
-  notYetSteady: text('이대로 {n}초만 더 기다리세요.', 'Leave it like this for another {n} s.'),
+  notWorking: text('{p}번 포트에서 200 응답을 아직 받지 못했어요.', "Port {p} hasn't returned a 200 response yet."),
+  notYetSteady: text('이대로 {n}초만 더 기다리세요.', 'Leave it like this for {n|more second/more seconds}.'),
 } as const satisfies Readonly<Record<string, Text>>;
 
 const second = 1_000_000;

@@ -106,6 +106,6 @@ export function job(S: string, n: number): Predicate {
 export function empty(S: string): Predicate {
   return ofService(`empty(${S})`, S, (service, now) => {
     const have = tasksOf(now, S).filter((task) => task.state === 'running').length;
-    return service.desired === 0 && have === 0 ? met : unmet(messages.running, { S, n: 0, have });
+    return service.desired === 0 && have === 0 ? met : unmet(messages.runningNow, { S, have });
   });
 }

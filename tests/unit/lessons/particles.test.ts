@@ -86,3 +86,7 @@ describe('templates', () => {
     expect(fill('{a} {b}', { a: 1 }, 'en')).toBe('1 {b}');
   });
 });
+
+test('an English template picks the singular or plural for a number', () => {
+  expect([0, 1, 2].map((n) => fill('{n|task/tasks}', { n }, 'en'))).toEqual(['0 tasks', '1 task', '2 tasks']);
+});

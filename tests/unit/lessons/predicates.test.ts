@@ -53,7 +53,7 @@ const en = (verdict: Verdict): string | undefined => verdict.message?.en;
 describe('existence and mode', () => {
   it('reports a missing service', () => {
     expect(ko(judge(svc('myweb'), view()))).toBe('서비스 myweb이 없어요.');
-    expect(en(judge(conv('myweb', 2), view()))).toBe('Service myweb does not exist.');
+    expect(en(judge(conv('myweb', 2), view()))).toBe("There's no service named myweb.");
     expect(judge(noSvc('myweb'), view()).met).toBe(true);
   });
 
@@ -78,15 +78,15 @@ describe('conv', () => {
   it('counts the running tasks', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { state: 'preparing' })];
     const verdict = judge(conv('myweb', 2), view({ services, tasks }));
-    expect(ko(verdict)).toBe('myweb: 2개 중 1개가 실행 중이에요.');
-    expect(en(verdict)).toBe('Running tasks of myweb: 1 of 2.');
+    expect(ko(verdict)).toBe('myweb의 태스크 2개 중 1개가 실행 중이에요.');
+    expect(en(verdict)).toBe('myweb has 1 of 2 tasks running.');
   });
 
   it('says so when tasks run that still have the earlier settings', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { upToDate: false })];
     const verdict = judge(conv('myweb', 2), view({ services, tasks }));
-    expect(ko(verdict)).toBe('myweb: 2개 중 1개가 새 설정으로 실행 중이에요.');
-    expect(en(verdict)).toBe('Tasks of myweb that run with the new settings: 1 of 2.');
+    expect(ko(verdict)).toBe('myweb의 태스크 2개 중 1개가 새 설정으로 실행 중이에요.');
+    expect(en(verdict)).toBe('myweb has 1 of 2 tasks running with the new settings.');
   });
 
   it('does not count tasks of an earlier spec, on a node that is down, or being stopped', () => {
@@ -139,7 +139,7 @@ describe('spec, image and ports', () => {
   it('knows the defaults of fields, and shows durations in the format of the flags', () => {
     const now = view({ services: [web] });
     expect(judge(spec('web', 'update.order', '=', 'stop-first'), now).met).toBe(true);
-    expect(en(judge(spec('web', 'restart.delay', '=', 15e9), now))).toBe('The restart delay of web is 5s.');
+    expect(en(judge(spec('web', 'restart.delay', '=', 15e9), now))).toBe('The restart delay for web is 5s.');
     expect(ko(judge(has('web', 'env', 'A', '1'), now))).toBe('web에 환경 변수 A가 없어요.');
   });
 });
@@ -152,7 +152,7 @@ describe('placement', () => {
   it('counts tasks per node', () => {
     expect(judge(on('web', 'swarm-manager', '=', 3), now).met).toBe(true);
     expect(ko(judge(each('web', 1), now))).toBe(
-      'web의 태스크 배치가 swarm-manager 3 / swarm-worker1 1 / swarm-worker2 0이에요.',
+      'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 1 / swarm-worker2 0.',
     );
     expect(judge(even('web'), now).met).toBe(false);
   });
@@ -189,7 +189,7 @@ describe('checks that remember earlier states', () => {
 
   it('remember what happened since the step began', () => {
     expect(judge(seen(empty('web'), what), one, none, one).met).toBe(true);
-    expect(ko(judge(seen(empty('web'), what), one, one))).toBe('아직 확인하지 못했어요: web이 0개로 줄어든 것.');
+    expect(ko(judge(seen(empty('web'), what), one, one))).toBe('먼저 web이 0개로 줄어든 것을 확인해야 해요.');
     expect(judge(never(empty('web'), what), one, none, one).met).toBe(false);
     expect(judge(never(empty('web'), what), one, one).met).toBe(true);
   });
@@ -248,7 +248,7 @@ describe('health', () => {
 
   it('counts running tasks with a healthy container', () => {
     expect(judge(healthy('web', 1), at('healthy')).met).toBe(true);
-    expect(ko(judge(healthy('web', 1), at('starting')))).toBe('web: 1개 중 0개가 정상(healthy)이에요.');
+    expect(ko(judge(healthy('web', 1), at('starting')))).toBe('web의 태스크 1개 중 0개가 정상(healthy)이에요.');
     expect(judge(healthy('web', 1), at(undefined)).met).toBe(false);
   });
 

@@ -46,27 +46,27 @@ describe('released', () => {
   it('waits for the end of the update, and some seconds more', () => {
     expect(after(check, at(0), at(15, status('updating', 10), request(12)))).toMatch(/hasn't finished/);
     expect(after(check, at(0), at(15, status('paused', 10), request(12)))).toMatch(/hasn't finished/);
-    expect(after(check, at(0), at(22, done, request(12)))).toMatch(/another 3 s/);
+    expect(after(check, at(0), at(22, done, request(12)))).toMatch(/3 more seconds/);
     expect(after(check, at(0), at(25, done, request(12)))).toBe('met');
   });
 
   it('counts failures from the start of the update to the end of those seconds', () => {
     expect(after(check, at(0), at(30, done, request(9, 502), request(12), request(26, 502)))).toBe('met');
-    expect(after(check, at(0), at(30, done, request(12), request(24, 502)))).toMatch(/^Failed .*: 1\./);
+    expect(after(check, at(0), at(30, done, request(12), request(24, 502)))).toMatch(/^1 request failed/);
   });
 
   it('needs an update within the step, and an answer since its start', () => {
-    expect(after(check, at(21, done), at(30, done, request(22)))).toMatch(/not been updated/);
+    expect(after(check, at(21, done), at(30, done, request(22)))).toMatch(/hasn't been updated/);
     expect(after(check, at(0), at(30, done, request(5)))).toMatch(/^No request/);
   });
 
   it('starts a new count with a new update, but not with another change or a rollback', () => {
     const failed = [at(0), at(20, done, request(12, 502))] as const;
     expect(after(check, ...failed, at(50, status('completed', 30, 40), request(35)))).toBe('met');
-    expect(after(check, ...failed, at(50, undefined, request(35)))).toMatch(/^Failed/);
+    expect(after(check, ...failed, at(50, undefined, request(35)))).toMatch(/^1 request failed/);
     const back = status('rollback_completed', 30, 40);
     const byHand = at(30, status('rollback_started', 30, undefined, 'manually requested rollback'));
-    expect(after(check, ...failed, byHand, at(40, back, request(35)), at(50, back))).toMatch(/^Failed/);
+    expect(after(check, ...failed, byHand, at(40, back, request(35)), at(50, back))).toMatch(/^1 request failed/);
   });
 });
 

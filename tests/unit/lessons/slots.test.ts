@@ -31,12 +31,12 @@ describe('checks on slots, tasks and containers', () => {
     expect(slotsOn(half, 'web', crash)).toBe(1);
     expect(slotsOn(half, 'web', 'demo/web:1.0')).toBe(1);
     expect(evaluate(slots('web', crash, '=', 1), half)).toBe(true);
-    expect(evaluate(slots('web', crash, '=', 2), half)).toBe('demo/web:2.0-crash로 바뀐 web의 슬롯이 1개예요.');
+    expect(evaluate(slots('web', crash, '=', 2), half)).toBe('web의 슬롯 1개가 demo/web:2.0-crash로 바뀌었어요.');
   });
 
   it('count the tasks that run and are supposed to', () => {
     expect(evaluate(running('web', '<', 2), half)).toBe(true);
-    expect(evaluate(running('web', '>=', 2), half)).toBe('web: 2개 중 1개가 실행 중이에요.');
+    expect(evaluate(running('web', '>=', 2), half)).toBe('web의 태스크 2개 중 1개가 실행 중이에요.');
   });
 
   it('call a service quiet when none of its tasks runs or will start', () => {

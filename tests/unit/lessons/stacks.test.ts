@@ -56,18 +56,18 @@ const app: View = { ...base, swarm: { ...base.swarm!, networks } };
 describe('services of a stack', () => {
   it('are counted when all their tasks run', () => {
     expect(evaluate(up('app', 2), app)).toBe(true);
-    expect(evaluate(up('app', 3), app)).toBe('Services of the stack app that are up: 2 of 3.');
+    expect(evaluate(up('app', 3), app)).toBe('The app stack has 2 of 3 services up.');
   });
 
   it('share a network only if it is not the ingress network', () => {
     expect(common(app, 'app_vote', 'app_db')).toBeUndefined();
     expect(evaluate(apart('app_vote', 'app_db'), app)).toBe(true);
     expect(evaluate(together('app_worker', 'app_db'), app)).toBe(true);
-    expect(evaluate(together('app_vote', 'app_db'), app)).toBe('app_vote and app_db share no network.');
+    expect(evaluate(together('app_vote', 'app_db'), app)).toBe("app_vote and app_db don't share a network.");
     expect(evaluate(apart('app_vote', 'app_worker'), app)).toBe(
-      'app_vote and app_worker are both on the network front; they should share none.',
+      "app_vote and app_worker are both on the front network, but they shouldn't share one.",
     );
-    expect(evaluate(apart('app_vote', 'gone'), app)).toBe('Service gone does not exist.');
+    expect(evaluate(apart('app_vote', 'gone'), app)).toBe("There's no service named gone.");
   });
 
   it('publish ports or not', () => {
@@ -127,10 +127,10 @@ const holding = (n: number) => ({
 describe('the database of the voting app', () => {
   it('shows its votes and its password', () => {
     expect(evaluate(votes('db', 2), database('a', holding(2)))).toBe(true);
-    expect(evaluate(votes('db', 2), database('a', holding(1)))).toBe('Votes stored in db: 1.');
+    expect(evaluate(votes('db', 2), database('a', holding(1)))).toBe('db holds 1 vote.');
     expect(evaluate(votes('db', 99), database('a', { PG_VERSION: '15\n' })), 'a file too big for the view').toBe(true);
     expect(evaluate(opens('db', 'postgres'), database('a', holding(0)))).toBe(true);
-    expect(evaluate(opens('db', 's3cret'), database('a', holding(0)))).toBe('db does not accept the password s3cret.');
+    expect(evaluate(opens('db', 's3cret'), database('a', holding(0)))).toBe("db doesn't accept the password s3cret.");
   });
 
   it('keeps its votes when its container is replaced, or loses them', () => {
