@@ -4,11 +4,11 @@ import { fail, readOptions } from './options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
 
 const usage = `usage: swarmbox build [COURSE] [OPTIONS]
-  Writes a course's static site, which any web server can serve from any folder.
-  COURSE         the folder with course.yaml (the current one)
-  --out FOLDER   where to write it (site)
-  --url URL      the site's public address, for the sitemap and for link previews
-  Exits with 1 and writes nothing if the course has mistakes.`;
+  Builds a course as a static site that you can host on any web server, under any path.
+  COURSE         the folder that contains course.yaml (default: the current folder)
+  --out FOLDER   output folder (default: site)
+  --url URL      the site's public URL, used for the sitemap and link previews
+  If the course has errors, writes nothing and exits with status 1.`;
 
 const { positionals, values } = readOptions(usage, {
   allowPositionals: true,
@@ -18,7 +18,7 @@ if (positionals.length > 1 || values.out === '') fail(usage);
 const [folder = '.'] = positionals;
 
 function addressOf(url: string): URL {
-  if (!/^https?:\/\//.test(url) || !URL.canParse(url)) fail(`--url must begin with https:// or http://, not "${url}"`);
+  if (!/^https?:\/\//.test(url) || !URL.canParse(url)) fail(`--url must start with https:// or http://, not "${url}"`);
   const { origin, pathname } = new URL(url);
   return new URL(pathname.replace(/\/*$/, '/'), origin);
 }
@@ -33,7 +33,7 @@ const site = siteOf(folder, editions, toolkit, address);
 const { files, size } = await unlessMistaken(writeSite(site, out.path, toolkit)).catch(
   (error: NodeJS.ErrnoException) => {
     if (error.syscall === undefined) throw error;
-    return fail(`The site can't be written to ${out.path}: ${error.message}`);
+    return fail(`Can't write the site to ${out.path}: ${error.message}`);
   },
 );
 out.replaceList(files);

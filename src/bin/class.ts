@@ -14,15 +14,15 @@ import { endWhenTold } from './ending.ts';
 import { fail, readOptions, wholeOf } from './options.ts';
 
 const usage = `usage: swarmbox class [OPTIONS]
-  Serves the course for a class: learners join by a link, and the teacher sees all clusters live.
-  --course C     the folder of your own course, instead of Swarmbox's
-  --port P       where (4321)
-  --host H       address to listen at (0.0.0.0: every one of this machine)
-  --database D   a file, made where there is none (swarmbox-class.db), or postgres://USER:PASSWORD@HOST/NAME
-  --proxy        a proxy in front tells the learners' addresses (X-Forwarded-For)
-  --open         opens the teacher's page in the browser
-  --rehearse N   a class with N simulated learners, to practise with the board
-  --lesson L     the lesson that they work on (service-modes, or the first of your course)`;
+  Hosts a class: learners join with a link, and the teacher sees everyone's cluster live.
+  --course C     serve your own course from the folder C
+  --port P       port to listen on (default: 4321)
+  --host H       address to listen on (default: 0.0.0.0, all interfaces)
+  --database D   a SQLite file, created if needed (default: swarmbox-class.db), or postgres://USER:PASSWORD@HOST/NAME
+  --proxy        trust X-Forwarded-For, when running behind a reverse proxy
+  --open         open the teacher's page in your browser
+  --rehearse N   start a class with N simulated learners, so you can try out the board
+  --lesson L     the lesson they work on (default: service-modes, or your course's first lesson)`;
 
 const { values } = readOptions(usage, {
   options: {
@@ -46,7 +46,7 @@ async function openDatabase(): Promise<Database> {
     return await (isPostgres ? openPostgres(values.database) : openSqlite(values.database));
   } catch (error) {
     // Do not print the address of a database, which contains its password.
-    return fail(`The database ${isPostgres ? '' : `${values.database} `}cannot be opened: ${(error as Error).message}`);
+    return fail(`Can't open the database${isPostgres ? '' : ` ${values.database}`}: ${(error as Error).message}`);
   }
 }
 
@@ -82,7 +82,7 @@ const simulated = wholeOf('rehearse', values.rehearse, 0, 40);
 const { languages, lessons, build } = await openCourse(values.course);
 const ids = [...lessons.keys()];
 const rehearsedId = values.lesson ?? (values.course === undefined ? 'service-modes' : ids[0]!);
-const rehearsed = lessons.get(rehearsedId) ?? fail(`There is no lesson ${rehearsedId}: ${ids.join(', ')}`);
+const rehearsed = lessons.get(rehearsedId) ?? fail(`Unknown lesson "${rehearsedId}". Choose from: ${ids.join(', ')}`);
 const folder = await build();
 const log = new ErrorLog((line) => process.stderr.write(`${new Date().toISOString()} ${line}\n`));
 const database = log.watch(await openDatabase());
@@ -105,7 +105,7 @@ process.stdout.write(`${renderUnicodeCompact(address)}
 
 Learners   ${address}
 Teachers   ${languages.map((language) => `${address}/${language}/teach/`).join('   ')}
-(Ctrl-C ends it; what learners did is kept in the database)
+(Ctrl-C ends it; learners' progress stays in the database)
 `);
 if (simulated > 0) {
   const { simulateClass } = await import('../classroom/simulated-learners.ts');

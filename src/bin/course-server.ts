@@ -17,7 +17,8 @@ export function serveSite(
   { port, host, folder = siteFolder }: { port: number; host: string; folder?: string | undefined },
   before: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
 ): Promise<number> {
-  if (!existsSync(join(folder, 'index.html'))) fail(`The site is not built (${folder}): run npm run build.`);
+  if (!existsSync(join(folder, 'index.html')))
+    fail(`The site hasn't been built yet (${folder}). Run npm run build first.`);
   const compress = compression({
     // Do not compress partial answers: their ranges count the bytes of the uncompressed file.
     filter: (request, response) => response.statusCode !== 206 && compression.filter(request, response),

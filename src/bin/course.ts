@@ -5,10 +5,10 @@ import { readOptions, wholeOf } from './options.ts';
 
 export const usage = `usage: swarmbox [--port P] [--host H] [--open] [--course C]
   Serves the course.
-  --port P     where (4321)
-  --host H     address to listen at (localhost); 0.0.0.0 lets other machines in
-  --open       opens it in the browser
-  --course C   builds and serves the course in the folder C instead`;
+  --port P     port to listen on (default: 4321)
+  --host H     address to listen on (default: localhost); use 0.0.0.0 to allow other machines
+  --open       open the course in your browser
+  --course C   build and serve your own course from the folder C`;
 
 /** The program that opens an address in the user's browser, and its arguments before the address. */
 const openers: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> = {
@@ -20,7 +20,7 @@ export function openBrowser(address: string): void {
   const [program, ...args] = openers[process.platform] ?? ['xdg-open'];
   const child = spawn(program, [...args, address], { stdio: 'ignore', detached: true });
   child.on('error', () =>
-    process.stderr.write(`No browser could be opened (${program}): open the address yourself.\n`),
+    process.stderr.write(`Couldn't start a browser with ${program}. Open the address yourself.\n`),
   );
   child.unref();
 }

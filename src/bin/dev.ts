@@ -12,11 +12,11 @@ import { siteFiles } from './site-files.ts';
 
 // Not the port of `swarmbox`: its site may have left an offline copy in the browser, which would hide the preview.
 const usage = `usage: swarmbox dev [COURSE] [OPTIONS]
-  Shows a course while you write it. Pages follow every saved change, and stay on their step.
-  COURSE     the folder with course.yaml (the current one)
-  --port P   where (4322)
-  --host H   address to listen at (localhost); 0.0.0.0 lets other machines in
-  --open     opens it in the browser`;
+  Previews a course as you write it. Pages reload whenever you save, and stay on the same step.
+  COURSE     the folder that contains course.yaml (default: the current folder)
+  --port P   port to listen on (default: 4322)
+  --host H   address to listen on (default: localhost); use 0.0.0.0 to allow other machines
+  --open     open the preview in your browser`;
 
 const { positionals, values } = readOptions(usage, {
   allowPositionals: true,
@@ -58,7 +58,7 @@ const server = createServer((request, response) => void answer(request, response
 server.on('error', (error) => cannotListen(error, `${values.host}:${port}`));
 server.listen(port, values.host, () => {
   const address = browserAddress(values.host, (server.address() as AddressInfo).port);
-  process.stdout.write(`The preview of ${folder} runs at ${address}  (Ctrl-C ends it)\n`);
+  process.stdout.write(`Previewing ${folder} at ${address}  (Ctrl-C ends it)\n`);
   if (values.open) openBrowser(address);
 });
 endWhenTold();

@@ -19,7 +19,7 @@ export function exerciseFiles(path: string): string[] {
     .map(({ name }) => name)
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map((name) => join(path, name));
-  return files.length > 0 ? files : fail(`There is no exercise (*.json) in ${path}`);
+  return files.length > 0 ? files : fail(`No exercises (*.json) found in ${path}`);
 }
 
 /**

@@ -5,15 +5,15 @@ import { fail, readOptions, secondsOf } from './options.ts';
 import { readTwin } from './read-twin.ts';
 
 const usage = `usage: lab [OPTIONS] 'docker service ls' …
-  Runs lines one after the other on a host of a fresh lab and prints what a learner would see. Exits with the status of the
-  last line that failed, or 0. Each argument runs in a shell of its own, so cd and variables do not carry over to the next
+  Runs commands in order on one host of a fresh lab, and prints what a learner would see. Exits with the status of the
+  last command that failed, or 0. Each argument runs in its own shell, so cd and variables don't carry over to the next
   one: write 'cd /tmp && pwd' as one argument.
-  --host NAME   where (swarm-manager)
-  --tty         on a terminal of 120 × 40
-  --wait N      virtual seconds between lines (0)
-  --no-swarm    engines that belong to no swarm
-  --swarm FILE  a copy of the swarm that this file describes (docs/twin.md)
-  --seed TEXT   another lab`;
+  --host NAME   the host to run them on (default: swarm-manager)
+  --tty         run them in a 120 × 40 terminal
+  --wait N      virtual seconds to wait between commands (default: 0)
+  --no-swarm    start with hosts that haven't joined a swarm
+  --swarm FILE  start with a copy of the swarm described in FILE (docs/twin.md)
+  --seed TEXT   random seed; a different one gives different IDs and timings`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -36,7 +36,7 @@ const lab = createLab(
 );
 const names = [...lab.cluster.machines.keys()];
 const { host = names[0]! } = values;
-if (!names.includes(host)) fail(`There is no host ${host}: the hosts are ${names.join(', ')}`);
+if (!names.includes(host)) fail(`Unknown host "${host}". Choose from: ${names.join(', ')}`);
 // The tasks of a copied swarm start with the lab.
 if (values.swarm !== undefined) await advanceTo(lab, lab.now + 30 * second);
 

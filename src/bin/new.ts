@@ -12,9 +12,9 @@ import { installSource } from './install-source.ts';
 import { fail, readOptions } from './options.ts';
 
 const usage = `usage: swarmbox new FOLDER [OPTIONS]
-  Creates a course of two lessons, with a README and a workflow that publishes it on GitHub Pages.
-  --title TEXT   the course's title; by default made from the folder's name
-  --lang LANG    the language that you will write in, such as ko, de or pt-BR (en)`;
+  Creates a starter course with two lessons, a README and a workflow that publishes it to GitHub Pages.
+  --title TEXT   the course's title (default: based on the folder's name)
+  --lang LANG    the language you'll write in, such as ko, de or pt-BR (default: en)`;
 
 const { positionals, values } = readOptions(usage, {
   allowPositionals: true,
@@ -67,12 +67,12 @@ try {
   );
   if (source && 'tarball' in source) copyFileSync(source.tarball, join(folder, tarball));
 } catch (error) {
-  fail(`The course can't be written to ${folder}: ${(error as Error).message}`);
+  fail(`Can't write the course to ${folder}: ${(error as Error).message}`);
 }
 
 const typed = /^[\w./-]+$/.test(folder) ? folder : JSON.stringify(folder);
 process.stdout.write(`Created "${placeholders['title']}" in ${folder}. Next:
-  npx --no -- swarmbox dev ${typed} --open     see it while you write
+  npx --no -- swarmbox dev ${typed} --open     preview it as you write
   npx --no -- swarmbox prove ${typed}          check that every step can be solved
-  npx --no -- swarmbox build ${typed}          write its site
+  npx --no -- swarmbox build ${typed}          build the site
 ${source ? '' : `To publish it on GitHub Pages, first copy Swarmbox's package to ${join(folder, tarball)}.\n`}`);

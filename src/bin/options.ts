@@ -42,7 +42,9 @@ export function secondsOf(name: string, text: string): number {
 /** Ends the program because a server could not listen, and tells the user what to do. */
 export function cannotListen(error: NodeJS.ErrnoException & { port?: number }, place: string): never {
   const where = error.port === undefined ? place : place.replace(/:\d+$/, `:${error.port}`);
-  if (error.code === 'EADDRINUSE') return fail(`${where} is taken: stop what listens there, or give another --port`);
-  if (error.code === 'EACCES') return fail(`${where} is not open to this user: give a --port above 1023`);
-  return fail(`Cannot listen at ${where}: ${error.message}`);
+  if (error.code === 'EADDRINUSE')
+    return fail(`${where} is already in use. Stop the program that's using it, or choose another --port.`);
+  if (error.code === 'EACCES')
+    return fail(`You don't have permission to listen on ${where}. Choose a --port above 1023.`);
+  return fail(`Can't listen on ${where}: ${error.message}`);
 }

@@ -14,13 +14,13 @@ import { fail } from './options.ts';
 export function requireCourse(folder: string): void {
   if (existsSync(join(folder, 'course.yaml'))) return;
   if (existsSync(join(folder, '../course.yaml')) && existsSync(folder))
-    fail(`${folder} is a part of a course. Name the course's folder: ${join(folder, '..')}`);
-  const cause = existsSync(folder) ? `${folder} has no course.yaml` : `There is no folder ${folder}`;
-  fail(`${cause}. Name the folder of a course, or create one with \`swarmbox new my-course\`.`);
+    fail(`${folder} is only part of a course. Pass the course's folder instead: ${join(folder, '..')}`);
+  const cause = existsSync(folder) ? `${folder} has no course.yaml` : `The folder ${folder} doesn't exist`;
+  fail(`${cause}. Pass a course's folder, or create one with \`swarmbox new my-course\`.`);
 }
 
 export function requireToolkit(): Promise<Toolkit> {
-  if (!isToolkitBuilt()) fail(`The site is not built (${siteFolder}): run npm run build.`);
+  if (!isToolkitBuilt()) fail(`The site hasn't been built yet (${siteFolder}). Run npm run build first.`);
   return loadToolkit();
 }
 

@@ -30,7 +30,7 @@ export async function proveCourse(path: string, root: string): Promise<boolean> 
   ];
   const chosen = all.filter(({ folder }) => path === root || resolve(folder) === resolve(path));
   let allPassed = chosen.length > 0 || path === root;
-  if (!allPassed) process.stdout.write(`${path}: a lesson needs a text, such as en.mdx\n`);
+  if (!allPassed) process.stdout.write(`${path}: a lesson needs a text file, such as en.mdx\n`);
   for (const { lesson, folder } of chosen) {
     const passed = await printMistakes(() => proveLesson(lesson, new DiskFolder(folder)).then(() => true));
     if (passed) process.stdout.write(`${folder}: every step starts unsolved and can be solved\n`);

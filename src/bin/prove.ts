@@ -4,11 +4,11 @@ import { courseOf, proveCourse } from './prove-course.ts';
 import { readText } from './read-text.ts';
 
 const usage = `usage: prove FILE.json|FOLDER …
-  Checks that exercises for <swarm-lab> start unsolved and are solved by their solutions.
-  A FOLDER may also be a course, or one lesson of it. Then its tests and outputs are run too.
-  Warns about Markdown that the texts of exercises don't support.
-  --help   prints this
-  Exits with 1 if anything fails, and names each mistake with its place.`;
+  Checks that each <swarm-lab> exercise starts unsolved and that its solution solves it.
+  FOLDER can also be a course or one of its lessons, in which case its tests and sample outputs are run too.
+  Warns about Markdown that exercises don't support.
+  --help   show this help
+  If anything fails, lists each error with its location and exits with status 1.`;
 
 const { positionals } = readOptions(usage, { allowPositionals: true, options: {} });
 if (positionals.length === 0) fail(usage);

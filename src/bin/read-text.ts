@@ -20,6 +20,6 @@ export function readJson(file: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch (error) {
-    return fail(`${file} is not JSON: ${(error as Error).message.replace(/\s+/g, ' ')}`);
+    return fail(`${file} isn't valid JSON: ${(error as Error).message.replace(/\s+/g, ' ')}`);
   }
 }

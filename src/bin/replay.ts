@@ -9,9 +9,9 @@ const usage = `usage: replay [OPTIONS] FILE.json | replay [OPTIONS] DIR
   Replays recordings of a real swarm in the emulator.
   FILE.json         prints {"scenario", "steps": [{"i", "stdout", "stderr", "exit", "took"}],
                     "waits": [{"i", "met", "took"}]}; a command that hangs has "cut_short"
-  DIR               writes replay/<same name> for each recording
-  --out OUT         writes OUT/<same name>
-  --images MODULE   exports \`options: Partial<LabOptions>\`, the images of the recordings`;
+  DIR               writes each recording's result to replay/<same name>
+  --out OUT         write the results to OUT/<same name> instead
+  --images MODULE   a module that exports \`options: Partial<LabOptions>\` with the images that the recordings use`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -19,7 +19,7 @@ const { values, positionals } = readOptions(usage, {
 });
 const [source] = positionals;
 if (!source) fail(usage);
-if (!existsSync(source)) fail(`There is no ${source}`);
+if (!existsSync(source)) fail(`${source} doesn't exist`);
 
 const options = values.images
   ? ((await import(resolve(values.images))) as { options: Partial<LabOptions> }).options
@@ -28,7 +28,7 @@ const options = values.images
 async function answer(path: string): Promise<string> {
   const value = readJson(path);
   const problem = transcriptProblem(value);
-  if (problem !== undefined) fail(`${path} is no recording of a swarm: ${problem}`);
+  if (problem !== undefined) fail(`${path} isn't a swarm recording: ${problem}`);
   const transcript = value as Transcript;
   const answers = await replay(transcript, options);
   return JSON.stringify({

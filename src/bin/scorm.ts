@@ -8,22 +8,22 @@ import { readText } from './read-text.ts';
 import { siteFolder } from '../publish/toolkit.ts';
 
 const usage = `usage: scorm COURSE|FILE.json|FOLDER [OUT.zip]
-  Makes a SCORM 1.2 package of a course, of an exercise for <swarm-lab>, or of all exercises in a folder.
-  --title TEXT   the package's title; by default that of the course or the only exercise, or the folder's name
-  --lang LANG    which of a course's languages to pack; by default English, or else its first
-                 for exercises, ko or en: the language of the lab around your texts; by default theirs, or English
-  --help         prints this
-  Exits with 1 and writes nothing if \`swarmbox prove\` rejects the course or an exercise.`;
+  Creates a SCORM 1.2 package from a course, a <swarm-lab> exercise, or a folder of exercises.
+  --title TEXT   the package's title (default: the course's or exercise's title, or the folder's name)
+  --lang LANG    for a course, the language to package (default: English, or else its first language)
+                 for exercises, the interface language, ko or en (default: the exercises' language, or English)
+  --help         show this help
+  If \`swarmbox prove\` rejects the course or an exercise, writes nothing and exits with status 1.`;
 
 const options = { lang: { type: 'string' }, title: { type: 'string' } } as const;
 const { positionals, values } = readOptions(usage, { allowPositionals: true, options });
 const [from, out = `${basename(resolve(from ?? '')).replace(/\.json$/i, '')}.zip`] = positionals;
 if (from === undefined || positionals.length > 2) fail(usage);
-if (!/\.zip$/i.test(out)) fail(`The package must be named OUT.zip, not ${out}`);
+if (!/\.zip$/i.test(out)) fail(`The output file must end in .zip, but you gave ${out}`);
 if (values.title?.trim() === '') fail('--title must not be empty');
-if (!existsSync(from)) fail(`There is no ${from}`);
+if (!existsSync(from)) fail(`${from} doesn't exist`);
 const folder = resolve(out, '..');
-if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) fail(`There is no folder ${folder}`);
+if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) fail(`The folder ${folder} doesn't exist`);
 
 async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
   const { lang } = values;
@@ -38,7 +38,8 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
   }
   if (exercises.length < files.length) return undefined;
   const embed = join(siteFolder, 'embed/v1');
-  if (!existsSync(join(embed, 'lab.js'))) fail(`The site is not built (${siteFolder}): run npm run build.`);
+  if (!existsSync(join(embed, 'lab.js')))
+    fail(`The site hasn't been built yet (${siteFolder}). Run npm run build first.`);
   const own = exercises.map(({ exercise }) => (JSON.parse(exercise!) as { lang?: string }).lang);
   const locale = lang ?? (own.every((each) => each?.startsWith('ko')) ? 'ko' : 'en');
   const read = (file: string): Promise<Uint8Array> => readFile(join(embed, file));

@@ -8,19 +8,19 @@ import { readJson } from './read-text.ts';
 import { readTwin } from './read-twin.ts';
 
 const usage = `usage: serve [OPTIONS]
-  Puts the engines of a lab on real sockets, for the real docker client, SDKs and dashboards. The ports that containers and
-  services publish open on this machine too, for HTTP.
-  --nodes N        hosts, all in one swarm, the first its manager (3)
-  --managers N     how many of them are managers (1)
-  --no-swarm       engines that belong to no swarm
-  --swarm FILE     a copy of the swarm that this file describes (docs/twin.md)
-  --port P         the first host listens at 127.0.0.1:P, the next at P+1 … (23750)
-  --address A      another address to bind; only loopback unless --unsafe is given
-  --sockets DIR    unix sockets DIR/<host>.sock instead
-  --no-publish     published ports stay closed on this machine
-  --rate R         virtual per real time, 0 to 1000 (1)
-  --images FILE    how your own images behave, and which registries want a login: JSON as docs/library.md has it
-  --seed TEXT      another lab`;
+  Exposes a lab's engines on real sockets, so you can use the real docker client, SDKs and dashboards. Ports that
+  containers and services publish are opened on this machine too (HTTP only).
+  --nodes N        number of hosts in the swarm; the first is a manager (default: 3)
+  --managers N     number of managers among them (default: 1)
+  --no-swarm       start with hosts that haven't joined a swarm
+  --swarm FILE     start with a copy of the swarm described in FILE (docs/twin.md)
+  --port P         the first host listens on 127.0.0.1:P, the next on P+1, and so on (default: 23750)
+  --address A      address to listen on; must be loopback unless you add --unsafe
+  --sockets DIR    listen on Unix sockets (DIR/<host>.sock) instead of ports
+  --no-publish     don't open published ports on this machine
+  --rate R         virtual seconds per real second, from 0 to 1000 (default: 1)
+  --images FILE    a JSON file that describes your own images and private registries (docs/library.md)
+  --seed TEXT      random seed; a different one gives different IDs and timings`;
 
 const { values } = readOptions(usage, {
   options: {
@@ -46,7 +46,7 @@ const rate = values.rate.trim() === '' ? NaN : Number(values.rate);
 if (!(rate >= 0 && rate <= 1000)) fail(`--rate must be between 0 and 1000, not ${JSON.stringify(values.rate)}`);
 if (!/^(127\.|localhost$|::1$)/.test(values.address) && !values.unsafe)
   fail(
-    `${values.address} is not a loopback address; anybody who reaches it owns this lab. Add --unsafe to bind it anyway.`,
+    `${values.address} is not a loopback address, so anyone who can reach it would control this lab. Add --unsafe to use it anyway.`,
   );
 
 const { address, sockets, seed } = values;

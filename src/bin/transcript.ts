@@ -55,18 +55,19 @@ const kinds = ['cmd', 'capture', 'until', 'sleep', 'file', 'machine', 'swarm'];
 
 /** Why a value is not a valid recording; undefined where it is. */
 export function transcriptProblem(value: unknown): string | undefined {
-  if (!isObject(value)) return 'it is no object';
+  if (!isObject(value)) return "it isn't a JSON object";
   const { scenario, nodes, steps } = value;
   if (typeof scenario !== 'string') return 'it has no scenario';
   const isNode = (node: unknown): boolean =>
     isObject(node) && typeof node['host'] === 'string' && typeof node['addr'] === 'string';
-  if (!Array.isArray(nodes) || nodes.length === 0 || !nodes.every(isNode)) return 'it has no nodes with host and addr';
+  if (!Array.isArray(nodes) || nodes.length === 0 || !nodes.every(isNode))
+    return 'it needs a list of nodes, each with a host and an addr';
   if (!Array.isArray(steps)) return 'it has no steps';
   const hosts = nodes.map((node: Record<string, unknown>) => node['host']);
   const wrong = steps.findIndex((step) => !isObject(step) || !kinds.includes(String(step['kind'])));
-  if (wrong >= 0) return `steps[${wrong}] has none of the kinds ${kinds.join(', ')}`;
+  if (wrong >= 0) return `steps[${wrong}] must have one of these kinds: ${kinds.join(', ')}`;
   const lost = steps.findIndex(({ host }: Record<string, unknown>) => host !== undefined && !hosts.includes(host));
-  return lost < 0 ? undefined : `steps[${lost}] is on a host that is none of its nodes`;
+  return lost < 0 ? undefined : `steps[${lost}] runs on a host that isn't in the list of nodes`;
 }
 
 /** The time beyond its recorded duration after which a step is given up. */

@@ -80,7 +80,7 @@ describe('npx swarmbox', () => {
     expect(await promptOf(`${address}/ko/service-modes/`)).toContain('root@swarm-manager');
 
     const second = user.run('npx', ['swarmbox', '--port', String(port)]);
-    expect(second).toMatchObject({ status: 2, stderr: expect.stringContaining(`localhost:${port} is taken`) });
+    expect(second).toMatchObject({ status: 2, stderr: expect.stringContaining(`localhost:${port} is already in use`) });
   });
 });
 

@@ -42,7 +42,7 @@ describe.runIf(published).each(oldest)('on Node %s', (node) => {
     if (node.startsWith('20.')) {
       const { status, stderr } = user.run(command, args, on(node));
       expect(status).toBe(2);
-      expect(stderr).toMatch(/^The database .* Node 20\.0\.0 has no SQLite: use Node 22\.13 .*\n$/);
+      expect(stderr).toMatch(/^Can't open the database .* Node 20\.0\.0 has no SQLite: use Node 22\.13 .*\n$/);
     } else {
       // The simulated learner has joined when the rehearsal prints its address.
       const said = await user.serve(command, args, /^Rehearsal {2}http/m, on(node));

@@ -87,6 +87,6 @@ describe('templates', () => {
   });
 });
 
-test('an English template picks the singular or plural for a number', () => {
+it('picks the singular or plural for a number in an English template', () => {
   expect([0, 1, 2].map((n) => fill('{n|task/tasks}', { n }, 'en'))).toEqual(['0 tasks', '1 task', '2 tasks']);
 });
