@@ -19,7 +19,7 @@ push:
           run: docker push swarm-manager:5000/shop:7c1f
       unmet: { volume: tags, pushed: shop:7c1f }
       message:
-        en: The registry does not have shop:7c1f yet.
+        en: The registry doesn't have shop:7c1f yet.
         ko: 레지스트리에 아직 shop:7c1f 이미지가 없어요.
     - actions:
         - host: builder

@@ -10,8 +10,8 @@ backup:
         - scp swarm.tgz swarm-worker1:/backup/
       unmet: { volume: backups, swarm-backup: /swarm.tgz, shown-as: /backup/swarm.tgz }
       message:
-        en: The engine was running while you packed this, so files may be torn. Stop it and pack them again.
-        ko: 엔진이 실행 중일 때 복사했어요. 쓰던 파일이 깨졌을 수 있으니 엔진을 멈추고 다시 하세요.
+        en: The engine was running during the backup, so the files may be inconsistent. Stop it and take the backup again.
+        ko: 엔진이 실행 중일 때 백업해서 파일이 손상됐을 수 있어요. 엔진을 멈추고 다시 백업하세요.
     - actions:
         - systemctl stop docker docker.socket; tar -C /var/lib/docker -czf swarm.tgz swarm
         - scp swarm.tgz swarm-worker1:/backup/

@@ -5,14 +5,14 @@ import { met, unmet, type Predicate } from './predicate.ts';
 /* Only lessons on backups import this file: it contains a reader of archives. */
 
 const messages = {
-  missing: { ko: '{V}에 아직 백업이 없어요.', en: 'There is no backup at {V} yet.' },
+  missing: { ko: '{V}에 아직 백업이 없어요.', en: "There's no backup at {V} yet." },
   other: {
     ko: '{V}에 매니저의 `swarm` 디렉터리가 통째로 들어 있지 않아요.',
-    en: 'The archive {V} does not hold the whole `swarm` directory of a manager.',
+    en: "{V} doesn't contain a manager's complete `swarm` directory.",
   },
   open: {
-    ko: '엔진이 실행 중일 때 복사했어요. 쓰던 파일이 깨졌을 수 있으니 엔진을 멈추고 다시 하세요.',
-    en: 'The engine was running while you packed this, so files may be torn. Stop it and pack them again.',
+    ko: '엔진이 실행 중일 때 백업해서 파일이 손상됐을 수 있어요. 엔진을 멈추고 다시 백업하세요.',
+    en: 'The engine was running during the backup, so the files may be inconsistent. Stop it and take the backup again.',
   },
 } as const satisfies Readonly<Record<string, Text>>;
 

@@ -31,7 +31,7 @@ export function pushed(V: string, image: string): Predicate {
   return worded(
     stored(V, `/${tag}/current/link`, 'sha256'),
     { ko: `레지스트리에 \`${image}\` 이미지가 있음`, en: `The registry has \`${image}\`` },
-    { ko: `레지스트리에 아직 ${image} 이미지가 없어요.`, en: `The registry does not have ${image} yet.` },
+    { ko: `레지스트리에 아직 ${image} 이미지가 없어요.`, en: `The registry doesn't have ${image} yet.` },
   );
 }
 

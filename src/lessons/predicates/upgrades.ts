@@ -11,14 +11,17 @@ const texts = {
   oneEngine: text('`{H}`의 엔진은 {want}', 'The engine of `{H}` is {want}'),
   allEngines: text('모든 엔진이 {want}', 'All engines are {want}'),
   otherEngines: text('나머지 엔진도 모두 {want}', 'All other engines are {want}'),
-  oldEngine: text('{H}의 엔진이 아직 {have|이에요/예요}.', 'The engine of {H} is still {have}.'),
-  majority: text('매니저의 과반이 실행 중이에요.', 'A majority of the managers is running.'),
-  stopped: text('멈춘 매니저가 {have}대예요. {n}대여야 해요.', 'Stopped managers: {have} of {n}.'),
+  oldEngine: text('{H}의 엔진이 아직 {have|이에요/예요}.', '{H} is still running Engine {have}.'),
+  majority: text('매니저의 과반이 실행 중이에요.', 'A majority of the managers are still running.'),
+  stopped: text(
+    '멈춘 매니저가 {have}대예요. {n}대여야 해요.',
+    '{have|manager is/managers are} stopped, and you need {n}.',
+  ),
   alive: text('Ready 노드에서 `{S}`의 태스크 {n}개가 실행 중', '{n} tasks of `{S}` are running on Ready nodes'),
   oneAlive: text('Ready 노드에서 `{S}`의 태스크 1개가 실행 중', '1 task of `{S}` is running on a Ready node'),
   notAlive: text(
     'Ready 노드에서 {S}의 태스크 {have}개가 실행 중이에요. {n}개여야 해요.',
-    'Tasks of {S} that run on Ready nodes: {have} of {n}.',
+    '{S} has {have} of {n|task/tasks} running on Ready nodes.',
   ),
 };
 
