@@ -30,11 +30,12 @@ const { problem } = out;
 if (problem !== undefined) fail(problem);
 const toolkit = await requireToolkit();
 const site = siteOf(folder, editions, toolkit, address);
-const { files, size } = await unlessMistaken(writeSite(site, out.path, toolkit)).catch(
-  (error: NodeJS.ErrnoException) => {
-    if (error.syscall === undefined) throw error;
-    return fail(`Can't write the site to ${out.path}: ${error.message}`);
-  },
-);
-out.replaceList(files);
-process.stdout.write(`Wrote ${editions.course.title.en} to ${out.path}: ${size}\n`);
+try {
+  const { files, size } = await unlessMistaken(writeSite(site, out.path, toolkit));
+  out.replaceList(files);
+  process.stdout.write(`Wrote ${editions.course.title.en} to ${out.path}: ${size}\n`);
+} catch (error) {
+  const { syscall, message } = error as NodeJS.ErrnoException;
+  if (syscall === undefined) throw error;
+  fail(`Can't write the site to ${out.path}: ${message}`);
+}
