@@ -13,7 +13,7 @@ const unsearched =
 
 /**
  * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task
- * state, and a single one for any other page.
+ * state, and a single one for any other page. Pages for reference are asides, unless they have keywords.
  *
  * @param page its file, from the site's root: `ko/nodes/index.html`
  */
@@ -33,6 +33,8 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
     });
   const steps = within('.step', 'h2');
   if (steps.length > 0) return steps;
+  const words = main.getAttribute('data-keywords');
+  if (words) return [{ url, of, title: '', text: textOf(main), words }];
   const topics = main.querySelectorAll('.topic').map((topic) => {
     const heading = topic.querySelector('h2, h3')?.remove();
     const place = heading ? { url: `${url}#${heading.id}`, title: textOf(heading) } : { url, title: '' };

@@ -13,6 +13,8 @@ const pages = defineCollection({
   schema: z.strictObject({
     title: z.string(),
     description: z.string(),
+    /** Words for the search. A page that has them ranks like a lesson's step, and not below. */
+    keywords: z.array(z.string()).optional(),
     /** The lab of the page: `home`, or `own` for one that the visitor chooses. */
     lab: z.enum(['home', 'own']).optional(),
   }),

@@ -31,21 +31,27 @@ const first: Record<string, Record<string, string>> = {
     드레인: 'nodes/#drain',
     '도커 컴포즈': 'stacks/#deploy',
     '메모리 제한': 'placement/#reserve',
-    로그: 'operations/#logs',
+    로그: 'watching/#full',
+    '로그 보기': 'operations/#logs',
+    쿠버네티스: 'swarm-vs-kubernetes/',
     크론: 'jobs/#once',
-    'port already in use': 'ingress/#busy-port',
+    'port already in use': 'guide/common-errors/#port-in-use',
   },
   en: {
-    'port already in use': 'ingress/#busy-port',
+    'port already in use': 'guide/common-errors/#port-in-use',
     "Error response from daemon: rpc error: code = InvalidArgument desc = port '80' is already in use by service 'web' (k2j3) as an ingress port":
-      'ingress/#busy-port',
+      'guide/common-errors/#port-in-use',
     '"no suitable node (host-mode port already in use on 3 nodes)"': 'ingress/#host-mode',
     "Error response from daemon: This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state.":
-      'first-swarm/#join-two',
-    '"No such image: ngnix:latest"': 'services-and-tasks/#bad-image',
+      'guide/common-errors/#not-a-manager',
+    '"No such image: ngnix:latest"': 'guide/common-errors/#no-such-image',
     'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?':
       'node-failure/#stop-engine',
-    'The swarm does not have a leader': 'quorum/#no-quorum',
+    'The swarm does not have a leader': 'guide/common-errors/#no-leader',
+    'update out of sequence': 'guide/common-errors/#out-of-sequence',
+    'client version 1.24 is too old': 'engine-29/',
+    kubernetes: 'swarm-vs-kubernetes/',
+    '.env': 'compose-to-stack/',
     '--publish': 'ingress/#publish',
     '--update-order': 'rolling-updates/#no-gap',
     '--constraint': 'placement/#role',
@@ -64,6 +70,9 @@ const first: Record<string, Record<string, string>> = {
 
 const amongThree: Record<string, Record<string, string>> = {
   ko: {
+    로그: 'operations/#logs',
+    '로그 보기': 'watching/#full',
+    'port already in use': 'ingress/#busy-port',
     쿼럼: 'quorum/#no-quorum',
     재시작: 'self-healing/#slower',
     환경변수: 'rolling-updates/#what-replaces',
@@ -72,6 +81,10 @@ const amongThree: Record<string, Record<string, string>> = {
     '토큰 재발급': 'nodes/#leave',
   },
   en: {
+    'port already in use': 'ingress/#busy-port',
+    'This node is not a swarm manager': 'first-swarm/#join-two',
+    'No such image': 'services-and-tasks/#bad-image',
+    'The swarm does not have a leader': 'quorum/#no-quorum',
     'task: non-zero exit (137)': 'self-healing/#kill-one',
     '--replicas': 'first-swarm/#first-service',
     'environment variables': 'secrets/#use',

@@ -1312,8 +1312,29 @@ export const search = {
   nothing: 'No results. Try fewer words, a command or an error message.',
 };
 
+/** The pages that answer common questions, as the menu, the footer and the front page list them. */
+export const answers = {
+  title: 'Questions and errors',
+  errors: {
+    name: 'Common errors',
+    about: 'Reproduce “no suitable node”, “No such image” and others in a lab, and fix them.',
+  },
+  diagnosis: {
+    name: 'Troubleshooting guide',
+    about: 'What to check, and in what order, when you don’t know what’s wrong.',
+  },
+  comparison: {
+    name: 'Swarm, Compose or Kubernetes?',
+    about: 'When to choose which, and what each one calls the same thing.',
+  },
+  compose: { name: 'From Compose to a stack', about: 'What to change in your file before you deploy it to a swarm.' },
+  engine: { name: 'Engine 29', about: 'What to check before you upgrade.' },
+};
+
 /** The front page. */
 export const home = {
+  problem:
+    'When a server dies, so do its containers. Swarm joins your servers into one cluster, and starts the lost containers on the others.',
   headline: { first: 'Three hosts are running in this tab.', second: 'Learn Docker Swarm on their command line.' },
   honest:
     "An emulator with the same `docker` commands and output as a real Docker Swarm. There's nothing to install, no account and no time limit.",

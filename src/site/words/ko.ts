@@ -1287,7 +1287,24 @@ export const search: typeof en.search = {
   nothing: '검색 결과가 없어요. 검색어를 줄이거나, 명령이나 오류 메시지로 검색해 보세요.',
 };
 
+export const answers: typeof en.answers = {
+  title: '자주 묻는 질문과 오류',
+  errors: {
+    name: '자주 만나는 오류',
+    about: '“no suitable node”, “No such image” 같은 오류를 직접 재현하고 고쳐 봐요.',
+  },
+  diagnosis: { name: '장애 진단 가이드', about: '원인을 모를 때 무엇부터 어떤 순서로 확인할지 알려 줘요.' },
+  comparison: {
+    name: '스웜, Compose, 쿠버네티스 비교',
+    about: '언제 무엇을 고를지, 같은 개념을 각각 뭐라고 부르는지 정리했어요.',
+  },
+  compose: { name: 'Compose에서 스택으로', about: '쓰던 파일을 스웜에 배포하려면 무엇을 고쳐야 하는지 알려 줘요.' },
+  engine: { name: 'Engine 29', about: '업그레이드하기 전에 확인할 것을 모았어요.' },
+};
+
 export const home: typeof en.home = {
+  problem:
+    '서버가 죽으면 컨테이너도 함께 멈춰요. 스웜은 서버 여러 대를 하나로 묶고, 멈춘 컨테이너를 다른 서버에 새로 띄워 줘요.',
   headline: {
     first: '이 탭 안에서 호스트 세\u00a0대가 실행\u00a0중이에요.',
     second: '명령을 입력해 Docker\u00a0Swarm을 배워\u00a0보세요.',

@@ -24,6 +24,7 @@ export const mistakeWords = { en: en.mistakes, ko: ko.mistakes };
 export const menuWords = { en: en.menu, ko: ko.menu };
 export const searchWords = { en: en.search, ko: ko.search };
 export const homeWords = { en: en.home, ko: ko.home };
+export const answerWords = { en: en.answers, ko: ko.answers };
 export const recallWords = { en: en.recall, ko: ko.recall };
 export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };

@@ -73,3 +73,10 @@ test('the entries of a lesson are its steps, with a space between separate texts
     { url: 'en/teach/', of: 'Teach', title: '', text: 'A & B', aside: true },
   ]);
 });
+
+test('a page with keywords is found by them, and is no aside', () => {
+  const page = '<main data-keywords="k8s, kubectl"><h1>Comparison</h1><p>Text</p></main>';
+  expect(entriesOf('en/comparison/index.html', page)).toEqual([
+    { url: 'en/comparison/', of: 'Comparison', title: '', text: 'Text', words: 'k8s, kubectl' },
+  ]);
+});
