@@ -41,7 +41,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   // The draft stays.
   await page.reload();
   await expect(title.first()).toHaveValue('Grow the shop');
-  await page.getByText(w.take).click();
+  await page.getByRole('tabpanel').getByText(w.take).click();
   await expect(page.getByRole('textbox', { name: w.link, exact: true })).toHaveValue(
     /\/embed\/v1\/en\/#exercise=1[\w-]+$/,
   );
