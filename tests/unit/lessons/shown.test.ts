@@ -54,3 +54,12 @@ it('shortens IDs in tables', () => {
   expect(plain(shown)).toEqual(['ID        HOSTNAME …', '115lt… *  m']);
   expect(shown[1]?.parts[0]).toEqual({ text: '115lt…', dim: true });
 });
+
+it("never shows a join token or an unlock key, since they wouldn't be the learner's", () => {
+  const text =
+    'docker swarm join --token SWMTKN-1-319jj4abc-8vxv8rssmk 192.168.99.101:2377\n    SWMKEY-1-7c37Cc8+654o/6p38Hn\n';
+  expect(plain(formatOutput(result(text), { run: '' }))).toEqual([
+    'docker swarm join --token SWMTKN-1-… 192.168.99.101:2377',
+    '    SWMKEY-1-…',
+  ]);
+});
