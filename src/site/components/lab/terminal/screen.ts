@@ -126,7 +126,8 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
 
   const lastCommand = (): number => {
     const { baseY, cursorY } = terminal.buffer.active;
-    return (start && start.line < baseY + cursorY ? start : startBefore)?.line ?? 0;
+    // The line of a marker is -1 once that line has been erased.
+    return Math.max(0, (start && start.line < baseY + cursorY ? start : startBefore)?.line ?? 0);
   };
 
   return {
