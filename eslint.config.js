@@ -111,5 +111,11 @@ export default defineConfig(
   },
   ...astro.configs['flat/recommended'],
   ...astro.configs['flat/jsx-a11y-recommended'],
-  { files: ['src/**/*.astro'], rules: { 'astro/jsx-a11y/no-noninteractive-tabindex': ['error', focusable] } },
+  {
+    files: ['src/**/*.astro'],
+    // A table that scrolls is in a group, which the keyboard must be able to reach.
+    rules: {
+      'astro/jsx-a11y/no-noninteractive-tabindex': ['error', { ...focusable, roles: [...focusable.roles, 'group'] }],
+    },
+  },
 );

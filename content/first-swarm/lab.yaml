@@ -44,6 +44,7 @@ steps:
         run: for i in $(seq 6); do curl -s -m 2 192.168.99.101:8080; done
 
   power-off:
+    introduces: [power, fast-forward]
     checks:
       - { host: swarm-worker1, power: off }
       - { node: swarm-worker1, status: down }

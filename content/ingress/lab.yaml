@@ -5,6 +5,7 @@ highlights: [--publish, curl]
 
 steps:
   publish:
+    introduces: [browser, layers]
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
     outputs:

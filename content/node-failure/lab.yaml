@@ -51,6 +51,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   stop-engine:
+    introduces: [tools]
     checks:
       - id: swarm-worker2-down
         seen:
@@ -67,6 +68,7 @@ steps:
         run: systemctl start docker
 
   cut-cable:
+    introduces: [cable]
     setup:
       - docker service update --force web
     checks:

@@ -37,6 +37,7 @@ steps:
         mark: Pause
 
   drain:
+    introduces: [drain]
     checks:
       - { node: swarm-worker1, availability: drain, idle: true }
       - { service: web, running: 9 }

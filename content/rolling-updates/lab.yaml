@@ -34,6 +34,7 @@ steps:
         mark: Parallelism|Delay
 
   timed:
+    introduces: [speed, timeline]
     checks:
       - { service: myweb3, image: nginx:1.11, update: completed }
     solution:

@@ -9,6 +9,7 @@ setup:
 
 steps:
   deploy:
+    introduces: [editor]
     checks:
       - { service: shop_web, running: 2 }
       - { service: shop_redis, running: 1 }

@@ -44,6 +44,11 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     this.#activate(host);
   }
 
+  /** Brings a host's terminal to the front, unless the learner has chosen one. A saved lab still opens on its own. */
+  suggest(host: string): void {
+    if (!this.#hasLearnerChosen && this.queuedKeys(this.active) === '') this.#activate(host);
+  }
+
   /** Sends keys to a host's terminal. Returns false if the lab refuses them. */
   type(host: string, data: string): boolean {
     this.#screens.get(host)?.follow();

@@ -92,3 +92,20 @@ export function scaleOf(times: readonly Micros[]): Scale {
     time: (place) => Math.round(convert(place * whole, places, points)),
   };
 }
+
+/** Which mark stands for several, most telling first. */
+const precedence: readonly TimelineMark['kind'][] = ['failure', 'election', 'goal', 'step', 'action', 'command'];
+
+/**
+ * The marks that fit on a line without overlapping. Of those that are too close together, the most telling one is kept.
+ * @param room the width of a mark, as a share of the line
+ */
+export function mergeMarks(marks: readonly TimelineMark[], scale: Scale, room: number): TimelineMark[] {
+  const kept: { mark: TimelineMark; place: number }[] = [];
+  for (const kind of precedence)
+    for (const mark of marks.filter((each) => each.kind === kind)) {
+      const place = scale.place(mark.at);
+      if (kept.every((other) => Math.abs(other.place - place) >= room)) kept.push({ mark, place });
+    }
+  return kept.map(({ mark }) => mark).sort((a, b) => a.at - b.at);
+}

@@ -49,6 +49,7 @@ export function mergeStep(texts: Translations<StepText>, entry: StepEntry, conte
     ...(entry.own && { own: true }),
     ...(entry.review === false && { review: false }),
     ...(entry.unaided && { unaided: true }),
+    ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),
     goal: mapLanguages(texts, ({ goal }) => goal ?? ''),
     ...(entry.setup && { setup: lab.actions.read([...path, 'setup'], entry.setup) }),

@@ -6,7 +6,7 @@ import { say, type Text } from './text.ts';
 type Values = Readonly<Record<string, string | number>>;
 
 const onMap = (ko: string, en: string, values: Values = {}): Text =>
-  say({ ko: `지도에서 ${ko}`, en: `On the map, ${en}` }, values);
+  say({ ko: `클러스터 화면에서 ${ko}`, en: `In the cluster view, ${en}` }, values);
 
 /** Describes an action in the menu under a host. */
 const inMenu = (host: string, ko: string, en: string, values: Values = {}): Text =>

@@ -1,4 +1,5 @@
 import type { Input, OwnRegistries, Topology } from '../lab/index.ts';
+import type { Control } from './controls.ts';
 import type { Predicate } from './predicates/predicate.ts';
 import type { Question } from './question.ts';
 import type { StartName } from './starts.ts';
@@ -68,6 +69,8 @@ export interface Step {
   readonly own?: true;
   /** Keeps an `own` step off the review page, because it makes no sense without the steps before it. */
   readonly review?: false;
+  /** The controls that appear with this step. Earlier steps of the course hide them. */
+  readonly introduces?: readonly Control[];
   readonly title: Text;
   readonly goal: Text;
   /** Performed before the step begins. */

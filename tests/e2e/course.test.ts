@@ -73,7 +73,7 @@ for (const size of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ])
-  test(`a lesson ends with its commands and leads to the next one: ${size.width} × ${size.height}`, async ({
+  test(`a lesson ends with its recap and commands, and leads to the next one: ${size.width} × ${size.height}`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
@@ -87,15 +87,15 @@ for (const size of [
     await expect(card).toBeHidden();
     await manager.run('docker service create --name agent --mode global nginx');
     await manager.run('docker service create --name api --replicas 5 nginx');
-    const beside = phone ? page.locator('.sticky-step') : page.getByRole('region', { name: en.terminal, exact: true });
-    await expect(beside.getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
-    if (phone) await page.getByRole('navigation', { name: en.views }).getByText(en.text, { exact: true }).click();
+    await page.getByRole('button', { name: en.readOn }).click();
+    await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
     await expect(card).toContainText('docker service scale SERVICE=N');
-    // The text scrolls to the step's explanation, which the recap and the card follow.
+    // The step's explanation comes before the recap and the card.
     if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
     expect(await violations(page, { within: '.work > main' })).toEqual([]);
     await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
-    await card.getByRole('link', { name: 'Next lesson: ' }).click();
+    // There is only one such button, although the recap's text may link to that lesson too.
+    await page.locator('.work a.btn:visible').click();
     await expect(page).toHaveURL('/en/self-healing/');
   });
 

@@ -325,7 +325,7 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   await step.locator('[data-run*="secret create"]').first().click();
   await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
   await expect(output).toContainText('my_mysql_password');
-  await expect(step.locator('.quiz .because')).toBeVisible();
+  await expect(step.locator('.verdict .because')).toBeVisible();
   expect(errors).toEqual([]);
 });
 

@@ -8,6 +8,18 @@ function collectErrors(context: BrowserContext, errors: string[]): void {
   context.on('weberror', (event) => errors.push(`${event.page()?.url()}: ${event.error().stack}`));
 }
 
+/** Turns on "Show all controls", unless a test has turned it off: most tests use controls that early lessons hide. */
+async function showAllControls(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    try {
+      if (window === top && localStorage.getItem('swarmbox:all-controls') === null)
+        localStorage.setItem('swarmbox:all-controls', 'on');
+    } catch {
+      // Blank pages have no storage.
+    }
+  });
+}
+
 /** The `test` of all browser tests. An uncaught error in any page fails the test, whoever opened that page. */
 export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string[] }>({
   // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies of a fixture from this pattern.
@@ -18,6 +30,7 @@ export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string
       browser.newContext = async (options) => {
         const context = await newContext(options);
         collectErrors(context, pageErrors);
+        await showAllControls(context);
         return context;
       };
       await use(browser);
@@ -42,6 +55,7 @@ export const testOnDisk = test.extend({
     const profile = await mkdtemp(join(tmpdir(), 'swarmbox-profile-'));
     const context = await playwright.chromium.launchPersistentContext(profile, launchOptions);
     collectErrors(context, pageErrors);
+    await showAllControls(context);
     await use(context);
     await context.close();
     await rm(profile, { recursive: true, force: true, maxRetries: 3 });

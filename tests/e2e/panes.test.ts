@@ -161,7 +161,7 @@ test('one Undo takes back a change of a link', async ({ page }) => {
   await expect(link).toHaveValue('slow');
 });
 
-test('an output that answers a prediction is hidden until the learner has guessed', async ({ page }) => {
+test('an output that answers a prediction is hidden until its command has run', async ({ page }) => {
   await page.goto('/en/service-modes/#new-node');
   const step = page.locator('[data-step="new-node"]');
   const output = step.locator('.out pre').first();
@@ -174,6 +174,9 @@ test('an output that answers a prediction is hidden until the learner has guesse
   await expect(step.locator('.out')).toBeVisible();
   await expect(output).toBeHidden();
   await step.locator('.quiz label').first().click();
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await expect(output).toBeHidden();
+  await step.locator('astro-island:has(.quiz) ~ * [data-run]').first().click();
   await expect(output).toBeVisible();
 });
 
@@ -217,6 +220,8 @@ test('the sizes of the panes are the same after a reload', async ({ page }) => {
 });
 
 test('the timeline stays where its knob is let go, however fast it was dragged', async ({ page }) => {
+  // Wide enough for every command to have a mark of its own.
+  await page.setViewportSize({ width: 1920, height: 900 });
   await page.goto('/en/service-modes/');
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();

@@ -181,13 +181,15 @@ for (const language of languages)
   test(`a solved step leads on from the terminal and from the map: ${language}`, async ({ page }) => {
     const t = words[language];
     await openTerminal(page, language);
-    const onwards = page.getByRole('button', { name: t.doneNext });
+    const onwards = page.locator('.sticky-step').getByRole('button', { name: t.readOn });
     await expect(onwards).toBeHidden();
     await send(page, 'docker service create --name myweb --replicas 2 -p 80:80 nginx', language);
     await closeKeyboard(page);
     await expect(onwards).toBeVisible({ timeout: 30_000 });
     await tab(page, 'map', language).tap();
     await onwards.tap();
+    await expect(page.locator('[data-step="replicated"] .afterwards')).toBeInViewport();
+    await page.getByRole('button', { name: t.next, exact: true }).tap();
     await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
   });
 

@@ -62,9 +62,11 @@ for (const size of windows)
     await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
     await expect(lower.getByText(en.said.allMet)).toBeInViewport({ ratio: 1 });
     await expect(lower.getByText('Did you mean')).toHaveCount(0);
-    // On a phone, the link to the next step is beside the step's title, above the terminal.
-    const next = size.width < 900 ? page.locator('.sticky-step') : lower;
-    await next.getByRole('button', { name: size.width < 900 ? en.doneNext : en.nextStep }).click();
+    // On a phone, the way to the next step leads through the explanation.
+    if (size.width < 900) {
+      await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
+      await page.getByRole('button', { name: en.next, exact: true }).click();
+    } else await lower.getByRole('button', { name: en.nextStep }).click();
     await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
   });
 
@@ -119,7 +121,7 @@ test('a prediction is not graded: once the goal is met it shows the answer', asy
   await step.getByRole('button', { name: en.run, exact: true }).first().click();
   await expect(step.getByRole('region', { name: en.goal })).toHaveClass(/\bmet\b/, { timeout: 20_000 });
   await expect(prediction.locator('label').last()).toContainText(en.answer);
-  await expect(prediction).toContainText('port belongs to the whole swarm');
+  await expect(step.locator('.verdict')).toContainText('port belongs to the whole swarm');
   await expect(prediction.getByText(en.wrong)).toHaveCount(0);
 });
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { controlNames } from '../../lessons/controls.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
@@ -95,6 +96,10 @@ const step = z.strictObject({
     .optional()
     .describe("The review page repeats a lesson's last `own` step, unless this is `false`."),
   unaided: z.boolean().optional().describe('Turns off hints, and the advice after a failed command.'),
+  introduces: z
+    .array(z.enum(controlNames))
+    .optional()
+    .describe('The controls that appear with this step. Those that no step introduces are always shown.'),
   setup: actions('Performed before the step begins.').optional(),
   checks: checks.describe('The step is solved at the first moment when all of these hold.'),
   solution: actions(

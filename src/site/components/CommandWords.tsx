@@ -1,7 +1,7 @@
 import { Fragment, type JSX } from 'preact';
 
 /** Whether a command gets the whole width of its block, with the buttons below it. */
-export const isLong = (line: string): boolean => line.length > 110;
+export const isLong = (line: string): boolean => line.length > 72;
 
 /** Spaces where a command may be broken: not between a flag and its value. */
 const gap = /(?<!(?:^| )-[\w-]+) | (?=-)/;

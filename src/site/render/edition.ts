@@ -1,5 +1,6 @@
 import type { Course } from '../../course/index.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
+import { hiddenControls, type Control } from '../../lessons/controls.ts';
 import type { LessonDocument } from '../../lessons/document.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import { localeOf } from '../../lessons/text.ts';
@@ -73,6 +74,12 @@ export class Edition {
   isOwn({ id }: Pick<Lesson, 'id'>): boolean {
     const published = this.#course.published.get(id);
     return published !== undefined && !('builtIn' in published);
+  }
+
+  /** The controls that a step hides. Where another course includes our lessons, they neither hide nor introduce any. */
+  hiddenControls({ id }: Lesson, step: string): Control[] {
+    const lessons = this.lessons.filter((lesson) => this.#course.isBuiltIn || this.isOwn(lesson));
+    return hiddenControls(lessons, id, step);
   }
 
   documentOf({ id }: Lesson): LessonDocument {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
-import { createWatch, marksIn, scaleOf } from '../../../src/client/timeline-marks.ts';
+import { createWatch, marksIn, mergeMarks, scaleOf, type TimelineMark } from '../../../src/client/timeline-marks.ts';
 import { node, service, task, viewOf } from '../site/view.ts';
 
 const second = 1_000_000;
@@ -46,4 +46,12 @@ test('long waits are short on the line, and each place leads back to its time', 
   for (const at of [0, 0.5 * second, 1800 * second, 3605 * second])
     expect(scale.time(scale.place(at))).toBeCloseTo(at, -1);
   expect([scale.place(-1), scale.place(4000 * second)]).toEqual([0, 1]);
+});
+
+test('marks that would overlap are merged into the most telling one', () => {
+  const kinds = ['command', 'goal', 'step', 'command', 'command', 'failure', 'command'] as const;
+  const marks = kinds.map((kind, i): TimelineMark => ({ at: i * 3 * second, kind, text: '', host: '' }));
+  const scale = scaleOf(marks.map(({ at }) => at));
+  expect(mergeMarks(marks, scale, 0.1)).toEqual(marks);
+  expect(mergeMarks(marks, scale, 0.2).map(({ kind }) => kind)).toEqual(['goal', 'command', 'failure']);
 });

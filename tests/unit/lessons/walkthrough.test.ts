@@ -83,19 +83,22 @@ describe('a walkthrough over messages', () => {
 describe('an action on the map', () => {
   it('has a description, also in hints', () => {
     const [fault] = lesson.steps;
-    const description = { ko: '지도에서 swarm-worker1의 전원을 꺼요.', en: 'On the map, switch swarm-worker1 off.' };
+    const description = {
+      ko: '클러스터 화면에서 swarm-worker1의 전원을 꺼요.',
+      en: 'In the cluster view, switch swarm-worker1 off.',
+    };
     expect(describeMapAction(off)).toEqual(description);
     expect(describeMapAction({ type: 'link', between: ['swarm-manager', 'swarm-worker1'], cut: true })?.ko).toBe(
-      '지도에서 swarm-manager의 도구 메뉴를 열고 swarm-worker1 연결을 끊어요.',
+      '클러스터 화면에서 swarm-manager의 도구 메뉴를 열고 swarm-worker1 연결을 끊어요.',
     );
     expect(describeMapAction({ type: 'link', between: ['a', 'b'], cut: true, oneWay: true })?.en).toBe(
-      'On the map, open the tools menu of a and cut the link to b one way.',
+      'In the cluster view, open the tools menu of a and cut the link to b one way.',
     );
     expect(describeMapAction({ type: 'registry', reachable: false, slowness: 1 })?.ko).toBe(
-      '지도에서 레지스트리 연결을 끊어요.',
+      '클러스터 화면에서 레지스트리 연결을 끊어요.',
     );
     expect(describeMapAction({ type: 'disk', host: 'swarm-worker1', full: true })?.ko).toBe(
-      '지도에서 swarm-worker1의 도구 메뉴를 열고 디스크를 가득 채워요.',
+      '클러스터 화면에서 swarm-worker1의 도구 메뉴를 열고 디스크를 가득 채워요.',
     );
     expect([describeMapAction('docker ps'), describeMapAction({ until: svc('web') })]).toEqual([undefined, undefined]);
     expect(fault && hintsOf(lesson, fault)[2]).toMatchObject({

@@ -6,6 +6,7 @@ import { ShareLab } from '../sharing/ShareLab.tsx';
 import { island, LabPlaceholder, useLab } from './context.tsx';
 import { isForgetful } from '../../state/safari-storage.ts';
 import { StepNotice } from '../lesson/StepNotice.tsx';
+import { ControlSwitch } from './ControlSwitch.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { PhoneBar } from './PhoneBar.tsx';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
@@ -41,7 +42,9 @@ function Parts(): JSX.Element {
     <>
       <Splitter label={t.textAndLab} property="--text-w" orientation="vertical" min={360} max={640} initial={448} />
       {layout.phoneView.value !== 'text' && <StickyStep t={t} />}
-      <UpperPanes t={t} />
+      <UpperPanes t={t}>
+        <ControlSwitch t={t} />
+      </UpperPanes>
       <Splitter
         label={t.mapAndTerminal}
         property="--term-h"

@@ -4,12 +4,12 @@ import type { Messages } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { goForward } from '../../state/steps.ts';
+import { explanation, showExplanation } from '../lesson/explanation.ts';
 import { useLab } from './context.tsx';
-import { wayOn } from '../../state/way-on.ts';
 
 /**
  * On a phone, the current step above terminal and map: its title, the first condition that does not hold, and the
- * button to the next step once all do.
+ * button to the next step once all do. If the step has an explanation or a prediction, the button leads there instead.
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const { lesson: runner, layout, locale, checkTexts } = useLab();
@@ -20,7 +20,7 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const missing = checkTexts.get(step.id)?.[verdicts.findIndex((verdict) => !verdict.met)];
   const done = verdicts.filter((verdict) => verdict.met).length;
   const met = runner.progress.isSolved(step.id) || results?.met === true;
-  const last = step === runner.lesson.steps.at(-1);
+  const hasMore = explanation() !== null || step.predictions !== undefined;
   return (
     <section class="sticky-step">
       <div class="row">
@@ -40,12 +40,19 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
           </span>
           {!met && <Icon name="down" />}
         </button>
-        {met && last && (
-          <a class="btn primary" href={wayOn()?.href}>
-            {wayOn()?.label}
-          </a>
+        {met && hasMore && (
+          <button
+            type="button"
+            class="btn primary"
+            onClick={() => {
+              layout.showView('text');
+              showExplanation();
+            }}
+          >
+            {t.readOn}
+          </button>
         )}
-        {met && !last && (
+        {met && !hasMore && (
           <button
             type="button"
             class="btn primary"

@@ -1,4 +1,5 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
+import type { Control } from '../../../lessons/controls.ts';
 import { Icon, type IconName } from '../icons.tsx';
 
 interface Tab {
@@ -6,6 +7,8 @@ interface Tab {
   label: string;
   mono?: boolean;
   icon?: IconName;
+  /** Its name, if a lesson can hide it. */
+  control?: Control;
 }
 
 /** A row of tabs with one tab stop; the arrow keys move and select. */
@@ -21,13 +24,15 @@ export function Tabs(props: {
 }): JSX.Element {
   const { label, tabs, selected, panel, onSelect, onPress } = props;
   const onKeyDown = (event: TargetedKeyboardEvent<HTMLDivElement>): void => {
-    const at = tabs.findIndex((tab) => tab.id === selected);
-    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
+    const buttons = event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]');
+    const shown = tabs.filter((_, i) => buttons[i]!.offsetWidth > 0);
+    const at = shown.findIndex((tab) => tab.id === selected);
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: shown.length - 1 }[event.key];
     if (to === undefined || event.altKey) return;
     event.preventDefault();
-    const next = (to + tabs.length) % tabs.length;
-    onSelect(tabs[next]!.id);
-    event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')[next]?.focus();
+    const next = shown[(to + shown.length) % shown.length]!;
+    onSelect(next.id);
+    buttons[tabs.indexOf(next)]!.focus();
   };
   return (
     <div class="tl" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
@@ -36,6 +41,7 @@ export function Tabs(props: {
           type="button"
           key={tab.id}
           role="tab"
+          data-control={tab.control}
           class={tab.mono ? 'mono' : undefined}
           aria-selected={tab.id === selected}
           aria-controls={panel}

@@ -40,18 +40,27 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
       <button
         type="button"
         class="btn icon primary"
+        data-control={stopped ? undefined : 'speed'}
         aria-label={stopped ? t.resume : t.pause}
         title={stopped ? t.resume : t.pause}
         onClick={() => time.setPaused(!stopped)}
       >
         <Icon name={stopped ? 'play' : 'pause'} />
       </button>
-      <button type="button" class="btn icon hide-s" aria-label={t.step} title={t.step} onClick={() => lab.step()}>
+      <button
+        type="button"
+        class="btn icon hide-s"
+        data-control="speed"
+        aria-label={t.step}
+        title={t.step}
+        onClick={() => lab.step()}
+      >
         <Icon name="step" />
       </button>
       <SpeedChoice t={t} />
       <select
         class="only-s"
+        data-control="speed"
         aria-label={t.speed}
         value={time.speed}
         onChange={(event) => time.setSpeed(Number(event.currentTarget.value))}
@@ -64,15 +73,17 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
       </select>
       <button
         type="button"
-        class="btn icon"
+        class="btn fast-forward"
+        data-control="fast-forward"
         aria-label={time.isFastForwarding ? t.stopSkipping : t.settle}
         aria-pressed={time.isFastForwarding}
         title={time.isFastForwarding ? t.stopSkipping : t.settle}
         onClick={() => fastForward.toggle()}
       >
         <Icon name={time.isFastForwarding ? 'stop' : 'skip'} />
+        <span>{t.settleShort}</span>
       </button>
-      <span class="clock">
+      <span class="clock" data-control="speed">
         <Elapsed />
         <small>{time.isFastForwarding ? t.skipping : stopped ? t.paused : fill(t.speedNow, { n: time.speed })}</small>
       </span>
@@ -109,7 +120,7 @@ function SpeedChoice({ t }: { t: Messages }): JSX.Element {
     event.currentTarget.querySelectorAll<HTMLElement>('[role=radio]')[next]?.focus();
   };
   return (
-    <div class="seg" role="radiogroup" aria-label={t.speed} onKeyDown={onKeyDown}>
+    <div class="seg" data-control="speed" role="radiogroup" aria-label={t.speed} onKeyDown={onKeyDown}>
       {speeds.map((each) => (
         <button
           type="button"

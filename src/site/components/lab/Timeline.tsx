@@ -1,7 +1,7 @@
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { elapsed } from '../../derived/elapsed.ts';
-import { scaleOf, type TimelineMark } from '../../../client/timeline-marks.ts';
+import { mergeMarks, scaleOf, type TimelineMark } from '../../../client/timeline-marks.ts';
 import { scriptEnd } from '../../../client/phase.ts';
 import { changesBetween } from '../../derived/announced-changes.ts';
 import { useLab } from './context.tsx';
@@ -21,6 +21,8 @@ const signs: Readonly<Record<TimelineMark['kind'], JSX.Element>> = {
 };
 
 const second = 1_000_000;
+/** In pixels: a mark with its margin, and the line until it has been measured. */
+const [markWidth, usualWidth] = [14, 200];
 
 /**
  * A slider through the lab's time. The arrow keys go from mark to mark, with Shift by a second. The knob follows the
@@ -37,6 +39,14 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const [focused, setFocused] = useState(false);
   const marks = timeline.marks();
   const start = marks[0]?.at;
+  const [width, setWidth] = useState(usualWidth);
+  const isDrawn = start !== undefined;
+  useEffect(() => {
+    if (!isDrawn) return undefined;
+    const observer = new ResizeObserver(([entry]) => setWidth(Math.max(entry!.contentRect.width, markWidth)));
+    observer.observe(rail.current!);
+    return () => observer.disconnect();
+  }, [isDrawn]);
   if (start === undefined) return <span class="grow" />;
   const end = Math.max(timeline.end, start + 1);
   const present = Math.min(Math.max(timeline.position, start), end);
@@ -62,8 +72,8 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
     return { mark: inWords(mark, at), then: fill(w.then, { what: changes.join(', ') || w.calm }) };
   };
   const timeAt = (event: MouseEvent): number => {
-    const { left, width } = rail.current!.getBoundingClientRect();
-    return scale.time(Math.min(1, Math.max(0, (event.clientX - left) / width)));
+    const line = rail.current!.getBoundingClientRect();
+    return scale.time(Math.min(1, Math.max(0, (event.clientX - line.left) / line.width)));
   };
   // The clock may have advanced since this was drawn, and the end must still lead to the present.
   const go = (at: number): void => timeline.goTo(at >= end ? Infinity : Math.max(at, start));
@@ -84,6 +94,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   return (
     <div
       class="scrub"
+      data-control="timeline"
       role="slider"
       tabIndex={0}
       aria-label={w.label}
@@ -109,7 +120,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
     >
       <div ref={rail} class="rail">
         <span class="past" style={{ width: percent(present) }} />
-        {marks.map((mark, i) => (
+        {mergeMarks(marks, scale, markWidth / width).map((mark, i) => (
           <span key={i} class="mk" data-kind={mark.kind} style={{ left: percent(mark.at) }}>
             {signs[mark.kind]}
           </span>

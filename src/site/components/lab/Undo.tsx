@@ -28,7 +28,7 @@ export default function Undo({ t }: { t: Messages }): JSX.Element {
       <Timeline t={t} />
       <button
         type="button"
-        class="btn quiet s"
+        class="btn quiet s undo"
         aria-disabled={off}
         aria-label={label}
         title={label}

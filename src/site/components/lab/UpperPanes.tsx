@@ -16,10 +16,12 @@ interface Props {
   t: Messages;
   /** The map as it will be once a new lab is set up. It is shown in place of the lab's own until then. */
   picture?: ComponentChildren;
+  /** Further buttons beside the map's. */
+  children?: ComponentChildren;
 }
 
 /** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
-export function UpperPanes({ t, picture }: Props): JSX.Element {
+export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   const page = useLab();
   const { lab, hosts, layout } = page;
   const { view, palette } = page.drawn;
@@ -37,8 +39,8 @@ export function UpperPanes({ t, picture }: Props): JSX.Element {
           label={t.views}
           tabs={[
             { id: 'map', label: t.cluster, icon: 'map' },
-            { id: 'browser', label: t.browser, icon: 'browser' },
-            { id: 'editor', label: t.editor, icon: 'text' },
+            { id: 'browser', label: t.browser, icon: 'browser', control: 'browser' },
+            { id: 'editor', label: t.editor, icon: 'text', control: 'editor' },
           ]}
           selected={shown}
           panel="upper-pane"
@@ -57,6 +59,7 @@ export function UpperPanes({ t, picture }: Props): JSX.Element {
               <Icon name={table ? 'map' : 'table'} />
               <span class="word">{table ? t.asMap : t.asTable}</span>
             </button>
+            {children}
           </span>
         )}
       </div>

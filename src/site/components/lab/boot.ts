@@ -7,6 +7,7 @@ import { readPageConfig } from '../../state/page-config.ts';
 import { removePreference, savePreference } from '../../state/preferences.ts';
 import { connectSteps, firstStep } from '../../state/steps.ts';
 import { startStepBars } from '../lesson/step-bars.ts';
+import { startStepPanes } from '../lesson/step-panes.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
 import { showScreen } from './terminal/screens.ts';
@@ -39,6 +40,7 @@ export async function boot(): Promise<void> {
   if (!page.lesson) return;
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
+  startStepPanes(page, page.lesson);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
 }

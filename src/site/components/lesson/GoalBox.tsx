@@ -9,7 +9,9 @@ import { richText } from '../RichText.tsx';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { hintLevels } from '../../../lessons/hints.ts';
 import { island, LabContext } from '../lab/context.tsx';
+import { explanation, showExplanation } from './explanation.ts';
 import { QuestionBox } from './QuestionBox.tsx';
+import { Verdict } from './Verdict.tsx';
 
 const Hints = lazy(() => import('./Hints.tsx'));
 
@@ -21,7 +23,10 @@ interface Props {
   checks: readonly string[];
 }
 
-/** A step's goal: one line for each condition, with the present state where it does not hold. */
+/**
+ * A step's goal: one line for each condition, with the present state where it does not hold. Once the step is solved, it
+ * also has the verdicts on the step's predictions.
+ */
 export function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
   const t = commonWords[locale];
   const page = useContext(LabContext);
@@ -34,18 +39,27 @@ export function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
   const level = runner?.progress.hintLevel(step) ?? 0;
   const own = runner?.lesson.steps.find((each) => each.id === step);
   const questions = own?.checks.flatMap(({ question }) => question ?? []) ?? [];
+  const areAllMet = done === checks.length;
+  const isSolved = runner?.progress.isSolved(step) === true;
   return (
-    <section class={`box goal ${done === checks.length ? 'met' : ''}`} aria-label={t.goal}>
+    <section class={`box goal ${areAllMet ? 'met' : ''}`} aria-label={t.goal}>
       <header>
-        <Icon name="flag" />
-        <span>{t.goal}</span>
+        <Icon name={areAllMet ? 'check' : 'flag'} />
+        <span>{areAllMet ? t.goalMet : t.goal}</span>
         <span class="grow" />
         <span class="num aside">
           {done} / {checks.length}
         </span>
+        {isSolved && step === runner.shownStep && explanation() && (
+          <button type="button" class="btn s" onClick={showExplanation}>
+            {t.readOn}
+            <Icon name="down" size={14} />
+          </button>
+        )}
       </header>
       <div class="in">
         <p>{richText(goal)}</p>
+        {isSolved && !areAllMet && <p class="mute">{t.metEarlier}</p>}
         <ul class="checks">
           {checks.map((words, i) => (
             <li key={i} class={isMet(i) ? 'ok' : 'no'}>
@@ -69,6 +83,11 @@ export function GoalBox({ locale, step, goal, checks }: Props): JSX.Element {
             number={questions.length > 1 ? i + 1 : undefined}
           />
         ))}
+        <div aria-live="polite">
+          {Object.entries(own?.predictions ?? {}).map(([id, question]) => (
+            <Verdict key={id} {...{ step, id, question }} />
+          ))}
+        </div>
       </div>
       {runner && own && level > 0 && <Hints {...{ lesson: runner.lesson, step: own, level, locale, t }} />}
       <GoalActions {...{ t, runner, step, own, level }} />

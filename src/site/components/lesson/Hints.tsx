@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
 import { firstHost, shownLine } from '../../../lessons/actions.ts';
@@ -20,8 +21,14 @@ export default function Hints(props: {
 }): JSX.Element {
   const { lesson, step, level, locale } = props;
   const opened = hintsOf(lesson, step).filter((hint) => hint.level <= level && (hint.level === 3 || !step.unaided));
+  const list = useRef<HTMLOListElement>(null);
+  // A pinned goal has a limited height, and scrolls to the newest hint.
+  useLayoutEffect(() => {
+    const newest = list.current!.lastElementChild as HTMLElement | null;
+    if (newest) list.current!.parentElement!.scrollTop = newest.offsetTop - 48;
+  }, [level]);
   return (
-    <ol class="hints">
+    <ol ref={list} class="hints">
       {opened.map((hint) => (
         <li key={hint.level}>
           <span class="no" aria-hidden="true">

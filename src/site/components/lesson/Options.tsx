@@ -11,7 +11,7 @@ export function Options(props: {
   pickedWord: string;
   /** Whether the chosen answer is right; undefined where answers are not judged. */
   grade?: boolean | undefined;
-  /** An answer to mark, whether it was chosen or not. */
+  /** The correct answer, to mark whether it was chosen or not. The choice can then no longer be changed. */
   marked?: string | undefined;
   markedWord?: string;
   onPick: (id: string) => void;
@@ -38,13 +38,14 @@ export function Options(props: {
             name={props.name}
             value={id}
             checked={picked === id}
+            disabled={props.marked !== undefined}
             onChange={() => props.onPick(id)}
           />
           <span class="rd" />
           <span>{richText(text)}</span>
           <span class="row">
             {picked === id && <span class={`badge ${tone}`}>{props.pickedWord}</span>}
-            {props.marked === id && <span class="badge line">{props.markedWord}</span>}
+            {props.marked === id && <span class="badge ok">{props.markedWord}</span>}
           </span>
         </label>
       ))}

@@ -4,7 +4,6 @@ import { waitingMessage } from '../../../lessons/waiting.ts';
 import { Icon } from '../icons.tsx';
 import { goForward } from '../../state/steps.ts';
 import { useLab } from '../lab/context.tsx';
-import { wayOn } from '../../state/way-on.ts';
 
 /**
  * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, that the
@@ -46,19 +45,12 @@ export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
     );
   }
   if (isMet) {
-    const way = wayOn();
     const last = now.step === steps.at(-1)?.id;
     return (
       <div class="notice met">
         <Icon name="check" />
         <p class="grow">{t.said.allMet}</p>
-        {last ? (
-          way && (
-            <a class="btn s" href={way.href}>
-              {way.label}
-            </a>
-          )
-        ) : (
+        {!last && (
           <button type="button" class="btn s" onClick={() => goForward(runner)}>
             {t.nextStep}
           </button>

@@ -2,6 +2,7 @@ import { effect } from '@preact/signals';
 import { fill, type Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { peekAtExplanation } from './explanation.ts';
 import { goToStep } from './go-to-step.ts';
 
 /** Goes to the step of a mark in a progress bar. */
@@ -25,28 +26,23 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
   // Clicked before this script was there: EarlyClicks.astro has marked them.
   document.querySelectorAll('[data-steps] > [aria-busy]').forEach(open);
   const ending = document.querySelector('.ending')!;
-  /**
-   * The step that was shown before: the text scrolls to what follows the lesson only if the step was solved while it
-   * was shown.
-   */
-  let before = '';
+  /** The shown step while it is unsolved: the text only scrolls to an explanation at the moment when it appears. */
+  let unsolved: string | undefined;
   effect(() => {
     const { steps } = runner.lesson;
     const now = runner.shownStep;
     const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
     const last = steps.at(-1)?.id;
-    const isOver = now === last && runner.progress.isSolved(now);
-    const isNew = isOver && !ending.hasAttribute('data-now') && now === before;
-    before = now;
-    ending.toggleAttribute('data-now', isOver);
+    const isSolved = runner.progress.isSolved(now);
+    // By the next frame, the goal has been redrawn.
+    if (isSolved && now === unsolved) requestAnimationFrame(peekAtExplanation);
+    unsolved = isSolved ? undefined : now;
+    ending.toggleAttribute('data-now', isSolved && now === last);
     for (const [i, { id }] of steps.entries()) {
       const section = document.getElementById(id);
       section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
       section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
     }
-    // The last step's explanation comes first, and is only shown once its section is marked as solved.
-    const next = isNew && (document.querySelector(`#${CSS.escape(now)} > .afterwards, .recap`) ?? ending);
-    if (next) next.scrollIntoView({ block: 'nearest' });
     for (const bar of document.querySelectorAll('[data-steps]')) {
       bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {

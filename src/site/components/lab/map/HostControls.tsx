@@ -2,7 +2,7 @@ import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../../words/index.ts';
 import type { View } from '../../../../lab/index.ts';
-import { Icon, type IconName } from '../../icons.tsx';
+import { Icon } from '../../icons.tsx';
 import type { HostRow } from '../../../derived/hosts.ts';
 import { isCut } from '../../../derived/faults.ts';
 import { useLab } from '../context.tsx';
@@ -50,6 +50,7 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
       <button
         type="button"
         class="btn s quiet"
+        data-control="tools"
         aria-label={fill(t.toolsOf, { host: name })}
         title={fill(t.toolsOf, { host: name })}
         aria-expanded={open}
@@ -57,6 +58,7 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
         onClick={() => setOpen(!open)}
       >
         <Icon name="tools" size={14} />
+        <span aria-hidden="true">{t.tools}</span>
       </button>
       <div id={menu} class="faults" hidden={!open}>
         {open && <HostTools row={row} view={view} t={t} />}
@@ -65,9 +67,21 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
   );
 }
 
-function Control(props: { icon: IconName; word: string; label: string; onClick: () => void }): JSX.Element {
+function Control(props: {
+  icon: 'power' | 'cable' | 'drain';
+  word: string;
+  label: string;
+  onClick: () => void;
+}): JSX.Element {
   return (
-    <button type="button" class="btn s quiet" aria-label={props.label} title={props.label} onClick={props.onClick}>
+    <button
+      type="button"
+      class="btn s quiet"
+      data-control={props.icon}
+      aria-label={props.label}
+      title={props.label}
+      onClick={props.onClick}
+    >
       <Icon name={props.icon} size={14} />
       <span aria-hidden="true">{props.word}</span>
     </button>

@@ -114,7 +114,9 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
         )}
         {marks?.openPorts(name)}
         <footer>
-          <span class="grow clip">{trouble ? t[trouble] : tasks.length > 0 ? fill(t.tasks, { n: present }) : ''}</span>
+          <span class={`grow clip ${trouble ? 'trouble' : 'count'}`}>
+            {trouble ? t[trouble] : tasks.length > 0 ? fill(t.tasks, { n: present }) : ''}
+          </span>
           <HostControls row={row} view={view} t={t} />
         </footer>
       </section>

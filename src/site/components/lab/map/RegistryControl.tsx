@@ -9,7 +9,7 @@ export function RegistryControl({ view, t }: { view: View; t: Messages }): JSX.E
   const { faults } = useLab();
   const state = registryState(view);
   return (
-    <label class={`registry ${state}`}>
+    <label class={`registry ${state}`} data-control="tools">
       {t.registry}
       <select value={state} onChange={(event) => faults.setRegistry(event.currentTarget.value as RegistryState)}>
         {registryStates.map((each) => (

@@ -3,6 +3,7 @@ import type { Messages } from '../../../words/index.ts';
 import type { SwarmNetworkView } from '../../../../lab/index.ts';
 import { lazy } from '../../lazy.tsx';
 import { Hex, Status } from '../../status.tsx';
+import { shortImageName } from '../../../derived/services.ts';
 import type { TaskRow } from '../../../derived/tasks.ts';
 import type { PathStop } from '../../../derived/request-path.ts';
 import { Pins } from './RequestPath.tsx';
@@ -27,6 +28,7 @@ export function TaskItem(props: {
   const { task } = row;
   const past = row.look === 'past';
   const open = targets.open.value === row.id;
+  const { repository, tag } = shortImageName(row.image);
   return (
     <li class={`${isNew ? 'arrived' : ''} ${place}`} style={{ '--t': `var(--svc-${colour}-tint)` }}>
       <button
@@ -43,7 +45,10 @@ export function TaskItem(props: {
             {past && '\\_ '}
             {row.name} <Pins path={path} of={(stop) => stop.taskId === row.id} />
           </b>
-          <i>{row.image}</i>
+          <i title={row.image}>
+            <span class="clip">{repository}</span>
+            <span class="clip tag">{tag}</span>
+          </i>
         </span>
         <Status glyph={row.glyph} word={row.word} />
       </button>

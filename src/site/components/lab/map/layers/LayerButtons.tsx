@@ -18,6 +18,7 @@ export function LayerButtons({ t }: { t: Messages }): JSX.Element {
           type="button"
           key={name}
           class="btn quiet s"
+          data-control="layers"
           title={t.layers[name]}
           aria-pressed={layers.shown.value.includes(name)}
           onClick={() => layers.toggle(name)}
