@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=.schemas/course.json
-title: __TITLE__
-description: __DESCRIPTION__
+title: TITLE_PLACEHOLDER
+description: DESCRIPTION_PLACEHOLDER
 # logo: logo.svg
 
 # Browsers store learners' work under this name. Don't change it once the course is published.
-id: __ID__
+id: ID_PLACEHOLDER
 
 parts:
-  - title: __PART__
+  - title: PART_PLACEHOLDER
     lessons:
       # - swarmbox/first-swarm # includes one of Swarmbox's own lessons
       - first-service

@@ -1,14 +1,17 @@
+import { relative, sep } from 'node:path';
 import { OutputFolder } from '../publish/output-folder.ts';
 import { writeSite } from '../publish/write-site.ts';
 import { fail, readOptions } from './options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
+import { proveLessons } from './prove-course.ts';
 
 const usage = `usage: swarmbox build [COURSE] [OPTIONS]
   Builds a course as a static site that you can host on any web server, under any path.
   COURSE         the folder that contains course.yaml (default: the current folder)
   --out FOLDER   output folder (default: site)
   --url URL      the site's public URL, used for the sitemap and link previews
-  If the course has errors, writes nothing and exits with status 1.`;
+  If the course has errors, writes nothing and exits with status 1.
+  A lesson that \`swarmbox prove\` rejects only gets a warning.`;
 
 const { positionals, values } = readOptions(usage, {
   allowPositionals: true,
@@ -28,12 +31,18 @@ const editions = await readCourse(folder);
 const out = new OutputFolder(values.out);
 const { problem } = out;
 if (problem !== undefined) fail(problem);
+const [topFolder = ''] = relative(folder, out.path).split(sep);
+if ([...editions.course.references.keys(), 'guide', 'challenges'].includes(topFolder))
+  fail(`${out.path} is inside one of the course's lessons. Choose another folder with --out.`);
+const isProven = await proveLessons(editions.course, folder);
 const toolkit = await requireToolkit();
 const site = siteOf(folder, editions, toolkit, address);
 try {
   const { files, size } = await unlessMistaken(writeSite(site, out.path, toolkit));
   out.replaceList(files);
   process.stdout.write(`Wrote ${editions.course.title.en} to ${out.path}: ${size}\n`);
+  if (!isProven)
+    process.stderr.write('Warning: learners will run into the problems above. Fix them before you publish.\n');
 } catch (error) {
   const { syscall, message } = error as NodeJS.ErrnoException;
   if (syscall === undefined) throw error;

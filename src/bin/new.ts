@@ -51,7 +51,7 @@ function copyOf(path: string): [string, string][] {
   if (file.endsWith('.mdx') && basename(file) !== `${localeOf(lang)}.mdx`) return [];
   // In YAML, values are quoted.
   const text = (value: string): string => (/\.ya?ml$/.test(file) ? JSON.stringify(value) : value);
-  const content = readFileSync(path, 'utf8').replaceAll(/__([A-Z]+)__/g, (_, key: string) =>
+  const content = readFileSync(path, 'utf8').replaceAll(/([A-Z]+)_PLACEHOLDER/g, (_, key: string) =>
     text(placeholders[key.toLowerCase()]!),
   );
   // npm leaves some names that begin with a dot out of packages.

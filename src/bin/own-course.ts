@@ -35,9 +35,14 @@ export async function unlessMistaken<T>(work: Promise<T>): Promise<T> {
   }
 }
 
-export function readCourse(folder: string): Promise<Editions> {
+/** Reads a course for its learners, so without its drafts. */
+export async function readCourse(folder: string): Promise<Editions> {
   requireCourse(folder);
-  return unlessMistaken(new CourseReader(folder).read());
+  const reader = new CourseReader(folder, { withoutDrafts: true });
+  const editions = await unlessMistaken(reader.read());
+  for (const id of reader.drafts())
+    process.stderr.write(`${join(folder, id)}: left out, because course.yaml doesn't list it\n`);
+  return editions;
 }
 
 export const siteOf = (folder: string, editions: Editions, toolkit: Toolkit, address?: URL): SiteBuilder =>

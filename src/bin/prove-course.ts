@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { DiskFolder } from '../course/disk-folder.ts';
-import { CourseError } from '../course/index.ts';
+import { CourseError, type Course } from '../course/index.ts';
 import { proveLesson } from '../course/prove.ts';
 import { withHealthyClaims } from '../lessons/challenge.ts';
 import { CourseReader } from '../publish/course-reader.ts';
@@ -17,7 +17,11 @@ export function courseOf(path: string): string | undefined {
 /** Proves a course, or one folder in it, and prints a line for each lesson. Returns whether they all passed. */
 export async function proveCourse(path: string, root: string): Promise<boolean> {
   const { course } = (await printMistakes(() => new CourseReader(root).read())) ?? {};
-  if (!course) return false;
+  return course !== undefined && proveLessons(course, root, path);
+}
+
+/** Like `proveCourse`, for a course that has been read already. */
+export async function proveLessons(course: Course, root: string, path = root): Promise<boolean> {
   // Lessons that a course includes from ours have no folder in it, and are proven already.
   const own = course.lessons.filter(({ id }) => course.references.has(id));
   const all = [

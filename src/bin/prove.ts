@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { exerciseFiles, proveExercise } from './exercise-files.ts';
 import { fail, readOptions } from './options.ts';
 import { courseOf, proveCourse } from './prove-course.ts';
@@ -12,6 +13,7 @@ const usage = `usage: prove FILE.json|FOLDER …
 
 const { positionals } = readOptions(usage, { allowPositionals: true, options: {} });
 if (positionals.length === 0) fail(usage);
+for (const path of positionals) if (!path.endsWith('.json') && !existsSync(path)) fail(`${path} doesn't exist`);
 
 for (const path of positionals) {
   const root = courseOf(path);

@@ -2,7 +2,7 @@ import { makePackage } from '../embed/scorm/package.ts';
 import { localeOf } from '../lessons/text.ts';
 import { fail } from './options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
-import { proveCourse } from './prove-course.ts';
+import { proveLessons } from './prove-course.ts';
 
 /** The SCORM package of a course's lessons in one of its languages; undefined if `prove` rejects the course. */
 export async function packCourse(
@@ -14,7 +14,7 @@ export async function packCourse(
   const language = lang ?? (languages.includes('en') ? 'en' : languages[0]!);
   if (!languages.includes(language)) fail(`--lang must be one of the course's languages: ${languages.join(', ')}`);
   const toolkit = await requireToolkit();
-  if (!(await proveCourse(folder, folder))) return undefined;
+  if (!(await proveLessons(main, folder))) return undefined;
 
   const course = { ...(translations.get(language) ?? main), languages: [language] };
   const site = siteOf(folder, { course, translations: new Map() }, toolkit);

@@ -9,15 +9,16 @@ import { siteFolder } from '../publish/toolkit.ts';
 
 const usage = `usage: scorm COURSE|FILE.json|FOLDER [OUT.zip]
   Creates a SCORM 1.2 package from a course, a <swarm-lab> exercise, or a folder of exercises.
+  --out FILE     another way to name OUT.zip
   --title TEXT   the package's title (default: the course's or exercise's title, or the folder's name)
   --lang LANG    for a course, the language to package (default: English, or else its first language)
                  for exercises, the interface language, ko or en (default: the exercises' language, or English)
   --help         show this help
   If \`swarmbox prove\` rejects the course or an exercise, writes nothing and exits with status 1.`;
 
-const options = { lang: { type: 'string' }, title: { type: 'string' } } as const;
+const options = { out: { type: 'string' }, lang: { type: 'string' }, title: { type: 'string' } } as const;
 const { positionals, values } = readOptions(usage, { allowPositionals: true, options });
-const [from, out = `${basename(resolve(from ?? '')).replace(/\.json$/i, '')}.zip`] = positionals;
+const [from, out = values.out ?? `${basename(resolve(from ?? '')).replace(/\.json$/i, '')}.zip`] = positionals;
 if (from === undefined || positionals.length > 2) fail(usage);
 if (!/\.zip$/i.test(out)) fail(`The output file must end in .zip, but you gave ${out}`);
 if (values.title?.trim() === '') fail('--title must not be empty');

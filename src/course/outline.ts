@@ -7,7 +7,7 @@ import { openYaml } from './lab/lab-file.ts';
 import { builtInPrefix, courseFile, identifier } from './lab/schemas.ts';
 import { textOf } from './lab/text-entry.ts';
 import { Mistakes } from './mistakes.ts';
-import { reservedNames } from './names.ts';
+import { intendedName, reservedNames } from './names.ts';
 import { suggest } from './suggest.ts';
 import { pictureName, pictureProblem } from './text/pictures.ts';
 import { textFilesIn } from './text/translations.ts';
@@ -31,6 +31,8 @@ export interface Outline {
   /** Lessons that `course.yaml` doesn't list are in a last part, so that their author notices them. */
   readonly parts: readonly Part[];
   readonly lessons: readonly string[];
+  /** The lessons' folders that `course.yaml` doesn't list. */
+  readonly drafts: readonly string[];
   /** Those of its lessons that come from our own course, each with the line of `course.yaml` that lists it. */
   readonly included: ReadonlyMap<string, number>;
   readonly guides: readonly string[];
@@ -42,6 +44,8 @@ export interface CourseOptions {
   readonly isBuiltIn?: boolean;
   /** A language to read other than Korean and English: see `parseTexts`. */
   readonly edition?: string;
+  /** Whether to leave out the lessons that `course.yaml` doesn't list. */
+  readonly withoutDrafts?: boolean;
 }
 
 const unlisted: Text = { ko: '새 레슨', en: 'New lessons' };
@@ -53,7 +57,7 @@ const maxLessons = 63;
  * Reads `course.yaml`, and finds the course's folders.
  * @throws CourseError
  */
-export function readOutline(root: string, { isBuiltIn, edition }: CourseOptions): Outline {
+export function readOutline(root: string, { isBuiltIn, edition, withoutDrafts }: CourseOptions): Outline {
   const mistakes = new Mistakes();
   const top = new DiskFolder(root);
   const yaml = openYaml(top, 'course.yaml', mistakes);
@@ -62,13 +66,16 @@ export function readOutline(root: string, { isBuiltIn, edition }: CourseOptions)
   mistakes.throwIfAny();
   const { id = basename(resolve(root)), title, description = '', logo, parts: entries } = course!;
 
-  const [own = [], guides = [], challenges = []] = ['', 'guide', 'challenges'].map((parent) =>
+  const [found = [], guides = [], challenges = []] = ['', 'guide', 'challenges'].map((parent) =>
     lessonFoldersIn(join(root, parent), mistakes),
   );
+  mistakes.throwIfAny();
+  const { listed, included } = readList(yaml, entries, namesOf(found));
+  const drafts = namesOf(found).filter((name) => !listed.includes(name));
+  const others = withoutDrafts ? [] : drafts;
+  const own = found.filter(({ name }) => !withoutDrafts || listed.includes(name));
   const all = [...own, ...guides, ...challenges];
   if (!isBuiltIn) for (const folder of all) refuseCode(folder, mistakes);
-  const { listed, included } = readList(yaml, entries, namesOf(own));
-  const others = namesOf(own).filter((name) => !listed.includes(name));
   const lessons = [...listed, ...others];
   requireFreeNames(all, own, [...included.keys()], mistakes);
   if (lessons.length > maxLessons) yaml.report(['parts'], `A course can have ${maxLessons} lessons. Split this one.`);
@@ -85,6 +92,7 @@ export function readOutline(root: string, { isBuiltIn, edition }: CourseOptions)
     languages: languagesOf(all),
     parts: others.length > 0 ? [...parts, { title: unlisted, lessons: others }] : parts,
     lessons,
+    drafts,
     included,
     guides: namesOf(guides),
     challenges: namesOf(challenges),
@@ -115,13 +123,23 @@ function lessonFoldersIn(parent: string, mistakes: Mistakes): DiskFolder[] {
   return readdirSync(parent, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'pages' && !/^[._]/.test(entry.name))
     .map((entry) => new DiskFolder(join(parent, entry.name)))
-    .filter((folder) => textFilesIn(folder).length > 0)
+    .filter((folder) => isLessonFolder(folder, mistakes))
     .filter(
       (folder) =>
         identifier.safeParse(folder.name).success ||
         reportOn(folder, mistakes, "Rename this lesson's folder: use only lowercase letters, digits and hyphens."),
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Also reports the files in it whose names are almost right, which would otherwise be ignored. */
+function isLessonFolder(folder: DiskFolder, mistakes: Mistakes): boolean {
+  const names = folder.entries();
+  const misnamed = names.filter((name) => intendedName(name) !== undefined);
+  const hasLab = [...names, ...misnamed.map(intendedName)].includes('lab.yaml');
+  if (textFilesIn(folder).length === 0 && !hasLab) return false;
+  for (const name of misnamed) reportOn(folder, mistakes, `Rename this file to ${intendedName(name)}.`, name);
+  return textFilesIn(folder).length > 0;
 }
 
 function reportOn(folder: DiskFolder, mistakes: Mistakes, message: string, name = textFilesIn(folder)[0]!): false {

@@ -6,7 +6,9 @@ import type { Folder } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';
 import { Mistakes } from './mistakes.ts';
 import { testStep, type Failure } from './prove-tests.ts';
-import type { Path } from './yaml-file.ts';
+import { SourceFile } from './source-file.ts';
+import { textFilesIn } from './text/translations.ts';
+import type { Path, YamlFile } from './yaml-file.ts';
 
 /**
  * Works through a lesson, or a challenge as one, as a learner would. Then runs its tests and outputs.
@@ -17,7 +19,14 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void>
   const report = (file: string, path: Path, message: string): void =>
     openYaml(folder, file, mistakes).report(path, message);
 
-  for (const problem of await finish(prove({ lesson, run: [] }))) report('lab.yaml', ...explain(problem, lesson));
+  for (const problem of await finish(prove({ lesson, run: [] }))) {
+    const { path, message, command, step } = explain(problem, lesson);
+    const yaml = openYaml(folder, 'lab.yaml', mistakes);
+    if (command === undefined) yaml.report(path, message);
+    else if (step && path.at(-1) === 'solution' && valueAt(yaml, path) === undefined)
+      reportInText(folder, step, command, message, mistakes);
+    else yaml.report([...path, ...indexOf(command, valueAt(yaml, path))], message);
+  }
   mistakes.throwIfAny();
 
   for (const step of lesson.steps)
@@ -34,17 +43,58 @@ export async function finish<T>(work: LabWork<T>): Promise<T> {
 }
 
 /**
- * Where in `lab.yaml` a problem is, and its message. It points at the whole list, because one entry there can become
- * several checks, the lesson's files add actions to its set-up, and a solution may come from the text.
+ * Which list of `lab.yaml` a problem belongs to, and its message. Positions in the lesson's own lists are of no use: one
+ * entry can become several checks, the lesson's files add actions to its set-up, and a solution may come from the text.
  */
-function explain({ place, what }: Problem, { steps, setup, kind }: Lesson): [Path, string] {
+function explain({ place, what }: Problem, { steps, setup, kind }: Lesson): Explanation {
   const [, index, list = 'setup', item] = /^(?:steps\[(\d+)\]\.)?(\w+)(?:\[(\d+)\])?$/.exec(place) ?? [];
   const step = index === undefined ? undefined : steps[Number(index)];
   const action = (list === 'solution' ? step?.solution : step ? step.setup : setup)?.[Number(item)];
   const line = typeof action === 'object' && 'line' in action ? action.line : action;
   const subject = list === 'checks' || typeof line !== 'string' ? list : `${list} \`${line}\``;
-  if (!step || kind === 'challenge') return [[list === 'solution' ? 'solutions' : list], `${subject}: ${what.en}`];
-  return [['steps', step.id, list], `step "${step.id}", ${subject}: ${what.en}`];
+  const command = list !== 'checks' && typeof line === 'string' ? line : undefined;
+  if (!step || kind === 'challenge')
+    return { path: [list === 'solution' ? 'solutions' : list], message: `${subject}: ${what.en}`, command };
+  return {
+    path: ['steps', step.id, list],
+    message: `step "${step.id}", ${subject}: ${what.en}`,
+    command,
+    step: step.id,
+  };
+}
+
+interface Explanation {
+  readonly path: Path;
+  readonly message: string;
+  /** The command that failed, if one did. */
+  readonly command: string | undefined;
+  readonly step?: string;
+}
+
+const valueAt = ({ value }: YamlFile, path: Path): unknown =>
+  path.reduce((parent, key) => (parent as Record<PropertyKey, unknown> | undefined)?.[key], value);
+
+/** The position of a command in a list of actions, as the end of a path. */
+function indexOf(command: string, actions: unknown): number[] {
+  const lines = Array.isArray(actions) ? (actions as (string | { run?: string })[]) : [];
+  const index = lines.findIndex((action) => (typeof action === 'string' ? action : action.run) === command);
+  return index < 0 ? [] : [index];
+}
+
+/** Reports a command at the place where each language's text has it, or else at its step. */
+function reportInText(folder: Folder, step: string, command: string, message: string, mistakes: Mistakes): void {
+  for (const name of textFilesIn(folder)) {
+    const file = new SourceFile(folder, name, mistakes);
+    const lines = file.text.split('\n').map((line) => line.replace(/\\$/, '').trim());
+    const start = Math.max(
+      0,
+      lines.findIndex((line) => line.includes(`id="${step}"`)),
+    );
+    const at = lines.findIndex(
+      (line, i) => i > start && /^(```|~~~).*\brun\b/.test(lines[i - 1]!) && command.startsWith(line),
+    );
+    file.report((at < 0 ? start : at) + 1, message);
+  }
 }
 
 function placeOf({ list, key }: Failure, { kind }: Lesson, step: Step): [file: string, Path] {

@@ -75,6 +75,8 @@ export interface StepDocument {
 }
 
 export interface LessonDocument {
+  /** That of its file. A page shows another language's text where a lesson lacks its own. */
+  readonly language?: string;
   readonly description: string;
   /** Other words by which the search finds the lesson. */
   readonly keywords: readonly string[];

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
 import { Mistakes } from '../course/mistakes.ts';
+import type { CourseOptions } from '../course/outline.ts';
 import { languages as interfaceLanguages } from '../lessons/text.ts';
 import { brokenReferences, withoutDeadLinks } from '../site/render/references.ts';
 import type { SiteSource } from '../site/render/site.ts';
@@ -14,9 +15,17 @@ export class CourseReader {
   readonly #main: CourseFolder;
   readonly #others = new Map<string, CourseFolder>();
 
-  constructor(root: string) {
+  constructor(root: string, options: Pick<CourseOptions, 'withoutDrafts'> = {}) {
     this.root = root;
-    this.#main = resolve(root) === contentFolder.root ? contentFolder : new CourseFolder(root);
+    this.#main = resolve(root) === contentFolder.root ? contentFolder : new CourseFolder(root, options);
+  }
+
+  /**
+   * The lessons' folders that `course.yaml` doesn't list.
+   * @throws CourseError
+   */
+  drafts(): readonly string[] {
+    return this.#main.outline().drafts;
   }
 
   /** @throws CourseError with the mistakes of all languages */

@@ -84,6 +84,7 @@ it('has a workflow that installs the same package', () => {
   const workflow = readFileSync(inProject('kurs/.github/workflows/pages.yml'), 'utf8');
   expect(workflow).toContain('SWARMBOX_PACKAGE: "./swarmbox.tgz"');
   expect(existsSync(inProject('kurs/swarmbox.tgz'))).toBe(true);
+  expect(readFileSync(inProject('kurs/README.md'), 'utf8')).toMatch(/^# Kurs <b> & Co\n/);
   expect(swarmbox('new', 'kurs')).toMatchObject({ status: 2, stderr: expect.stringContaining('already exists') });
 });
 

@@ -23,7 +23,11 @@ export class HostFiles {
   /** The content of a file that an action writes itself. */
   use(name: string): string {
     this.#used.add(name);
-    return new SourceFile(this.#folder, `files/${name}`, this.#mistakes).text;
+    return this.#source(name).text;
+  }
+
+  #source(name: string): SourceFile {
+    return new SourceFile(this.#folder, `files/${name}`, this.#mistakes);
   }
 
   /** Writes the files that no action has used to `/root`: those in a folder named after a host there, the rest on the first. */
@@ -32,6 +36,9 @@ export class HostFiles {
       .filter((name) => !this.#used.has(name))
       .map((name) => {
         const host = hosts.find((each) => name.startsWith(`${each}/`));
+        const meant = hosts.find((each) => /\d$/.test(each) && name.startsWith(`${each.replace(/^swarm-/, '')}/`));
+        if (host === undefined && meant !== undefined)
+          this.#source(name).report(1, `To put this file on ${meant}, name its folder files/${meant}.`);
         const path = `/root/${host === undefined ? name : name.slice(host.length + 1)}`;
         return { type: 'file.write', host: host ?? hosts[0]!, path, content: this.use(name) };
       });

@@ -22,6 +22,11 @@ export function readCodeBlock(file: MdxFile, block: Code): CommandNode | Listing
   }
   const line = block.value.replace(/ *\\\n\s*/g, ' ').trim();
   if (line === '') file.report(block, 'This block has no command.');
+  else if (/[\u00a0\u202f\u3000]/.test(line.replace(/"[^"]*"|'[^']*'/g, '')))
+    file.report(
+      block,
+      'This command has a non-breaking or wide space, which the shell would not split at. Use a normal one.',
+    );
   else if (line.startsWith('$ ')) file.report(block, 'Remove the prompt "$" from the command.');
   else if (line.includes('\n'))
     file.report(block, 'Give each command a block of its own, or end a line with \\ to continue it on the next.');

@@ -69,7 +69,8 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   if (!options.isDefinedInCode && stray.some((node) => !isComponent(node)))
     file.report(stray[0], 'This text is outside the steps. Move it into a <Step>, or into <Recap>.');
   const stepDocuments = [...steps.values()].map((step) => step.document);
-  const document = { description, keywords, introduction, steps: stepDocuments, recap, usages };
+  const language = file.source.name.replace(/\.mdx$/, '');
+  const document = { language, description, keywords, introduction, steps: stepDocuments, recap, usages };
   return { file, title, minutes, steps, teacherNotes, review, document };
 }
 

@@ -153,6 +153,7 @@ function literalOf(expression: Expression): string | undefined {
 
 function explain(message: string): string {
   if (/acorn|closing brace/.test(message)) return noCode;
+  if (message.includes('before attribute value')) return 'Put the value of an attribute in straight quotes: title="…".';
   if (message.includes('`!`')) return 'MDX has no HTML comments. Write {/* a comment */} instead.';
   if (/closing tag for `<[a-z]/.test(message)) return `${message}. If it is a placeholder, put it in backticks.`;
   if (message.includes('before the end of `paragraph`'))

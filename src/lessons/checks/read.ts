@@ -164,6 +164,7 @@ class CheckReader {
 
 function unknownField(key: string, field: string): string {
   const start = `"${key}" has no field ${quote(field)}.`;
+  if (/^\w+:\S/.test(field)) return `${start} Put a space after the colon.`;
   if (has(modifiers, field)) return `${start} Put it next to "${key}", not inside it.`;
   const own = Object.keys(subjects[key]!.fields);
   const owners = Object.keys(subjects).filter((each) => has(subjects[each]!.fields, field));

@@ -15,7 +15,7 @@ concurrency: pages
 
 env:
   # A tarball or a git address. The name "swarmbox" on npm belongs to somebody else, so never install that.
-  SWARMBOX_PACKAGE: __PACKAGE__
+  SWARMBOX_PACKAGE: PACKAGE_PLACEHOLDER
 
 jobs:
   publish:

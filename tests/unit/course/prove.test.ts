@@ -23,13 +23,13 @@ test('a step that is solved on arrival fails', async () => {
 
 test('a step that its commands leave unsolved fails, with their error', async () => {
   await expect(prove({ 'scaling/en.mdx': text.replace('--replicas 2', '--replica 2') })).rejects.toThrow(
-    /lab\.yaml:3: step "create", solution `docker service create .*`: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*does not exist/,
+    /en\.mdx:22: step "create", solution `docker service create .*`: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*does not exist/,
   );
 });
 
 test('a set-up that fails is reported at its line', async () => {
   await expect(prove({ 'scaling/lab.yaml': `${lab}setup:\n  - docker node rm nobody\n` })).rejects.toThrow(
-    /lab\.yaml:10: setup `docker node rm nobody`: exit 1: .*nobody/,
+    /lab\.yaml:11: setup `docker node rm nobody`: exit 1: .*nobody/,
   );
 });
 

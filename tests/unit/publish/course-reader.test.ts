@@ -1,6 +1,8 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { DiskFolder } from '../../../src/course/disk-folder.ts';
 import { CourseError } from '../../../src/course/index.ts';
+import { proveLesson } from '../../../src/course/prove.ts';
 import { allNodes } from '../../../src/lessons/document.ts';
 import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
 import { LocalRecorder, revisionOf } from '../../../src/publish/recordings/local.ts';
@@ -133,8 +135,60 @@ test.each<[string, Files, string]>([
     { 'scaling/en.mdx': text('S', '[a](#on)') },
     'scaling/en.mdx:5: The lesson "scaling" has no step "on".',
   ],
+  ['a text saved as .md', { 'scaling/de.md': '' }, 'scaling/de.md:1: Rename this file to de.mdx.'],
+  [
+    'a text in capitals',
+    { 'scaling/en.mdx': undefined, 'scaling/EN.mdx': '' },
+    'scaling/EN.mdx:1: Rename this file to en.mdx.',
+  ],
+  [
+    'lab.yml',
+    { 'scaling/lab.yaml': undefined, 'scaling/lab.yml': lab },
+    'scaling/lab.yml:1: Rename this file to lab.yaml.',
+  ],
+  ['test.yaml', { 'scaling/test.yaml': '' }, 'scaling/test.yaml:1: Rename this file to tests.yaml.'],
+  [
+    'half of a host’s name',
+    { 'scaling/files/worker1/a': '' },
+    'scaling/files/worker1/a:1: To put this file on swarm-worker1',
+  ],
+  [
+    'typographic quotes',
+    { 'scaling/en.mdx': text('S').replace('"One"', '« One »') },
+    'scaling/en.mdx:7: Put the value of an attribute in straight quotes',
+  ],
+  [
+    'a non-breaking space',
+    { 'scaling/en.mdx': text('S', '', 'docker\u00a0ps') },
+    'scaling/en.mdx:9: This command has a non-breaking',
+  ],
 ])('reports %s', async (_, files, start) => {
   expect((await mistakesOf(files)).map((mistake) => mistake.slice(0, start.length))).toEqual([start]);
+});
+
+test('leaves a lesson that course.yaml doesn’t list out of what is published', async () => {
+  const root = rootOf({ 'draft/de.mdx': text('Entwurf'), 'draft/lab.yaml': lab, 'scaling/README.md': '' });
+  const reader = new CourseReader(root, { withoutDrafts: true });
+  const { course } = await reader.read();
+  expect([course.lessons.map(({ id }) => id), course.languages, reader.drafts()]).toEqual([
+    ['scaling'],
+    ['en'],
+    ['draft'],
+  ]);
+  expect((await new CourseReader(root).read()).course.lessons).toHaveLength(2);
+});
+
+test.each([
+  [
+    'in the text',
+    { 'scaling/en.mdx': text('S', '', 'docker service create \\\n  --nme web nginx') },
+    /en\.mdx:10: .*--nme/,
+  ],
+  ['in the set-up', { 'scaling/lab.yaml': `setup:\n  - docker ps\n  - run: docker pss\n${lab}` }, /lab\.yaml:3: .*pss/],
+])('the proof names the line of a command that fails %s', async (_, files, message) => {
+  const root = rootOf(files);
+  const { course } = await new CourseReader(root).read();
+  await expect(proveLesson(course.lessons[0]!, new DiskFolder(join(root, 'scaling')))).rejects.toThrow(message);
 });
 
 test('accepts links to its own pages and to other sites', async () => {
