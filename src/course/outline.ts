@@ -48,7 +48,7 @@ export interface CourseOptions {
   readonly withoutDrafts?: boolean;
 }
 
-const unlisted: Text = { ko: '새 레슨', en: 'New lessons' };
+const unlisted: Text = { ko: '새 수업', en: 'New lessons' };
 
 /** Hand-in codes have six bits for a lesson's number. */
 const maxLessons = 63;

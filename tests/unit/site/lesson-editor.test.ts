@@ -68,7 +68,7 @@ describe('names', () => {
   });
 
   test('a folder name becomes one that a course accepts', () => {
-    expect([' My Lesson (2)', 'lab', '레슨'].map(lessonId)).toEqual(['my-lesson-2', 'lab-lesson', undefined]);
+    expect([' My Lesson (2)', 'lab', '수업'].map(lessonId)).toEqual(['my-lesson-2', 'lab-lesson', undefined]);
   });
 });
 
