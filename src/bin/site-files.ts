@@ -25,6 +25,12 @@ export function siteFiles(root: string): (request: IncomingMessage, response: Se
       cacheControl: immutable,
       ...(immutable ? { immutable, maxAge: '1y' } : {}),
     })
+      .on('directory', () => {
+        // The address is relative, so that it also holds behind a proxy that serves the site under a sub-path.
+        const query = /\?[^#]*/.exec(request.url ?? '')?.[0] ?? '';
+        if (path.endsWith('/')) notFound(request, response, root);
+        else response.writeHead(301, { location: `./${path.split('/').at(-1)}/${query}` }).end();
+      })
       .on('headers', () => {
         // Browsers may store the file, but must ask each time whether it has changed.
         if (!immutable) response.setHeader('cache-control', 'no-cache');

@@ -1,10 +1,13 @@
 import type { Input, LabHeader } from '../lab/index.ts';
+import type { Discussion, Who } from '../lessons/plan.ts';
 import type { Text } from '../lessons/text.ts';
 
 /* Messages between the pages of a class and its server: JSON, described in docs/classroom.md. */
 
 /** The folder of the server's addresses, from the root of the site. */
 export const classPath = 'class/';
+/** The cookie in which a board's stream sends the key of its class, which would end up in access logs as a query. */
+export const keyCookie = (code: string): string => `swarmbox-key-${code}`;
 /** Raise this when a page of an older release could misread an answer. */
 export const protocolVersion = 1;
 /**
@@ -21,17 +24,46 @@ export interface ClassSettings {
   readonly keepDays: number;
 }
 
+/** One part of the plan that a class follows. */
+export interface AgendaItem {
+  /** `lesson` includes challenges, and `joining` is the time for learners to join. */
+  readonly kind: 'lesson' | 'talk' | 'joining' | 'pause';
+  readonly title: Text;
+  readonly minutes: number;
+  /** The folder of the lesson or challenge. */
+  readonly folder?: string;
+  /** By default all steps of the lesson. */
+  readonly steps?: readonly string[];
+  readonly who?: Who;
+  readonly asks?: readonly Discussion[];
+}
+
+/** The plan that a class follows, as its teacher has arranged it, and where the class is in it. */
+export interface Agenda {
+  readonly items: readonly AgendaItem[];
+  /** The index of the current item; the number of items once the class is over. */
+  readonly at: number;
+  /** When the current item began. If a teacher leaves this out, the server fills in its own time. */
+  readonly since?: number;
+}
+
+export const agendaLimits = { items: 100, minutes: 600, title: 200 } as const;
+
 /** How far a learner is in a lesson, as their own page sees it. */
 export interface LearnerProgress {
   readonly lesson: string;
   /** The current step, and all that are solved. */
   readonly step: string;
   readonly solved: readonly string[];
+  /** The steps that were solved only after their solution was shown. */
+  readonly shown?: readonly string[];
   /** The first condition of the step that does not hold: its name, and what is missing. */
   readonly unmet?: { readonly name: string; readonly text: Text };
   readonly hints: number;
   /** The last command that the learner ran. */
   readonly command?: string;
+  /** Changes with each command, even if the same one is run again. */
+  readonly commandId?: number;
   /** What the learner expects: for `STEP/PREDICTION`, the option. */
   readonly guesses?: Readonly<Record<string, string>>;
   /** The teacher has paused the class, but this lab's time runs. */
@@ -46,6 +78,9 @@ export interface LessonRecord {
   readonly lesson: string;
   readonly solved: readonly string[];
   readonly hints: number;
+  /** As in `LearnerProgress`. Both are left out while they are empty. */
+  readonly shown?: readonly string[];
+  readonly guesses?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -81,7 +116,10 @@ export type TeacherAction =
   | { readonly type: 'open'; readonly steps: number | null }
   | { readonly type: 'pause'; readonly paused: boolean }
   /** The class goes on with the lesson or challenge in this folder of the site. */
-  | { readonly type: 'lesson'; readonly lesson: string }
+  | { readonly type: 'lesson'; readonly lesson: string; readonly title?: Text }
+  | ({ readonly type: 'agenda' } & Agenda)
+  /** Lowers raised hands, as a hint does too. */
+  | { readonly type: 'lower' }
   | { readonly type: 'hint' | 'message'; readonly text: string }
   | { readonly type: 'fault'; readonly input: Input }
   /** All learners see this learner's cluster, or the teacher's; null: their own again. */
@@ -112,6 +150,8 @@ export interface LearnerRow {
   readonly handSince?: number;
   readonly agreed: boolean;
   readonly standing?: LearnerProgress;
+  /** When the server first heard of `standing.command`. */
+  readonly commandSince?: number;
   /** All lessons that the learner has opened in this class, in that order. */
   readonly records: readonly LessonRecord[];
   /** Since when the condition in `standing.unmet` has not held. */
@@ -130,6 +170,8 @@ export interface BoardNews {
   readonly rows: readonly LearnerRow[];
   readonly gone: readonly string[];
   readonly doorOpen: boolean;
+  /** Earlier releases leave this out. */
+  readonly settings?: ClassSettings;
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly lasting: readonly TeacherAction[];
 }

@@ -31,6 +31,8 @@ export interface ClassConnection {
   readonly follow: <News>(options: {
     readonly stream: string;
     readonly query: () => Readonly<Record<string, string>>;
+    /** Sent with the stream's request only, as `NAME=VALUE`. Where cookies are blocked, the page polls. */
+    readonly cookie?: string;
     readonly poll: () => Promise<News>;
     readonly onNews: (news: News) => void;
     readonly onEnded: () => void;
@@ -76,10 +78,14 @@ export function connectToClass(root: string | URL): ClassConnection {
     return answer;
   };
 
-  const follow: ClassConnection['follow'] = ({ stream, query, poll, onNews, onEnded }) => {
+  const follow: ClassConnection['follow'] = ({ stream, query, cookie, poll, onNews, onEnded }) => {
     let stopped = false;
     const address = addressOf(stream);
     address.search = new URLSearchParams(query()).toString();
+    const setCookie = (more = ''): void => {
+      if (cookie !== undefined) document.cookie = `${cookie}; path=${address.pathname}; SameSite=Strict${more}`;
+    };
+    setCookie();
     const source = new EventSource(address);
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = (): void => {
@@ -89,6 +95,7 @@ export function connectToClass(root: string | URL): ClassConnection {
     };
     const end = (): void => {
       stop();
+      setCookie('; max-age=0');
       onEnded();
     };
     const pollNow = async (): Promise<void> => {

@@ -72,6 +72,7 @@ class SimulatedLearner {
   #hear(action: TeacherAction): void {
     if (action.type === 'pause') this.#paused = action.paused;
     if (action.type === 'hint') this.#hinted = true;
+    if (action.type === 'hint' || action.type === 'lower') this.#hand = false;
     if (action.type === 'fault') this.#lab.input(action.input);
   }
 

@@ -68,11 +68,23 @@ test('keys turn the slides of a lesson, and the teacher’s window follows and t
   const shown = (title: string): Promise<void> =>
     expect(page.getByRole('heading', { name: title, exact: true })).toBeVisible();
   await noted(first!);
+  // A step that is longer than the screen has several pages.
+  const more = page.getByRole('button', { name: plan.more });
+  const text = page.locator('#text');
+  await expect(more).toBeVisible();
+  const toLastPage = async (): Promise<void> => {
+    while (await text.evaluate((pane) => pane.scrollHeight - pane.scrollTop - pane.clientHeight > 28))
+      await page.keyboard.press('PageDown');
+    await expect(more).toBeHidden();
+  };
+  await toLastPage();
+  await expect(page.locator('.step[data-now] h2')).toHaveText(first!);
   await page.keyboard.press('PageDown');
   await shown(second!);
   await noted(second!);
   await expect(notes.locator('.next-slide')).toContainText(third!);
   expect(await violations(notes)).toEqual([]);
+  await toLastPage();
   await notes.getByRole('button', { name: plan.next, exact: true }).click();
   await shown(third!);
   await notes.keyboard.press('ArrowLeft');

@@ -60,6 +60,9 @@ interface StoredLearner {
   too_large: number;
 }
 
+/** The JSON in the column `standing`. */
+type StoredProgress = LearnerProgress & Pick<LearnerRow, 'commandSince'>;
+
 interface StoredAction {
   n: number;
   body: string;
@@ -78,7 +81,7 @@ const rowsOf = (code: string): Change => ({ code, what: 'rows' });
 const actionsOf = (code: string): Change => ({ code, what: 'actions' });
 
 /** Actions that hold until the next one of their type; learners who join later get the last of each. */
-const lasting = new Set<TeacherAction['type']>(['open', 'pause', 'lesson', 'look']);
+const lasting = new Set<TeacherAction['type']>(['open', 'pause', 'lesson', 'look', 'agenda']);
 
 export class Classes {
   readonly #database: Database;
@@ -196,6 +199,10 @@ export class Classes {
     // A stored time lies in the future if the server's clock was set back.
     const since = (stored: number | null): number => Math.min(stored ?? now, now);
     const heldSince = held === null ? null : held === caller.held ? since(caller.held_since) : now;
+    const before = progressOf(caller);
+    const isSameCommand = before?.command === standing?.command && before?.commandId === standing?.commandId;
+    const commandSince =
+      standing?.command === undefined ? undefined : since((isSameCommand && before?.commandSince) || null);
     const isTooLarge = batch.tooLarge === true || first + count > maxLines;
     const statements = [
       condition(
@@ -210,7 +217,7 @@ export class Classes {
         now,
         batch.hand ? 1 : 0,
         batch.agreed ? 1 : 0,
-        standing ? JSON.stringify(standing) : null,
+        standing ? JSON.stringify({ ...standing, commandSince }) : null,
         held,
         heldSince,
         batch.hand ? since(caller.hand_since) : null,
@@ -295,14 +302,16 @@ export class Classes {
   /** Stores an action of the teacher, for some learners or for the whole class. */
   async act(code: string, key: string, action: TeacherAction, to?: readonly string[]): Promise<void> {
     await this.checkTeacher(code, key);
-    const body = JSON.stringify({ ...(to ? { to } : {}), deed: action });
+    const deed = action.type === 'agenda' ? { ...action, since: action.since ?? this.#now() } : action;
+    const body = JSON.stringify({ ...(to ? { to } : {}), deed });
     const insert = condition(
       `INSERT INTO actions (class, n, body)
       SELECT code, (SELECT coalesce(max(n), 0) + 1 FROM actions WHERE class = $1), $2 FROM classes WHERE code = $1`,
       code,
       body,
     );
-    if (!(await this.#database.write([insert], [actionsOf(code)]))) throw new Refused('no such class');
+    if (!(await this.#database.write([insert, ...consequences(code, action, to)], [actionsOf(code)])))
+      throw new Refused('no such class');
   }
 
   async setDoor(code: string, key: string, open: boolean): Promise<void> {
@@ -363,7 +372,7 @@ export class Classes {
   }
 
   /** All learners of a class, in the order in which they joined; undefined where it has ended. */
-  async rows(code: string): Promise<Pick<BoardNews, 'rows' | 'doorOpen' | 'lasting'> | undefined> {
+  async rows(code: string): Promise<Pick<BoardNews, 'rows' | 'doorOpen' | 'settings' | 'lasting'> | undefined> {
     const [found] = await this.#database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
     if (!found) return undefined;
     const stored = await this.#database.read<StoredLearner>(
@@ -375,6 +384,7 @@ export class Classes {
     return {
       rows: stored.map((row) => rowFrom(row, records.get(row.id) ?? [])),
       doorOpen: found.door_open === 1,
+      settings: JSON.parse(found.settings) as ClassSettings,
       lasting: actions.map(({ deed }) => deed),
     };
   }
@@ -465,6 +475,33 @@ export class Classes {
 
 const actionFrom = ({ n, body }: StoredAction): Action => ({ n, ...(JSON.parse(body) as Omit<Action, 'n'>) });
 
+/** What else changes in the database with an action that has just been stored. */
+function consequences(code: string, { type }: TeacherAction, to: readonly string[] | undefined): Statement[] {
+  // Each agenda replaces the one before, and is too large to keep reading old ones.
+  if (type === 'agenda' && !to)
+    return [
+      statement(
+        `DELETE FROM actions WHERE class = $1 AND body LIKE '{"deed":{"type":"agenda"%'
+        AND n < (SELECT max(n) FROM actions WHERE class = $1)`,
+        code,
+      ),
+    ];
+  if (type !== 'lower' && type !== 'hint') return [];
+  // A page that has been closed can't lower its own hand.
+  const lower = 'UPDATE learners SET hand = 0, hand_since = NULL WHERE class = $1';
+  return to ? to.map((id) => statement(`${lower} AND id = $2`, code, id)) : [statement(lower, code)];
+}
+
+const progressOf = ({ standing }: StoredLearner): StoredProgress | undefined =>
+  standing === null ? undefined : (JSON.parse(standing) as StoredProgress);
+
+function progressFields(stored: StoredLearner): Pick<LearnerRow, 'standing' | 'commandSince'> {
+  const progress = progressOf(stored);
+  if (!progress) return {};
+  const { commandSince, ...standing } = progress;
+  return { standing, ...(commandSince === undefined ? {} : { commandSince }) };
+}
+
 function rowFrom(stored: StoredLearner, records: readonly LessonRecord[]): LearnerRow {
   return {
     id: stored.id,
@@ -475,7 +512,7 @@ function rowFrom(stored: StoredLearner, records: readonly LessonRecord[]): Learn
     hand: stored.hand === 1,
     ...(stored.hand_since === null ? {} : { handSince: stored.hand_since }),
     agreed: stored.agreed === 1,
-    ...(stored.standing === null ? {} : { standing: JSON.parse(stored.standing) as LearnerProgress }),
+    ...progressFields(stored),
     records,
     ...(stored.held_since === null ? {} : { heldSince: stored.held_since }),
     lab: stored.lab,

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plain } from '../../lab/checks.ts';
 import { count, text, truth, type Fields, type ReadFields } from '../../lab/schema.ts';
-import { classPath, protocolVersion, type ServerInfo } from '../protocol.ts';
+import { classPath, keyCookie, protocolVersion, type ServerInfo } from '../protocol.ts';
 import type { Classes } from './classes.ts';
 import { Refused } from './refused.ts';
 import {
@@ -103,17 +103,18 @@ export function createClassServer({
     ),
   };
 
-  /** Streams. Their secrets are in the address, because an EventSource can send neither a body nor headers. */
-  const streams: Readonly<Record<string, (query: URLSearchParams, watcher: Watcher<unknown>) => Promise<() => void>>> =
-    {
-      board: async (query, watcher) => {
-        const code = query.get('code') ?? '';
-        await classes.checkTeacher(code, query.get('key') ?? '');
-        return watchers.watchBoard(code, watcher);
-      },
-      actions: (query, watcher) =>
-        watchers.watchActions(query.get('token') ?? '', Number(query.get('heard')) || 0, watcher),
-    };
+  /** Streams. Their secrets are in a cookie or the address, because an EventSource can send neither a body nor headers. */
+  const streams: Readonly<
+    Record<string, (query: URLSearchParams, watcher: Watcher<unknown>, request: IncomingMessage) => Promise<() => void>>
+  > = {
+    board: async (query, watcher, request) => {
+      const code = query.get('code') ?? '';
+      await classes.checkTeacher(code, query.get('key') ?? cookieOf(request, keyCookie(code)));
+      return watchers.watchBoard(code, watcher);
+    },
+    actions: (query, watcher) =>
+      watchers.watchActions(query.get('token') ?? '', Number(query.get('heard')) || 0, watcher),
+  };
 
   const answer = async (
     name: string,
@@ -132,7 +133,7 @@ export function createClassServer({
       return send(response, 200, info);
     }
     if (request.method === 'GET' && stream && Object.hasOwn(streams, name))
-      return openStream(response, (watcher) => stream(new URLSearchParams(query), watcher));
+      return openStream(response, (watcher) => stream(new URLSearchParams(query), watcher, request));
     const action = post[name];
     if (request.method !== 'POST' || !action || !Object.hasOwn(post, name))
       return send(response, 404, { error: 'not understood' });
@@ -152,6 +153,9 @@ export function createClassServer({
         response.writeHead(302, { location: `${language}/join/` }).end();
         return true;
       }
+      // Tells the home page to offer joining a class (JoinLink.astro), which saves it a request that fails on other servers.
+      if (languages.some((language) => path === `/${language}/`))
+        response.setHeader('set-cookie', 'swarmbox-class-server=1; Max-Age=604800; SameSite=Lax');
       if (!path.startsWith(`/${classPath}`)) return false;
       response.setHeader('cache-control', 'no-store');
       response.setHeader('x-content-type-options', 'nosniff');
@@ -168,6 +172,11 @@ export function createClassServer({
       return true;
     },
   };
+}
+
+function cookieOf({ headers }: IncomingMessage, name: string): string {
+  const cookies = (headers.cookie ?? '').split(';').map((cookie) => cookie.trim());
+  return cookies.find((cookie) => cookie.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
 }
 
 const isOwnMachine = (address: string): boolean => /^(::ffff:)?127\.|^::1$|^$/.test(address);

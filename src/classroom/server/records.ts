@@ -9,9 +9,12 @@ interface StoredRecord {
   body: string;
 }
 
+/** The most predictions that are kept for one lesson. */
+const maxGuesses = 200;
+
 const read = (body: string): Omit<LessonRecord, 'lesson'> => {
-  const { solved, hints } = JSON.parse(body) as LessonRecord;
-  return { solved, hints };
+  const { solved, hints, shown, guesses } = JSON.parse(body) as LessonRecord;
+  return { solved, hints, ...(shown && { shown }), ...(guesses && { guesses }) };
 };
 
 /**
@@ -21,13 +24,22 @@ const read = (body: string): Omit<LessonRecord, 'lesson'> => {
 export function recordStatements(
   learner: string,
   stored: string | null,
-  { lesson, solved, hints }: LearnerProgress,
+  { lesson, solved, hints, shown = [], guesses }: LearnerProgress,
   now: number,
 ): Statement[] {
-  const known = stored === null ? { solved: [], hints: 0 } : read(stored);
+  const known: Omit<LessonRecord, 'lesson'> = stored === null ? { solved: [], hints: 0 } : read(stored);
+  const allSolved = [...new Set([...known.solved, ...solved])];
+  const unaided = [
+    ...known.solved.filter((step) => !known.shown?.includes(step)),
+    ...solved.filter((step) => !shown.includes(step)),
+  ];
+  const allShown = allSolved.filter((step) => !unaided.includes(step));
+  const allGuesses = Object.entries({ ...known.guesses, ...guesses }).slice(0, maxGuesses);
   const body = JSON.stringify({
-    solved: [...new Set([...known.solved, ...solved])],
+    solved: allSolved,
     hints: Math.max(known.hints, hints),
+    ...(allShown.length > 0 && { shown: allShown }),
+    ...(allGuesses.length > 0 && { guesses: Object.fromEntries(allGuesses) }),
   });
   if (body === stored) return [];
   return [

@@ -8,6 +8,7 @@ import {
   like,
   list,
   matching,
+  oneOf,
   optional,
   read,
   record,
@@ -21,7 +22,7 @@ import {
 } from '../../lab/schema.ts';
 import { isHeader } from '../../lab/valid-header.ts';
 import { isInput } from '../../lab/valid.ts';
-import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../protocol.ts';
+import { agendaLimits, maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../protocol.ts';
 import { Refused } from './refused.ts';
 
 /* Reads every field of a request's body by a schema, since any program can send requests. */
@@ -88,13 +89,16 @@ export const joining = {
 export const part = { from: count, lab: optional(count) };
 
 const sentence = text(progressLimits.text);
+const paragraph = record({ ko: sentence, en: sentence });
 const standing = record({
   lesson: name,
   step: name,
   solved: list(name, 50),
-  unmet: optional(record({ name: text(progressLimits.name), text: record({ ko: sentence, en: sentence }) })),
+  shown: optional(list(name, 50)),
+  unmet: optional(record({ name: text(progressLimits.name), text: paragraph })),
   hints: whole(0, progressLimits.hints),
   command: optional(sentence),
+  commandId: optional(count),
   guesses: optional(entries(text(60))),
   runs: optional(truth),
 });
@@ -121,10 +125,23 @@ const faults = ['power', 'engine', 'link', 'link.quality', 'disk', 'clock', 'reg
 const input = like<Input>(isInput, 'an input');
 const fault = like<Input>((value) => isInput(value) && faults.includes(value.type), 'a fault');
 
+const title = record({ ko: text(agendaLimits.title), en: text(agendaLimits.title) });
+const agendaItem = record({
+  kind: oneOf('lesson', 'talk', 'joining', 'pause'),
+  title,
+  minutes: whole(1, agendaLimits.minutes),
+  folder: optional(folder),
+  steps: optional(list(name, 50)),
+  who: optional(oneOf('shown', 'everybody', 'pairs', 'teams')),
+  asks: optional(list(record({ asks: paragraph, answer: paragraph }), 10)),
+});
+
 const teacherAction = variants({
   open: { steps: orNull(whole(0, 50)) },
   pause: { paused: truth },
-  lesson: { lesson: folder },
+  lesson: { lesson: folder, title: optional(title) },
+  agenda: { items: list(agendaItem, agendaLimits.items), at: whole(0, agendaLimits.items), since: optional(count) },
+  lower: {},
   hint: { text: text(2000) },
   message: { text: text(2000) },
   fault: { input: fault },

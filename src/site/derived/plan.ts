@@ -87,10 +87,3 @@ export const scheduleOf = (plan: Plan, course: Course): Slot[][] =>
       return slot;
     });
   });
-
-/** The time of day so many minutes after another one, both as `9:05`. */
-export function clockAfter(begin: string, minutes: number): string {
-  const [hour = 0, minute = 0] = begin.split(':').map(Number);
-  const all = hour * 60 + minute + minutes;
-  return `${Math.floor(all / 60) % 24}:${String(all % 60).padStart(2, '0')}`;
-}

@@ -1,10 +1,17 @@
 import { codeNumber } from '../../classroom/hand-in-code.ts';
 import { asLesson } from '../../lessons/challenge.ts';
 import { gradedStep } from '../../lessons/revisions.ts';
-import type { LessonChoice } from '../components/class/Teach.tsx';
+import type { Lesson } from '../../lessons/schema.ts';
+import { minutesFor, minutesForChallenge } from '../derived/plan.ts';
+import type { LessonChoice } from '../components/class/LessonOptions.tsx';
 import { revisionWords } from '../words/sections.ts';
 import { fill } from '../words/index.ts';
 import type { Edition } from './edition.ts';
+
+function classMinutes({ challenges }: Edition, lesson: Lesson): number {
+  const challenge = lesson.kind === 'challenge' && challenges.find(({ id }) => id === lesson.id);
+  return challenge ? minutesForChallenge(challenge, 'everybody') : minutesFor(lesson, lesson.steps.length, 'everybody');
+}
 
 /** What a teacher can choose from: the lessons in the order of the course, then the challenges. */
 export const lessonChoices = (course: Edition): LessonChoice[] =>
@@ -13,6 +20,10 @@ export const lessonChoices = (course: Edition): LessonChoice[] =>
     folder: lesson.kind === 'challenge' ? `challenges/${lesson.id}` : lesson.id,
     number: codeNumber(lesson),
     title: course.titleOf(lesson),
+    name: lesson.title,
+    label: course.labelOf(lesson),
+    place: course.numberOf(lesson),
+    minutes: classMinutes(course, lesson),
     steps: lesson.steps.map((step) => ({ id: step.id, title: step.title[course.locale] })),
     ...(lesson.revisions && {
       earlier: lesson.revisions.map((ids, i) => ({

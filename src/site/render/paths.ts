@@ -31,6 +31,8 @@ function pagesOf(site: Site, course: Edition, texts: readonly string[]): string[
     ...course.challenges.map(({ id }) => `challenges/${id}`),
     ...course.lessons.filter(reviewedStep).map(({ id }) => `review/${id}`),
     'teach/notes',
+    'teach/slides',
+    'teach/handouts',
     ...(site.isBuiltIn ? plans.map(({ id }) => `teach/${id}`) : []),
   ];
   return ['', ...folders.map((folder) => `${folder}/`)];

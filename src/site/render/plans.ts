@@ -1,6 +1,9 @@
+import { plans } from '../../../content/plans/plans.ts';
+import type { AgendaItem } from '../../classroom/protocol.ts';
 import { asLesson } from '../../lessons/challenge.ts';
 import type { Plan } from '../../lessons/plan.ts';
-import type { Slot } from '../derived/plan.ts';
+import type { PlanChoice } from '../components/class/AgendaEditor.tsx';
+import { scheduleOf, type Slot } from '../derived/plan.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { planWords } from '../words/sections.ts';
 import type { Edition } from './edition.ts';
@@ -20,4 +23,37 @@ export function lengthOf({ minutes, days }: Plan, locale: Locale): string {
     .filter(Boolean)
     .join(' ');
   return days.length > 1 ? fill(planWords[locale].daily, { time }) : time;
+}
+
+/** A part of a plan as an item that a teacher can move, change or drop. */
+export function agendaItemOf({ part, minutes, lesson, steps, challenge }: Slot): AgendaItem {
+  if ('talk' in part) return { kind: part.joining ? 'joining' : 'talk', title: part.talk, minutes, asks: part.asks };
+  if ('pause' in part)
+    return {
+      kind: 'pause',
+      title: { ko: planWords.ko.pauses[part.pause], en: planWords.en.pauses[part.pause] },
+      minutes,
+    };
+  const { who } = part;
+  if (!lesson) return { kind: 'lesson', title: challenge!.title, minutes, folder: `challenges/${challenge!.id}`, who };
+  const some = steps.length < lesson.steps.length && { steps: steps.map(({ id }) => id) };
+  return { kind: 'lesson', title: lesson.title, minutes, folder: lesson.id, who, ...some };
+}
+
+/** The ID of one day of a plan, counted from 0. */
+export const dayId = ({ id, days }: Plan, day: number): string => (days.length > 1 ? `${id}-${day + 1}` : id);
+
+/** Each day of our plans. Other authors' courses have none. */
+export function planChoices({ course, site }: App.Locals): PlanChoice[] {
+  if (!site.isBuiltIn) return [];
+  const { locale } = course;
+  return plans.flatMap((plan) =>
+    scheduleOf(plan, course).map((slots, day) => ({
+      id: dayId(plan, day),
+      title: [plan.title[locale], ...(plan.days.length > 1 ? [fill(planWords[locale].day, { n: day + 1 })] : [])].join(
+        ' · ',
+      ),
+      items: slots.map(agendaItemOf),
+    })),
+  );
 }

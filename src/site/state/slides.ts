@@ -1,4 +1,6 @@
+import type { Agenda } from '../../classroom/protocol.ts';
 import type { Answered } from '../derived/plan-answers.ts';
+import { pageAddress } from './class/membership.ts';
 import { inCourse } from './course-storage.ts';
 
 /* What the slides and the teacher's window tell each other. Both are pages of one browser, so no server is needed. */
@@ -16,6 +18,8 @@ export interface SlideNews {
   readonly questions: readonly Answered[];
   /** The next slide as HTML, without its controls; absent on the last one. */
   readonly next?: string;
+  /** The plan that the slides follow. */
+  readonly agenda?: Agenda | undefined;
 }
 
 /** What the teacher's window asks for: the news, or another slide. */
@@ -37,3 +41,23 @@ export function whenTurned(then: (way: 'next' | 'back') => void): void {
     then(way);
   });
 }
+
+/**
+ * Connects a page of slides to the keys and to the teacher's window.
+ * @returns a function that tells the teacher's window about the current slide
+ */
+export function connectSlides(turn: (way: 'next' | 'back') => void, newsNow: () => SlideNews | undefined): () => void {
+  const news = newsChannel();
+  const tell = (): void => {
+    const now = newsNow();
+    if (now) news.postMessage(now);
+  };
+  whenTurned(turn);
+  requestChannel().addEventListener('message', ({ data }: MessageEvent<SlideRequest>) =>
+    data === 'news' ? tell() : turn(data),
+  );
+  return tell;
+}
+
+export const openTeacherWindow = (): void =>
+  void open(pageAddress('teach/notes/'), 'swarmbox-notes', 'width=720,height=900');

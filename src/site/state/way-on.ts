@@ -6,3 +6,14 @@ export function wayOn(): { href: string; label: string } | undefined {
   const link = document.querySelector<HTMLAnchorElement>('[data-way-on]');
   return link ? { href: link.href, label: link.dataset['wayOn']! } : undefined;
 }
+
+/** Makes that link, and the buttons that have copied it, lead elsewhere: to what follows in the plan of a class. */
+export function redirectWayOn(href: string, label: string, title: string): void {
+  const link = document.querySelector<HTMLAnchorElement>('[data-way-on]');
+  if (!link) return;
+  const before = link.href;
+  for (const button of document.querySelectorAll<HTMLAnchorElement>('.work a.btn'))
+    if (button.href === before) button.href = href;
+  link.dataset['wayOn'] = label;
+  link.replaceChildren(`${label}: ${title}`, ...link.querySelectorAll('svg'));
+}

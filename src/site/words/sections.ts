@@ -30,6 +30,7 @@ export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
 export const offlineWords = { en: en.offline, ko: ko.offline };
+export const agendaWords = { en: en.agenda, ko: ko.agenda };
 export const planWords = { en: en.plans, ko: ko.plans };
 export const taskStateWords = { en: en.taskStates, ko: ko.taskStates };
 export const emulatedWords = { en: en.emulated, ko: ko.emulated };

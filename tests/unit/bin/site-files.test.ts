@@ -71,8 +71,9 @@ describe('the files of the site', () => {
   });
 
   it('redirect a folder to its address with a slash, never to another host', async () => {
-    expect(await ask('/ko')).toMatchObject({ status: 301, headers: { location: '/ko/' } });
-    expect(await ask('//ko')).toMatchObject({ status: 301, headers: { location: '/ko/' } });
+    expect(await ask('/ko')).toMatchObject({ status: 301, headers: { location: './ko/' } });
+    expect(await ask('//ko')).toMatchObject({ status: 301, headers: { location: './ko/' } });
+    expect(await ask('/ko?slides')).toMatchObject({ status: 301, headers: { location: './ko/?slides' } });
   });
 
   it('are sent in part if a range is requested', async () => {

@@ -2,7 +2,10 @@ import { describe, expect, it, test } from 'vitest';
 import { plans } from '../../../content/plans/plans.ts';
 import type { Part, Plan } from '../../../src/lessons/plan.ts';
 import { course } from '../../../src/course/built-in.ts';
-import { clockAfter, scheduleOf } from '../../../src/site/derived/plan.ts';
+import { clockAfter } from '../../../src/site/derived/clock.ts';
+import { questionsOf } from '../../../src/site/derived/plan-answers.ts';
+import { usagesOf } from '../../../src/site/derived/taught-commands.ts';
+import { scheduleOf } from '../../../src/site/derived/plan.ts';
 
 const { lessons } = course;
 
@@ -74,6 +77,13 @@ test('a plan that names a step which is gone has no schedule', () => {
 
 test('every lesson has notes for teachers', () => {
   expect(lessons.filter(({ teacherNotes }) => !teacherNotes).map(({ id }) => id)).toEqual([]);
+});
+
+test.each(['en', 'ko'] as const)('every handout has at least three questions in %s', (locale) => {
+  const counts = lessons.map(
+    (lesson) => [lesson.id, questionsOf(lesson, usagesOf(course.documents.get(lesson.id)!), locale).length] as const,
+  );
+  expect(counts.filter(([, count]) => count < 3)).toEqual([]);
 });
 
 test('clock times go on after midnight', () => {

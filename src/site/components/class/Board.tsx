@@ -4,17 +4,26 @@ import type { Teacher } from '../../state/class/own-classes.ts';
 import { classFromAddress } from '../../state/class/own-classes.ts';
 import type { Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
+import type { PlanChoice } from './AgendaEditor.tsx';
 import { HandInBoard } from './HandInBoard.tsx';
 import { LiveBoard } from './LiveBoard.tsx';
-import type { LessonChoice } from './Teach.tsx';
+import type { LessonChoice } from './LessonOptions.tsx';
 
 /** The board of the live class that the address names; without one, the board for handed-in work. */
-export default function Board({ locale, lessons }: { locale: Locale; lessons: readonly LessonChoice[] }): JSX.Element {
+export default function Board({
+  locale,
+  lessons,
+  plans,
+}: {
+  locale: Locale;
+  lessons: readonly LessonChoice[];
+  plans: readonly PlanChoice[];
+}): JSX.Element {
   const [teacher, setTeacher] = useState<Teacher | undefined | 'unknown'>('unknown');
   useEffect(() => setTeacher(classFromAddress()), []);
   if (teacher === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
   return teacher ? (
-    <LiveBoard {...{ locale, lessons, teacher }} t={commonWords[locale]} />
+    <LiveBoard {...{ locale, lessons, plans, teacher }} t={commonWords[locale]} />
   ) : (
     <HandInBoard {...{ locale, lessons }} />
   );

@@ -5,6 +5,7 @@ import { classWords } from '../../words/sections.ts';
 import type { Learner } from '../../state/class/learner.ts';
 import { pageAddress } from '../../state/class/membership.ts';
 import { MirrorView } from './MirrorView.tsx';
+import { TeacherText } from './TeacherText.tsx';
 
 /** The learner's bar about their class, below the top bar of every page with a lab. */
 export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner }): JSX.Element {
@@ -33,9 +34,9 @@ export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner
           {w.leave}
         </button>
       </div>
-      <div role="status">
+      <div class="notes" role="status">
         {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
-        {isPausedByTeacher.value && <p>{w.paused}</p>}
+        {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         {isAskedToType.value && (
           <Asked
             text={w.asks}
@@ -47,16 +48,17 @@ export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner
           />
         )}
         {allowsTyping.value && <Asked text={w.typing} choices={[[w.stopTyping, () => (allowsTyping.value = false)]]} />}
-        {notes.value.map(({ n, type, text }) => (
+        {notes.value.toReversed().map(({ n, type, text, title }) => (
           <div class="row note" key={n}>
             <p class="grow">
               {type === 'lesson' ? (
                 <>
-                  {w.goOn} <a href={pageAddress(`${text}/`)}>{w.goThere}</a>
+                  {title === undefined ? w.goOn : fill(w.goOnTo, { title })}{' '}
+                  <a href={pageAddress(`${text}/`)}>{w.goThere}</a>
                 </>
               ) : (
                 <>
-                  <b>{w[type]}</b> {text}
+                  <b>{w[type]}</b> <TeacherText text={text} />
                 </>
               )}
             </p>

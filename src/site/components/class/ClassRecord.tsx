@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toCsv } from '../../../classroom/csv.ts';
 import type { LearnerRow, LessonRecord } from '../../../classroom/protocol.ts';
@@ -5,7 +6,7 @@ import { scoreIn } from '../../state/class/revisions.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
-import type { LessonChoice } from './Teach.tsx';
+import type { LessonChoice } from './LessonOptions.tsx';
 
 interface Props {
   readonly locale: Locale;
@@ -20,50 +21,95 @@ const recordOf = ({ records }: LearnerRow, { id }: LessonChoice): LessonRecord |
 /** A line for each learner and lesson, for a spreadsheet. */
 function csvOf(learners: readonly LearnerRow[], lessons: readonly LessonChoice[], w: ClassWords): string {
   return toCsv([
-    [w.learner, w.lesson, w.solvedCount, w.stepCount, w.hintsUsed],
+    [w.learner, w.lesson, w.solvedCount, w.stepCount, w.hintsUsed, w.shownCount],
     ...learners.flatMap((row) => {
       const lines = lessons.flatMap((lesson) => {
         const record = recordOf(row, lesson);
-        return record ? [[row.name, lesson.title, ...scoreIn(lesson, record.solved), record.hints] as const] : [];
+        return record
+          ? [
+              [
+                row.name,
+                lesson.title,
+                ...scoreIn(lesson, record.solved),
+                record.hints,
+                record.shown?.length ?? 0,
+              ] as const,
+            ]
+          : [];
       });
-      return lines.length > 0 ? lines : [[row.name, w.freeLab, 0, 0, 0] as const];
+      return lines.length > 0 ? lines : [[row.name, w.freeLab, 0, 0, 0, 0] as const];
     }),
   ]);
 }
 
-/** What everybody has done in the class, in one table that fits on a printed page. */
-export function ClassRecord({ locale, code, learners, lessons }: Props): JSX.Element {
+/** The most lessons in one table: as many as fit across a sheet of A4 or Letter. */
+const maxColumns = 12;
+
+const byName = (learners: readonly LearnerRow[], locale: Locale): LearnerRow[] =>
+  learners.toSorted((a, b) => a.name.localeCompare(b.name, locale));
+
+/** What everybody has done in the class. Columns are headed by numbers, which a legend explains. */
+export function ClassRecord(props: Props): JSX.Element {
+  const { locale, code, learners, lessons } = props;
   const w = classWords[locale];
+  const details = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    const open = (): void => void details.current?.toggleAttribute('open', true);
+    addEventListener('beforeprint', open);
+    return () => removeEventListener('beforeprint', open);
+  }, []);
   const taught = lessons.filter((lesson) => learners.some((row) => recordOf(row, lesson)));
-  const names = [...learners].sort((a, b) => a.name.localeCompare(b.name, locale));
+  const tables = Array.from({ length: Math.max(1, Math.ceil(taught.length / maxColumns)) }, (_, i) =>
+    taught.slice(i * maxColumns, (i + 1) * maxColumns),
+  );
+  const caption = fill(w.recordOf, { code, date: new Date().toLocaleDateString(locale, { dateStyle: 'long' }) });
   return (
-    <details class="record">
+    <details class="record" ref={details}>
       <summary>{w.record}</summary>
+      {tables.map((columns, i) => (
+        <RecordTable key={i} {...{ locale, caption }} lessons={columns} learners={byName(learners, locale)} />
+      ))}
+      <RecordButtons {...props} />
+    </details>
+  );
+}
+
+function RecordTable(props: {
+  locale: Locale;
+  caption: string;
+  lessons: readonly LessonChoice[];
+  learners: readonly LearnerRow[];
+}): JSX.Element {
+  const { locale, caption, lessons, learners } = props;
+  const w = classWords[locale];
+  const headingOf = ({ id, folder, place }: LessonChoice): string =>
+    id === folder ? `${place}` : fill(w.challengeColumn, { n: place });
+  const wasShown = (record: LessonRecord | undefined): boolean => (record?.shown?.length ?? 0) > 0;
+  return (
+    <div class="sheet">
       <div class="scroll">
         <table class="board">
-          <caption>
-            {fill(w.recordOf, { code, date: new Date().toLocaleDateString(locale, { dateStyle: 'long' }) })}
-          </caption>
+          <caption>{caption}</caption>
           <thead>
             <tr>
               <th scope="col">{w.learner}</th>
-              {taught.map(({ id, title }) => (
-                <th scope="col" key={id}>
-                  {title}
+              {lessons.map((lesson) => (
+                <th scope="col" key={lesson.id} title={lesson.title} aria-label={lesson.title}>
+                  {headingOf(lesson)}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {names.map((row) => (
+            {learners.map((row) => (
               <tr key={row.id}>
                 <th scope="row">{row.name}</th>
-                {taught.map((lesson) => {
+                {lessons.map((lesson) => {
                   const record = recordOf(row, lesson);
                   const [solved, all] = scoreIn(lesson, record?.solved ?? []);
                   return (
-                    <td key={lesson.id} class={`num ${record && solved === all ? 'solved' : ''}`}>
-                      {record ? `${solved} / ${all}` : '–'}
+                    <td key={lesson.id} class={`num ${record && solved === all && !wasShown(record) ? 'solved' : ''}`}>
+                      {record ? `${solved} / ${all}${wasShown(record) ? '*' : ''}` : '–'}
                     </td>
                   );
                 })}
@@ -72,18 +118,30 @@ export function ClassRecord({ locale, code, learners, lessons }: Props): JSX.Ele
           </tbody>
         </table>
       </div>
-      <div class="row">
-        <button
-          type="button"
-          class="btn s"
-          onClick={() => saveFile(`${code}.csv`, csvOf(names, lessons, w), 'text/csv')}
-        >
-          {w.csv}
-        </button>
-        <button type="button" class="btn s" onClick={() => print()}>
-          {w.print}
-        </button>
-      </div>
-    </details>
+      <ul class="columns">
+        {lessons.map((lesson) => (
+          <li key={lesson.id}>
+            <b>{headingOf(lesson)}</b> {lesson.name[locale]}
+          </li>
+        ))}
+        {learners.some((row) => lessons.some((lesson) => wasShown(recordOf(row, lesson)))) && <li>{w.shownNote}</li>}
+      </ul>
+    </div>
+  );
+}
+
+/** Saves or prints the record. */
+export function RecordButtons({ locale, code, learners, lessons }: Props): JSX.Element {
+  const w = classWords[locale];
+  const save = (): void => saveFile(`${code}.csv`, csvOf(byName(learners, locale), lessons, w), 'text/csv');
+  return (
+    <div class="row">
+      <button type="button" class="btn s" onClick={save}>
+        {w.csv}
+      </button>
+      <button type="button" class="btn s" onClick={() => print()}>
+        {w.print}
+      </button>
+    </div>
   );
 }

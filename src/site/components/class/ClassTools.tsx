@@ -6,7 +6,7 @@ import { remember } from '../../state/class/membership.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { ShowButton } from './ShowButton.tsx';
-import { LessonOptions, type LessonChoice } from './Teach.tsx';
+import { itemOf, LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 
 const faults: Readonly<Record<keyof ClassWords['faults'], Input>> = {
   workerOff: { type: 'power', host: 'swarm-worker1', on: false },
@@ -21,8 +21,10 @@ export function ClassTools(props: {
   t: Messages;
   board: BoardState;
   lessons: readonly LessonChoice[];
+  /** The lesson that the class is on. */
+  lesson: LessonChoice | undefined;
 }): JSX.Element {
-  const { w, board, lessons } = props;
+  const { w, board, lessons, lesson } = props;
   const [text, setText] = useState('');
   const paused = board.lastingAction('pause')?.paused ?? false;
   const paces = Array.from({ length: Math.max(...lessons.map(({ steps }) => steps.length)) }, (_, i) => i + 1);
@@ -31,8 +33,7 @@ export function ClassTools(props: {
   const openOwn = async (): Promise<void> => {
     const { id, token, name, last } = await board.joinAsTeacher(w.teacher);
     remember({ code: board.teacher.code, id, token, name, heard: last });
-    const at = board.rows.value.find(({ standing }) => standing)?.standing?.lesson;
-    window.open(`../${lessons.find(({ id }) => id === at)?.folder ?? 'lab'}/`);
+    window.open(`../${lesson?.folder ?? 'lab'}/`);
   };
   const send = async (): Promise<void> => {
     // If the message was not sent, it stays in the field.
@@ -68,7 +69,10 @@ export function ClassTools(props: {
         <span>{w.goOnWith}</span>{' '}
         <select
           value={board.lastingAction('lesson')?.lesson ?? ''}
-          onChange={({ currentTarget: { value } }) => value !== '' && void board.act({ type: 'lesson', lesson: value })}
+          onChange={({ currentTarget: { value } }) => {
+            const next = lessons.find(({ folder }) => folder === value);
+            if (next) void board.goToLesson(itemOf(next));
+          }}
         >
           <option value="">–</option>
           <LessonOptions w={w} lessons={lessons} />

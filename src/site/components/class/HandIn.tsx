@@ -33,7 +33,7 @@ export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Elem
     const labs = await solutionsOf(store, own.id, solved);
     const texts = labs.map((each) => toText({ script: each, until: each.now, lesson: own.id }));
     saveFile(
-      `${own.id}.swarmbox.txt`,
+      `${[own.id, ...(name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])].join('-')}.swarmbox.txt`,
       writeHandIn({ name, lesson: own.id, revision, solved, labs: await Promise.all(texts) }),
     );
   };

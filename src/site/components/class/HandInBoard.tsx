@@ -13,7 +13,7 @@ import { saveFile } from '../save-file.ts';
 import { LessonTable } from './LessonTable.tsx';
 import { loadLesson } from '../../state/load-lesson.ts';
 import { StepCells } from './StepCells.tsx';
-import type { LessonChoice } from './Teach.tsx';
+import type { LessonChoice } from './LessonOptions.tsx';
 
 /** Reads dropped files. Those that are no hand-in get a message each. */
 async function readFiles(files: Iterable<File>, lessons: readonly LessonChoice[], w: ClassWords) {

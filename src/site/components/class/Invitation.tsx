@@ -7,9 +7,8 @@ import { QrCode } from './QrCode.tsx';
 
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);
 
-/** The address at which learners join, as text and as a QR code. */
-export function Invitation(props: { w: ClassWords; code: string; empty: boolean }): JSX.Element {
-  const { w, code, empty } = props;
+/** Where learners join: a link with the code in it, and a short address to type. */
+export function useInvitation(code: string): { link: string; address: string; isOnlyHere: boolean } {
   const [root, setRoot] = useState(siteRoot());
   useEffect(() => {
     const here = siteRoot();
@@ -23,14 +22,22 @@ export function Invitation(props: { w: ClassWords; code: string; empty: boolean 
       );
   }, []);
   const link = new URL(`${document.documentElement.lang}/join/#${code}`, root).href;
+  return { link, address: `${root.host}${root.pathname}join`, isOnlyHere: isOnlyHere(root) };
+}
+
+/** The address at which learners join. While the class is empty, it comes with a QR code. */
+export function Invitation({ w, code, empty }: { w: ClassWords; code: string; empty: boolean }): JSX.Element {
+  const { link, isOnlyHere: isLocal } = useInvitation(code);
   return (
     <div class="invite">
-      {empty && <p>{w.nobody}</p>}
-      {isOnlyHere(root) && <p class="warn">{w.onlyHere}</p>}
-      <a class="mono" href={link}>
-        {link}
-      </a>
-      <QrCode text={link} label={w.qr} />
+      <p>
+        {empty ? w.nobody : w.joinAt}{' '}
+        <a class="mono" href={link}>
+          {link}
+        </a>
+      </p>
+      {isLocal && <p class="warn">{w.onlyHere}</p>}
+      {empty && <QrCode text={link} label={w.qr} />}
     </div>
   );
 }

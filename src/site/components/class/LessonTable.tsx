@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fill } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
-import type { LessonChoice } from './Teach.tsx';
+import type { LessonChoice } from './LessonOptions.tsx';
 
 /** The learners of one lesson, with a column for each step. The board names the last column. */
 export function LessonTable(props: {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
 import { classWords } from '../../words/sections.ts';
+import { TeacherText } from './TeacherText.tsx';
 
 /** The hints that a teacher prepared with a class link. */
 export function LinkBar({ locale, hints }: { locale: Locale; hints: readonly string[] }): JSX.Element {
@@ -11,7 +12,9 @@ export function LinkBar({ locale, hints }: { locale: Locale; hints: readonly str
         <summary>{w.hint}</summary>
         <ol>
           {hints.map((hint) => (
-            <li key={hint}>{hint}</li>
+            <li key={hint}>
+              <TeacherText text={hint} />
+            </li>
           ))}
         </ol>
       </details>

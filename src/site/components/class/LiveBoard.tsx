@@ -7,18 +7,22 @@ import { BoardState } from '../../state/class/board.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
 import { revisionWith, inEachRevision } from '../../state/class/revisions.ts';
+import { commonest } from '../../state/class/tally.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
-import { ClassRecord } from './ClassRecord.tsx';
+import { AgendaBar } from './AgendaBar.tsx';
+import type { PlanChoice } from './AgendaEditor.tsx';
+import { ClassRecord, RecordButtons } from './ClassRecord.tsx';
 import { ClassTools } from './ClassTools.tsx';
 import { Guesses } from './Guesses.tsx';
 import { Invitation } from './Invitation.tsx';
 import { LearnerPanel } from './LearnerPanel.tsx';
 import { LessonTable } from './LessonTable.tsx';
+import { Projector } from './Projector.tsx';
 import { StepCells, type StepState } from './StepCells.tsx';
-import type { LessonChoice } from './Teach.tsx';
+import type { LessonChoice } from './LessonOptions.tsx';
 
 /** Milliseconds without news after which the board says how old it is. The server sends an event every five seconds. */
 const staleAfter = 15_000;
@@ -26,12 +30,13 @@ const staleAfter = 15_000;
 interface Props {
   readonly locale: Locale;
   readonly lessons: readonly LessonChoice[];
+  readonly plans: readonly PlanChoice[];
   readonly teacher: Teacher;
   readonly t: Messages;
 }
 
 /** The board of a live class: each learner's step, who is stuck on which condition, and one learner's cluster. */
-export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
+export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.Element {
   const w = classWords[locale];
   const [chosen, setChosen] = useState('');
   const [ending, setEnding] = useState(false);
@@ -41,11 +46,12 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
   useEffect(() => hideKey(teacher, big), [teacher, big]);
   if (board.hasEnded.value) return <p role="status">{w.ended}</p>;
   const now = board.serverTime.value;
-  const ordered = inBoardOrder(board.rows.value, now);
-  // The whole room sees the large board: it tells who is how far, in the order of joining, and not who needs help.
-  const learners = big ? board.rows.value.filter((row) => !row.teacher) : ordered;
-  const stuck = ordered.filter((row) => isStuck(row, now));
-  const hands = ordered.filter(({ hand }) => hand);
+  const learners = inBoardOrder(board.rows.value, now);
+  const busiest = commonest(learners.map(({ standing }) => standing?.lesson));
+  const current = lessons.find(({ folder }) => folder === board.lesson) ?? lessons.find(({ id }) => id === busiest);
+  if (big) return <Projector {...{ locale, board, learners }} lesson={current} onClose={() => setBig(false)} />;
+  const stuck = learners.filter((row) => isStuck(row, now));
+  const hands = learners.filter(({ hand }) => hand);
   const age = board.secondsWithoutNews.value;
   const panel = learners.find(({ id }) => id === chosen);
   const revisions = lessons.flatMap(inEachRevision);
@@ -56,18 +62,18 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
     );
   const taught = [...new Set(learners.map(lessonOf))];
   return (
-    <div class={`live-board ${big ? 'big' : ''}`}>
+    <div class="live-board">
       <header class="row">
         <p class="code mono">{teacher.code}</p>
         <span class="num">{fill(w.here, { n: learners.length })}</span>
-        {!big && stuck.length > 0 && <span class="badge warn">{fill(w.stuckCount, { n: stuck.length })}</span>}
-        {!big && hands[0] && (
+        {stuck.length > 0 && <span class="badge warn">{fill(w.stuckCount, { n: stuck.length })}</span>}
+        {hands[0] && (
           <button type="button" class="btn s" onClick={() => setChosen(hands[0]!.id)}>
             <Icon name="flag" size={12} /> {fill(w.hands, { n: hands.length })}
           </button>
         )}
         <span class="grow" />
-        <button type="button" class="btn s" aria-pressed={big} onClick={() => setBig(!big)}>
+        <button type="button" class="btn s" onClick={() => setBig(true)}>
           {w.big}
         </button>
         <button type="button" class="btn s danger" onClick={() => setEnding(true)}>
@@ -78,6 +84,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
         <div class="box" role="alertdialog" aria-label={w.end}>
           <div class="in">
             <p>{w.endSure}</p>
+            <RecordButtons {...{ locale, lessons, learners }} code={teacher.code} />
             <div class="row">
               <button type="button" class="btn danger" onClick={() => void board.endClass()}>
                 {w.endNow}
@@ -89,16 +96,17 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
           </div>
         </div>
       )}
-      <ClassTools {...{ w, t, board, lessons }} />
+      <AgendaBar {...{ locale, board, lessons, plans }} />
+      <ClassTools {...{ w, t, board, lessons }} lesson={current} />
       {board.isUnsent.value && <p role="alert">{w.unsent}</p>}
       {age * 1000 > staleAfter && (
         <p class="mute" role="status">
           {fill(w.lost, { n: age })}
         </p>
       )}
-      {(learners.length === 0 || big) && <Invitation w={w} code={teacher.code} empty={learners.length === 0} />}
-      <Guesses {...{ w, locale, learners }} />
-      <div class={`lessons ${panel && !big ? 'with-panel' : ''}`}>
+      <Invitation w={w} code={teacher.code} empty={learners.length === 0} />
+      {current && <Guesses {...{ locale, lessons, learners }} lesson={current} />}
+      <div class={`lessons ${panel ? 'with-panel' : ''}`}>
         <div>
           {taught.map((lesson) => (
             <LessonTable key={`${lesson?.id} ${lesson?.revision}`} w={w} lesson={lesson} last={w.heldBy}>
@@ -107,16 +115,17 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
                 .map((row) => (
                   <LearnerLine
                     key={row.id}
-                    {...{ w, locale, row, now, big }}
+                    {...{ w, locale, row, now }}
                     lesson={lesson}
-                    isChosen={!big && row.id === chosen}
+                    isChosen={row.id === chosen}
+                    onLower={() => void board.act({ type: 'lower' }, [row.id])}
                     onChoose={() => setChosen(row.id === chosen ? '' : row.id)}
                   />
                 ))}
             </LessonTable>
           ))}
         </div>
-        {panel && !big && (
+        {panel && (
           <LearnerPanel
             key={panel.id}
             {...{ w, board, locale }}
@@ -126,7 +135,7 @@ export function LiveBoard({ locale, lessons, teacher, t }: Props): JSX.Element {
           />
         )}
       </div>
-      <ClassRecord {...{ locale, lessons }} code={teacher.code} learners={ordered} />
+      <ClassRecord {...{ locale, lessons }} code={teacher.code} learners={learners} />
     </div>
   );
 }
@@ -137,20 +146,19 @@ function LearnerLine(props: {
   lesson: LessonChoice | undefined;
   row: LearnerRow;
   now: number;
-  /** The large board does not tell who is stuck. */
-  big: boolean;
+  onLower: () => void;
   isChosen: boolean;
   onChoose: () => void;
 }): JSX.Element {
-  const { w, locale, lesson, row, now, big, isChosen, onChoose } = props;
-  const stuck = !big && isStuck(row, now);
+  const { w, locale, lesson, row, now, onLower, isChosen, onChoose } = props;
+  const stuck = isStuck(row, now);
   return (
     <tr class={stuck ? 'stuck' : isAway(row, now) ? 'away' : ''} aria-current={isChosen ? 'true' : undefined}>
       <th scope="row">
         <button type="button" class="link" onClick={onChoose}>
           {row.name}
         </button>{' '}
-        {row.hand && !big && (
+        {row.hand && (
           <span class="badge line">
             <Icon name="flag" size={12} /> {w.hand}
           </span>
@@ -158,6 +166,11 @@ function LearnerLine(props: {
       </th>
       <StepCells w={w} states={lesson?.steps.map(({ id }) => stateOf(row, id, stuck)) ?? []} />
       <td class="held">
+        {row.hand && (
+          <button type="button" class="btn s" onClick={onLower}>
+            {w.lower}
+          </button>
+        )}{' '}
         {row.standing?.runs && <span class="badge warn">{w.runs}</span>}{' '}
         {row.tooLarge && <span class="badge warn">{w.labTooLarge}</span>}{' '}
         {stuck
@@ -171,15 +184,16 @@ function LearnerLine(props: {
 
 function stateOf(row: LearnerRow, step: string, stuck: boolean): StepState {
   const { standing } = row;
+  if (standing?.shown?.includes(step)) return 'shown';
   if (standing?.solved.includes(step)) return 'solved';
   if (standing?.step !== step) return 'open';
   return stuck ? 'stuck' : 'doing';
 }
 
-/** How long a learner has been stuck, or how long ago the server last heard from their page. */
+/** How long a learner has been stuck, or the age of their last command; without one, that of their page's last news. */
 function ageOf(row: LearnerRow, now: number, w: ClassWords): string {
   const stuck = isStuck(row, now);
-  const seconds = Math.max(0, Math.round((now - (stuck ? row.heldSince! : row.seen)) / 1000));
+  const seconds = Math.max(0, Math.round((now - (stuck ? row.heldSince! : (row.commandSince ?? row.seen))) / 1000));
   if (stuck) return fill(w.minutes, { n: Math.floor(seconds / 60) });
   return seconds < 60 ? fill(w.ago, { n: seconds }) : fill(w.minutesAgo, { n: Math.floor(seconds / 60) });
 }

@@ -2,11 +2,12 @@ import type { JSX } from 'preact';
 import { Icon, type IconName } from '../icons.tsx';
 import type { ClassWords } from '../../words/sections.ts';
 
-/** `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
-export type StepState = 'solved' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';
+/** `shown`: solved after the solution was shown; `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
+export type StepState = 'solved' | 'shown' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';
 
 const icons: Readonly<Partial<Record<StepState, IconName>>> = {
   solved: 'check',
+  shown: 'eye',
   stuck: 'faults',
   doing: 'play',
 };
@@ -19,7 +20,7 @@ export function StepCells({ states, w }: { states: readonly StepState[]; w: Clas
   return (
     <>
       {states.map((state, i) => (
-        <td key={i} class={`mark ${state}`}>
+        <td key={i} class={`mark ${state}`} title={state === 'shown' ? w.shown : undefined}>
           {icons[state] && <Icon name={icons[state]} size={14} />}
           {signs[state] && <span aria-hidden="true">{signs[state]}</span>}
           <span class="vh">{w[state]}</span>

@@ -1,32 +1,24 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../../classroom/server-connection.ts';
-import { classPath } from '../../../classroom/protocol.ts';
+import { actionsToReach, nextForLearners } from '../../../classroom/agenda.ts';
+import { classPath, type AgendaItem } from '../../../classroom/protocol.ts';
 import { siteRoot } from '../../state/class/membership.ts';
 import { boardFragment, ownClasses, type Teacher } from '../../state/class/own-classes.ts';
 import { filesFrom, linkFragment } from '../../state/class/write-link.ts';
 import { fill, lookUp, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { copyText } from '../clipboard.ts';
+import type { PlanChoice } from './AgendaEditor.tsx';
+import { LessonOptions, type LessonChoice } from './LessonOptions.tsx';
+import { PlanPicker } from './PlanPicker.tsx';
 import { QrCode } from './QrCode.tsx';
 import { inBrowser } from '../in-browser.tsx';
-
-/** A lesson or challenge that a class can work on. */
-export interface LessonChoice {
-  readonly id: string;
-  /** Its folder below that of the language. */
-  readonly folder: string;
-  /** In hand-in codes. */
-  readonly number: number;
-  readonly title: string;
-  readonly steps: readonly { readonly id: string; readonly title: string }[];
-  /** Its earlier revisions, oldest first. */
-  readonly earlier?: readonly Pick<LessonChoice, 'title' | 'steps'>[];
-}
 
 interface Props {
   readonly locale: Locale;
   readonly lessons: readonly LessonChoice[];
+  readonly plans: readonly PlanChoice[];
   /** The label of the Copy button, before and after copying. */
   readonly copy: readonly [copy: string, copied: string];
 }
@@ -35,9 +27,10 @@ interface Props {
 const keepChoices = [7, 3, 1] as const;
 
 /** Starts a live class where the site has a class server, and makes class links anywhere. */
-function Teach({ locale, lessons, copy }: Props): JSX.Element {
+function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
   const w = classWords[locale];
   const [lesson, setLesson] = useState(lessons[0]!.folder);
+  const [items, setItems] = useState<readonly AgendaItem[]>([]);
   const [hasServer, setHasServer] = useState<boolean>();
   const [keepDays, setKeepDays] = useState<number>(keepChoices[0]);
   const [problem, setProblem] = useState('');
@@ -49,10 +42,13 @@ function Teach({ locale, lessons, copy }: Props): JSX.Element {
     );
   }, []);
   const start = async (): Promise<void> => {
-    const settings = { keepDays, ...(lesson === '' ? {} : { lesson }) };
+    const first = items.length > 0 ? (nextForLearners(items)?.folder ?? '') : lesson;
+    const settings = { keepDays, ...(first === '' ? {} : { lesson: first }) };
     setProblem('');
     try {
-      const teacher = await connectToClass(siteRoot()).post<Teacher>('create', settings);
+      const { post } = connectToClass(siteRoot());
+      const teacher = await post<Teacher>('create', settings);
+      if (items.length > 0) for (const deed of actionsToReach(items, 0)) await post('act', { ...teacher, deed });
       location.href = `../board/${boardFragment(teacher)}`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
@@ -61,8 +57,9 @@ function Teach({ locale, lessons, copy }: Props): JSX.Element {
   };
   return (
     <div class="fields">
+      <PlanPicker {...{ locale, lessons, plans, items }} onChange={setItems} />
       <label>
-        <span>{w.lesson}</span>
+        <span>{items.length > 0 ? w.lessonOfLink : w.lesson}</span>
         <select value={lesson} onChange={(event) => setLesson(event.currentTarget.value)}>
           <LessonOptions w={w} lessons={lessons} />
           <option value="">{w.freeLab}</option>
@@ -125,22 +122,6 @@ function Teach({ locale, lessons, copy }: Props): JSX.Element {
         steps={lessons.find(({ folder }) => folder === lesson)?.steps ?? []}
       />
     </div>
-  );
-}
-
-/** The lessons, then the challenges. The value of each is its folder. */
-export function LessonOptions({ w, lessons }: { w: ClassWords; lessons: readonly LessonChoice[] }): JSX.Element {
-  const optionsFor = (some: readonly LessonChoice[]): JSX.Element[] =>
-    some.map(({ folder, title }) => (
-      <option key={folder} value={folder}>
-        {title}
-      </option>
-    ));
-  return (
-    <>
-      {optionsFor(lessons.filter(({ id, folder }) => id === folder))}
-      <optgroup label={w.challenges}>{optionsFor(lessons.filter(({ id, folder }) => id !== folder))}</optgroup>
-    </>
   );
 }
 

@@ -1,4 +1,4 @@
-import { clockAfter } from '../../derived/plan.ts';
+import { clockAfter } from '../../derived/clock.ts';
 import { preference, savePreference } from '../../state/preferences.ts';
 
 /** Writes the times of a plan as those of the clock, from the hour at which the class begins. The browser remembers it. */

@@ -1,9 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import type { Agenda } from '../../../classroom/protocol.ts';
 import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from '../../state/slides.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { planWords } from '../../words/sections.ts';
+import { agendaWords, planWords } from '../../words/sections.ts';
 import { richText } from '../RichText.tsx';
+import { TimeLeft } from '../class/TimeLeft.tsx';
+import { useClock } from './use-clock.ts';
 
 /** The teacher's window beside the slides: the clock, the notes on the slide that is shown, and the next slide. */
 export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element {
@@ -20,7 +23,7 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
   }, []);
   return (
     <>
-      <Clock locale={locale} />
+      <Clock locale={locale} agenda={news?.agenda} />
       {news ? (
         <>
           <p class="row">
@@ -59,20 +62,26 @@ export default function SlideNotes({ locale }: { locale: Locale }): JSX.Element 
   );
 }
 
-/** The time of day, and for how long the window has been open. */
-function Clock({ locale }: { locale: Locale }): JSX.Element {
+/** The time of day, and the time left in the plan's current item; without a plan, how long the window has been open. */
+function Clock({ locale, agenda }: { locale: Locale; agenda: Agenda | undefined }): JSX.Element {
   const [begun] = useState(() => Date.now());
-  const [now, setNow] = useState<number>();
-  useEffect(() => {
-    setNow(Date.now());
-    const timer = setInterval(() => setNow(Date.now()), 1000);
-    return () => clearInterval(timer);
-  }, []);
+  const now = useClock();
   if (now === undefined) return <p class="now-teaching" />;
   return (
     <p class="now-teaching">
       <b class="num">{new Date(now).toLocaleTimeString(locale, { hour: 'numeric', minute: '2-digit' })}</b>{' '}
-      <span class="mute">{fill(planWords[locale].since, { n: Math.floor((now - begun) / 60_000) })}</span>
+      {agenda ? (
+        <>
+          · <TimeLeft {...{ locale, agenda, now }} />{' '}
+          <span class="mute">
+            {fill(agendaWords[locale].goOn, {
+              title: agenda.items[agenda.at + 1]?.title[locale] ?? agendaWords[locale].end,
+            })}
+          </span>
+        </>
+      ) : (
+        <span class="mute">{fill(planWords[locale].since, { n: Math.floor((now - begun) / 60_000) })}</span>
+      )}
     </p>
   );
 }

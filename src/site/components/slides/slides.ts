@@ -6,37 +6,86 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { currentPage } from '../../state/current-page.ts';
 import { goBack, goForward } from '../../state/steps.ts';
 import type { Locale } from '../../words/index.ts';
-import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from '../../state/slides.ts';
-import { planWords } from '../../words/sections.ts';
+import { pageAddress } from '../../state/class/membership.ts';
+import { presentation, slidesOf } from '../../state/class/presentation.ts';
+import { connectSlides, openTeacherWindow, type SlideNews } from '../../state/slides.ts';
+import { redirectWayOn, wayOn } from '../../state/way-on.ts';
+import { agendaWords, planWords } from '../../words/sections.ts';
+import { hasMoreBelow, turnPage } from './pages.ts';
+import { PlanFollower } from './plan-follower.ts';
 
 /** Shows the page's lesson as slides: one step at a time in large type, beside its lab. */
 export async function startSlides(): Promise<void> {
   document.documentElement.classList.add('slides');
   const { lesson: runner, layout, locale } = await currentPage();
   if (!runner) return;
-  layout.fontSize.value = 18;
+  layout.fontSize.value = innerHeight > 800 ? 18 : 15;
   // The next lesson and the other language are slides too.
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-way-on], [data-language]'))
-    link.search = '?slides';
+  const way = wayOn();
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('.work a.btn'))
+    if (link.href === way?.href) link.search = '?slides';
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-language]')) link.search = location.search;
+  const text = document.querySelector('.work main > .body')!;
+  text.scrollTo({ top: 0 });
+  const plan = followPlan(locale);
+  // A plan's lesson begins at its first step, wherever the teacher stopped while preparing it.
+  if (plan && location.hash === '') runner.goTo(runner.lesson.steps[0]!.id);
   addWindowLink(locale);
-  whenTurned((way) => turn(runner, way));
-  const news = newsChannel();
-  const tell = (): void => {
-    const now = newsNow(runner, locale);
-    if (now) news.postMessage(now);
-  };
-  requestChannel().addEventListener('message', ({ data }: MessageEvent<SlideRequest>) =>
-    data === 'news' ? tell() : turn(runner, data),
+  addMoreButton(text, locale);
+  const tell = connectSlides(
+    (to) => turnPage(text, to) || turn(runner, plan, to),
+    () => {
+      const news = newsNow(runner, locale);
+      return news && { ...news, agenda: plan?.shown.value };
+    },
   );
   effect(tell);
 }
 
-/** Goes to another step; after the last one, to the next lesson. */
-function turn(runner: LessonRunner, way: 'next' | 'back'): void {
-  if (way === 'back') return goBack(runner);
-  const isLast = runner.shownStep === runner.lesson.steps.at(-1)?.id;
-  if (isLast) document.querySelector<HTMLAnchorElement>('[data-way-on]')?.click();
-  else goForward(runner);
+/** Follows the plan if these slides were opened from one, and are those of its current item. */
+function followPlan(locale: Locale): PlanFollower | undefined {
+  const shown = new URLSearchParams(location.search).get('slides') === 'plan' ? presentation() : undefined;
+  if (!shown || new URL(slidesOf(shown.items[shown.at])).pathname !== location.pathname) return undefined;
+  const plan = new PlanFollower(shown);
+  effect(() => {
+    const { items, at } = plan.shown.value;
+    const next = items[at + 1];
+    redirectWayOn(slidesOf(next), planWords[locale].next, next?.title[locale] ?? agendaWords[locale].end);
+  });
+  document.addEventListener('click', (event) => {
+    if (!(event.target instanceof Element) || event.target.closest('a')?.href !== wayOn()?.href) return;
+    event.preventDefault();
+    void plan.turn('next');
+  });
+  return plan;
+}
+
+/** Goes to another step, leaving out those that the plan does; beyond them, to another item or the next lesson. */
+function turn(runner: LessonRunner, plan: PlanFollower | undefined, way: 'next' | 'back'): void {
+  const { steps } = runner.lesson;
+  const shown = plan?.shown.value;
+  const planned = shown?.items[shown.at]?.steps;
+  const at = runner.indexOf(runner.shownStep);
+  const ahead = way === 'next' ? steps.slice(at + 1) : steps.slice(0, at).reverse();
+  const target = ahead.find(({ id }) => planned?.includes(id) ?? true);
+  if (target && target !== ahead[0]) runner.goTo(target.id);
+  else if (target) (way === 'next' ? goForward : goBack)(runner);
+  else if (plan) void plan.turn(way);
+  else if (way === 'next') document.querySelector<HTMLAnchorElement>('[data-way-on]')?.click();
+}
+
+/** Adds a button that shows while the step has another screenful, and leads to it. */
+function addMoreButton(text: Element, locale: Locale): void {
+  const button = document.createElement('button');
+  button.type = 'button';
+  button.className = 'btn s more-below';
+  button.textContent = `${planWords[locale].more} ↓`;
+  button.addEventListener('click', () => turnPage(text, 'next'));
+  const update = (): void => void (button.hidden = !hasMoreBelow(text));
+  text.addEventListener('scroll', update);
+  const sizes = new ResizeObserver(update);
+  for (const each of [text, ...text.children]) sizes.observe(each);
+  document.querySelector('.work .foot')!.append(button);
 }
 
 function newsNow(runner: LessonRunner, locale: Locale): SlideNews | undefined {
@@ -77,12 +126,12 @@ function textOfStep(id: string): string {
 function addWindowLink(locale: Locale): void {
   const link = document.createElement('a');
   link.className = 'btn s quiet';
-  link.href = '../teach/notes/';
+  link.href = pageAddress('teach/notes/');
   link.target = 'swarmbox-notes';
   link.textContent = planWords[locale].window;
   link.addEventListener('click', (event) => {
     event.preventDefault();
-    open(link.href, link.target, 'width=720,height=900');
+    openTeacherWindow();
   });
   document.querySelector('.work .foot')!.prepend(link);
 }

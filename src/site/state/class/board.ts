@@ -1,7 +1,20 @@
 import { signal } from '@preact/signals';
-import type { BoardNews, TeacherAction, LearnerRow, SentLab } from '../../../classroom/protocol.ts';
+import { actionsToReach } from '../../../classroom/agenda.ts';
+import {
+  keyCookie,
+  type Agenda,
+  type AgendaItem,
+  type BoardNews,
+  type TeacherAction,
+  type LearnerRow,
+  type SentLab,
+} from '../../../classroom/protocol.ts';
 import type { ClassConnection } from '../../../classroom/server-connection.ts';
 import { dropClass, type Teacher } from './own-classes.ts';
+import { present } from './presentation.ts';
+
+/** Milliseconds for which a failed action is reported, unless the board reconnects first. Then any news clears it. */
+const unsentFor = 10_000;
 
 /** The teacher's side of a live class: what the server reports, and what the teacher can do. */
 export class BoardState {
@@ -17,9 +30,14 @@ export class BoardState {
   readonly isUnsent = signal(false);
   readonly #connection: ClassConnection;
   readonly #lasting = signal<readonly TeacherAction[]>([]);
+  readonly #firstLesson = signal<string | undefined>(undefined);
+  /** The teacher's changes to the plan, until the server has reported them back. */
+  readonly #editedAgenda = signal<Agenda | undefined>(undefined);
+  #editing = Promise.resolve(true);
   /** Keys that wait for the running request, because separate requests could arrive in another order. */
   readonly #keys: { learner: string; terminal: string; data: string }[] = [];
   #isTyping = false;
+  #failedAt = 0;
 
   constructor(teacher: Teacher, connection: ClassConnection) {
     this.teacher = teacher;
@@ -38,10 +56,12 @@ export class BoardState {
     const clock = setInterval(tick, 1_000);
     const stop = this.#connection.follow<BoardNews>({
       stream: 'board',
-      query: () => ({ ...this.teacher }),
+      query: () => ({ code: this.teacher.code }),
+      cookie: `${keyCookie(this.teacher.code)}=${this.teacher.key}`,
       poll: () => this.#connection.post('board', this.teacher),
       onNews: (news) => {
         last = { at: performance.now(), serverTime: news.now };
+        if (news.whole || performance.now() - this.#failedAt > unsentFor) this.isUnsent.value = false;
         tick();
         this.#apply(news);
       },
@@ -59,6 +79,61 @@ export class BoardState {
   /** The teacher's last action of a type that is still in effect, such as a pause, on whichever board it was made. */
   lastingAction<T extends TeacherAction['type']>(type: T): Extract<TeacherAction, { type: T }> | undefined {
     return this.#lasting.value.find((action): action is Extract<TeacherAction, { type: T }> => action.type === type);
+  }
+
+  /** The plan that the class follows. Its times are the server's. */
+  get agenda(): Agenda | undefined {
+    const agenda = this.#editedAgenda.value ?? this.lastingAction('agenda');
+    return agenda?.items.length ? agenda : undefined;
+  }
+
+  /** The folder of the lesson that the teacher has chosen for the class. */
+  get lesson(): string | undefined {
+    const { agenda } = this;
+    return agenda?.items[agenda.at]?.folder ?? this.lastingAction('lesson')?.lesson ?? this.#firstLesson.value;
+  }
+
+  /** Changes the plan. An agenda without `since` starts its current item, and tells learners to open it. */
+  setAgenda(agenda: Agenda): Promise<boolean> {
+    const { items, at, since } = agenda;
+    const actions: TeacherAction[] =
+      since === undefined ? actionsToReach(items, at) : [{ type: 'agenda', items, at, since }];
+    const edited = { items, at, since: since ?? Math.round(this.serverTime.peek()) };
+    this.#editedAgenda.value = edited;
+    // One change after another, because separate requests could arrive in another order.
+    this.#editing = this.#editing.then(async () => {
+      let isSent = true;
+      for (const action of actions)
+        isSent &&= await this.act(action.type === 'agenda' ? { ...action, ...edited } : action);
+      if (this.#editedAgenda.peek() !== edited) return isSent;
+      if (isSent)
+        this.#setLasting([
+          ...this.#lasting.peek().filter(({ type }) => type !== 'agenda'),
+          { type: 'agenda', ...edited },
+        ]);
+      this.#editedAgenda.value = undefined;
+      return isSent;
+    });
+    return this.#editing;
+  }
+
+  /** Takes the class to a lesson. If the class has a plan without it, it's added after the current item. */
+  goToLesson(lesson: AgendaItem & { readonly folder: string }): Promise<boolean> {
+    const { agenda } = this;
+    if (!agenda) return this.act({ type: 'lesson', lesson: lesson.folder, title: lesson.title });
+    const { items, at } = agenda;
+    const coming = items.findIndex(({ folder }, i) => i >= at && folder === lesson.folder);
+    if (coming >= 0) return this.setAgenda({ items, at: coming });
+    const next = Math.min(at + 1, items.length);
+    return this.setAgenda({ items: items.toSpliced(next, 0, lesson), at: next });
+  }
+
+  /** Makes the slides in this browser follow the class. */
+  presentAgenda(): void {
+    const { agenda } = this;
+    if (agenda?.since === undefined) return;
+    const since = agenda.since + Date.now() - this.serverTime.peek();
+    present({ items: agenda.items, at: agenda.at, since, code: this.teacher.code });
   }
 
   act(action: TeacherAction, to?: readonly string[]): Promise<boolean> {
@@ -100,9 +175,16 @@ export class BoardState {
     return this.#connection.post('join', { ...this.teacher, name });
   }
 
+  #setLasting(actions: readonly TeacherAction[]): void {
+    const before = JSON.stringify(this.lastingAction('agenda'));
+    this.#lasting.value = actions;
+    if (JSON.stringify(this.lastingAction('agenda')) !== before) this.presentAgenda();
+  }
+
   #apply(news: BoardNews): void {
     this.doorOpen.value = news.doorOpen;
-    this.#lasting.value = news.lasting;
+    this.#firstLesson.value = news.settings?.lesson;
+    this.#setLasting(news.lasting);
     const known = news.whole ? [] : this.rows.value;
     const changed = new Map(news.rows.map((row) => [row.id, row]));
     this.rows.value = [
@@ -118,6 +200,7 @@ export class BoardState {
       () => false,
     );
     this.isUnsent.value = !isSent;
+    if (!isSent) this.#failedAt = performance.now();
     return isSent;
   }
 }

@@ -1,9 +1,19 @@
 import { effect, signal } from '@preact/signals';
-import type { Action, JoinAnswer, LearnerProgress, SentLab, TeacherAction } from '../../../classroom/protocol.ts';
+import { itemAfter } from '../../../classroom/agenda.ts';
+import type {
+  Action,
+  Agenda,
+  JoinAnswer,
+  LearnerProgress,
+  SentLab,
+  TeacherAction,
+} from '../../../classroom/protocol.ts';
 import { Sender, type LearnerState } from '../../../classroom/sender.ts';
 import { connectToClass } from '../../../classroom/server-connection.ts';
 import type { LabPage } from '../lab-page.ts';
-import { forget, leave, remember, siteRoot, type Membership, type TeacherMessage } from './membership.ts';
+import { redirectWayOn } from '../way-on.ts';
+import { commonWords } from '../../words/sections.ts';
+import { forget, leave, pageAddress, remember, siteRoot, type Membership, type TeacherMessage } from './membership.ts';
 import { keepEmulator } from './offline.ts';
 
 /** Milliseconds between two batches, and after which the page mentions a batch that the server has not acknowledged. */
@@ -125,9 +135,18 @@ export class Learner {
         this.isPausedByTeacher.value = action.paused;
         return lab.time.setPaused(action.paused);
       case 'lesson':
-        if (action.lesson.split('/').at(-1) === runner?.lesson.id) return;
-        return this.#addNote({ n, type: 'lesson', text: action.lesson });
+        if (action.lesson.split('/').at(-1) !== runner?.lesson.id)
+          return this.#addNote({ n, type: 'lesson', text: action.lesson, title: action.title?.[this.#page.locale] });
+        this.notes.value = this.notes.value.filter(({ type }) => type !== 'lesson');
+        return;
+      case 'agenda':
+        return this.#followAgenda(action);
+      case 'lower':
+        this.isHandRaised.value = false;
+        return;
       case 'hint':
+        this.isHandRaised.value = false;
+        return this.#addNote({ n, type: 'hint', text: action.text });
       case 'message':
         return this.#addNote({ n, type: action.type, text: action.text });
       case 'look':
@@ -140,6 +159,16 @@ export class Learner {
       case 'input':
         if (action.type === 'fault' || this.allowsTyping.value) lab.send(action.input);
     }
+  }
+
+  /** Makes "Next lesson" lead to what the plan has next. */
+  #followAgenda(agenda: Agenda): void {
+    const { lesson: runner, locale } = this.#page;
+    // Slides have their own way of following the plan.
+    if (!runner || new URLSearchParams(location.search).has('slides')) return;
+    const { id, kind } = runner.lesson;
+    const next = itemAfter(agenda, kind === 'challenge' ? `challenges/${id}` : id);
+    if (next) redirectWayOn(pageAddress(`${next.folder}/`), commonWords[locale].nextLesson, next.title[locale]);
   }
 
   #addNote(note: TeacherMessage): void {
@@ -163,14 +192,16 @@ export class Learner {
     const { lesson, progress, results } = runner;
     const missing = results?.verdicts.findIndex(({ met }) => !met) ?? -1;
     const text = results?.verdicts[missing]?.message;
-    const command = transcript.commands.value.at(-1)?.command.slice(0, 200);
+    const last = transcript.commands.value.at(-1);
+    const shown = lesson.steps.map(({ id }) => id).filter((id) => progress.current.steps[id] === 'shown');
     return {
       lesson: lesson.id,
       step: step.id,
       solved: lesson.steps.map(({ id }) => id).filter((id) => progress.isSolved(id)),
       ...(text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
       hints: Object.values(progress.current.hints).reduce((sum, count) => sum + count, 0),
-      ...(command === undefined ? {} : { command }),
+      ...(shown.length > 0 && { shown }),
+      ...(last && { command: last.command.slice(0, 200), commandId: last.id }),
       guesses: progress.current.predictions,
       ...(this.isPausedByTeacher.value && !lab.time.isPaused ? { runs: true } : {}),
     };

@@ -8,6 +8,8 @@ export interface TeacherMessage {
   readonly type: 'hint' | 'message' | 'lesson';
   /** The teacher's text, or the ID of the lesson that the class continues with. */
   readonly text: string;
+  /** The title of that lesson. */
+  readonly title?: string | undefined;
 }
 
 export interface Membership {
