@@ -9,6 +9,7 @@ export default {
         'src/bin/*.ts',
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
+        'src/site/words/from-page.ts', // put in place by src/site/words/plugin.ts
         'src/rehearsal/worker.ts',
         'src/embed/{element/index.ts,frame/{exercise,frame,missing,preview,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts

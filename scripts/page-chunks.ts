@@ -17,6 +17,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
   common: [
     'words/from-page.ts',
     'state/preferences.ts',
+    'state/class/membership.ts',
     'components/lesson/go-to-step.ts',
     'derived/challenge-result.ts',
     '../client/storage/progress-store.ts',

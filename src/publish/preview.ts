@@ -56,7 +56,7 @@ export class Preview {
       const site = this.#read();
       site.then(
         () => this.#report(undefined),
-        (error: Error) => this.#report(error.message),
+        (error: unknown) => this.#report((error as Error).message),
       );
       this.#current = { version, site };
     }

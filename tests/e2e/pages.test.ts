@@ -267,7 +267,7 @@ test('a page with a lab preloads exactly the scripts that its first one imports,
 });
 
 test('code in the words of a page is shown as code, never as backticks', () => {
-  const hidden = /<(script|style|pre|code)\b[^>]*>[\s\S]*?<\/\1>|<astro-island[^>]*>|\sdata-copy="[^"]*"/g;
+  const hidden = /<(script|style|pre|code)\b[^>]*>[\s\S]*?<\/\1>|<astro-island[^>]*>|\sdata-(?:copy|items)="[^"]*"/g;
   const found = globSync('dist/{ko,en}/**/*.html').filter((file) =>
     readFileSync(file, 'utf8').replaceAll(hidden, '').includes('`'),
   );

@@ -86,7 +86,7 @@ test.describe('in Korean', () => {
   });
 
   test('the list of keyboard shortcuts opens and closes, and terms show their meaning', async ({ page }) => {
-    await open(page, language);
+    await open(page, language, 'service-modes/#global');
     await page.locator('body').press('Escape');
     await page.getByRole('button', { name: t.shortcuts }).click();
     const list = page.getByRole('dialog', { name: t.shortcuts });
@@ -95,10 +95,10 @@ test.describe('in Korean', () => {
     await page.keyboard.press('Escape');
     await expect(list).toBeHidden();
 
-    const term = page.locator('[data-step="replicated"] dfn').first();
+    const term = page.locator('[data-step="global"] dfn').first();
     const link = term.getByRole('link').first();
     const meaning = term.getByRole('link', { name: t.glossary });
-    await expect(link).toHaveAccessibleDescription(termNamed('replicated').means[language]);
+    await expect(link).toHaveAccessibleDescription(termNamed('global').means[language]);
     await link.click();
     await expect(meaning).toBeInViewport({ ratio: 1 });
     await expect(link).toBeFocused();
@@ -111,7 +111,7 @@ test.describe('in Korean', () => {
     await expect(meaning).toBeHidden();
     await link.hover();
     await meaning.click();
-    await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#replicated$`));
+    await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#global$`));
     await expect(page.locator('.glossary :target')).toBeVisible();
     expect(await violations(page)).toEqual([]);
   });

@@ -54,7 +54,7 @@ test('a lab comes back after a reload, a link and Back, another language, a clos
   const other = await (await browser.newContext()).newPage();
   await other.goto('/en/');
   await other.getByLabel(words.open).setInputFiles(file);
-  await expect(other.getByText('Added: 1 lesson with progress and 1 lab.')).toBeVisible();
+  await expect(other.getByText('Imported 1 lab and your progress in 1 lesson.')).toBeVisible();
   await other.goto('/en/self-healing/');
   await expectTheLab(other);
   await other.context().close();

@@ -1,12 +1,14 @@
-import { render } from 'preact';
-import { QrCode } from '../class/QrCode.tsx';
+import { qrShapes } from '../class/qr-shapes.ts';
 
 /** Writes each lesson's address on its sheet, as text and as a QR code. Only the browser knows where the site is. */
 function showAddresses(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-address]')) {
     link.textContent = link.href;
     const place = link.closest('.handout-head')!.appendChild(document.createElement('div'));
-    render(<QrCode text={link.href} label={link.dataset['address']!} />, place);
+    // Without Preact, which would bring the lab's scripts with it.
+    const { viewBox, content } = qrShapes(link.href);
+    place.innerHTML = `<svg class="qr" viewBox="${viewBox}" role="img">${content}</svg>`;
+    place.firstElementChild!.setAttribute('aria-label', link.dataset['address']!);
   }
 }
 
