@@ -26,7 +26,7 @@ describe('front-door', () => {
   it.each([3, 8, 13])('fails a release without the label after %i s, then passes the solution', async (wait) => {
     const lab = await labAt(lesson, step, `seed ${wait}`);
     expect((await attempt(lab, lesson, [`sleep ${wait}`, requests, 'sleep 1', release], 40)).solved).toBe(false);
-    expect(missing(lab)).toMatch(/Failed requests/);
+    expect(missing(lab)).toMatch(/requests? failed during the last update/);
     expect((await attempt(lab, lesson, step.solution, 20)).solved).toBe(true);
   });
 
@@ -81,7 +81,7 @@ describe.each([
   it('fails a release with a gap, then passes one without', async () => {
     const lab = await labAt(lesson, step);
     expect((await attempt(lab, lesson, [requests, ...wrong], 30)).solved).toBe(false);
-    expect(missing(lab)).toMatch(/Failed requests/);
+    expect(missing(lab)).toMatch(/requests? failed during the last update/);
     expect((await attempt(lab, lesson, [requests, ...right], 30)).solved).toBe(true);
   });
 });

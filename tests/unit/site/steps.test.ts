@@ -7,7 +7,12 @@ afterEach(() => void vi.unstubAllGlobals());
 
 /** Stubs a lesson's page whose inline script has chosen step `two`. */
 function openAt(hash: string, isPlaced = false): void {
-  const sections = ['one', 'two', 'three'].map((step) => ({ dataset: { step }, toggleAttribute: () => true }));
+  const sections = ['one', 'two', 'three'].map((step) => ({
+    id: step,
+    dataset: { step },
+    closest: () => ({ dataset: { step } }),
+    toggleAttribute: () => true,
+  }));
   const address = { hash, state: null as unknown };
   vi.stubGlobal('location', address);
   vi.stubGlobal('history', {
