@@ -184,5 +184,5 @@ it('teaches it to a class', async () => {
   await board.bringToFront();
   await see(board.locator('.live-board .lessons td.solved')).toHaveCount(1);
   await board.getByRole('button', { name: 'Mina' }).click();
-  await see(board.locator('.live-board .panel .xterm-rows')).toContainText('converged');
+  await see(board.locator('.live-board .panel .xterm-rows')).toContainText('2 out of 2 tasks');
 });
