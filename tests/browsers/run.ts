@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { serveDist } from '../../scripts/dist-server.ts';
 import { walkEmbeds } from './embeds.ts';
 import { openFirefox } from './firefox.ts';
@@ -39,7 +40,9 @@ for (const [name, open] of Object.entries(browsers).filter(([name]) => chosen.le
       console.error(`${tab?.browser ?? name}, ${language}: ${error instanceof Error ? error.message : String(error)}`);
       console.error(`  before that: ${done.join(', ') || 'nothing'}`);
       mkdirSync('test-results', { recursive: true });
-      if (tab) writeFileSync(`test-results/${name}-${language}.png`, await tab.picture());
+      // WebKit's driver may never answer.
+      const picture = await Promise.race([tab?.picture().catch(() => undefined), setTimeout(10_000, undefined)]);
+      if (picture) writeFileSync(`test-results/${name}-${language}.png`, picture);
     } finally {
       await tab?.close().catch(() => undefined);
     }

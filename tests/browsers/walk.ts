@@ -33,8 +33,11 @@ export async function walk(tab: Tab, address: string, told: (what: string) => vo
   await see('a prompt', prompt, 60);
 
   await tab.evaluate(`[...document.querySelectorAll('[data-run]')].find((button) => button.offsetParent).click()`);
-  await see('Run', (lines) => lines.some((each) => each.includes('# docker ')) && prompt(lines));
+  // Below Safari's notice about storage, the command itself may have scrolled out of sight.
+  await see('Run', (lines) => lines.some((each) => each.includes('verify: Service ')) && prompt(lines));
 
+  // The solved step has scrolled on to its explanation, and the pinned goal covers the bottom of the text.
+  await tab.evaluate(`document.querySelector('[data-now] [data-copy]').scrollIntoView({ block: 'start' })`);
   await tab.click('[data-now] [data-copy]');
   await tab.click(terminal);
   await tab.press('v', true);
