@@ -20,6 +20,7 @@ export const reservedNames = [
   'lab',
   'menu',
   'real',
+  'rehearse',
   'review',
   'serve',
   'swarm-vs-kubernetes',

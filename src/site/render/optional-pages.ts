@@ -5,7 +5,7 @@ import { reviewedStep } from '../../lessons/review-task.ts';
 export type CoursePages = Pick<Course, 'isBuiltIn' | 'lessons' | 'guides' | 'challenges' | 'documents'>;
 
 /** The pages without a lesson that the site of every course has. */
-const commonPages = ['menu', 'lab', 'glossary', 'emulated', 'teach', 'board', 'join'];
+const commonPages = ['menu', 'lab', 'rehearse', 'glossary', 'emulated', 'teach', 'board', 'join'];
 
 /** Whether a course's site has a page such as `commands` or `guide/diagnosis`. Ours has all that the interface links to. */
 export function hasPage(course: CoursePages, page: string): boolean {

@@ -17,7 +17,6 @@ import { addressOf, keepInLanguageLink, labInAddress } from './address.ts';
 import { asSaved, begin } from './begin.ts';
 import { KeptLabs } from './KeptLabs.tsx';
 import { NewLabForm } from './NewLabForm.tsx';
-import { RehearsalForm } from './RehearsalForm.tsx';
 import { SharedLabBox } from './SharedLabBox.tsx';
 import { TwinForm } from './TwinForm.tsx';
 
@@ -33,13 +32,7 @@ type Found = { readonly name: string; readonly lab: SharedLab } | undefined;
  * it. A link or file with a lab is described first; it runs once the visitor agrees, or at once if they have worked in
  * it before.
  */
-function Playground(props: {
-  locale: Locale;
-  header: LabHeader;
-  /** The titles of the lessons. */
-  titles: Readonly<Record<string, string>>;
-}): JSX.Element {
-  const { locale, header, titles } = props;
+function Playground({ locale, header }: { locale: Locale; header: LabHeader }): JSX.Element {
   const w = playgroundWords[locale];
   const t = commonWords[locale];
   const [found, setFound] = useState<Found>();
@@ -131,7 +124,6 @@ function Playground(props: {
       <KeptLabs locale={locale} named={named} nameInWords={(name) => nameInWords(name, locale)} />
       <NewLabForm locale={locale} onStart={start} />
       <TwinForm locale={locale} onStart={start} />
-      <RehearsalForm {...{ locale, titles }} onStart={start} />
       <label class="btn file">
         {s.openFile}
         <input

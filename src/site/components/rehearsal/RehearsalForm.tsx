@@ -8,8 +8,8 @@ import { siteRoot } from '../../state/class/membership.ts';
 import { keptRehearsal } from '../../state/kept-rehearsal.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { playgroundWords, rehearsalWords, type RehearsalWords } from '../../words/sections.ts';
-import { CopyLine } from './CopyLine.tsx';
-import { FileField, OpenFile } from './FileField.tsx';
+import { CopyLine } from '../playground/CopyLine.tsx';
+import { FileField, OpenFile } from '../playground/FileField.tsx';
 import { RehearsalReport } from './RehearsalReport.tsx';
 import { useKept } from './use-kept.ts';
 

@@ -9,7 +9,7 @@ import { pageAddress } from '../../state/class/membership.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { rehearsalWords, type RehearsalWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
-import { CopyLine } from './CopyLine.tsx';
+import { CopyLine } from '../playground/CopyLine.tsx';
 
 interface Props {
   task: Task;
