@@ -13,6 +13,7 @@ import { folder } from './supply/index.ts';
 import { lastWord, notUp } from './standing.ts';
 import type { Facts, Finding, Loss, NotUp, Rehearsal, RehearsalInput, Release } from './types.ts';
 import { splitFailures, type Failure } from './unchecked.ts';
+import { verdictOf } from './verdict.ts';
 import { visitEvery } from './visitors.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
 
@@ -151,6 +152,7 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
     notUp: facts.notUp.map(quoted),
     ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
     valuesHidden: !showValues,
+    verdict: verdictOf(facts, findings),
     findings: findings.map((finding) => withExcerpt(scene, finding)),
     assumptions: assumptionsOf(scene, facts, supplied),
     untried: untriedOf(scene, facts, content, nodes, mostLosses),

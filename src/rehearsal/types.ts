@@ -182,18 +182,45 @@ export interface Cure {
   readonly commands?: readonly string[];
 }
 
+/** An edit of the user's stack files. Only fixes that were rehearsed are offered. */
+export interface Fix {
+  readonly summary: Text;
+  /** The edited files, whole. They hold the user's own text, so a report that hides values must leave them out. */
+  readonly files: readonly StackFile[];
+  /** The same edit as a unified diff. Its lines never contain a hidden value. */
+  readonly patch: string;
+}
+
+/**
+ * - `error`: the deployment is refused, hangs, loses data, exposes a port that was meant to stay local, or causes an outage
+ *   that the running version's settings would not.
+ * - `warning`: something else that the deployment causes, or the result of a what-if trial.
+ * - `risk`: a weakness that was there before, or one of Docker's defaults.
+ */
+export type Severity = 'error' | 'warning' | 'risk';
+
+/** The result of a rehearsal in one line. Accepted findings and risks don't affect the outcome. */
+export interface Verdict {
+  readonly outcome: 'passes' | 'warns' | 'fails';
+  readonly text: Text;
+}
+
 /** Something that the author of a stack file should know. */
 export interface Finding {
   /** Names the kind of finding: `one-replica`. */
   readonly kind: string;
-  /** `serious`: something fails or gets lost. `note`: worth knowing. */
+  readonly severity: Severity;
+  /** `serious`: something fails or gets lost, now or in a what-if trial. `note`: worth knowing. */
   readonly weight: 'serious' | 'note';
+  /** The reason that the stack file gives for accepting this finding. An accepted finding fails nothing. */
+  readonly accepted?: string;
   readonly service?: string;
   readonly place?: Place;
   /** The line at `place`, as far as the report may show it. */
   readonly excerpt?: string;
   readonly what: Text;
   readonly cure?: Cure;
+  readonly fix?: Fix;
   /** The lesson that treats it: the name of its folder in `content/`. */
   readonly lesson?: string;
   /** The trial and its moment at which this can be seen, in microseconds since the Unix epoch. */
@@ -228,7 +255,11 @@ export interface Facts {
 export interface Rehearsal extends Facts {
   /** Whether free-form values are hidden, in the scripts too. */
   readonly valuesHidden?: boolean;
+  readonly verdict: Verdict;
+  /** Errors first, then warnings, then risks. */
   readonly findings: readonly Finding[];
+  /** The fixes of all findings together. */
+  readonly fix?: Fix;
   readonly assumptions: readonly Text[];
   /** What was not tried, and why. */
   readonly untried: readonly Text[];

@@ -24,8 +24,11 @@ export interface Context {
 export const quote = ({ showValues }: Context, message: string): string =>
   showValues ? message : hideValuesIn(message);
 
+/** A finding whose severity isn't decided yet. */
+export type Draft = Omit<Finding, 'severity'>;
+
 /** Derives findings of one kind. */
-export type Rule = (context: Context) => readonly Finding[];
+export type Rule = (context: Context) => readonly Draft[];
 
 /** Lines of a stack file. */
 export const written = (content: object): string => stringify(content, { lineWidth: 0 }).trimEnd();

@@ -1,6 +1,6 @@
 import { faultsOf } from '../../lab/compose-files.ts';
 import { say, type Text } from '../../lessons/text.ts';
-import type { Cure, Finding, Place } from '../types.ts';
+import type { Cure, Place } from '../types.ts';
 import { guessesIn } from '../unchecked.ts';
 import {
   at,
@@ -13,6 +13,7 @@ import {
   typed,
   written,
   type Context,
+  type Draft,
   type Rule,
 } from './context.ts';
 
@@ -64,7 +65,7 @@ function freePort({ content }: Context, after: number): number {
 }
 
 /** A port that another service has, which may be one that the files no longer have. */
-function portTaken(context: Context, service: string, port: string, owner: string): Finding {
+function portTaken(context: Context, service: string, port: string, owner: string): Draft {
   const { name: stack, changes } = context.facts;
   const isLeft = changes.some((each) => each.change === 'left' && `${stack}_${each.service}` === owner);
   const options = context.files.map(({ name }) => `-c ${typed(name)}`).join(' ');
@@ -211,7 +212,7 @@ const reasons: readonly Reason[] = [
 ];
 
 export const late: Rule = (context) =>
-  context.facts.notUp.flatMap(({ service, why }): Finding[] => {
+  context.facts.notUp.flatMap(({ service, why }): Draft[] => {
     const reason = reasons.find(({ pattern }) => pattern.test(why));
     if (!reason) return [];
     const { kind, keys, what, lesson, cure } = reason;
@@ -250,7 +251,7 @@ const silence = {
 
 /** Published ports behind which nothing answers although the service runs. */
 export const silentPorts: Rule = (context) =>
-  context.facts.silentPorts.flatMap((port): Finding[] => {
+  context.facts.silentPorts.flatMap((port): Draft[] => {
     const [service] =
       Object.entries(context.content.services ?? {}).find(([, { ports = [] }]) =>
         ports.some(({ published }) => published === port),

@@ -1,7 +1,6 @@
 import { deprecated, unsupported } from '../../lab/compose-files.ts';
 import { say, type Text } from '../../lessons/text.ts';
 import { localVolumes } from '../stack-content.ts';
-import type { Finding } from '../types.ts';
 import {
   at,
   buildFor,
@@ -15,6 +14,7 @@ import {
   writesToFolder,
   written,
   type Context,
+  type Draft,
   type Rule,
 } from './context.ts';
 
@@ -59,7 +59,7 @@ export const ignoredKeys: Rule = (context) =>
   services(context).flatMap(([service]) =>
     keys
       .filter((key) => context.lines.has(['services', service, key]))
-      .map((key): Finding => {
+      .map((key): Draft => {
         const { what = other, cure } = ignored[key] ?? {};
         const image = imageFor(context, service);
         return {
@@ -75,7 +75,7 @@ export const ignoredKeys: Rule = (context) =>
 
 /** Images whose name may mean another version tomorrow. */
 export const movingTags: Rule = (context) =>
-  services(context).flatMap(([service, { image = '' }]): Finding[] => {
+  services(context).flatMap(([service, { image = '' }]): Draft[] => {
     if (image === '') return [];
     const name = image.replace(/^.*\//, '');
     // Only the shell that deploys the stack knows the version.
@@ -127,7 +127,7 @@ export const mountedFiles: Rule = (context) =>
     volumes
       .filter(({ type, source = '' }) => type === 'bind' && source.startsWith('/root/stack'))
       .slice(0, 1)
-      .map(({ source = '', target }): Finding => {
+      .map(({ source = '', target }): Draft => {
         const path = `.${source.replace('/root/stack', '')}`;
         const isFile = /\.\w+$/.test(path);
         return {
@@ -152,7 +152,7 @@ export const mountedFiles: Rule = (context) =>
 
 /** Several tasks of a service with a local volume: each node has its own. */
 export const dividedData: Rule = (context) =>
-  services(context).flatMap(([service, content]): Finding[] => {
+  services(context).flatMap(([service, content]): Draft[] => {
     const [volume] = localVolumes(context.content, content);
     const { mode = 'replicated', replicas = 1 } = content.deploy ?? {};
     if (volume === undefined || mode !== 'replicated' || replicas < 2) return [];
@@ -175,7 +175,7 @@ export const dividedData: Rule = (context) =>
 
 /** Databases that write to one folder of a node, if several of their tasks run there. */
 export const sharedFolders: Rule = (context) =>
-  services(context).flatMap(([service, content]): Finding[] => {
+  services(context).flatMap(([service, content]): Draft[] => {
     const { mode = 'replicated', replicas = 1, placement } = content.deploy ?? {};
     const folder = content.volumes?.find(
       ({ type, source = '', read_only: isFixed }) => type === 'bind' && !isFixed && !source.endsWith('.sock'),
@@ -202,7 +202,7 @@ export const sharedFolders: Rule = (context) =>
 
 /** Values of variables that contain their quotes, since only whole entries of a list can be in quotes. */
 export const quotedValues: Rule = (context) =>
-  services(context).flatMap(([service, { environment = {} }]): Finding[] => {
+  services(context).flatMap(([service, { environment = {} }]): Draft[] => {
     const quoted = Object.entries(environment).filter(([, value]) => /^(["']).*\1$/.test(value ?? ''));
     const [first] = quoted[0] ?? [];
     // Only a list has entries with `=`.
@@ -241,7 +241,7 @@ function freeVolumeName({ content: { volumes = {} } }: Context, service: string)
 export const unnamedData: Rule = (context) => {
   const isWritten = ({ service, path }: { service: string; path: string }): boolean =>
     path !== ofConfigServers || JSON.stringify(contentFor(context, service).command ?? '').includes('--configsvr');
-  return context.facts.unnamedVolumes.filter(isWritten).map(({ service, path }): Finding => {
+  return context.facts.unnamedVolumes.filter(isWritten).map(({ service, path }): Draft => {
     const volume = freeVolumeName(context, service);
     const deploy = oneTaskPerNode(contentFor(context, service));
     const settings = deploy && {
@@ -270,7 +270,7 @@ export const unnamedData: Rule = (context) => {
 
 /** Databases without any volume. Their images name none either, so the folder of their data is unknown. */
 export const withoutVolume: Rule = (context) =>
-  services(context).flatMap(([service, content]): Finding[] => {
+  services(context).flatMap(([service, content]): Draft[] => {
     const { refusal, notUp, unchecked = [] } = context.facts;
     // Only a container that runs shows the volumes of its image.
     if (refusal !== undefined || [...notUp, ...unchecked].some((each) => each.service === service)) return [];

@@ -1,5 +1,5 @@
 import type { Finding } from '../types.ts';
-import type { Context, Rule } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
 import { late, refusal, silentPorts } from './deployment.ts';
 import {
   dividedData,
@@ -14,6 +14,7 @@ import {
 } from './file.ts';
 import { leader, nodes, registry } from './losses.ts';
 import { broken, gaps } from './release.ts';
+import { severityOf } from './severity.ts';
 import { withVersion } from './version.ts';
 
 const rules: readonly Rule[] = [
@@ -36,14 +37,16 @@ const rules: readonly Rule[] = [
   movingTags,
 ];
 
-/** All findings, the serious ones first. */
+/** All findings, the most severe first. */
 export function findingsOf(context: Context): Finding[] {
   // The trials say nothing about a service that could not run here.
-  const isUntried = ({ service, moment }: Finding): boolean =>
+  const isUntried = ({ service, moment }: Draft): boolean =>
     moment !== undefined && (context.facts.unchecked ?? []).some((each) => each.service === service);
   const found = withVersion(
     context,
     rules.flatMap((rule) => rule(context)).filter((finding) => !isUntried(finding)),
-  );
-  return [...found.filter(({ weight }) => weight === 'serious'), ...found.filter(({ weight }) => weight === 'note')];
+  ).map((draft): Finding => ({ ...draft, severity: severityOf(context, draft) }));
+  const rank = ({ severity, weight }: Finding): number =>
+    2 * ['error', 'warning', 'risk'].indexOf(severity) + Number(weight === 'note');
+  return found.sort((a, b) => rank(a) - rank(b));
 }

@@ -1,6 +1,6 @@
 import { say } from '../../lessons/text.ts';
 import { localVolumes } from '../stack-content.ts';
-import type { Course, Cure, Finding, Loss } from '../types.ts';
+import type { Course, Cure, Loss } from '../types.ts';
 import {
   at,
   downtimeSeconds,
@@ -14,6 +14,7 @@ import {
   tcpPorts,
   writesToFolder,
   type Context,
+  type Draft,
   type Rule,
 } from './context.ts';
 
@@ -22,13 +23,13 @@ import {
 const nodeLosses = ({ facts }: Context): Loss[] => facts.losses.filter((loss) => loss.of === 'node');
 
 /** The moment at which a service has the fewest tasks; without a service, that at which the swarm has reacted. */
-const momentOf = ({ of, node, at: end }: Loss, course?: Course): NonNullable<Finding['moment']> => ({
+const momentOf = ({ of, node, at: end }: Loss, course?: Course): NonNullable<Draft['moment']> => ({
   trial: of === 'registry' ? 'registry' : `node ${node}`,
   at: course?.worst ?? end,
 });
 
 /** Data that stays on a dead node while the service begins anew elsewhere. */
-function leftData(context: Context, service: string): Finding[] {
+function leftData(context: Context, service: string): Draft[] {
   for (const loss of nodeLosses(context)) {
     const left = loss.leftData.find((each) => each.service === service);
     if (!left || localVolumes(context.content, contentFor(context, service)).length === 0) continue;
@@ -78,7 +79,7 @@ function spareNode(context: Context, service: string): Cure | undefined {
 }
 
 /** Tasks that no other node takes. */
-function withoutPlace(context: Context, service: string): Finding[] {
+function withoutPlace(context: Context, service: string): Draft[] {
   for (const loss of nodeLosses(context)) {
     const waiting = loss.waiting.find((each) => each.service === service);
     const course = loss.services.find((each) => each.service === service);
@@ -125,7 +126,7 @@ function withoutPlace(context: Context, service: string): Finding[] {
 }
 
 /** A service that has a place, and yet no task that works when the trial ends. */
-function staysDown(context: Context, loss: Loss, course: Course): Finding[] {
+function staysDown(context: Context, loss: Loss, course: Course): Draft[] {
   // A swarm without a leader has a finding of its own.
   if (!loss.isLed) return [];
   const { service } = course;
@@ -155,7 +156,7 @@ function staysDown(context: Context, loss: Loss, course: Course): Finding[] {
 }
 
 /** A time without any task, until the swarm has replaced those of the dead node. */
-function outage(context: Context, service: string): Finding[] {
+function outage(context: Context, service: string): Draft[] {
   const down = nodeLosses(context).flatMap((loss) =>
     loss.services.flatMap((course) =>
       course.service === service && course.before > 0 && course.without > 0

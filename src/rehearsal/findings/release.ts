@@ -1,5 +1,5 @@
 import { say } from '../../lessons/text.ts';
-import type { BrokenRelease, Course, Finding } from '../types.ts';
+import type { BrokenRelease, Course } from '../types.ts';
 import {
   at,
   downtimeSeconds,
@@ -12,6 +12,7 @@ import {
   tcpPorts,
   writesData,
   type Context,
+  type Draft,
   type Rule,
 } from './context.ts';
 
@@ -66,7 +67,7 @@ const pauses = {
 
 /** Services that do not answer while they are updated. */
 export const gaps: Rule = (context) =>
-  (context.facts.release?.services ?? []).flatMap((course): Finding[] => {
+  (context.facts.release?.services ?? []).flatMap((course): Draft[] => {
     const { service, before, fewest, worst, firstLost = worst } = course;
     const [lost, asked] = [lostIn(course), askedIn(course)];
     const content = contentFor(context, service);
@@ -206,7 +207,7 @@ const failures = {
   silent: { ko: '응답하지 않으면', en: 'never answers' },
 } as const;
 
-function brokenFinding(context: Context, release: BrokenRelease): Finding[] {
+function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
   const { service, kind, outcome, left, before } = release;
   if (before === 0 || runsOnce(context, service)) return [];
   const values = { S: service, left, before, fails: failures[kind] };

@@ -1,6 +1,5 @@
 import { faultsOf } from '../../lab/compose-files.ts';
-import type { Finding } from '../types.ts';
-import { typed, type Context } from './context.ts';
+import { typed, type Context, type Draft } from './context.ts';
 
 /* Docker refuses stack files whose versions differ, and keys that are newer than the version of their file. */
 
@@ -10,7 +9,7 @@ const sufficient = '3.8';
 const inVersion = (version: string, lines: string): string => `version: "${version}"\n${lines}`;
 
 /** Gives the lines of cures a version with which they can be deployed together with the stack files. */
-export function withVersion({ lines, files }: Context, findings: readonly Finding[]): Finding[] {
+export function withVersion({ lines, files }: Context, findings: readonly Draft[]): Draft[] {
   const own = lines.textOf(['version']);
   if (own === undefined || !/^\d+(\.\d+)?$/.test(own)) return [...findings];
   const isTooOld = findings.some(

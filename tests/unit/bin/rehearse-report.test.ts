@@ -4,6 +4,7 @@ import type { Finding, Rehearsal } from '../../../src/rehearsal/index.ts';
 
 const finding = (service: string, line: number, en: string): Finding => ({
   kind: 'one-replica',
+  severity: 'risk',
   weight: 'note',
   service,
   place: { file: 'shop.yml', line },
@@ -20,6 +21,7 @@ const empty: Rehearsal = {
   unnamedVolumes: [],
   broken: [],
   losses: [],
+  verdict: { outcome: 'passes', text: { en: '', ko: '' } },
   findings: [],
   assumptions: [],
   untried: [],
