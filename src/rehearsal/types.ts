@@ -94,6 +94,17 @@ export interface ServiceChange {
   /** How many running tasks were replaced, of how many. */
   readonly replaced: number;
   readonly ran: number;
+  /**
+   * Keys of the stack file, such as `stop_grace_period`, for which an imported swarm's description can't tell whether they
+   * change. Present only if no task restarts for another reason. Reports must then say "may restart" and name the keys,
+   * instead of "stays as it is" or "no task restarts".
+   */
+  readonly mayRestart?: readonly string[];
+  /**
+   * Present for a job that existed before: Docker runs it again on every deployment. `change` is then `updated` even if
+   * `fields` is empty, and reports must say "runs again".
+   */
+  readonly runsAgain?: true;
 }
 
 /** `deploy`, `release`, `exits`, `silent`, `node NAME` or `registry`. */
