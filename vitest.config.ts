@@ -19,7 +19,7 @@ export default defineConfig({
     isolate: false,
     // A shared server would remember from one project that the emulator is imported natively, and do so in all.
     sharedViteServer: false,
-    setupFiles: ['tests/preload.ts'],
+    setupFiles: ['tests/preload.ts', 'tests/property-seed.ts'],
     reporters: ['default'],
     projects: [
       { extends: true, test: { name: 'unit', include: ['tests/unit/**/*.test.ts'] } },

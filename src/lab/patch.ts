@@ -45,12 +45,14 @@ export function apply<T>(root: T, patches: readonly Patch[]): T {
 function put(node: unknown, path: Patch['path'], depth: number, value: unknown): unknown {
   const key = path[depth];
   if (key === undefined) return value;
-  const copy = (Array.isArray(node) ? [...(node as unknown[])] : { ...(node as Container) }) as Container;
-  const child = put(own(copy, key), path, depth + 1, value);
-  if (child === undefined) {
-    const { [key]: _gone, ...rest } = copy;
-    return Array.isArray(node) ? copy : rest;
+  const child = put(isContainer(node) ? own(node, key) : undefined, path, depth + 1, value);
+  if (Array.isArray(node)) {
+    const copy = [...(node as unknown[])];
+    if (child !== undefined) copy[Number(key)] = child;
+    return copy;
   }
-  copy[key] = child;
-  return copy;
+  // Unlike an assignment, a computed key also makes `__proto__` an ordinary property.
+  if (child !== undefined) return { ...(node as Container), [key]: child };
+  const { [key]: _gone, ...rest } = (node ?? {}) as Container;
+  return rest;
 }

@@ -19,6 +19,13 @@ describe('diff and apply', () => {
     expect(diff({ toString: 1 }, {})).toEqual([{ path: ['toString'] }]);
   });
 
+  it('treat a key named __proto__ as data', () => {
+    for (const text of ['{"__proto__":null}', '{"labels":{"__proto__":{"a":1}}}']) {
+      const [before, after] = [{ labels: {} }, JSON.parse(text) as unknown];
+      expect(JSON.stringify(apply<unknown>(before, diff(before, after)))).toBe(text);
+    }
+  });
+
   it('give any number of patches', () => {
     const tasks = Object.fromEntries(Array.from({ length: 200_000 }, (_, i) => [`task${String(i)}`, i]));
     expect(diff({ tasks: {} }, { tasks })).toHaveLength(200_000);
