@@ -1,6 +1,7 @@
 import { computed, signal } from '@preact/signals-core';
+import { hostsAfter } from '../lab/added-hosts.ts';
 import { isOfOtherVersion } from '../lab/header.ts';
-import type { FromLab, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
+import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/valid.ts';
 import type { Walkthrough } from '../lessons/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
@@ -72,6 +73,7 @@ export class LabController {
   readonly #options: LabOptions;
   readonly #transport: Transport;
   readonly #phase = signal<Phase>({ is: 'opening' });
+  readonly #hosts = signal<readonly HostSpec[]>([]);
   readonly #isStopped = computed(() => this.clock.value?.rate === 0);
   /** Counts changes of the script, at most one per `saveDelay`. */
   readonly #revision = signal(0);
@@ -88,12 +90,18 @@ export class LabController {
   constructor(options: LabOptions) {
     this.header = options.header;
     this.#options = options;
+    this.#hosts.value = options.header.topology.hosts;
     this.#transport = new Transport(options.connect, (message) => this.#receive(message));
     this.autosave = new Autosave(options.store, options.name, options.tabs);
   }
 
   get phase(): Phase {
     return this.#phase.value;
+  }
+
+  /** The lab's hosts, including those that were added up to the moment that it shows. */
+  get hosts(): readonly HostSpec[] {
+    return this.#hosts.value;
   }
 
   get isReady(): boolean {
@@ -278,6 +286,7 @@ export class LabController {
     const { start } = this.#options;
     this.queue.dropSeeks();
     if (start) return this.#replay('restore', start);
+    this.#hosts.value = this.header.topology.hosts;
     // The clock waits for the set-up, so that the speed of the page has no effect on the cluster.
     const run = this.#startRun('new', undefined, () => ({ type: 'create', header: this.header, rate: 0 }));
     const setUp = this.#plan.setUp ?? function* (): Walkthrough {};
@@ -292,6 +301,8 @@ export class LabController {
     const last = endOf(recording);
     const [until, end] = moment < last ? [moment, last] : [last, undefined];
     const goesOn = end !== undefined;
+    const reached = recording.lines.filter(({ at }) => at <= until);
+    this.#hosts.value = hostsAfter(this.header.topology.hosts, reached);
     const message = () => ({ type: 'replay', script, until, goesOn, rate: goesOn ? 0 : this.time.rate }) as const;
     const run = this.#startRun(origin, recording, message);
     this.#dispatch({ type: 'replay', until, end });
@@ -345,6 +356,7 @@ export class LabController {
   #receive(message: FromLab): void {
     if (message.type === 'failed') return this.#receiveFailure(message);
     const run = this.#run;
+    if (message.type === 'script.line') this.#hosts.value = hostsAfter(this.#hosts.peek(), [message.line]);
     run?.receive(message);
     // A listener may have started another run.
     if (!run || run !== this.#run) return;

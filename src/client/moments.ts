@@ -15,6 +15,8 @@ export interface Moment {
 
 const actions: ReadonlySet<Input['type']> = new Set([
   'file.write',
+  'host.add',
+  'image.define',
   'power',
   'engine',
   'link',
@@ -47,9 +49,10 @@ function isSamePress(press: readonly Input[], input: Input): boolean {
   return isCable && !press.some(isLinkOf);
 }
 
-/** The host, link or address that an input names. */
+/** The host, image, link or address that an input names. */
 function placeOf(input: Input): string {
   if ('host' in input) return input.host;
+  if ('image' in input) return input.image;
   if ('between' in input) return input.between.join(' – ');
   return input.type === 'request' ? input.url : '';
 }

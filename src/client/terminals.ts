@@ -83,7 +83,7 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
   fit(host: string): void {
     const { run, phase, isReadOnly } = this.#lab;
     const size = this.#screens.get(host)?.size();
-    if (!run || !size || phase.is !== 'live' || isReadOnly) return;
+    if (!run || !size || phase.is !== 'live' || isReadOnly || !this.#exists(host)) return;
     const terminal = terminalOf(host);
     const [cols, rows] = [Math.min(size.cols, 1000), Math.min(size.rows, 1000)];
     const known = run.sizeOf(terminal);
@@ -93,9 +93,12 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
 
   #follow(run: LabRun): void {
     for (const screen of this.#screens.values()) screen.clear();
+    // Going back can remove a host that was added later.
+    if (!this.#exists(this.#active.peek())) this.#activate(this.#lab.hosts[0]?.name ?? '');
     this.#showRecorded(run);
     run.on('output', (terminal, data) => this.#screens.get(hostOf(terminal))?.write(data));
     run.on('line', ({ input }) => {
+      if (input.type === 'host.add') this.fit(input.host);
       // While the past is played back, the learner sees the terminal that is being typed in.
       if (input.type === 'terminal.input' && this.#lab.phase.is === 'past') this.#activate(hostOf(input.terminal));
     });
@@ -128,9 +131,13 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     if (this.#open(host)) this.#active.value = host;
   }
 
+  #exists(host: string): boolean {
+    return this.#lab.hosts.some(({ name }) => name === host);
+  }
+
   /** Returns false if the lab has no such host: a script may come from anywhere. */
   #open(host: string): boolean {
-    if (!this.#lab.header.topology.hosts.some(({ name }) => name === host)) return false;
+    if (!this.#exists(host)) return false;
     const opened = this.#opened.peek();
     if (!opened.includes(host)) this.#opened.value = [...opened, host];
     return true;

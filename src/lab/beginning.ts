@@ -13,12 +13,12 @@ export function* begin(cluster: Cluster, header: LabHeader): Co<void> {
 }
 
 /** Sets hosts apart that stand in different places. */
-function spread({ fabric }: Cluster, { hosts, latency = 0 }: Topology): void {
-  const places = new Map(hosts.map(({ name, place }) => [name, place]));
+function spread({ fabric, machines }: Cluster, { latency = 0 }: Topology): void {
   const isNear = (a: string, b: string): boolean => {
-    const place = places.get(a);
+    const place = machines.get(a)?.spec.place;
     // Other machines, such as the Internet, are as far away as always.
-    return !places.has(a) || !places.has(b) || a === b || (place !== undefined && place === places.get(b));
+    if (!machines.has(a) || !machines.has(b)) return true;
+    return a === b || (place !== undefined && place === machines.get(b)?.spec.place);
   };
   fabric.spread((from, to) => (isNear(from, to) ? 0 : latency));
 }

@@ -131,6 +131,7 @@ export function browserOf(cluster: Cluster): Netns {
   if (known) return known;
   const { fabric } = cluster;
   const hosts = [...cluster.machines.values()].map(({ host }) => host);
+  cluster.hostAdded.subscribe(({ host }) => hosts.push(host));
   const machine = fabric.guest(browserName, `${hosts[0]?.address.replace(/\.\d+$/, '') ?? '192.168.99'}.1`);
   const { route } = machine;
   machine.route = (address, port) => {

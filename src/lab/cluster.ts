@@ -1,6 +1,7 @@
 import { createEngine, createRegistry, type Engine, type Registry } from '../emulator/engine/index.ts';
 import {
   createHost,
+  Errno,
   Processors,
   type FileSystem,
   type Host,
@@ -11,11 +12,12 @@ import {
 import { packageList } from '../emulator/host/packages.ts';
 import { Fabric } from '../emulator/net/index.ts';
 import { userland } from '../emulator/programs/index.ts';
-import { Chance, Clock, lazy, load, second, type Micros } from '../emulator/sim/index.ts';
-import type { LabHeader } from './port.ts';
+import { Chance, Clock, lazy, load, second, Signal, type Micros } from '../emulator/sim/index.ts';
+import type { HostSpec, LabHeader } from './port.ts';
 
 /** A machine with its engine. */
 export interface Machine {
+  readonly spec: HostSpec;
   readonly host: Host;
   readonly engine: Engine;
 }
@@ -25,8 +27,11 @@ export interface Cluster {
   readonly clock: Clock;
   readonly fabric: Fabric;
   readonly registry: Registry;
-  /** By host name, in the order of the topology. */
+  /** By host name, in the order of the topology, followed by the hosts that were added later. */
   readonly machines: ReadonlyMap<string, Machine>;
+  /** Adds a host with a free name and address, and switches it on. */
+  readonly addHost: (spec: HostSpec) => void;
+  readonly hostAdded: Signal<Machine>;
 }
 
 const internet = () => import('../emulator/internet/index.ts');
@@ -52,23 +57,51 @@ export function createCluster(
     return (yield* load(internet)).respond(request);
   };
   const registry = createRegistry(images, hub, header.own, header.twin?.images);
-  const names = header.topology.hosts.map(({ name, address }) => `${address}\t${name}\n`).join('');
   const machines = new Map<string, Machine>();
   const programs = userland();
   const ids = new Map(Object.entries(header.twin?.ids ?? {}));
   const processors = new Processors(clock, header.topology.hosts.length);
-  for (const spec of header.topology.hosts) {
+  const hostAdded = new Signal<Machine>();
+  let hostsFile = `127.0.0.1\tlocalhost\n\n${header.topology.hosts.map(hostsEntry).join('')}`;
+  const startMachine = (spec: HostSpec): Machine => {
     const chance = new Chance(`${header.seed}/${spec.name}`, ids);
     const host = createHost({ ...spec, clock, chance, fabric, processors });
     install(host.root.files, programs);
     install(host.root.files, dockerClient);
-    host.root.files.writeFile('/etc/hosts', `127.0.0.1\tlocalhost\n\n${names}`);
+    host.root.files.writeFile('/etc/hosts', hostsFile);
     if (spec.engine !== undefined)
       host.root.files.writeFile(packageList, dockerPackages(spec.engine), { parents: true });
-    machines.set(spec.name, { host, engine: createEngine({ host, registry, cached }) });
+    const machine = { spec, host, engine: createEngine({ host, registry, cached }) };
+    machines.set(spec.name, machine);
     host.powerOn();
+    return machine;
+  };
+  const addHost = (spec: HostSpec): void => {
+    const others = [...machines.values()].map(({ host }) => host);
+    for (const host of others) appendTo(host.root.files, '/etc/hosts', hostsEntry(spec));
+    hostsFile += hostsEntry(spec);
+    // An unplugged cable is a cut link to every other host, so it needs one more.
+    const unplugged = others.filter(
+      (host) => others.length > 1 && others.every((peer) => peer === host || fabric.lane(host.name, peer.name).cut),
+    );
+    const machine = startMachine(spec);
+    for (const { name } of unplugged)
+      fabric.impair([fabric.lane(name, spec.name), fabric.lane(spec.name, name)], { cut: true });
+    hostAdded.emit(machine);
+  };
+  for (const spec of header.topology.hosts) startMachine(spec);
+  return { clock, fabric, registry, machines, addHost, hostAdded };
+}
+
+const hostsEntry = ({ name, address }: HostSpec): string => `${address}\t${name}\n`;
+
+/** Appends to a file, unless the user has deleted it or filled the disk. */
+function appendTo(files: FileSystem, path: string, text: string): void {
+  try {
+    files.writeFile(path, files.readFile(path) + text);
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
   }
-  return { clock, fabric, registry, machines };
 }
 
 /** dpkg's list of packages on a host with another release of Docker than the latest. */

@@ -5,8 +5,9 @@ import type { Cluster } from './cluster.ts';
 /**
  * Returns a function that reads the faults that the user has injected. It returns the same object until one changes.
  */
-export function faultsOf({ fabric, machines, registry }: Cluster): () => FaultsView {
+export function faultsOf({ fabric, machines, registry, hostAdded }: Cluster): () => FaultsView {
   const hosts = [...machines.values()].map(({ host }) => host);
+  hostAdded.subscribe(({ host }) => hosts.push(host));
   const view = new Cached((): FaultsView => {
     const { reachable, slowness } = registry;
     return {

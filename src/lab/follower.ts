@@ -23,8 +23,8 @@ interface Reader {
  */
 export class Follower {
   readonly #observer: Reader;
-  readonly #machines: readonly Machine[];
-  readonly #containerChanges: readonly (() => Patch[])[];
+  readonly #machines: Machine[];
+  readonly #containerChanges: (() => Patch[])[];
   readonly #nodes = new Cached((nodes: Nodes) => nodes, alike);
   /** The view that the next patches are based on, without containers and the swarm. */
   #published: View;
@@ -35,10 +35,16 @@ export class Follower {
   /** @param published the view that the next patches are based on */
   constructor(observer: Reader, machines: readonly Machine[], published: View) {
     this.#observer = observer;
-    this.#machines = machines;
+    this.#machines = [...machines];
     this.#containerChanges = machines.map((machine) => containerChangesOf(machine, published.containers));
     this.#swarm = published.swarm;
     this.#published = { ...published, swarm: undefined, containers: none };
+  }
+
+  /** Also follows a host that was just added to the lab. */
+  add(machine: Machine): void {
+    this.#machines.push(machine);
+    this.#containerChanges.push(containerChangesOf(machine, none));
   }
 
   /** Changes since the last call; none if only the clock moved. */

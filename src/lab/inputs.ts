@@ -1,6 +1,7 @@
 import { Errno, type Host, type Process, type TerminalMaster } from '../emulator/host/index.ts';
 import type { Link } from '../emulator/net/index.ts';
 import { load, run, type Co, type Signal } from '../emulator/sim/index.ts';
+import { addedHost } from './added-hosts.ts';
 import type { Cluster, Machine } from './cluster.ts';
 import type { Commands } from './exec.ts';
 import type { FromLab, Input } from './port.ts';
@@ -47,6 +48,14 @@ const effects: Effects = {
         if (!(error instanceof Errno)) throw error;
       }
     }),
+  'host.add': ({ cluster }, input) => {
+    const spec = addedHost(
+      [...cluster.machines.values()].map((machine) => machine.spec),
+      input,
+    );
+    if (spec) cluster.addHost(spec);
+  },
+  'image.define': ({ cluster }, { image, behavior }) => cluster.registry.define(image, behavior),
   power: (lab, { host, on: up }) =>
     on(lab, host, ({ host: machine }) => {
       if (machine.powered === up) return;

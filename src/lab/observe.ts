@@ -29,14 +29,14 @@ export class Observer {
   readonly #cluster: Cluster;
   readonly #header: LabHeader;
   readonly #terminals: () => View['terminals'];
-  readonly #hosts: readonly ((cuts: Cluster['fabric']['cuts']) => HostView)[];
+  readonly #hosts: ((cuts: Cluster['fabric']['cuts']) => HostView)[];
   readonly #hostsByName = new Cached((hosts: readonly HostView[]) =>
     Object.fromEntries(hosts.map((host) => [host.name, host])),
   );
   readonly #containers = new Cached((views: readonly ContainerView[]) =>
     Object.fromEntries(views.map((view) => [view.id, view])),
   );
-  readonly #containersOf: readonly (() => readonly ContainerView[])[];
+  readonly #containersOf: (() => readonly ContainerView[])[];
   readonly #faults: () => View['faults'];
   readonly #requests: () => View['requests'];
   readonly #swarmOf = readSwarm();
@@ -65,6 +65,11 @@ export class Observer {
     this.#terminals = terminals;
     this.#hosts = machines.map(hostOf);
     this.#containersOf = machines.map(containersOf);
+    cluster.hostAdded.subscribe((machine) => {
+      this.#hosts.push(hostOf(machine));
+      this.#containersOf.push(containersOf(machine));
+      this.#follower?.add(machine);
+    });
     this.#faults = faultsOf(cluster);
     this.#requests = requestsOf(cluster);
   }

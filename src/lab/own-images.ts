@@ -50,10 +50,14 @@ function entriesLike<T>(pattern: RegExp, what: string, of: Schema<T>): Schema<Re
   };
 }
 
+/** An image's name, with or without a registry's port and a tag. */
+const imageName = /^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?(:\w[\w.-]{0,127})?$/;
+
+export const isImageName = (value: unknown): boolean => typeof value === 'string' && imageName.test(value);
+export const isOwnImage = (value: unknown): boolean => mistakesIn(image, value).length === 0;
+
 export const ownSchema = exactly({
-  images: optional(
-    entriesLike(/^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?$/, 'must have neither a tag nor capital letters in its name', image),
-  ),
+  images: optional(entriesLike(imageName, 'must be a lowercase image name, with or without a tag', image)),
   logins: optional(entries(matching(/^[^:]+:./, 'a text like "name:password"'))),
 });
 

@@ -1,5 +1,5 @@
 import type { SwarmCopy } from '../emulator/engine/index.ts';
-import type { OwnRegistries } from '../emulator/host/index.ts';
+import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { Patch, View } from './view.ts';
@@ -75,6 +75,10 @@ export type Input =
   /** Signals the processes of an `exec`; SIGINT is Ctrl-C. */
   | { type: 'exec.signal'; id: string; signal: 'SIGINT' | 'SIGTERM' | 'SIGKILL' }
   | { type: 'file.write'; host: string; path: string; content: string }
+  /** Adds a host and switches it on. It is outside the swarm until someone runs `docker swarm join` on it. */
+  | { type: 'host.add'; host: string; address: string }
+  /** Defines how an image behaves, for one tag (`team/app:v2`) or for all, as if a new build had been pushed. */
+  | { type: 'image.define'; image: string; behavior: OwnImage }
   | { type: 'power'; host: string; on: boolean }
   | { type: 'engine'; host: string; running: boolean }
   /** Cuts or restores a link: in both directions, or only from the first host to the second. */

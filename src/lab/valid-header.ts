@@ -1,23 +1,15 @@
+import { hostNamePattern, isAddress, maxHosts } from './added-hosts.ts';
 import { ownSchema } from './own-images.ts';
 import type { LabHeader } from './port.ts';
 import { isPlain } from './checks.ts';
 import { entries, like, list, matching, optional, oneOf, read, record, text, whole } from './schema.ts';
 
-/** The most hosts of a lab: more than any lesson or class has, and more than a browser can run at normal speed. */
-const maxHosts = 100;
-const address = like(
-  (value) =>
-    /^\d{1,3}(\.\d{1,3}){3}$/.test(String(value)) &&
-    String(value)
-      .split('.')
-      .every((part) => +part < 256),
-  'an IPv4 address',
-);
+const address = like(isAddress, 'an IPv4 address');
 const [megabyte, terabyte] = [1e6, 1e12];
 /** The latest start, in microseconds: a hundred years after 1970. */
 const latest = 3_153_600_000_000_000;
 const host = record({
-  name: matching(/^[a-z\d]([\w.-]{0,61}[a-z\d])?$/i, 'the name of a host'),
+  name: matching(hostNamePattern, 'the name of a host'),
   address,
   cpus: optional(whole(1, 1_000)),
   memory: optional(whole(megabyte, terabyte)),

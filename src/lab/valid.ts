@@ -1,4 +1,6 @@
+import { hostNamePattern, isAddress } from './added-hosts.ts';
 import { hasFields, ifGiven, isNumber, isPlain, isText, isTruth, isWhole, type Check } from './checks.ts';
+import { isImageName, isOwnImage } from './own-images.ts';
 import type { Input, ScriptLine } from './port.ts';
 
 /* Checks every field of a script's lines, because a script may come from anywhere. */
@@ -19,6 +21,11 @@ const fields: { readonly [K in Input['type']]: Readonly<Record<string, Check>> }
   exec: { id: isText, host: isText, command: isText, terminal: ifGiven(hasFields({ cols: cells, rows: cells })) },
   'exec.signal': { id: isText, signal },
   'file.write': { host: isText, path: isText, content: isText },
+  'host.add': {
+    host: (value) => isText(value) && hostNamePattern.test(value),
+    address: (value) => isText(value) && isAddress(value),
+  },
+  'image.define': { image: isImageName, behavior: isOwnImage },
   power: { host: isText, on: isTruth },
   engine: { host: isText, running: isTruth },
   link: { between: pair, cut: isTruth, oneWay },

@@ -92,7 +92,10 @@ export interface OwnImage {
 
 /** The lab maker's own images and registries, in addition to the public ones. */
 export interface OwnRegistries {
-  /** Descriptions of images, by name without a tag: `registry.mycorp.com/team/app`. */
+  /**
+   * Descriptions of images, by name: `registry.mycorp.com/team/app`. A name with a tag describes only that tag, and
+   * takes precedence.
+   */
   readonly images?: Readonly<Record<string, OwnImage>>;
   /** Registries that need a login, with `name:password`: `registry.mycorp.com`. */
   readonly logins?: Readonly<Record<string, string>>;

@@ -40,7 +40,6 @@ export interface LabPageOptions extends LabOptions {
 export class LabPage {
   /** An embedding page can change it. */
   locale: Locale;
-  readonly hosts: readonly HostSpec[];
   readonly store: LabStore;
   readonly lab: LabController;
   readonly terminals: Terminals<Screen>;
@@ -67,7 +66,6 @@ export class LabPage {
     const lab = (this.lab = new LabController(options));
     const t = (): Messages => this.t;
     this.locale = locale;
-    this.hosts = options.header.topology.hosts;
     this.store = options.store;
     this.#setup = setup;
     this.drawn = new DrawnView(lab);
@@ -86,6 +84,10 @@ export class LabPage {
     this.trace = new RequestTrace(lab);
     this.faults = new Faults(lab, this.terminals, this.announcer, t);
     lab.eachRun((run) => this.layout.watchMap(run));
+  }
+
+  get hosts(): readonly HostSpec[] {
+    return this.lab.hosts;
   }
 
   /** The words of the interface. */

@@ -253,6 +253,8 @@ export const common = {
   diverged: 'This lab was saved with an older version of the emulator, so some details may differ.',
   actions: {
     'file.write': 'saved a file on {host}',
+    'host.add': 'added {host}',
+    'image.define': 'defined the image {host}',
     power: 'powered {host} on or off',
     engine: 'started or stopped the engine on {host}',
     unplug: 'unplugged {host}',
@@ -1292,7 +1294,7 @@ export const mistakes = {
     unknownFault: 'is no fault that the lab knows: {names}',
     relativePath: 'must be a path from the root, such as {example}',
     badRoute: 'must begin with /, or be * for all others',
-    badImageName: 'must have neither a tag nor capital letters in its name',
+    badImageName: 'must be a lowercase image name, with or without a tag',
     cutOff: 'the text ends too early',
     badQuote: '{character} is no quotation mark of JSON: use "',
     comment: 'JSON has no comments',

@@ -250,6 +250,8 @@ export const common: typeof en.common = {
   diverged: '이전 버전의 에뮬레이터에서 저장한 실습이라 전과 조금 다를 수 있어요.',
   actions: {
     'file.write': '{host}에 파일 저장',
+    'host.add': '{host} 추가',
+    'image.define': '{host} 이미지 정의',
     power: '{host} 전원 켜기/끄기',
     engine: '{host} 엔진 시작/중지',
     unplug: '{host} 케이블 분리',
@@ -1264,7 +1266,7 @@ export const mistakes: typeof en.mistakes = {
     unknownFault: '실습에서 낼 수 있는 장애가 아니에요. 낼 수 있는 장애: {names}',
     relativePath: '{example}처럼 /로 시작하는 경로여야 해요',
     badRoute: '/로 시작하거나, 나머지 모두를 뜻하는 *여야 해요',
-    badImageName: '이미지 이름에는 태그와 대문자를 쓸 수 없어요',
+    badImageName: '이미지 이름은 소문자로 적어야 해요(태그는 붙여도 돼요)',
     cutOff: '내용이 중간에 끝났어요',
     badQuote: 'JSON에서는 {character} 대신 "로 묶어요',
     comment: 'JSON에는 주석을 쓸 수 없어요',

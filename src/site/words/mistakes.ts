@@ -46,7 +46,7 @@ const others: Patterns<keyof MistakeWords['others']> = [
   [/^is no fault that the lab knows: (?<names>.*)$/, 'unknownFault'],
   [/^must be a path from the root, such as (?<example>.*)$/, 'relativePath'],
   [/^must begin with \/, or be \* for all others$/, 'badRoute'],
-  [/^must have neither a tag nor capital letters in its name$/, 'badImageName'],
+  [/^must be a lowercase image name, with or without a tag$/, 'badImageName'],
   [/^the text ends too early$/, 'cutOff'],
   [/^(?<character>.) is no quotation mark of JSON: use "$/, 'badQuote'],
   [/^JSON has no comments$/, 'comment'],

@@ -62,6 +62,7 @@ export function isSomebodys({ registry, host }: Daemon, domain: string): boolean
 export const isPublic = (daemon: Daemon, { domain, name }: Pick<Reference, 'domain' | 'name'>): boolean =>
   domains.test(domain) ||
   daemon.registry.own.images?.[name] !== undefined ||
+  [...daemon.registry.overrides.values()].some((override) => override.name === name) ||
   daemon.registry.used.has(name) ||
   daemon.registry.repositories.has(name) ||
   isSomebodys(daemon, domain);
@@ -86,10 +87,18 @@ export function* findPublic(daemon: Daemon, ref: Reference): Co<RemoteImage> {
   const refusal = refusalOf(daemon, domain, ref.auth);
   if (refusal !== undefined)
     throw new ApiError(500, `Head "https://${domain}/v2/${path}/manifests/${digest ?? tag}": ${refusal}`);
-  const image = registry.at(ref);
+  const override = registry.overrides.get(`${name}:${tag}`) ?? registry.overrides.get(name);
+  // Each revision is stored under a key of its own, which gives it its own ID and digest.
+  const key = override && !digest ? `${tag}@${override.revision}` : tag;
+  const image = registry.at({ ...ref, tag: key });
   if (image) return image;
   const hub = yield* hubOf(daemon);
-  const own = registry.own.images?.[name] ?? (isSomebodys(daemon, domain) ? {} : undefined);
+  if (override && !digest) {
+    const defined = hub?.find(name, tag, override.own);
+    if (!defined) throw unknownImage(ref, true);
+    return registry.add({ ...defined, tags: [key] });
+  }
+  const own = override?.own ?? registry.own.images?.[name] ?? (isSomebodys(daemon, domain) ? {} : undefined);
   const listed = digest && !isHash(digest) ? undefined : hub?.find(name, tag, own);
   const found = listed ?? (registry.used.has(name) ? hub?.find(name, tag, {}) : undefined);
   if (!found)
@@ -107,7 +116,11 @@ export function* findPublic(daemon: Daemon, ref: Reference): Co<RemoteImage> {
 
 /** All tags of a repository. */
 export function* publicTags(daemon: Daemon, ref: Reference): Co<readonly string[]> {
-  const own = daemon.registry.repositories.get(ref.name)?.keys() ?? [];
+  const { repositories, overrides } = daemon.registry;
+  const defined = [...overrides].flatMap(([key, { name }]) =>
+    name === ref.name && key !== name ? key.slice(name.length + 1) : [],
+  );
+  const own = [...(repositories.get(ref.name)?.keys() ?? []), ...defined].map((key) => key.replace(/@\d+$/, ''));
   const listed = daemon.registry.own.images?.[ref.name]?.tags ?? (yield* hubOf(daemon))?.tags(ref.name) ?? [];
   const tags = new Set([...own, ...listed]);
   if (tags.size === 0) throw unknownImage(ref, false);

@@ -1,4 +1,4 @@
-import type { HubLoader, ImageDefinition, OwnRegistries, Program } from '../../host/index.ts';
+import type { HubLoader, ImageDefinition, OwnImage, OwnRegistries, Program } from '../../host/index.ts';
 import { Chance, type Co, type Micros } from '../../sim/index.ts';
 import { ApiError } from '../../api/index.ts';
 import type { Backup } from '../../swarm/index.ts';
@@ -55,6 +55,13 @@ export interface Registry {
   readonly repositories: ReadonlyMap<string, Map<string, RemoteImage>>;
   /** Images and registries that the lab's author has defined. */
   readonly own: OwnRegistries;
+  /**
+   * The descriptions that take precedence over any other image with their name, by name with or without a tag: those of
+   * single tags, and those that were defined while the lab ran. A later one has a higher revision.
+   */
+  readonly overrides: ReadonlyMap<string, { readonly name: string; readonly own: OwnImage; readonly revision: number }>;
+  /** Defines how an image behaves from now on. Earlier builds stay available by digest. Ignores an invalid name. */
+  define: (reference: string, own: OwnImage) => void;
   /** Names of images that another swarm runs, and that therefore exist. */
   readonly used: ReadonlySet<string>;
   /** Fetches the definitions of the other images. */
@@ -90,6 +97,8 @@ export function createRegistry(
   used: readonly string[] = [],
 ): Registry {
   const repositories = new Map<string, Map<string, RemoteImage>>();
+  const overrides = new Map<string, { name: string; own: OwnImage; revision: number }>();
+  let revision = 0;
   const registry: Registry = {
     reachable: true,
     slowness: 1,
@@ -100,6 +109,12 @@ export function createRegistry(
     repositories,
     more,
     own,
+    overrides,
+    define: (reference, behavior) => {
+      const { name, tag } = parseReference(reference) ?? {};
+      if (name !== undefined)
+        overrides.set(tag === undefined ? name : `${name}:${tag}`, { name, own: behavior, revision: ++revision });
+    },
     used: new Set(used.map((image) => parseReference(image)?.name ?? '')),
     add: (definition) => {
       const name = parseReference(definition.repository)?.name ?? definition.repository;
@@ -123,6 +138,8 @@ export function createRegistry(
     },
   };
   for (const definition of definitions) registry.add(definition);
+  for (const [name, behavior] of Object.entries(own.images ?? {}))
+    if (parseReference(name)?.tag !== undefined) registry.define(name, behavior);
   const images = new Set([...repositories.values()].flatMap((tags) => [...tags.values()]));
   return Object.assign(registry, { images: [...images] });
 }

@@ -10,7 +10,7 @@ const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map
  * Listens to the keyboard shortcuts of a page with a lab: Alt with 1, 2, 3 goes to text, terminal, map; Alt with an arrow in
  * the lab to another host; `?` opens the list. They are off in fields and terminals and while an input method composes.
  */
-export function startShortcuts({ layout, terminals, hosts }: LabPage): void {
+export function startShortcuts({ lab, layout, terminals }: LabPage): void {
   document.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.isComposing) return;
     const from = event.target;
@@ -31,6 +31,7 @@ export function startShortcuts({ layout, terminals, hosts }: LabPage): void {
     const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (!move || !(from instanceof Element && from.closest('.lab'))) return;
     event.preventDefault();
+    const { hosts } = lab;
     const at = hosts.findIndex(({ name }) => name === terminals.active);
     terminals.show(hosts[(at + move + hosts.length) % hosts.length]!.name);
   });
