@@ -33,6 +33,12 @@ export function wholeOf(name: string, text: string, low: number, high: number): 
   return fail(`--${name} must be a whole number from ${low} to ${high}, not ${JSON.stringify(text)}`);
 }
 
+/** Reads an option that is one of a few words. Any other value ends the program. */
+export function choiceOf<const T extends string>(name: string, text: string, choices: readonly T[]): T {
+  const choice = choices.find((each) => each === text);
+  return choice ?? fail(`--${name} must be one of ${choices.join(', ')}, not ${JSON.stringify(text)}`);
+}
+
 /** Reads an option in seconds, with or without a fraction. Any other value ends the program. */
 export function secondsOf(name: string, text: string): number {
   if (/^\d+(\.\d+)?$/.test(text) && Number(text) <= 1e9) return Number(text);

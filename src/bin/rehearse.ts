@@ -1,28 +1,34 @@
-import { basename, dirname, resolve } from 'node:path';
-import { rehearse, stackName, type Stack } from '../rehearsal/index.ts';
+import { isAbsolute } from 'node:path';
+import { variablesIn } from '../rehearsal/env-file.ts';
+import { failsOn, rehearse, type Rehearsal } from '../rehearsal/index.ts';
+import { annotationsOf } from '../rehearsal/report/annotations.ts';
+import { terminalText } from '../rehearsal/report/escape.ts';
+import { markdownOf } from '../rehearsal/report/markdown.ts';
+import { textOf } from '../rehearsal/report/text.ts';
 import { TwinError, twinLine } from '../twin/index.ts';
-import { folderBeside } from './folder-beside.ts';
-import { fail, readOptions, secondsOf, wholeOf } from './options.ts';
-import { readText } from './read-text.ts';
-import { reportOf } from './rehearse-report.ts';
+import { choiceOf, fail, readOptions, secondsOf, wholeOf } from './options.ts';
+import { nameOf, readInput, readStack } from './rehearse-files.ts';
 
 const usage = `usage: rehearse [OPTIONS] STACK.yml …
-  Tells what \`docker stack deploy\` would do, by doing it on an emulated swarm: what changes, how the release goes, and
-  what it costs to lose a node or the registry. Several files complete each other, as with \`-c\`.
-  --swarm FILE       a real swarm, as \`swarmbox rehearse --line\` describes it; otherwise the swarm is empty
-  --line             prints the command that writes FILE on a manager of the real swarm
-  --before OLD.yml   what runs already
-  --name NAME        the stack's name (that of the file)
-  --env-file FILE    values of variables, besides those of this shell
-  --changes          only what changes, without trying broken images and losses
-  --json             the whole report, with the labs' scripts (docs/rehearsal.md)
-  --show-values      shows environment values, commands, labels and file contents, which may contain passwords
-  --hosts N          hosts of the swarm (3)
-  --managers N       how many of them are managers (3)
-  --cpus N           processors of each host (8)
-  --memory N         gigabytes of memory of each host (16)
-  --starts-in N      seconds until your own images answer (2)
-  Exits with 1 if it finds something serious, and with 2 if it cannot read a file.`;
+  A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
+  a failed node would cost. Several files are merged, as with \`-c\`. See docs/rehearsal.md.
+  --before OLD.yml   the version that is running now
+  --swarm FILE       a description of your real swarm; without it, the swarm is empty
+  --line             print the command that writes this description on a manager
+  --name NAME        the stack's name (default: the file's name)
+  --env-file FILE    variables to add to those of this shell
+  --prune            remove services that are no longer in the files
+  --changes          skip the trials with broken images and failed nodes
+  --fail-on LEVEL    error (default), warning, or any to include serious existing risks
+  --format FORMAT    text (default), markdown, github (text with annotations) or json
+  --json             the same as --format json
+  --show-values      show environment values, commands, labels and file contents, which may contain passwords
+  --hosts N          hosts in the empty swarm (default: 3)
+  --managers N       how many of them are managers (default: 3)
+  --cpus N           CPUs per host (default: 8)
+  --memory N         gigabytes of memory per host (default: 16)
+  --starts-in N      seconds that your own images take to start (default: 2)
+  Exit status: 0 if the deployment passes, 1 if it fails, 2 if an option is wrong or a file can't be read.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -32,7 +38,10 @@ const { values, positionals } = readOptions(usage, {
     before: { type: 'string', multiple: true, default: [] },
     name: { type: 'string' },
     'env-file': { type: 'string', multiple: true, default: [] },
+    prune: { type: 'boolean', default: false },
     changes: { type: 'boolean', default: false },
+    'fail-on': { type: 'string', default: 'error' },
+    format: { type: 'string' },
     json: { type: 'boolean', default: false },
     'show-values': { type: 'boolean', default: false },
     hosts: { type: 'string', default: '3' },
@@ -49,35 +58,32 @@ if (values.line) {
 const [first] = positionals;
 if (first === undefined) fail(usage);
 
-const stackOf = (files: readonly string[]): Stack => ({
-  files: files.map((file) => ({ name: basename(file), text: readText(file) })),
-  beside: folderBeside(dirname(files[0] ?? '')),
-});
-
-/** The name of the file, or that of its folder where the file is called like most. */
-function nameOf(file: string): string {
-  const own = basename(file).replace(/\.ya?ml$/, '');
-  const name = /^(docker-)?(compose|stack)/.test(own) ? basename(dirname(resolve(file))) : own;
-  return stackName(name);
-}
-
-/** The lines of an env file. */
-const pairsIn = (text: string): [string, string][] =>
-  [...text.matchAll(/^\s*(?:export\s+)?(\w+)=(.*?)\s*$/gm)].map(([, name = '', value = '']) => [
-    name,
-    value.replace(/^(["'])(.*)\1$/, '$2'),
-  ]);
-
+const level = choiceOf('fail-on', values['fail-on'], ['error', 'warning', 'any']);
+const format = choiceOf('format', values.format ?? (values.json ? 'json' : 'text'), [
+  'text',
+  'markdown',
+  'github',
+  'json',
+]);
+if (values.json && format !== 'json') fail(`--json can't be combined with --format ${format}`);
 const hosts = wholeOf('hosts', values.hosts, 1, 100);
+const name = values.name ?? nameOf(first);
+const { stack, paths: given } = readStack(positionals);
+// Absolute paths are too long to repeat on every line, so reports show only the names of those files.
+const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
+
 const rehearsal = await rehearse({
-  name: values.name ?? nameOf(first),
-  stack: stackOf(positionals),
-  ...(values.before.length > 0 ? { before: stackOf(values.before) } : {}),
-  ...(values.swarm === undefined ? {} : { swarm: readText(values.swarm) }),
+  name,
+  stack,
+  ...(values.before.length > 0 ? { before: readStack(values.before).stack } : {}),
+  ...(values.swarm === undefined ? {} : { swarm: readInput(values.swarm, 'swarm description') }),
   variables: {
     ...(process.env as Record<string, string>),
-    ...Object.fromEntries(values['env-file'].flatMap((file) => pairsIn(readText(file)))),
+    ...Object.fromEntries(
+      values['env-file'].flatMap((file) => Object.entries(variablesIn(readInput(file, 'env file')))),
+    ),
   },
+  prune: values.prune,
   onlyChanges: values.changes,
   showValues: values['show-values'],
   assumptions: {
@@ -88,12 +94,22 @@ const rehearsal = await rehearse({
     startsIn: secondsOf('starts-in', values['starts-in']),
   },
   onTrial: (trial) => {
-    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[KTrying: ${trial} …`);
+    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[KTrying: ${terminalText(trial)} …`);
   },
 }).catch((error: unknown) => {
-  if (error instanceof TwinError) return fail(`${values.swarm ?? ''}: ${error.message}`);
+  if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
   throw error;
 });
 if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
-process.stdout.write(values.json ? `${JSON.stringify(rehearsal)}\n` : reportOf(rehearsal));
-if (rehearsal.findings.some(({ weight }) => weight === 'serious')) process.exitCode = 1;
+
+const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
+const hints =
+  hasFailed && rehearsal.verdict.outcome !== 'fails' ? [`This run fails because of --fail-on ${level}.`] : [];
+const reports: Record<typeof format, (rehearsal: Rehearsal) => string> = {
+  text: (each) => textOf(each, { paths, hints }),
+  markdown: (each) => markdownOf(each, { paths }),
+  github: (each) => textOf(each, { paths, hints }) + annotationsOf(each, { paths: given }),
+  json: (each) => `${JSON.stringify(each)}\n`,
+};
+process.stdout.write(reports[format](rehearsal));
+if (hasFailed) process.exitCode = 1;

@@ -60,7 +60,8 @@ export function changesOf(
     const [from, to] = [old.get(service), current.get(service)];
     const unchanged = { service, fields: [], replaced: 0, ran: from ? tasksOf(before, from).length : 0 };
     if (service === refused) return { ...unchanged, change: 'refused' };
-    if (!names.includes(service)) return { ...unchanged, change: 'left' };
+    // Without names, the client has refused the files.
+    if (names.length > 0 && !names.includes(service)) return { ...unchanged, change: to ? 'left' : 'removed' };
     if (!to || !sent.includes(service)) return { ...unchanged, change: 'unreached' };
     if (!from) return { ...unchanged, change: 'made' };
     const fields = compareSpecs(named(from.spec), named(to.spec), showValues).map((difference): FieldChange => {

@@ -39,10 +39,13 @@ export async function follow<T>(
   const readiness = watch.end();
   await stage.pass(grace);
   const visited = visitors.end();
+  const remaining = servicesOf(lab.view(), name);
+  // A swarm without a leader may show no services at all.
+  const isPruned = (service: string): boolean => remaining.size > 0 && !remaining.has(service);
   const courses = [...services].flatMap(([service, { id, mode }]): Course[] => {
     const ready = readiness.get(id);
-    // The tasks of jobs end by themselves.
-    if (!ready || mode.endsWith('job')) return [];
+    // The tasks of jobs end by themselves, and those of pruned services are meant to.
+    if (!ready || mode.endsWith('job') || isPruned(service)) return [];
     const own = published.get(service) ?? [];
     const firstLost = visitors.firstLost(own);
     return [

@@ -142,7 +142,9 @@ export class Scene {
   async deploy(stage: Stage): Promise<Deployed> {
     const brought = await stage.bring(this.input.stack);
     const output =
-      brought.refusal === undefined ? await stage.deploy(this.input.stack) : { stdout: '', stderr: '', exit: 0 };
+      brought.refusal === undefined
+        ? await stage.deploy(this.input.stack, this.input.prune)
+        : { stdout: '', stderr: '', exit: 0 };
     return { ...brought, output };
   }
 

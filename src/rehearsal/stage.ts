@@ -191,8 +191,8 @@ export class Stage {
   }
 
   /** Deploys a stack whose files are there. */
-  async deploy(stack: Stack): Promise<Output> {
-    return await this.run(`docker stack deploy -d ${options(stack)} ${quoted(this.name)}`);
+  async deploy(stack: Stack, prune = false): Promise<Output> {
+    return await this.run(`docker stack deploy -d ${prune ? '--prune ' : ''}${options(stack)} ${quoted(this.name)}`);
   }
 
   /** Lets time pass. */

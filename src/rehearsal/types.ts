@@ -56,6 +56,8 @@ export interface RehearsalInput {
   /** Keeps free-form values, and so passwords, in the report and its scripts. */
   readonly showValues?: boolean;
   readonly assumptions?: Partial<Assumptions>;
+  /** Deploys with `--prune`, which removes the stack's services that the files no longer have. */
+  readonly prune?: boolean;
   /** Leaves out broken releases and losses, which take most of the time. */
   readonly onlyChanges?: boolean;
   /** Called before each trial, with what it tries. */
@@ -88,8 +90,11 @@ export interface FieldChange {
 export interface ServiceChange {
   /** Its name in the stack file. */
   readonly service: string;
-  /** `unreached`: another one was refused before its turn. `left`: it runs, but the file does not have it. */
-  readonly change: 'made' | 'updated' | 'same' | 'refused' | 'unreached' | 'left';
+  /**
+   * `unreached`: Docker stopped before its turn. A running service that the files don't have is `left`, or with `--prune`,
+   * `removed`.
+   */
+  readonly change: 'made' | 'updated' | 'same' | 'refused' | 'unreached' | 'left' | 'removed';
   readonly fields: readonly FieldChange[];
   /** How many running tasks were replaced, of how many. */
   readonly replaced: number;
@@ -238,6 +243,14 @@ export interface Finding {
   readonly moment?: { readonly trial: TrialName; readonly at: number };
 }
 
+/** Something that decides whether the real deployment works, but that no rehearsal can find out. */
+export interface Unknown {
+  readonly kind: 'image' | 'bind-source' | 'secret-content';
+  readonly service?: string;
+  readonly place?: Place;
+  readonly what: Text;
+}
+
 /** What was seen in the labs. */
 export interface Facts {
   readonly name: string;
@@ -271,6 +284,8 @@ export interface Rehearsal extends Facts {
   readonly findings: readonly Finding[];
   /** The fixes of all findings together. */
   readonly fix?: Fix;
+  /** Absent if there are none. */
+  readonly unknowns?: readonly Unknown[];
   readonly assumptions: readonly Text[];
   /** What was not tried, and why. */
   readonly untried: readonly Text[];

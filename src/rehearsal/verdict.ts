@@ -4,10 +4,16 @@ import type { Facts, Finding, Verdict } from './types.ts';
 /**
  * Whether a finding fails the run.
  *
- * @param level `any` also fails on serious warnings and risks
+ * @param level `warning` also fails on warnings, and `any` on serious risks too
  */
-export const failsOn = ({ severity, weight, accepted }: Finding, level: 'error' | 'any' = 'error'): boolean =>
-  accepted === undefined && (severity === 'error' || (level === 'any' && weight === 'serious'));
+export function failsOn(
+  { severity, weight, accepted }: Finding,
+  level: 'error' | 'warning' | 'any' = 'error',
+): boolean {
+  if (accepted !== undefined) return false;
+  if (severity === 'risk') return level === 'any' && weight === 'serious';
+  return severity === 'error' || level !== 'error';
+}
 
 const texts = {
   fails: { ko: '배포하면 문제가 생겨요. 오류가 {n}개 있어요.', en: 'Not safe to deploy: {n|error/errors}.' },

@@ -759,6 +759,7 @@ export const rehearsal = {
     refused: 'is refused',
     unreached: 'is not reached, because Docker stops before',
     left: 'runs on, although the file does not have it (--prune would remove it)',
+    removed: 'is removed',
   },
   restarts: '{replaced} of {ran} tasks restart',
   noRestart: 'no task restarts',

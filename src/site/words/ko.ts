@@ -739,6 +739,7 @@ export const rehearsal: typeof en.rehearsal = {
     refused: '거부돼요',
     unreached: '앞에서 배포가 중단돼 차례가 오지 않아요',
     left: '파일에 없지만 계속 실행돼요(--prune을 쓰면 지워져요)',
+    removed: '삭제돼요',
   },
   restarts: '태스크 {ran}개 중 {replaced}개가 다시 시작돼요',
   noRestart: '다시 시작되는 태스크는 없어요',

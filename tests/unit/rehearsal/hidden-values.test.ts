@@ -1,8 +1,10 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { reportOf } from '../../../src/bin/rehearse-report.ts';
 import { createLab, replayLab } from '../../../src/library/index.ts';
 import { hideValuesIn } from '../../../src/rehearsal/hiding/messages.ts';
 import { cureOf, rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
+import { annotationsOf } from '../../../src/rehearsal/report/annotations.ts';
+import { markdownOf } from '../../../src/rehearsal/report/markdown.ts';
+import { textOf } from '../../../src/rehearsal/report/text.ts';
 import { rehearsalText } from '../../../src/site/derived/rehearsal-text.ts';
 import { twinLine } from '../../../src/twin/index.ts';
 import { findingIn, stackOf } from './stacks.ts';
@@ -22,7 +24,14 @@ async function reported(input: Omit<RehearsalInput, 'name'>): Promise<Reported> 
     result: { rehearsal, cure: cureOf(rehearsal.findings) },
   };
   const configs = Object.values(rehearsal.scripts).flatMap(({ header }) => header.twin?.objects.configs ?? []);
-  const forms = [reportOf(rehearsal), JSON.stringify(rehearsal), rehearsalText(done, 'en'), rehearsalText(done, 'ko')];
+  const forms = [
+    textOf(rehearsal),
+    annotationsOf(rehearsal),
+    markdownOf(rehearsal),
+    JSON.stringify(rehearsal),
+    rehearsalText(done, 'en'),
+    rehearsalText(done, 'ko'),
+  ];
   return { rehearsal, output: [...forms, ...configs.map(({ Spec }) => atob(Spec.Data ?? ''))].join('\n') };
 }
 
@@ -114,7 +123,7 @@ describe('a report on two versions of a stack', () => {
 
   it('shows the values on request', async () => {
     const { rehearsal, output } = await reported({ ...input, showValues: true });
-    expect(reportOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
+    expect(textOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
     expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
   });
