@@ -127,6 +127,8 @@ export interface Course {
   readonly isDown: boolean;
   /** Whether it had as many at the end as before. */
   readonly isComplete: boolean;
+  /** Each change in the number of ready containers, with the seconds since the watching began. */
+  readonly counts?: readonly (readonly [seconds: number, ready: number])[];
   /** The requests of visitors, by published port. */
   readonly ports: readonly PortCourse[];
   /** When the fewest were first ready, in microseconds since the Unix epoch. */
@@ -141,6 +143,8 @@ export interface PortCourse {
   readonly lost: number;
   /** Seconds in which no request was answered. */
   readonly silent: number;
+  /** The periods in which requests failed, in seconds since the watching began. */
+  readonly outages?: readonly (readonly [from: number, to: number])[];
 }
 
 /** A service that did not come up. */

@@ -77,7 +77,19 @@ export class Visitors {
     return [...this.#hosts.keys()].map((port) => {
       const visits = [...this.#visits.values()].filter((visit) => visit.port === port);
       const lost = visits.filter(({ answered }) => !answered).length;
-      return { port, asked: visits.length, lost, silent: (lost * visitEvery) / second };
+      return { port, asked: visits.length, lost, silent: (lost * visitEvery) / second, outages: this.#outages(visits) };
     });
+  }
+
+  /** Merges consecutive failed requests into periods. */
+  #outages(visits: readonly Visit[]): [from: number, to: number][] {
+    const outages: [number, number][] = [];
+    for (const [i, { at, answered }] of visits.entries()) {
+      if (answered) continue;
+      const from = (at - this.#begin) / second;
+      if (visits[i - 1]?.answered !== false) outages.push([from, from]);
+      outages.at(-1)![1] = from + visitEvery / second;
+    }
+    return outages;
   }
 }

@@ -12,6 +12,8 @@ export interface Readiness {
   readonly isComplete: boolean;
   /** When the fewest were first ready. */
   readonly worst: Micros;
+  /** Each change in their number, with the seconds since the watching began. */
+  readonly counts: readonly (readonly [seconds: number, ready: number])[];
 }
 
 /**
@@ -41,21 +43,24 @@ interface Record {
   /** Since when there is none. */
   since: Micros | undefined;
   without: Micros;
+  readonly counts: [seconds: number, ready: number][];
 }
 
 /** Follows at every event how many containers of each service work. */
 export class Watch {
   readonly #lab: Lab;
+  readonly #begin: Micros;
   readonly #records = new Map<string, Record>();
   readonly #unsubscribe: () => void;
 
   constructor(lab: Lab) {
     this.#lab = lab;
+    this.#begin = lab.now;
     const ready = readyContainers(lab.view());
     for (const id of Object.keys(lab.view().swarm?.services ?? {})) {
       const before = ready.get(id) ?? 0;
       const since = before === 0 ? lab.now : undefined;
-      this.#records.set(id, { before, fewest: before, worst: lab.now, since, without: 0 });
+      this.#records.set(id, { before, fewest: before, worst: lab.now, since, without: 0, counts: [] });
     }
     this.#unsubscribe = lab.output.subscribe((message) => {
       if (message.type === 'patch' && message.patches.some(({ path }) => path[0] === 'containers')) this.#look();
@@ -67,6 +72,8 @@ export class Watch {
     const ready = readyContainers(this.#lab.view());
     for (const [id, record] of this.#records) {
       const count = ready.get(id) ?? 0;
+      if (count !== (record.counts.at(-1)?.[1] ?? record.before))
+        record.counts.push([(now - this.#begin) / second, count]);
       if (count < record.fewest) Object.assign(record, { fewest: count, worst: now });
       if (count === 0) record.since ??= now;
       else if (record.since !== undefined) {
@@ -81,12 +88,13 @@ export class Watch {
     this.#unsubscribe();
     const ready = readyContainers(this.#lab.view());
     return new Map(
-      [...this.#records].map(([id, { before, fewest, worst, since, without }]) => [
+      [...this.#records].map(([id, { before, fewest, worst, since, without, counts }]) => [
         id,
         {
           before,
           fewest,
           worst,
+          counts,
           without: (without + (since === undefined ? 0 : this.#lab.now - since)) / second,
           isDown: since !== undefined,
           isComplete: (ready.get(id) ?? 0) >= before,

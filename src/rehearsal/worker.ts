@@ -1,7 +1,7 @@
 import { TwinError, type TwinFault } from '../twin/index.ts';
 import { cureOf } from './cures.ts';
 import { rehearse } from './rehearse.ts';
-import type { Cure, Rehearsal, StackFile, TrialName } from './types.ts';
+import type { Assumptions, Cure, Rehearsal, StackFile, TrialName } from './types.ts';
 
 /* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. */
 
@@ -12,6 +12,8 @@ export interface Task {
   readonly before?: readonly StackFile[];
   readonly swarm?: string;
   readonly hideValues?: boolean;
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly assumptions?: Partial<Assumptions>;
 }
 
 /** A rehearsal, and the cures of all its findings as one. */
