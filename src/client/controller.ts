@@ -27,6 +27,8 @@ export interface LabOptions {
   readonly tabs?: TabChannel | undefined;
   /** The state in which the lab begins, also after a reset: a shared lab, for example. */
   readonly start?: SavedLab | undefined;
+  /** The moment of `start` at which the lab opens, paused. By default it opens at the end, and runs. */
+  readonly startAt?: Micros | undefined;
   /** Whether the lab refuses all input, because it belongs to someone else. */
   readonly isReadOnly?: boolean | undefined;
 }
@@ -283,9 +285,9 @@ export class LabController {
   }
 
   #begin(): void {
-    const { start } = this.#options;
+    const { start, startAt } = this.#options;
     this.queue.dropSeeks();
-    if (start) return this.#replay('restore', start);
+    if (start) return this.#replay('restore', start, startAt);
     this.#hosts.value = this.header.topology.hosts;
     // The clock waits for the set-up, so that the speed of the page has no effect on the cluster.
     const run = this.#startRun('new', undefined, () => ({ type: 'create', header: this.header, rate: 0 }));
