@@ -45,7 +45,7 @@ test.each<[unknown, string]>([
   [check('ask', question({ a: 'b', c: 'd' }, 'e')), '선택지 중 하나여야 해요: a, c'],
   [{ setup: [{ type: 'flood' }] }, 'setup[0]: 실습에서 낼 수 있는 장애가 아니에요'],
   [{ setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: /root/compose.yaml처럼 /로 시작하는 경로여야 해요'],
-  [{ images: { 'Shop: 1': {} } }, 'images["Shop: 1"]: 이미지 이름에는 태그와 대문자를 쓸 수 없어요'],
+  [{ images: { 'Shop: 1': {} } }, 'images["Shop: 1"]: 이미지 이름은 소문자로 적어야 해요'],
   [{ images: { shop: { port: 'x' } } }, 'images["shop"].port: 포트 번호나 포트 번호의 목록이어야 해요'],
   [{ images: { shop: { tags: 1 } } }, '태그의 목록이어야 해요'],
   [{ images: { shop: { startsIn: -1 } } }, '0부터 86400까지의 초여야 해요'],
