@@ -13,6 +13,7 @@ import { folder } from './supply/index.ts';
 import { lastWord, notUp } from './standing.ts';
 import type { Facts, Finding, Loss, NotUp, Rehearsal, RehearsalInput, Release } from './types.ts';
 import { splitFailures, type Failure } from './unchecked.ts';
+import { unknownsOf } from './unknowns.ts';
 import { verdictOf } from './verdict.ts';
 import { visitEvery } from './visitors.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
@@ -94,7 +95,7 @@ async function deployOnce(scene: Scene): Promise<{
     };
   // The next release would replace the tasks that tell why.
   const failures = took === undefined ? await behind(stage) : [];
-  const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name);
+  const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name, scene.ownImages);
   const ports = await answeringPorts(stage);
   const release: Release | undefined = ran
     ? { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: courses }
@@ -143,8 +144,18 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
   };
   const content = contentOf(deployed.printed, scene.lines);
   const supplied = [...scene.suppliedBefore, ...deployed.supplied];
-  const { lines, showValues, assumedVariables: variables } = scene;
-  const findings = findingsOf({ facts, content, lines, files: input.stack.files, supplied, variables, showValues });
+  const { lines, showValues, assumedVariables: variables, unsetVariables: unset } = scene;
+  const findings = findingsOf({
+    facts,
+    content,
+    lines,
+    files: input.stack.files,
+    supplied,
+    variables,
+    unset,
+    showValues,
+  });
+  const unknowns = unknownsOf(scene, facts, content, deployed.supplied);
   const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: scene.quote(why) });
   return {
     ...facts,
@@ -154,6 +165,7 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
     valuesHidden: !showValues,
     verdict: verdictOf(facts, findings),
     findings: findings.map((finding) => withExcerpt(scene, finding)),
+    ...(unknowns.length > 0 ? { unknowns } : {}),
     assumptions: assumptionsOf(scene, facts, supplied),
     untried: untriedOf(scene, facts, content, nodes, mostLosses),
     scripts: scene.scripts(facts.changes),

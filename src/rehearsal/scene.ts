@@ -14,11 +14,11 @@ import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
 import { servicesOf, Stage, type Output } from './stage.ts';
-import { besideOf, documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
+import { documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab, type TwinOptions } from '../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange, TrialName } from './types.ts';
-import { fillVariables, type AssumedVariable } from './variables.ts';
+import { fillVariables, type AssumedVariable, type UnsetVariable } from './variables.ts';
 
 export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
 
@@ -48,6 +48,7 @@ export class Scene {
   /** Images whose programs the lab does not know. */
   readonly ownImages: readonly string[];
   readonly assumedVariables: readonly AssumedVariable[];
+  readonly unsetVariables: readonly UnsetVariable[];
   readonly #variables: Readonly<Record<string, string>>;
   #header: LabHeader;
   readonly #own: OwnRegistries;
@@ -66,11 +67,10 @@ export class Scene {
     this.assumptions = { ...usual, ...input.assumptions };
     const stacks = [input.stack, ...(input.before ? [input.before] : [])];
     const texts = stacks.flatMap(({ files }) => files.map(({ text }) => text));
-    const beside = stacks.map((stack) => stack.beside ?? besideOf({}));
-    const { values, assumed } = fillVariables(texts, input.variables ?? {}, beside);
-    const { HOSTNAME: _, ...variables } = values;
-    this.#variables = variables;
-    this.assumedVariables = assumed.filter(({ name }) => name !== 'HOSTNAME');
+    const { values, assumed, unset } = fillVariables(input);
+    this.#variables = values;
+    this.assumedVariables = assumed;
+    this.unsetVariables = unset;
     const filled = texts.map((text) => filledIn(text, values));
     const { hosts, managers, cpus, memory, startsIn } = this.assumptions;
     this.ownImages = ownImages(filled);

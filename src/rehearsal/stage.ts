@@ -165,29 +165,38 @@ export class Stage {
     const plugins = plain.flatMap((each) => each.plugins);
     const { stdout: printed } = plugins.length > 0 ? await print(plain.map(({ text }) => text)) : { stdout };
     const known = await this.#bringSecrets(printed);
-    const supplied = await supply(this.lab, this.manager, withoutSecrets(beside, printed, known), printed, {
-      swarm: this.#secret === undefined,
-    });
+    const supplied = await supply(
+      this.lab,
+      this.manager,
+      withoutSecrets(beside, printed, [...known.values()]),
+      printed,
+      {
+        swarm: this.#secret === undefined,
+      },
+    );
     const invented = [...envFiles].flatMap(([name, isInvented]) =>
       isInvented ? ({ kind: 'file', name } as const) : [],
     );
     const stood = plugins.map((name) => ({ kind: 'plugin', name }) as const);
     this.#uploads.push({ stack, firstLine, printed, supplied });
-    return { printed: stdout, supplied: [...supplied, ...invented, ...stood] };
+    const unchanged = [...known.keys()].map((name) => ({ kind: 'secret-content', name }) as const);
+    return { printed: stdout, supplied: [...supplied, ...invented, ...stood, ...unchanged] };
   }
 
   /**
    * Writes the files of secrets that a copied swarm has, with the content that it has there: nobody can know whether the real
-   * one differs from the file. Returns their paths.
+   * one differs from the file. Returns their paths by their keys.
    */
-  async #bringSecrets(printed: string): Promise<string[]> {
-    if (this.#secret === undefined) return [];
+  async #bringSecrets(printed: string): Promise<Map<string, string>> {
+    if (this.#secret === undefined) return new Map();
     const names = Object.values(this.lab.view().swarm?.secrets ?? {}).map(({ name }) => name);
     const paths = Object.entries(secretsIn(printed)).flatMap(([key, secret]) =>
-      secret?.file !== undefined && names.includes(secret.name ?? `${this.name}_${key}`) ? [secret.file] : [],
+      secret?.file !== undefined && names.includes(secret.name ?? `${this.name}_${key}`)
+        ? [[key, secret.file] as const]
+        : [],
     );
-    for (const path of paths) await write(this.lab, path, this.#secret, 0o600, true);
-    return paths;
+    for (const [, path] of paths) await write(this.lab, path, this.#secret, 0o600, true);
+    return new Map(paths);
   }
 
   /** Deploys a stack whose files are there. */

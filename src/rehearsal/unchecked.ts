@@ -1,4 +1,5 @@
 import type { ServiceContent } from './stack-content.ts';
+import { repositoryOf } from './supply/index.ts';
 import type { NotUp } from './types.ts';
 import type { AssumedVariable } from './variables.ts';
 
@@ -12,6 +13,9 @@ export interface Failure extends NotUp {
 /** How an emulated program says that it cannot go on. */
 const givesUp = /not emulated by Swarmbox(?!(, so| and has no effect|: it acts))|Swarmbox has no .* cannot run here/;
 
+/** How a shell fails to find a program. The real image may well have one that its stand-in lacks. */
+const lacksProgram = /non-zero exit \(127\)/;
+
 /** How a server says that it answers some requests differently from the real one. */
 const answersDifferently = /not emulated by Swarmbox, so |Swarmbox has no .* a stand-in answers/;
 
@@ -20,7 +24,7 @@ export const isRefusal = (status: number, body: string): boolean =>
   status === 501 && body.includes('not emulated by Swarmbox');
 
 /** Whether a text contains a value as a word, rather than as a part of a name, a path or a time. */
-function mentions(text: string, value: string): boolean {
+export function mentions(text: string, value: string): boolean {
   const literal = value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   return value !== '' && new RegExp(`(?<![\\w.:/#-])${literal}(?![\\w/#-]|[.:]\\w)`).test(text);
 }
@@ -47,11 +51,13 @@ export function splitFailures(
   services: Readonly<Record<string, ServiceContent>>,
   variables: readonly AssumedVariable[],
   stack: string,
+  ownImages: readonly string[],
 ): { readonly notUp: NotUp[]; readonly unchecked: NotUp[] } {
   const unchecked = new Set(
     failures.filter(
       ({ service, why, log }) =>
         givesUp.test(why) ||
+        (lacksProgram.test(why) && ownImages.includes(repositoryOf(services[service]?.image ?? ''))) ||
         (why.includes('non-zero exit') && givesUp.test(log.trim().split('\n').at(-1) ?? '')) ||
         (why.includes('unhealthy') && answersDifferently.test(log)) ||
         guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printedIn(why), value)),

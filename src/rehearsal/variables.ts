@@ -1,4 +1,7 @@
-import { givenBy, variablesOf, type Beside } from './supply/index.ts';
+import { isPlain } from '../lab/checks.ts';
+import { variablesIn } from './env-file.ts';
+import { besideOf, documentOf, givenBy, variablesOf } from './supply/index.ts';
+import type { RehearsalInput, Stack } from './types.ts';
 
 /** A variable without a value in the shell that deploys, and the value that it gets here. */
 export interface AssumedVariable {
@@ -8,29 +11,89 @@ export interface AssumedVariable {
   readonly isGuessed: boolean;
 }
 
-export interface FilledVariables {
-  /** All variables that the files use. */
-  readonly values: Readonly<Record<string, string>>;
-  readonly assumed: readonly AssumedVariable[];
+/** A place where a stack file uses a variable. */
+interface VariableUse {
+  readonly name: string;
+  /** The keys that lead to it, as `ReadFiles.lineOf` takes them. */
+  readonly path: readonly string[];
+  /** What Docker does if it isn't set. It skips a variable that `environment` only passes on. */
+  readonly ifUnset: 'refuses' | 'empty' | 'default' | 'skips';
 }
 
+export interface UnsetVariable extends VariableUse {
+  /** Whether `.env` has it, which `docker compose` reads but `docker stack deploy` doesn't. */
+  readonly isInDotEnv: boolean;
+}
+
+export interface FilledVariables {
+  /** The variables that the lab's shell exports. */
+  readonly values: Readonly<Record<string, string>>;
+  readonly assumed: readonly AssumedVariable[];
+  /** Every use in the new files of a variable that the deploying shell doesn't have. */
+  readonly unset: readonly UnsetVariable[];
+}
+
+/** Variables that every shell has, and so does the lab's. */
+const ofShell = /^(HOME|HOSTNAME|PATH|PWD|USER)$/;
+
+/** Variables that would point the lab's `docker` client at the user's own daemon. */
+const ofClient = /^(HOSTNAME|PATH|DOCKER_(HOST|CONTEXT|CONFIG|CERT_PATH|TLS|TLS_VERIFY|API_VERSION))$/;
+
+/** Docker doesn't substitute inside a default, so the whole default is skipped. */
+const reference = /\$(?:\$|\{?([a-z_]\w*)(?::?([-?])[^}]*)?)/gi;
+
+function* usesIn(value: unknown, path: readonly string[]): Generator<VariableUse> {
+  const isEnvironment = path.length === 3 && path[2] === 'environment';
+  if (typeof value === 'string') {
+    for (const [, name, sign] of value.matchAll(reference))
+      if (name !== undefined)
+        yield { name, path, ifUnset: sign === '?' ? 'refuses' : sign === '-' ? 'default' : 'empty' };
+    return;
+  }
+  const entries = Array.isArray(value)
+    ? value.map((item: unknown) => [typeof item === 'string' ? item : '', item] as const)
+    : Object.entries(isPlain(value) ? value : {});
+  for (const [key, item] of entries) {
+    const isPassedOn = isEnvironment && /^[a-z_]\w*$/i.test(key) && (item === null || Array.isArray(value));
+    if (isPassedOn) yield { name: key, path: [...path, key], ifUnset: 'skips' };
+    // An alias may refer to a node that contains it.
+    else if (path.length < 12) yield* usesIn(item, [...path, key]);
+  }
+}
+
+const usesOf = (stack: Stack | undefined): VariableUse[] =>
+  (stack?.files ?? []).flatMap(({ text }) => [...usesIn(documentOf(text)?.toJS(), [])]);
+
 /**
- * Values for the variables of stack files. Those that the shell lacks get one from `.env` or an example of it beside the
- * file, or a likely one.
+ * The variables for a rehearsal. An update of something that runs gets only those of the shell, exactly as in Docker. A first
+ * deployment on an empty swarm is a way to try a file out, so there a variable that lacks a value gets one from `.env`, from
+ * an example of it, or from a guess. So does a variable that only the earlier files use.
  */
-export function fillVariables(
-  texts: readonly string[],
-  given: Readonly<Record<string, string>>,
-  beside: readonly Beside[],
-): FilledVariables {
-  const text = texts.join('\n');
-  const used = variablesOf(text, {});
-  const own = Object.fromEntries(Object.entries(given).filter(([name]) => Object.hasOwn(used, name)));
-  const fromFiles = givenBy(text, beside);
-  const values = { ...variablesOf(text, fromFiles), ...own };
-  const assumed = Object.entries(values).filter(([name]) => !Object.hasOwn(own, name) && Object.hasOwn(used, name));
+export function fillVariables({ stack, before, swarm, variables: given = {} }: RehearsalInput): FilledVariables {
+  const stacks = before ? [stack, before] : [stack];
+  const [uses, earlier] = [usesOf(stack), usesOf(before)];
+  const text = stacks.flatMap(({ files }) => files.map((file) => file.text)).join('\n');
+  const used = new Set([...uses, ...earlier].map(({ name }) => name));
+  const isMissing = (name: string): boolean => !Object.hasOwn(given, name) && !ofShell.test(name);
+  const isExact = (name: string): boolean =>
+    (before !== undefined || swarm !== undefined) && uses.some((use) => use.name === name);
+
+  const fromFiles = givenBy(
+    text,
+    stacks.map(({ beside }) => beside ?? besideOf({})),
+  );
+  const assumed = Object.entries(variablesOf(text, {}))
+    .filter(([name]) => used.has(name) && isMissing(name) && !isExact(name) && !ofClient.test(name))
+    .map(([name, guess]) => ({ name, value: fromFiles[name] ?? guess, isGuessed: !Object.hasOwn(fromFiles, name) }));
+  const dotEnv = variablesIn(stack.beside?.file('.env')?.content ?? '');
   return {
-    values,
-    assumed: assumed.map(([name, value]) => ({ name, value, isGuessed: !Object.hasOwn(fromFiles, name) })),
+    values: Object.fromEntries([
+      ...assumed.map(({ name, value }) => [name, value] as const),
+      ...Object.entries(given).filter(([name]) => used.has(name) && !ofClient.test(name)),
+    ]),
+    assumed,
+    unset: uses
+      .filter(({ name }) => isMissing(name))
+      .map((use) => ({ ...use, isInDotEnv: Object.hasOwn(dotEnv, use.name) })),
   };
 }

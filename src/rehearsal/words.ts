@@ -1,112 +1,118 @@
-import { say, type Text } from '../lessons/text.ts';
+import { say, type Text, type Values } from '../lessons/text.ts';
 import type { StackNode } from './losses.ts';
 import type { Scene } from './scene.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
-import { repositoryOf, type Supplied } from './supply/index.ts';
+import { folder, repositoryOf, type Supplied } from './supply/index.ts';
 import type { Facts } from './types.ts';
-import type { TwinLab } from '../twin/index.ts';
 
-/* What a rehearsal takes for granted, and what it does not try. */
+/* What a rehearsal assumes, and what it doesn't try. */
 
-const things: Readonly<Record<Exclude<Supplied['kind'], 'image'>, Text>> = {
-  network: { ko: '{name} 네트워크가 스웜에 있어요.', en: 'The swarm has the network {name}.' },
-  secret: { ko: '{name} 시크릿이 스웜에 있어요.', en: 'The swarm has the secret {name}.' },
-  config: { ko: '{name} 컨피그가 스웜에 있어요.', en: 'The swarm has the config {name}.' },
-  label: { ko: '{node} 노드에 {name} 라벨이 있어요.', en: 'The node {node} has the label {name}.' },
-  file: { ko: '{name} 파일이나 폴더가 있어요.', en: 'There is a file or folder {name}.' },
-  plugin: { ko: '모든 노드에서 {name|을/를} 쓸 수 있어요.', en: 'All nodes can use the {name}.' },
-};
+/** In English, `{names}` follows the noun, and `{s}` makes that noun plural if there are several names. */
+const texts = {
+  size: {
+    ko: '스웜은 호스트 {hosts}대(매니저 {managers}대)이고, 호스트마다 CPU {cpus}개와 메모리 {memory}GB가 있다고 가정했어요.',
+    en: 'The swarm has {hosts|host/hosts} ({managers|manager/managers}), with {cpus|CPU/CPUs} and {memory} GB of memory per host.',
+  },
+  earlier: {
+    ko: '이전 버전을 끝까지 배포하지 못해서 비교 결과가 정확하지 않을 수 있어요: {why}',
+    en: "The running version couldn't be fully deployed here, so the comparison may be wrong: {why}",
+  },
+  order: {
+    ko: '여기서는 파일에 적힌 순서대로 서비스를 배포했어요. 실제 Docker는 순서가 매번 달라서, 중단되기 전에 배포되는 서비스도 달라질 수 있어요.',
+    en: 'Docker deploys services in no fixed order, so different ones may be updated before it hits the error.',
+  },
+  copy: {
+    ko: '가져온 스웜의 복사본에서 실행했어요. 이미지 태그는 지금 실행 중인 이미지를 그대로 가리킨다고 가정했어요.',
+    en: 'This ran on a copy of your swarm. Image tags are assumed to point to the images that are running now.',
+  },
+  drivers: {
+    ko: '플러그인 대신 Docker의 기본 드라이버를 썼어요: {names}',
+    en: "Docker's built-in drivers stand in for the plugin{s} {names}.",
+  },
+  rejoined: {
+    ko: '같은 이름으로 다시 참가한 노드의 옛 항목은 뺐어요: {names}',
+    en: 'Stale entries are ignored for the rejoined node{s} {names}.',
+  },
+  ownImages: {
+    ko: '직접 만든 이미지는 레지스트리에 있고, 시작한 지 {startsIn}초 뒤에 응답한다고 가정했어요: {names}',
+    en: 'Your own images are assumed to exist and to answer {startsIn} s after they start: {names}.',
+  },
+  network: { ko: '스웜에 이 네트워크가 있다고 가정했어요: {names}', en: 'The swarm has the network{s} {names}.' },
+  secret: { ko: '스웜에 이 시크릿이 있다고 가정했어요: {names}', en: 'The swarm has the secret{s} {names}.' },
+  config: { ko: '스웜에 이 컨피그가 있다고 가정했어요: {names}', en: 'The swarm has the config{s} {names}.' },
+  label: { ko: '노드에 이 라벨이 있다고 가정했어요: {names}', en: 'The nodes have the label{s} {names}.' },
+  file: {
+    ko: '이 파일이나 폴더가 있다고 가정했어요: {names}',
+    en: 'The rehearsal made up the missing path{s} {names}.',
+  },
+  plugin: { ko: '모든 노드에서 쓸 수 있다고 가정했어요: {names}', en: 'Every node can use the {names}.' },
+  guessed: {
+    ko: '값이 없는 변수는 추측해서 넣었어요: {names}',
+    en: 'The rehearsal guessed the unset variable{s} {names}.',
+  },
+  fromFiles: {
+    ko: '값이 없는 변수는 .env 파일이나 예시에 적힌 값을 썼어요: {names}',
+    en: 'The rehearsal took the unset variable{s} {names} from .env or an example.',
+  },
+  unchecked: {
+    ko: '{service} 서비스는 확인하지 못했어요. Swarmbox가 에뮬레이션하지 않는 프로그램이나 기능, 또는 변수의 실제 값이 있어야 실행되거든요. 실제 스웜에서는 정상일 수 있어요: {why}',
+    en: "{service} couldn't be checked, because it needs something that Swarmbox doesn't emulate, or a variable's real value. It may run fine on a real swarm: {why}",
+  },
+  ownPrograms: {
+    ko: '직접 만든 이미지의 프로그램은 실행하지 않았어요. 실제 시작 시간과 메모리 사용량은 다를 수 있어요.',
+    en: "The programs in your own images didn't run, so their real startup time and memory use are unknown.",
+  },
+  publicPrograms: {
+    ko: '공개 이미지의 프로그램은 에뮬레이션한 거예요. 실제로는 시작이 더 오래 걸리거나 HTTP로 응답하지 않을 수 있어요.',
+    en: 'The programs in public images are emulated. The real ones may start more slowly, or may not speak HTTP.',
+  },
+  forced: {
+    ko: '다음 배포는 같은 이미지에 --force를 써서 해 봤어요. 실제로 새 이미지를 쓰면 내려받는 시간만큼 더 오래 멈출 수 있어요.',
+    en: 'The next release used --force with the same images. Having to download new ones can make each gap longer.',
+  },
+  chance: {
+    ko: '각 상황은 한 번씩만 해 봤어요. 태스크 배치와 타이밍은 할 때마다 달라서 실제 숫자는 다를 수 있어요.',
+    en: 'Each trial ran once. Placement and timing are partly chance, so real numbers may differ.',
+  },
+  udp: { ko: 'UDP 포트에는 요청을 보내지 않았어요: {names}', en: 'No requests were sent to the UDP port{s} {names}.' },
+  spared: {
+    ko: '이 스택의 태스크가 가장 많은 노드 {most}대만 꺼 봤어요. 나머지 노드: {names}',
+    en: 'Node failures were tried only on the {most} nodes with the most tasks of this stack, not on {names}.',
+  },
+} satisfies Record<string, Text>;
 
-/** How a copy of a swarm may differ from the original. */
-function copied({ plugins, skipped }: TwinLab): Text[] {
-  const found: Text[] = [
-    {
-      ko: '스웜은 여러분 스웜의 복사본이에요. 시크릿의 내용은 그대로이고, 이미지 태그는 지금 실행 중인 버전을 가리킨다고 가정했어요.',
-      en: 'The swarm is a copy of yours. The contents of its secrets have not changed, and tags still mean the versions that run.',
-    },
-  ];
-  if (plugins.length > 0)
-    found.push(
-      say(
-        {
-          ko: '플러그인 대신 Docker의 기본 드라이버를 썼어요: {names}',
-          en: "Docker's own drivers replace those of plugins: {names}",
-        },
-        { names: plugins.join(', ') },
-      ),
-    );
-  if (skipped.length > 0)
-    found.push(
-      say(
-        {
-          ko: '같은 이름으로 다시 참가한 노드의 옛 항목은 뺐어요: {names}',
-          en: 'Old entries of nodes that joined again were left out: {names}',
-        },
-        { names: skipped.join(', ') },
-      ),
-    );
-  return found;
+/** A sentence about some names, or none if there are no names. */
+function about(text: Text, all: readonly string[], values: Values = {}): Text[] {
+  const names = [...new Set(all)];
+  return names.length === 0 ? [] : [say(text, { ...values, names: names.join(', '), s: names.length > 1 ? 's' : '' })];
 }
 
 export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
+  const { twin, beforeRefusal, showValues } = scene;
   const { cpus, memory, startsIn } = scene.assumptions;
-  const { hosts, managers } = scene.size;
-  const found: Text[] = [];
-  if (scene.isInvented)
-    found.push(
-      say(
-        {
-          ko: '스웜은 호스트 {hosts}대(매니저 {managers}대)이고, 호스트마다 CPU {cpus}개와 메모리 {memory}GB가 있어요.',
-          en: 'The swarm has {hosts} hosts, {managers} of them managers, each with {cpus} CPUs and {memory} GB of memory.',
-        },
-        { hosts, managers, cpus, memory },
-      ),
-    );
-  if (scene.beforeRefusal !== undefined)
-    found.push(
-      say(
-        {
-          ko: '이전 파일은 끝까지 배포되지 않았어요: {why}',
-          en: 'The earlier files were not deployed to the end: {why}',
-        },
-        { why: scene.beforeRefusal },
-      ),
-    );
-  // The client goes through a map of Go, whose order differs each time.
-  if (changes.length > 1 && changes.some(({ change }) => change === 'refused'))
-    found.push({
-      ko: '여기서는 파일에 적힌 순서대로 서비스를 배포했어요. 실제 Docker는 순서가 매번 달라서, 중단되기 전에 배포되는 서비스도 달라질 수 있어요.',
-      en: 'Services are sent in the order of the file. Docker sends them in no fixed order, so it may reach others before it stops.',
-    });
-  if (scene.twin) found.push(...copied(scene.twin));
-  if (scene.ownImages.length > 0)
-    found.push(
-      say(
-        {
-          ko: '직접 만든 이미지는 시작한 지 {startsIn}초 뒤에 응답해요: {names}',
-          en: 'Your own images answer {startsIn} s after their start: {names}',
-        },
-        { startsIn, names: scene.ownImages.join(', ') },
-      ),
-    );
-  for (const { kind, name, node = '' } of supplied)
-    if (kind !== 'image') found.push(say(things[kind], { name: name.replace(/^\/root\/stack\//, './'), node }));
-  for (const { name, value, isGuessed } of scene.assumedVariables)
-    found.push(
-      say(
-        isGuessed || scene.showValues
-          ? {
-              ko: '변수 {name}의 값이 없어서 {value|으로/로} 가정했어요. docker stack deploy는 .env 파일을 읽지 않아요.',
-              en: 'The variable {name} has no value here and is taken as {value}. docker stack deploy does not read .env.',
-            }
-          : {
-              ko: '변수 {name|이/가} 설정돼 있지 않아서 .env 파일이나 예시에 적힌 값을 썼어요. docker stack deploy는 .env 파일을 읽지 않아요.',
-              en: 'The variable {name} is not set, so its value was taken from .env or an example. docker stack deploy does not read .env.',
-            },
-        { name, value: JSON.stringify(value) },
-      ),
-    );
-  return found.filter(({ en }, i) => found.findIndex((other) => other.en === en) === i);
+  const suppliedAs = (wanted: Supplied['kind']): string[] =>
+    supplied
+      .filter(({ kind }) => kind === wanted)
+      .map(({ name, node }) => name.replace(`${folder}/`, './') + (node === undefined ? '' : ` (${node})`));
+  const variables = (guessed: boolean): string[] =>
+    scene.assumedVariables
+      .filter(({ isGuessed }) => isGuessed === guessed)
+      .map(({ name, value }) => (guessed || showValues ? `${name}=${JSON.stringify(value)}` : name));
+  // The client iterates over a Go map, whose order is random.
+  const isOrderUnknown = changes.length > 1 && changes.some(({ change }) => change === 'refused');
+  return [
+    twin ? texts.copy : say(texts.size, { ...scene.size, cpus, memory }),
+    ...(beforeRefusal === undefined ? [] : [say(texts.earlier, { why: beforeRefusal })]),
+    ...(isOrderUnknown ? [texts.order] : []),
+    ...about(texts.drivers, twin?.plugins ?? []),
+    ...about(texts.rejoined, twin?.skipped ?? []),
+    ...about(texts.ownImages, scene.ownImages, { startsIn }),
+    ...(['network', 'secret', 'config', 'label', 'file', 'plugin'] as const).flatMap((kind) =>
+      about(texts[kind], suppliedAs(kind)),
+    ),
+    ...about(texts.fromFiles, variables(false)),
+    ...about(texts.guessed, variables(true)),
+  ];
 }
 
 export function untriedOf(
@@ -116,61 +122,20 @@ export function untriedOf(
   nodes: readonly StackNode[],
   most: number,
 ): Text[] {
-  const found: Text[] = unchecked.map(({ service, why }) =>
-    say(
-      {
-        ko: '{service} 서비스는 확인하지 못했어요. Swarmbox가 에뮬레이션하지 않는 기능이나 여기서는 알 수 없는 변수 값이 있어야 실행되거든요. 실제 스웜에서는 정상일 수 있어요: {why}',
-        en: '{service} could not be checked, because it needs something that Swarmbox does not emulate, or the real value of a variable. It may well run on a real swarm: {why}',
-      },
-      { service, why: scene.quote(why) },
-    ),
-  );
-  if (scene.ownImages.length > 0)
-    found.push({
-      ko: '직접 만든 이미지의 프로그램은 실행하지 않았어요. 실제 시작 시간과 메모리 사용량은 다를 수 있어요.',
-      en: 'The programs in your own images did not run. Their real start and use of memory may differ.',
-    });
   const isPublic = ({ image = '' }: ServiceContent): boolean => !scene.ownImages.includes(repositoryOf(image));
-  if (release && Object.values(services).some(isPublic))
-    found.push({
-      ko: '공개 이미지의 프로그램은 흉내만 냈어요. 실제 프로그램은 시작이 더 오래 걸리거나 포트에서 HTTP로 응답하지 않을 수 있어요.',
-      en: 'The programs in public images are only imitated. Real ones may take longer to start, or speak no HTTP on a port.',
-    });
-  if (release?.isNext)
-    found.push({
-      ko: '다음 배포는 같은 이미지에 --force를 써서 해 봤어요. 실제로 새 이미지를 쓰면 내려받는 시간만큼 더 오래 멈출 수 있어요.',
-      en: 'The next release was tried with --force and the same images. The download of a new one can make each pause longer.',
-    });
-  if (losses.length > 0)
-    found.push({
-      ko: '각 상황은 한 번씩만 해 봤어요. 태스크가 어느 노드로 가는지, 고장 난 업데이트가 어디까지 진행되는지는 할 때마다 다를 수 있어서 숫자도 달라질 수 있어요.',
-      en: 'Each trial ran once. Which node gets a task, and how far a broken update gets, is partly chance: numbers may differ.',
-    });
   const udp = Object.entries(services).flatMap(([name, { ports = [] }]) =>
-    ports.filter(({ protocol }) => protocol === 'udp').map(({ published }) => `${name} ${published ?? ''}/udp`),
+    ports
+      .filter(({ protocol }) => protocol === 'udp')
+      .map(({ published, target }) => `${published ?? target} (${name})`),
   );
-  if (udp.length > 0)
-    found.push(
-      say(
-        { ko: 'UDP 포트에는 요청하지 않았어요: {udp}', en: 'UDP ports were not visited: {udp}' },
-        { udp: udp.join(', ') },
-      ),
-    );
-  if (nodes.length > most)
-    found.push(
-      say(
-        {
-          ko: '이 스택의 태스크가 가장 많은 노드 {most}대만 꺼 봤어요. 나머지 노드: {names}',
-          en: 'Only the {most} nodes with the most tasks of this stack were lost in turn, not {names}.',
-        },
-        {
-          most,
-          names: nodes
-            .slice(most)
-            .map(({ name }) => name)
-            .join(', '),
-        },
-      ),
-    );
-  return found;
+  const spared = losses.length > 0 ? nodes.slice(most).map(({ name }) => name) : [];
+  return [
+    ...unchecked.map(({ service, why }) => say(texts.unchecked, { service, why: scene.quote(why) })),
+    ...(scene.ownImages.length > 0 ? [texts.ownPrograms] : []),
+    ...(release && Object.values(services).some(isPublic) ? [texts.publicPrograms] : []),
+    ...(release?.isNext ? [texts.forced] : []),
+    ...(losses.length > 0 ? [texts.chance] : []),
+    ...about(texts.udp, udp),
+    ...about(texts.spared, spared, { most }),
+  ];
 }

@@ -4,7 +4,7 @@ import type { ReadFiles } from '../lines.ts';
 import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
 import type { Course, Cure, Facts, Finding, Place, StackFile } from '../types.ts';
-import type { AssumedVariable } from '../variables.ts';
+import type { AssumedVariable, UnsetVariable } from '../variables.ts';
 
 /** All that findings are derived from. */
 export interface Context {
@@ -16,6 +16,8 @@ export interface Context {
   readonly supplied: readonly Supplied[];
   /** The variables that had no value. */
   readonly variables?: readonly AssumedVariable[];
+  /** Where the files use variables that the deploying shell doesn't have. */
+  readonly unset?: readonly UnsetVariable[];
   /** Whether findings may contain free-form values. `facts`, `content` and `files` always have them. */
   readonly showValues?: boolean;
 }

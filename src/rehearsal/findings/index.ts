@@ -15,10 +15,12 @@ import {
 import { leader, nodes, registry } from './losses.ts';
 import { broken, gaps } from './release.ts';
 import { severityOf } from './severity.ts';
+import { unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 
 const rules: readonly Rule[] = [
-  refusal,
+  (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
+  unsetVariables,
   furtherDocuments,
   late,
   silentPorts,

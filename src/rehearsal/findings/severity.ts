@@ -6,5 +6,6 @@ const errors =
 
 export function severityOf({ facts }: Context, { kind, moment }: Draft): Severity {
   if (errors.test(kind)) return 'error';
+  if (kind === 'unset-variable') return 'warning';
   return moment?.trial === 'release' && facts.release?.isNext === false ? 'warning' : 'risk';
 }

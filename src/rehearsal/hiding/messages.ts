@@ -46,6 +46,7 @@ const phrases = [
     Ignoring unsupported options: [a-z_, ]+|Ignoring deprecated options
     container_name: Setting the container name is not supported|expose: Exposing ports is unnecessary .*
     time="[\dTZ:-]+" level=warning msg="(?:ignoring IP-address |\w+ ${name}: \w+\.external\.name is deprecated ).*
+    invalid interpolation format for ${key}: "required variable \w+ is missing a value
     decoding failed due to the following error\(s\)|error while interpolating ${key}
     invalid image reference for service ${name}|no image specified|invalid reference format
     repository name \(${path}\) must be lowercase

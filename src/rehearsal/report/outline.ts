@@ -133,13 +133,24 @@ export class Outliner {
     return place ? `${this.#paths?.get(place.file) ?? place.file}:${place.line}` : '';
   }
 
-  #service({ service, change, fields, replaced, ran }: ServiceChange): ServiceEntry {
+  #tasks({ change, replaced, ran, mayRestart = [], runsAgain }: ServiceChange): string | undefined {
     const { words: w } = this;
-    const tasks = replaced > 0 ? w.restarts : change === 'updated' ? w.noRestart : change === 'removed' && w.stopped;
+    if (runsAgain) return w.runsAgain;
+    if (replaced > 0) return this.#say(w.restarts, { replaced, ran });
+    if (mayRestart.length > 0) return this.#say(w.mayRestart, { keys: mayRestart.join(', ') });
+    if (change === 'removed') return this.#say(w.stopped, { ran });
+    return change === 'updated' ? w.noRestart : undefined;
+  }
+
+  #service(entry: ServiceChange): ServiceEntry {
+    const { service, change, fields, mayRestart, runsAgain } = entry;
+    const { words: w } = this;
+    // "No change" or "updated" would be misleading for these.
+    const isOnlyAboutTasks = fields.length === 0 && (mayRestart !== undefined || runsAgain === true);
     return {
       service,
-      sign: signs[change],
-      text: w.change[change] + (tasks ? `, ${this.#say(tasks, { replaced, ran })}` : ''),
+      sign: isOnlyAboutTasks ? '~' : signs[change],
+      text: [isOnlyAboutTasks ? undefined : w.change[change], this.#tasks(entry)].filter(Boolean).join(', '),
       fields: fields.map((each) => ({
         field: each.field,
         difference: this.#difference(each),

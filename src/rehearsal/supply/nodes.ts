@@ -60,7 +60,7 @@ function spread(text: string): number[] {
   });
 }
 
-/** The hosts that a stack file needs: at least three, and one for each host name that it mentions. */
+/** The hosts that a stack file needs: enough for every host name, label value and replica limit in it. */
 export function hostsFor(text: string): { readonly names: readonly string[]; readonly nodes: number } {
   const asked = constraintsIn(text).filter(({ isEqual }) => isEqual);
   const valuesOf = (key: string): string[] => [
@@ -68,7 +68,7 @@ export function hostsFor(text: string): { readonly names: readonly string[]; rea
   ];
   const names = valuesOf('node.hostname').filter((name) => /^[a-zA-Z0-9][\w.-]*$/.test(name));
   const counts = asked.filter(isLabel).map(({ key }) => valuesOf(key).length);
-  return { names, nodes: Math.min(Math.max(3, names.length, ...counts, ...spread(text)), most) };
+  return { names, nodes: Math.min(Math.max(1, names.length, ...counts, ...spread(text)), most) };
 }
 
 const most = 9;

@@ -1,6 +1,7 @@
 import { parseDocument, type Document } from 'yaml';
 import { catalogue, isOneOff, isOpenRegistry } from '../../lab/image-names.ts';
 import { leftOut } from '../../twin/index.ts';
+import { variablesIn } from '../env-file.ts';
 import type { Beside } from './beside.ts';
 
 /* Replaces things that only the author of a stack file has: values of variables, and images that were built by hand.
@@ -20,41 +21,69 @@ export function documentOf(text: string): Document | undefined {
   }
 }
 
-/** Values for variables that a stack file does not define, by their names. The first pattern that matches is used. */
-const values: readonly (readonly [name: RegExp, value: string])[] = [
-  [/CONSTRAINT/, 'node.role==manager'],
-  [/IMAGE$/, 'own-image'],
-  [/REGISTRY|REPO(SITORY)?$|IMAGE_PREFIX|NAMESPACE|DOCKER(HUB)?_(USER|ID|ORG)/, 'localhost:5000'],
-  [/TAG|VERSION|SHA|COMMIT/, 'latest'],
-  [/PORT/, '0'],
-  [/(^|_)(UID|GID|USER_ID|GROUP_ID)$/, '1000'],
-  [/REPLICAS|COUNT|SCALE|WORKERS|NUMBER|SIZE/, '1'],
-  [/MEM/, '256M'],
-  [/CPU/, '0.25'],
-  [/SUBNET|CIDR|(^|_)IPS$/, '10.77.0.0/16'],
-  [/(^|_)IP$|ADDR/, '10.77.0.9'],
-  [/PATH|DIR|FOLDER|ROOT|VOLUME|STORAGE/, '/srv/own'],
-  [/URL/, 'http://example.org'],
-  [/HOST|DOMAIN/, 'example.org'],
-  [/EMAIL|MAIL/, 'own@example.org'],
-  [/INTERVAL|TIMEOUT|DELAY|PERIOD/, '10s'],
-  [/NODE|ROLE/, 'manager'],
-  [/DEBUG|ENABLE|INSECURE|DASHBOARD$|BY_?DEFAULT/, 'false'],
+/** A placeholder for a port, which becomes a different number for each variable. */
+const anyPort = '0';
+
+/** Guesses for a variable that is the whole value of a key, by that key. The first pattern that matches is used. */
+const byKey: readonly (readonly [key: RegExp, value: string])[] = [
+  [/^(replicas|max_replicas_per_node|parallelism|retries|max_attempts)$/, '1'],
+  [/^published$/, anyPort],
+  [/^(delay|interval|monitor|start_interval|start_period|stop_grace_period|timeout|window)$/, '10s'],
+  [/^(attachable|disable|external|internal|privileged|read_only|stdin_open|tty)$/, 'false'],
+  [/^cpus$/, '0.25'],
+  [/^memory$/, '256M'],
+  [/^max_failure_ratio$/, '0.5'],
+  [/^order$/, 'stop-first'],
+  [/^failure_action$/, 'pause'],
+  [/^condition$/, 'any'],
+  [/^endpoint_mode$/, 'vip'],
+  [/^subnet$/, '10.77.0.0/16'],
 ];
 
-/** Whether every use of a variable is the whole value of a flag or variable of Traefik, and the file runs Traefik. */
-function isOnlyForTraefik(text: string, name: string): boolean {
-  const use = String.raw`\$(?:\{${name}(?::?\?[^}]*)?\}|${name}\b)`;
-  const flags =
-    'accesslog|api|certificatesresolvers|entrypoints|global|log|metrics|ping|providers|serverstransport|tracing';
-  const option = new RegExp(
-    String.raw`(?:--|\bTRAEFIK_)(?:${flags})(?:[._][\w.-]+)?(?:=|: *["']?)${use}(?=["'\s,\]]|$)`,
-    'gi',
-  );
+/** Guesses by how a variable's name ends, since its last word says what it is: `ROOT_DOMAIN`, `MINIO_ROOT_PASSWORD`. */
+const byName: readonly (readonly [name: RegExp, value: string])[] = [
+  [/(PASSWORD|PASSWD|PASS|SECRET|TOKEN|KEY)$/, 'own'],
+  [/CONSTRAINTS?$/, 'node.role==manager'],
+  [/IMAGE(_NAME)?$/, 'own-image'],
+  [
+    /(REGISTRY(_(URL|HOST|NAME))?|REPO(SITORY)?|IMAGE_PREFIX|NAMESPACE|DOCKER(HUB)?_(USER(NAME)?|ID|ORG))$/,
+    'localhost:5000',
+  ],
+  [/(TAG|VERSION|SHA|COMMIT)$/, 'latest'],
+  [/(?<!SUP|EX|IM|RE|TRANS)PORT$|(^|_)PORT_/, anyPort],
+  [/(^|_)(P?UID|P?GID|USER_ID|GROUP_ID)$/, '1000'],
+  [/(REPLICAS|(?<!AC)COUNT|SCALE|WORKERS|NUMBER|SIZE)$|^REPLICAS_/, '1'],
+  [/(^|_)MEM(ORY)?(_|$)/, '256M'],
+  [/(^|_)CPUS?(_|$)/, '0.25'],
+  [/(SUBNET|CIDR|(^|_)IPS)$/, '10.77.0.0/16'],
+  [/(EMAIL|MAIL)(_ADDRESS)?$/, 'own@example.org'],
+  [/((^|_)IP|ADDR|ADDRESS)$/, '10.77.0.9'],
+  [/(PATH|DIR|DIRECTORY|FOLDER|ROOT|VOLUME|STORAGE)$/, '/srv/own'],
+  [/UR[LI]$/, 'http://example.org'],
+  [/(HOST|DOMAIN)(_?NAME)?$/, 'example.org'],
+  [/(INTERVAL|TIMEOUT|DELAY|PERIOD)$/, '10s'],
+  [/(NODE|ROLE)$/, 'manager'],
+  [/(^|_)(DEBUG|ENABLED?|INSECURE)(_|$)|DASHBOARD$|BY_?DEFAULT/, 'false'],
+];
+
+/** A likely value for a variable, by where the file uses it or else by its name. */
+function guessFor(text: string, name: string): string {
+  const use = String.raw`\$\{?${name}\b(?::?\?[^}]*)?\}?`;
+  const find = (pattern: string): string[] => new RegExp(pattern, 'm').exec(text) ?? [];
+  // A prefix of a volume's name: `- ${PREFIX}data:/data`.
+  const [, volume] = find(String.raw`${use}([\w-]+):/`);
+  if (volume !== undefined && find(String.raw`^ +${volume}:\s*$`).length > 0) return '';
+  if (find(String.raw`^\s*user:.*${use}`).length > 0) return '1000';
+  // The source of a volume: `- ${DATA}:/data`.
+  if (find(String.raw`^\s*-\s*["']?${use}[^:\n]*:/`).length > 0) return '/srv/own';
+  const [, key = ''] = find(String.raw`\b([a-z_]+):\s*["']?${use}["']?\s*(?:[,}#]|$)`);
+  // A published port: `- ${WEB}:80`.
+  const isPort = find(String.raw`(?:- |[[,])\s*["']?${use}:\d+(?:/\w+)?["']?\s*(?:[,\]#]|$)`).length > 0;
   return (
-    /\bimage: *\S*traefik(?!\/)/.test(text) &&
-    text.match(option)?.length === text.match(new RegExp(use, 'g'))?.length &&
-    option.test(text)
+    byKey.find(([pattern]) => pattern.test(key))?.[1] ??
+    byName.find(([pattern]) => pattern.test(name.toUpperCase()))?.[1] ??
+    // Emulated programs use their default for a setting whose value is this placeholder.
+    (isPort ? anyPort : leftOut)
   );
 }
 
@@ -69,26 +98,8 @@ export function variablesOf(text: string, given: Readonly<Record<string, string>
   for (const [, braced, plain] of [...uncommented.matchAll(filled), ...uncommented.matchAll(passed)]) {
     const name = braced ?? plain ?? '';
     if (Object.hasOwn(found, name)) continue;
-    // A prefix of a volume's name: `- ${PREFIX}data:/data`.
-    const [, volume] = new RegExp(`\\$\\{?${name}\\}?([\\w-]+):/`).exec(uncommented) ?? [];
-    if (volume !== undefined && new RegExp(`^ +${volume}:\\s*$`, 'm').test(uncommented)) {
-      found[name] = '';
-      continue;
-    }
-    // Traefik checks the types of its options, and skips one whose value is this placeholder.
-    if (isOnlyForTraefik(uncommented, name)) {
-      found[name] = leftOut;
-      continue;
-    }
-    // The source of a volume: `- ${DATA}:/data`.
-    const isSource = new RegExp(`^\\s*-\\s*["']?\\$\\{?${name}\\b[^:\\n]*:/`, 'm').test(uncommented);
-    const isUser = new RegExp(`^\\s*user:\\s*[^\\n]*\\$\\{?${name}\\b`, 'm').test(uncommented);
-    const value = isUser
-      ? '1000'
-      : isSource
-        ? '/srv/own'
-        : (values.find(([pattern]) => pattern.test(name.toUpperCase()))?.[1] ?? 'own');
-    found[name] = value === '0' ? String(port++) : value;
+    const value = guessFor(uncommented, name);
+    found[name] = value === anyPort ? String(port++) : value;
   }
   return found;
 }
@@ -98,15 +109,6 @@ export const filledIn = (text: string, values: Readonly<Record<string, string>>)
   text.replace(
     /(?<!\$)\$(?:\{(\w+)(?::?-([^}]*)|:?\?[^}]*)?\}|([A-Za-z_]\w*))/g,
     (whole, braced?: string, other?: string, plain?: string) => values[braced ?? plain ?? ''] ?? other ?? whole,
-  );
-
-/** The lines of an env file. */
-export const variablesIn = (text: string): Record<string, string> =>
-  Object.fromEntries(
-    [...text.matchAll(/^\s*(?:export\s+)?(\w+)\s*=\s*(.*?)\s*$/gm)].map(([, name = '', value = '']) => [
-      name,
-      value.replace(/^(["'])(.*)\1$/, '$2'),
-    ]),
   );
 
 /** Files with values for variables, including examples that users copy to `.env`. */
@@ -150,8 +152,12 @@ const official = [...catalogue.keys()].filter((name) => !name.includes('/'));
 const registryIn = (image: string): string | undefined =>
   /^(localhost|[\w-]+(?:\.[\w-]+)*(?::\d+|\.[\w-]+))\//.exec(image)?.[1];
 
-/** An image's name without tag and digest. */
-export const repositoryOf = (image: string): string => image.replace(/@.*$/, '').replace(/:[^:/]*$/, '');
+/** An image's name without tag and digest, and without the prefixes that Docker Hub implies. */
+export const repositoryOf = (image: string): string =>
+  image
+    .replace(/@.*$/, '')
+    .replace(/:[^:/]*$/, '')
+    .replace(/^((index\.)?docker\.io\/)?(library\/)?/, '');
 
 /** Placeholders for a registry, which the file's user has to replace. */
 const placeholder = /(^|\.)example\.|^your\b|^my-?registry\.|^registry\.(com|io)$|<|>/;
@@ -161,8 +167,8 @@ const placeholder = /(^|\.)example\.|^your\b|^my-?registry\.|^registry\.(com|io)
  * an official image nor a mistyped one.
  */
 export function isOwn(image: string): boolean {
-  const registry = registryIn(image);
-  if (registry !== undefined) return !isOpenRegistry(registry) && !placeholder.test(registry);
   const name = repositoryOf(image);
+  const registry = registryIn(name);
+  if (registry !== undefined) return !isOpenRegistry(registry) && !placeholder.test(registry);
   return !name.includes('/') && !official.some((other) => other === name || isOneOff(name, other));
 }

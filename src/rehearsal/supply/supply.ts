@@ -116,7 +116,8 @@ export async function supplyNamedFile(
 
 /** Something that a stack file expects to exist, and that had to be supplied. */
 export interface Supplied {
-  readonly kind: 'network' | 'secret' | 'config' | 'label' | 'image' | 'file' | 'plugin';
+  /** `secret-content`: a copied swarm has the secret, and its file is assumed to have the same content. */
+  readonly kind: 'network' | 'secret' | 'secret-content' | 'config' | 'label' | 'image' | 'file' | 'plugin';
   readonly name: string;
   /** The node that got a label. */
   readonly node?: string;

@@ -107,7 +107,7 @@ describe('a finding', () => {
     const rehearsal = await rehearse({ name: 'shop', stack, onlyChanges: true });
     expect(rehearsal.refusal).toBeUndefined();
     const taken = rehearsal.assumptions.map(({ en }) => en).join('\n');
-    expect(taken).toContain('There is a file or folder ./.env.');
+    expect(taken).toContain('made up the missing path ./.env.');
     expect(taken).not.toContain('own.env');
   });
 

@@ -125,7 +125,8 @@ describe('a report on two versions of a stack', () => {
     const { rehearsal, output } = await reported({ ...input, showValues: true });
     expect(textOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
-    expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
+    // Like Docker, the rehearsal of an update doesn't read `.env`.
+    expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9dotenv', 'zq9secretb']);
   });
 });
 
@@ -159,7 +160,11 @@ describe('a report on an imported swarm', () => {
 
   it('has scripts in which unchanged services keep running', async () => {
     const changed = stackOf(running.replace('zq9commanda', 'zq9commandb'), beside('a'));
-    const { rehearsal } = await reported({ swarm, stack: changed, variables });
+    const { rehearsal } = await reported({
+      swarm,
+      stack: changed,
+      variables: { ...variables, FROM_DOTENV: 'zq9dotenv' },
+    });
     expect(rehearsal.changes).toMatchObject([{ change: 'same', ran: 2 }, { change: 'updated' }]);
     expect(await replayed(rehearsal)).toEqual([
       'other 1/1 completed',

@@ -131,6 +131,17 @@ Assumptions and limits
     expect(report).toContain('shop.yml:8: If the node b fails, db is down for about 15 s. [one-replica]\n');
   });
 
+  it("doesn't call a service unchanged if it may restart or runs again", () => {
+    const rest = { fields: [], replaced: 0, ran: 1 };
+    const changes = [
+      { ...rest, service: 'web', change: 'same', mayRestart: ['stop_grace_period'] },
+      { ...rest, service: 'job', change: 'updated', runsAgain: true },
+    ] as const;
+    expect(textOf({ ...empty, changes })).toMatch(
+      /~ web: tasks may restart.*: stop_grace_period\n {2}~ job: the job runs again\n/,
+    );
+  });
+
   it('calls a new entry of a list added, since the list has others too', () => {
     const fields = [{ field: 'deploy.labels', to: 'team=a', restarts: false }];
     const report = textOf({ ...empty, changes: [{ service: 'web', change: 'updated', fields, replaced: 0, ran: 1 }] });
@@ -156,7 +167,7 @@ it('writes Markdown in both languages', () => {
 
 describe("text from the user's files", () => {
   const pieces = [
-    ...'\\`*_[]()<>|~&$!=#-+.:,%@ \t\n\r1a한\u0007\u009b\u202e\u2028',
+    ...Array.from('\\`*_[]()<>|~&$!=#-+.:,%@ \t\n\r1a한\u0007\u009b\u202e\u2028'),
     ...['\u001b[31m', '```', '---', '1. ', '::error::', '##[error]', '##vso[', '%0A', '&lt;', '<img src=x>', '[a](b)'],
     ...['http://a.example', 'www.a.example', 'a@b.example', '@team', '#12', ':tada:', '[^1]', '[x] '],
   ];
