@@ -1,5 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import { parseDocument } from 'yaml';
+import { faultsOf } from '../lab/compose-files.ts';
 import { stackName, type Stack } from '../rehearsal/index.ts';
 import { terminalText } from '../rehearsal/report/escape.ts';
 import { folderBeside } from './folder-beside.ts';
@@ -41,6 +43,19 @@ export function readStack(files: readonly string[]): { stack: Stack; paths: Map<
   }
   const read = [...paths].map(([name, file]) => ({ name, text: readInput(file, 'stack file') }));
   return { stack: { files: read, beside: folderBeside(dirname(files[0] ?? '')) }, paths };
+}
+
+/** The stack that is running. Invalid YAML can't be, and comparing with nothing would let any change pass. */
+export function readRunningStack(files: readonly string[]): Stack {
+  const { stack, paths } = readStack(files);
+  for (const { name, text } of stack.files) {
+    // The parser's own message would quote the file, which may contain passwords.
+    const [error] = parseDocument(text, { uniqueKeys: false }).errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
+    const place = `${paths.get(name) ?? name}:${error?.linePos?.[0].line ?? 1}`;
+    if (error && faultsOf(text).length > 0)
+      fail(terminalText(`${place}: This isn't valid YAML, so it can't be the version that is running.`));
+  }
+  return stack;
 }
 
 /** The default name of a stack: that of its file, or of the folder if the file has a generic name. */

@@ -1,13 +1,16 @@
-import { isAbsolute } from 'node:path';
+import { appendFileSync } from 'node:fs';
+import { isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../rehearsal/env-file.ts';
-import { failsOn, rehearse, type Rehearsal } from '../rehearsal/index.ts';
+import { failsOn, rehearse } from '../rehearsal/index.ts';
 import { annotationsOf } from '../rehearsal/report/annotations.ts';
 import { terminalText } from '../rehearsal/report/escape.ts';
+import { jsonOf } from '../rehearsal/report/json.ts';
 import { markdownOf } from '../rehearsal/report/markdown.ts';
 import { textOf } from '../rehearsal/report/text.ts';
 import { TwinError, twinLine } from '../twin/index.ts';
 import { choiceOf, fail, readOptions, secondsOf, wholeOf } from './options.ts';
-import { nameOf, readInput, readStack } from './rehearse-files.ts';
+import { nameOf, readInput, readRunningStack, readStack } from './rehearse-files.ts';
+import { writePatch } from './rehearse-patch.ts';
 
 const usage = `usage: rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
@@ -22,6 +25,7 @@ const usage = `usage: rehearse [OPTIONS] STACK.yml …
   --fail-on LEVEL    error (default), warning, or any to include serious existing risks
   --format FORMAT    text (default), markdown, github (text with annotations) or json
   --json             the same as --format json
+  --patch FILE       write the rehearsed fixes to FILE, for \`git apply\`
   --show-values      show environment values, commands, labels and file contents, which may contain passwords
   --hosts N          hosts in the empty swarm (default: 3)
   --managers N       how many of them are managers (default: 3)
@@ -42,6 +46,7 @@ const { values, positionals } = readOptions(usage, {
     changes: { type: 'boolean', default: false },
     'fail-on': { type: 'string', default: 'error' },
     format: { type: 'string' },
+    patch: { type: 'string' },
     json: { type: 'boolean', default: false },
     'show-values': { type: 'boolean', default: false },
     hosts: { type: 'string', default: '3' },
@@ -66,6 +71,11 @@ const format = choiceOf('format', values.format ?? (values.json ? 'json' : 'text
   'json',
 ]);
 if (values.json && format !== 'json') fail(`--json can't be combined with --format ${format}`);
+const inputs = [...positionals, ...values.before, ...values['env-file'], values.swarm ?? first].map((file) =>
+  resolve(file),
+);
+if (values.patch !== undefined && (inputs.includes(resolve(values.patch)) || /\.ya?ml$/.test(values.patch)))
+  fail(terminalText(`--patch would overwrite ${values.patch}. Give it a file of its own, such as fix.patch.`));
 const hosts = wholeOf('hosts', values.hosts, 1, 100);
 const name = values.name ?? nameOf(first);
 const { stack, paths: given } = readStack(positionals);
@@ -75,7 +85,7 @@ const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
 const rehearsal = await rehearse({
   name,
   stack,
-  ...(values.before.length > 0 ? { before: readStack(values.before).stack } : {}),
+  ...(values.before.length > 0 ? { before: readRunningStack(values.before) } : {}),
   ...(values.swarm === undefined ? {} : { swarm: readInput(values.swarm, 'swarm description') }),
   variables: {
     ...(process.env as Record<string, string>),
@@ -98,18 +108,25 @@ const rehearsal = await rehearse({
   },
 }).catch((error: unknown) => {
   if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
-  throw error;
+  // Status 1, which Node would use, means that the deployment fails.
+  const isAboutFile = error instanceof Error && 'path' in error;
+  return fail(isAboutFile ? terminalText(error.message) : `The rehearsal crashed: ${(error as Error).stack ?? ''}`);
 });
 if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
 
 const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
-const hints =
-  hasFailed && rehearsal.verdict.outcome !== 'fails' ? [`This run fails because of --fail-on ${level}.`] : [];
-const reports: Record<typeof format, (rehearsal: Rehearsal) => string> = {
-  text: (each) => textOf(each, { paths, hints }),
-  markdown: (each) => markdownOf(each, { paths }),
-  github: (each) => textOf(each, { paths, hints }) + annotationsOf(each, { paths: given }),
-  json: (each) => `${JSON.stringify(each)}\n`,
+const hints: string[] = [];
+if (values.patch !== undefined) hints.push(writePatch(values.patch, rehearsal.fix, given));
+else if (rehearsal.fix) hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
+if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
+
+const reports: Record<typeof format, () => string> = {
+  text: () => textOf(rehearsal, { paths, hints }),
+  markdown: () => markdownOf(rehearsal, { paths }),
+  github: () => textOf(rehearsal, { paths, hints }) + annotationsOf(rehearsal, { paths: given }),
+  json: () => jsonOf(rehearsal),
 };
-process.stdout.write(reports[format](rehearsal));
+process.stdout.write(reports[format]());
+const { GITHUB_STEP_SUMMARY: summary } = process.env;
+if (format === 'github' && summary) appendFileSync(summary, reports.markdown());
 if (hasFailed) process.exitCode = 1;

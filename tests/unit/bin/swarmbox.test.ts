@@ -45,6 +45,8 @@ describe('swarmbox', () => {
     [['rehearse', 'no-such-file.yml'], 'no-such-file.yml: ENOENT'],
     [['rehearse', '--hosts', '0', 'README.md'], '--hosts must be a whole number from 1 to 100, not "0"'],
     [['rehearse', '--swarm', 'package.json', 'README.md'], 'package.json: This text describes no swarm.'],
+    [['rehearse', 'docs'], 'docs: This is a folder.'],
+    [['rehearse', '--before', 'README.md', 'package.json'], "This isn't valid YAML"],
     [['replay'], 'usage: replay'],
     [['replay', 'no-such-file.json'], "no-such-file.json doesn't exist"],
     [['replay', 'package.json'], "package.json isn't a swarm recording: it has no scenario"],
@@ -102,7 +104,7 @@ describe('swarmbox', () => {
     }
   });
 
-  it('rehearses a stack file, and ends with 1 where it finds something serious', () => {
+  it('rehearses a stack file, and exits with 1 for an error, or for a warning on request', () => {
     const folder = mkdtempSync(join(tmpdir(), 'rehearsed-'));
     const save = (name: string, text: string): string => {
       writeFileSync(join(folder, name), text);
@@ -117,6 +119,11 @@ describe('swarmbox', () => {
     try {
       const changed = swarmbox('rehearse', '--changes', '--before', old, next);
       expect(changed).toMatchObject({ status: 0, stderr: '' });
+      const strict = ['--changes', '--hosts', '1', '--fail-on', 'warning', '--format', 'markdown'];
+      expect(swarmbox('rehearse', ...strict, '--before', old, next)).toMatchObject({
+        status: 1,
+        stdout: expect.stringMatching(/^## .*\n\n### What changes/),
+      });
       expect(changed.stdout).toMatch(/image +nginx:1\.25 → nginx:1\.27 +restarts tasks +shop\.yml:3/);
       const refused = swarmbox('rehearse', '--json', '--name', 'own', twice);
       expect(refused.status).toBe(1);

@@ -3,6 +3,7 @@ import { createLab, replayLab } from '../../../src/library/index.ts';
 import { hideValuesIn } from '../../../src/rehearsal/hiding/messages.ts';
 import { cureOf, rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
 import { annotationsOf } from '../../../src/rehearsal/report/annotations.ts';
+import { jsonOf } from '../../../src/rehearsal/report/json.ts';
 import { markdownOf } from '../../../src/rehearsal/report/markdown.ts';
 import { textOf } from '../../../src/rehearsal/report/text.ts';
 import { rehearsalText } from '../../../src/site/derived/rehearsal-text.ts';
@@ -28,7 +29,7 @@ async function reported(input: Omit<RehearsalInput, 'name'>): Promise<Reported> 
     textOf(rehearsal),
     annotationsOf(rehearsal),
     markdownOf(rehearsal),
-    JSON.stringify(rehearsal),
+    jsonOf(rehearsal),
     rehearsalText(done, 'en'),
     rehearsalText(done, 'ko'),
   ];

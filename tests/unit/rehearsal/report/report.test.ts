@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import type { Finding, Rehearsal } from '../../../../src/rehearsal/index.ts';
 import { annotationsOf } from '../../../../src/rehearsal/report/annotations.ts';
 import { annotationText, markdownBlock, markdownText, terminalText } from '../../../../src/rehearsal/report/escape.ts';
+import { jsonOf } from '../../../../src/rehearsal/report/json.ts';
 import { markdownOf } from '../../../../src/rehearsal/report/markdown.ts';
 import { changesText, textOf } from '../../../../src/rehearsal/report/text.ts';
 
@@ -156,6 +157,13 @@ it('annotates the paths as they were given, and leaves out accepted findings', (
     '::notice file=a%2Cb/shop.yml,line=4,title=one-replica::100%25 Fix: 100%25',
     '',
   ]);
+});
+
+it("keeps the user's edited files out of the JSON unless values are shown", () => {
+  const fix = { summary: both('Fix it'), files: [{ name: 'shop.yml', text: 'zq9' }], patch: '' };
+  const fixed = { ...empty, fix, findings: [finding('web', 1, 'X', { fix })] };
+  expect(jsonOf({ ...fixed, valuesHidden: true })).not.toContain('zq9');
+  expect(JSON.parse(jsonOf(fixed))).toEqual(fixed);
 });
 
 it('writes Markdown in both languages', () => {
