@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, parseDocument, type Document, type Range } from 'yaml';
+import { isAlias, isCollection, isMap, isScalar, isSeq, parseDocument, visit, type Document, type Range } from 'yaml';
 import { messageOf } from '../failure.ts';
 import { check } from './convert/checks.ts';
 import { reference } from './convert/payloads.ts';
@@ -46,15 +46,32 @@ export function faultsOf(source: string): Fault[] {
 
 type Mark = (at: string, message: string, key?: string) => Fault;
 
+/** Where an error is that Docker reports without a line: an unquoted `{{.Node.ID}}`, or an alias without an anchor. */
+function offsetOfUnplaced(document: Document, message: string): number | undefined {
+  const offsets: (number | undefined)[] = [];
+  visit(document, {
+    Pair(_, { key }) {
+      if (message.includes('invalid map key') && isCollection(key)) offsets.push(key.range?.[0]);
+    },
+    Alias(_, { source, range }) {
+      if (message.includes(`unknown anchor '${source}'`)) offsets.push(range?.[0]);
+    },
+  });
+  return offsets[0];
+}
+
 /** An error in the YAML itself: at the character where the parser failed, or on the line that the message names. */
-function unreadable(source: string, { errors }: Document, message: string): Fault {
+function unreadable(source: string, document: Document, message: string): Fault {
   const line = Number(/line (\d+)/.exec(message)?.[1] ?? 1);
   const start =
     source
       .split('\n')
       .slice(0, line - 1)
       .join('\n').length + (line > 1 ? 1 : 0);
-  const from = errors.find(({ code }) => code !== 'DUPLICATE_KEY')?.pos[0] ?? start;
+  const from =
+    offsetOfUnplaced(document, message) ??
+    document.errors.find(({ code }) => code !== 'DUPLICATE_KEY')?.pos[0] ??
+    start;
   const end = source.indexOf('\n', from);
   return { message, from, to: end < 0 ? source.length : end };
 }

@@ -43,3 +43,8 @@ it.each([
   const { stderr } = await runCommand(lab, 'host', 'docker stack deploy -c stack.yml shop');
   expect(stderr).toContain(faultsOf(text)[0]?.message);
 });
+
+it.each(['{{.Node.ID}}', '*missing'])('marks the line of %s, although Docker names none', (value) => {
+  const text = `services:\n  web:\n    environment:\n      NODE: ${value}\n`;
+  expect(faultsOf(text).map(({ from }) => text.slice(0, from).split('\n').length)).toEqual([4]);
+});
