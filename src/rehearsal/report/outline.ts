@@ -164,7 +164,9 @@ export class Outliner {
     const { difference } = this.words;
     if (hidden)
       return hidden.map(({ key = '', change }) => this.#say(difference[change], { what: key }).trim()).join(', ');
-    if (from === undefined) return this.#say(difference.added, { what: to ?? '' });
+    // "2 added" would read as an increase.
+    const isQuantity = /^\d[\w.]*$/.test(to ?? '');
+    if (from === undefined) return this.#say(isQuantity ? difference.set : difference.added, { what: to ?? '' });
     return to === undefined ? this.#say(difference.removed, { what: from }) : `${from} → ${to}`;
   }
 

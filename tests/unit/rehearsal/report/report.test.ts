@@ -107,7 +107,7 @@ Accepted in the stack file (1)
       Reason: X
 
 What if
-  SERVICE   A NEW IMAGE CRASHES   A NEW IMAGE HANGS   A NODE FAILS                  NODE AND REGISTRY FAIL
+  SERVICE   A NEW IMAGE CRASHES   A NEW IMAGE HANGS   A NODE FAILS                  BUSIEST NODE AND REGISTRY FAIL
   web       pauses, 1 of 2 left   -                   down for 46 s, empty volume   -
 
 Assumptions and limits
