@@ -4,30 +4,6 @@
 export const isTextFile = (name: string): boolean =>
   /^[a-z]{2,3}(-[A-Za-z]{4})?(-([A-Za-z]{2}|\d{3}))?\.mdx$/.test(name);
 
-/** Folders of the site that a lesson can't share. */
-export const reservedNames = [
-  'board',
-  'challenges',
-  'commands',
-  'compose-to-stack',
-  'docs',
-  'embed',
-  'emulated',
-  'engine-29',
-  'glossary',
-  'guide',
-  'join',
-  'lab',
-  'menu',
-  'real',
-  'rehearse',
-  'review',
-  'serve',
-  'swarm-vs-kubernetes',
-  'teach',
-  'workshop',
-];
-
 /** The name that a file in a lesson's folder was probably meant to have; undefined if nothing seems wrong with it. */
 export function intendedName(name: string): string | undefined {
   const [, base = '', extension = ''] = /^(.*?)\.(mdx?|ya?ml)(?:\.txt)?$/i.exec(name) ?? [];

@@ -3,6 +3,7 @@ import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } fro
 import { Mistakes } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/outline.ts';
 import { languages as interfaceLanguages } from '../lessons/text.ts';
+import { manualPages, planPages } from '../site/render/built-in-pages.ts';
 import { brokenReferences, withoutDeadLinks } from '../site/render/references.ts';
 import type { SiteSource } from '../site/render/site.ts';
 
@@ -36,7 +37,8 @@ export class CourseReader {
     const load = async (folder: CourseFolder): Promise<Course | undefined> => {
       try {
         const course = await loadCourse(folder, builtIn);
-        for (const mistake of brokenReferences(course)) mistakes.add(mistake);
+        const morePages = course.isBuiltIn ? [...planPages, ...manualPages] : [];
+        for (const mistake of brokenReferences(course, morePages)) mistakes.add(mistake);
         return withoutDeadLinks(course);
       } catch (error) {
         if (!(error instanceof CourseError)) throw error;

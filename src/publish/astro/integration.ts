@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { contentFolder } from '../../course/index.ts';
+import { textPages } from '../../course/site-pages.ts';
 import { buildScripts, type BuiltFiles } from '../../embed/build/scripts.ts';
 import type { LabRecordings } from '../../site/render/site.ts';
 import { CourseReader } from '../course-reader.ts';
@@ -24,11 +25,17 @@ interface Options {
   readonly licenses: () => string;
 }
 
-/** The folders of `content/pages`. Each needs a route of its own, or it would be taken for a lesson. */
-const textPages = (): string[] =>
-  readdirSync(join(contentFolder.root, 'pages'), { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? entry.name : [],
-  );
+/**
+ * The folders of `content/pages`. Each needs a route of its own, or it would be taken for a lesson.
+ * @throws Error if the table of pages lacks one
+ */
+function pageFolders(): string[] {
+  const entries = readdirSync(join(contentFolder.root, 'pages'), { withFileTypes: true });
+  const folders = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+  const unlisted = folders.find((name) => !Object.hasOwn(textPages, name));
+  if (unlisted) throw new Error(`Add "${unlisted}" to textPages in src/course/site-pages.ts.`);
+  return folders;
+}
 
 /**
  * Builds the toolkit, with which any course can be made into a site, and then uses it on our own course. To Astro, this
@@ -43,7 +50,7 @@ export function publish({ address, licenses }: Options): AstroIntegration {
     name,
     hooks: {
       'astro:config:setup': ({ command, config, logger, addMiddleware, injectRoute, updateConfig }) => {
-        for (const page of ['', ...textPages()])
+        for (const page of ['', ...pageFolders()])
           injectRoute({ pattern: `/[language]/${page}`, entrypoint: './src/site/components/layout/ContentPage.astro' });
         updateConfig({
           output: 'server',

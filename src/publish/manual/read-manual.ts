@@ -1,22 +1,20 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import sharp from 'sharp';
-import { manualLanguage, manualPath, manualRoot, type Manual, type ManualPage } from '../../site/render/manual.ts';
+import {
+  manualLanguage,
+  manualNames,
+  manualPath,
+  manualRoot,
+  type Manual,
+  type ManualPage,
+} from '../../site/render/manual.ts';
 import { renderPage, type Picture } from './render-page.ts';
-
-/** The files of `docs/` that are for users. The others are for contributors, and stay off the site. */
-const published = [
-  ...['courses', 'lessons', 'checks'],
-  ...['embedding', 'exercises', 'embedding-api', 'embedding-generators'],
-  ...['classroom', 'hosting', 'sharing'],
-  ...['library', 'rehearsal', 'twin'],
-  ...['faults', 'registries', 'proxies', 'monitoring'],
-];
 
 /** Renders the manual from the Markdown files in a folder. */
 export async function readManual(folder = 'docs'): Promise<Manual> {
   const files = readdirSync(folder);
-  const names = published.filter((name) => files.includes(`${name}.md`));
+  const names = manualNames.filter((name) => files.includes(`${name}.md`));
   const addresses = new Map(names.map((name) => [`${name}.md`, manualPath(name)]));
   // The site has the same list as a page that can be filtered.
   addresses.set('emulated.md', `/${manualLanguage}/emulated/`);

@@ -8,7 +8,7 @@ import { recalled, recallKey, stepsOf } from '../derived/recall.ts';
 import { usagesOf, type Usage } from '../derived/taught-commands.ts';
 import { challengeWords, commonWords, reviewWords, searchWords } from '../words/sections.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { hasPage } from './optional-pages.ts';
+import { pagesOf } from './optional-pages.ts';
 
 /** A course in one language, as its pages show it. */
 export class Edition {
@@ -24,6 +24,8 @@ export class Edition {
   readonly challenges: readonly Challenge[];
   /** The commands that the course teaches, in its order. */
   readonly usages: readonly Usage[];
+  /** The folders of the site's pages, such as `commands` or `guide/diagnosis`. */
+  readonly pages: ReadonlySet<string>;
   readonly #course: Course;
   readonly #usagesByLesson: ReadonlyMap<string, readonly Usage[]>;
   readonly #recalled: ReadonlyMap<string, Usage>;
@@ -38,6 +40,7 @@ export class Edition {
     this.lessons = course.lessons;
     this.guides = course.guides;
     this.challenges = course.challenges;
+    this.pages = new Set(pagesOf(course));
     this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
     this.usages = [...this.#usagesByLesson.values()].flat();
     const steps = this.lessons.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
@@ -60,7 +63,7 @@ export class Edition {
   }
 
   hasPage(page: string): boolean {
-    return hasPage(this.#course, page);
+    return this.pages.has(page);
   }
 
   /** @throws Error where there is no lesson or guide of that name */

@@ -8,13 +8,14 @@ export const createRenderer: CreateRenderer = (source) => {
   const app = createApp({ streaming: false });
   const site = new Site(source);
   return {
-    paths: () => pathsOf(site),
+    paths: () => Promise.resolve(pathsOf(site)),
     async render(path) {
       const errors: unknown[] = [];
       const locals = { site, onError: (error: unknown) => errors.push(error) };
       const response = await app.render(new Request(`http://localhost${path}`), { locals });
       if (errors.length > 0) throw errors[0];
-      if (!response.ok && path !== '/404') throw new Error(`${path} could not be rendered: ${response.status}`);
+      if (!response.ok && !/^\/404($|\?)/.test(path))
+        throw new Error(`${path} could not be rendered: ${response.status}`);
       return response.text();
     },
   };

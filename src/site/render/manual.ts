@@ -14,6 +14,15 @@ export interface Manual {
   readonly pictures: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
 }
 
+/** The files of `docs/` that are for users. The others are for contributors, and stay off the site. */
+export const manualNames = [
+  ...['courses', 'lessons', 'checks'],
+  ...['embedding', 'exercises', 'embedding-api', 'embedding-generators'],
+  ...['classroom', 'hosting', 'sharing'],
+  ...['library', 'rehearsal', 'twin'],
+  ...['faults', 'registries', 'proxies', 'monitoring'],
+];
+
 /** The manual has one language. Its index, `content/pages/docs`, exists in the others too. */
 export const manualLanguage = 'en';
 

@@ -1,17 +1,31 @@
 import type { Course } from '../../course/index.ts';
+import { textPages } from '../../course/site-pages.ts';
 import { reviewedStep } from '../../lessons/review-task.ts';
 
 /** What decides which pages a course's site has. */
 export type CoursePages = Pick<Course, 'isBuiltIn' | 'lessons' | 'guides' | 'challenges' | 'documents'>;
 
-/** The pages without a lesson that the site of every course has. */
-const commonPages = ['menu', 'lab', 'rehearse', 'glossary', 'emulated', 'teach', 'board', 'join'];
-
-/** Whether a course's site has a page such as `commands` or `guide/diagnosis`. Ours has all that the interface links to. */
-export function hasPage(course: CoursePages, page: string): boolean {
-  if (course.isBuiltIn) return true;
-  if (page === 'commands') return course.lessons.some(({ id }) => course.documents.get(id)!.en.usages.length > 0);
-  if (page === 'challenges') return course.challenges.length > 0;
-  if (page === 'review') return course.lessons.some(reviewedStep);
-  return commonPages.includes(page) || course.guides.some(({ id }) => page === `guide/${id}`);
+/**
+ * The pages that a course's site has in each language, such as `commands` or `guide/diagnosis`, except for the front
+ * page and those in built-in-pages.ts.
+ */
+export function pagesOf({ isBuiltIn, lessons, guides, challenges, documents }: CoursePages): string[] {
+  const isInScope = {
+    all: true,
+    ours: isBuiltIn,
+    'with commands': lessons.some(({ id }) => documents.get(id)!.en.usages.length > 0),
+  };
+  const withIndex = (folder: string, items: readonly { id: string }[]): string[] =>
+    items.length > 0 ? [folder, ...items.map(({ id }) => `${folder}/${id}`)] : [];
+  return [
+    'menu',
+    ...Object.entries(textPages).flatMap(([page, scope]) => (isInScope[scope] ? page : [])),
+    ...lessons.map(({ id }) => id),
+    ...guides.map(({ id }) => `guide/${id}`),
+    ...withIndex('challenges', challenges),
+    ...withIndex('review', lessons.filter(reviewedStep)),
+    ...withIndex('teach/handouts', lessons),
+    'teach/notes',
+    'teach/slides',
+  ];
 }

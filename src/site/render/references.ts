@@ -4,7 +4,7 @@ import { suggest } from '../../course/suggest.ts';
 import { mapLanguages } from '../../course/text/translations.ts';
 import type { DocumentNode, LessonDocument } from '../../lessons/document.ts';
 import type { Lesson } from '../../lessons/schema.ts';
-import { hasPage, type CoursePages } from './optional-pages.ts';
+import { pagesOf, type CoursePages } from './optional-pages.ts';
 import { glossary } from '../words/glossary.ts';
 
 /* Checks the links and terms in a course's texts against what its site will have. */
@@ -13,8 +13,10 @@ const root = 'https://site.invalid/root/';
 
 const pathOf = ({ id, kind }: Pick<Lesson, 'id' | 'kind'>): string => (kind === 'guide' ? `guide/${id}` : id);
 
+const parentOf = (page: string): string => page.replace(/[^/]*$/, '');
+
 /** Why a link from a lesson leads nowhere; undefined if it is fine, or leaves the lesson's language or the site. */
-function linkProblem(course: CoursePages, from: Lesson, href: string): string | undefined {
+function linkProblem(course: CoursePages, pages: readonly string[], from: Lesson, href: string): string | undefined {
   const folder = `${root}language/`;
   const address = new URL(href, `${folder}${pathOf(from)}/`);
   if (!address.href.startsWith(folder)) return undefined;
@@ -22,11 +24,10 @@ function linkProblem(course: CoursePages, from: Lesson, href: string): string | 
   const lessons = [...course.lessons, ...course.guides];
   const lesson = lessons.find((each) => pathOf(each) === page);
   if (lesson) return stepProblem(lesson, address.hash.slice(1));
-  const challenges = course.challenges.map(({ id }) => `challenges/${id}`);
-  const isOtherPage = !/^challenges\/./.test(page) && !page.startsWith(`${pathOf(from)}/`) && hasPage(course, page);
-  const isHandout = course.lessons.some(({ id }) => page === `teach/handouts/${id}`);
-  if (page === '' || challenges.includes(page) || isOtherPage || isHandout) return undefined;
-  const help = suggest(page.replace(`${pathOf(from)}/`, '').split('/')[0]!, lessons.map(pathOf));
+  if (page === '' || pages.includes(page)) return undefined;
+  const name = page.replace(`${pathOf(from)}/`, '');
+  const siblings = pages.filter((each) => parentOf(each) === parentOf(name));
+  const help = suggest(name, siblings.length > 0 ? siblings : lessons.map(pathOf));
   return `The link "${href}" leads to no page. Link to a lesson as "../ID/". ${help}`;
 }
 
@@ -41,24 +42,31 @@ function termProblem(id: string): string | undefined {
   return ids.includes(id) ? undefined : `The glossary has no term "${id}". ${suggest(id, ids)}`;
 }
 
-export const brokenReferences = (course: CoursePages & Pick<Course, 'references'>): Mistake[] =>
-  [...course.lessons, ...course.guides].flatMap((lesson) =>
+/** @param morePages those that the site has besides the pages of every course */
+export function brokenReferences(
+  course: CoursePages & Pick<Course, 'references'>,
+  morePages: readonly string[] = [],
+): Mistake[] {
+  const pages = [...pagesOf(course), ...morePages];
+  return [...course.lessons, ...course.guides].flatMap((lesson) =>
     (course.references.get(lesson.id) ?? []).flatMap(({ kind, target, file, line }) => {
-      const message = kind === 'term' ? termProblem(target) : linkProblem(course, lesson, target);
+      const message = kind === 'term' ? termProblem(target) : linkProblem(course, pages, lesson, target);
       return message === undefined ? [] : { file, line, message };
     }),
   );
+}
 
 /** Our lessons link to others that a course may not include. Such links become plain text. */
 export function withoutDeadLinks(course: Course): Course {
   const documents = new Map(course.documents);
+  const pages = pagesOf(course);
   for (const lesson of course.lessons.filter(({ id }) => !course.references.has(id))) {
     const prune = (nodes: readonly DocumentNode[]): DocumentNode[] =>
       nodes.flatMap((node) => {
         if (typeof node === 'string' || !('children' in node)) return node;
         const href = node.type === 'element' ? node.attributes?.['href'] : undefined;
         const children = prune(node.children);
-        return href !== undefined && linkProblem(course, lesson, href) ? children : { ...node, children };
+        return href !== undefined && linkProblem(course, pages, lesson, href) ? children : { ...node, children };
       });
     const pruned = (document: LessonDocument): LessonDocument => ({
       ...document,
