@@ -57,6 +57,7 @@ export class LessonRunner {
   readonly #results = signal<StepResults | undefined>(undefined);
   #origin: FirstStep['from'];
   #attempt: Attempt | undefined;
+  #isChosen = false;
 
   constructor(lab: LabController, lesson: Lesson, store: ProgressStore, first: FirstStep) {
     this.#lesson = signal(lesson);
@@ -74,6 +75,11 @@ export class LessonRunner {
   /** The step whose text is shown. */
   get shownStep(): string {
     return this.#shownStep.value;
+  }
+
+  /** Whether the learner went to the shown step, as opposed to the text following the lab through undo or a replay. */
+  get isStepChosen(): boolean {
+    return this.#isChosen;
   }
 
   /** The step that the lab is at; undefined until one has begun. */
@@ -167,11 +173,12 @@ export class LessonRunner {
     // A speed that suited one step would let hours pass in the next.
     if (step !== this.shownStep) this.#lab.time.resetSpeed();
     this.#origin = 'progress';
-    this.#show(step);
+    this.#show(step, true);
   }
 
-  #show(step: string): void {
+  #show(step: string, isChosen = false): void {
     if (step === this.shownStep) return;
+    this.#isChosen = isChosen;
     this.#shownStep.value = step;
     this.progress.recordPlace(step);
   }

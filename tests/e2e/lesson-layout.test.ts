@@ -27,6 +27,11 @@ test('the goal is in sight, and controls appear with their steps or with the swi
   await page.goto('/en/first-swarm/');
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   await expect(page.locator('.step[data-now] .goal')).toBeInViewport({ ratio: 0.99 });
+  const command = page.locator('.step[data-now] > .cmd');
+  await expect(command).not.toBeInViewport();
+  await page.getByRole('button', { name: en.toCommand }).click();
+  await expect(command).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: en.toCommand })).toBeHidden();
   const power = page.getByRole('button', { name: 'Power off swarm-worker1' });
   const editor = page.getByRole('tab', { name: en.editor });
   const showAll = page.getByRole('button', { name: en.allControls });
@@ -76,4 +81,14 @@ test('a step opens on the terminal of its first command, with the cluster in fro
   await page.getByRole('button', { name: en.back, exact: true }).click();
   await expect(selected('swarm-manager')).toBeVisible();
   await expect(selected(en.cluster)).toBeVisible();
+});
+
+test('in a short window, notices leave the terminal ten rows', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' }));
+  await page.setViewportSize({ width: 1024, height: 730 });
+  await page.goto('/en/first-swarm/');
+  await page.getByRole('button', { name: en.run, exact: true }).click();
+  await expect(page.locator('.lower > .notice')).toHaveCount(2);
+  await expect.poll(() => page.locator('.screen:not([hidden]) .xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
+  await expect(page.locator('.time')).toBeInViewport({ ratio: 0.99 });
 });

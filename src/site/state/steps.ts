@@ -9,10 +9,15 @@ const sections = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>
 const namedInAddress = (): HTMLElement | undefined =>
   [...document.querySelectorAll<HTMLElement>('.step, .former-step')].find(({ id }) => `#${id}` === location.hash);
 
-/** Marks an address as set by the page, not by a link. The browser keeps this state when the page is reloaded. */
+/** The state of an entry in the browser's history, which outlasts a reload. */
 interface AddressState {
+  /** The address was set by the page, not by a link. */
   readonly followed?: true;
+  /** The step that the entry shows. Its address may hold something else, such as a class. */
+  readonly step?: string;
 }
+
+const addressState = (): AddressState => (history.state as AddressState | null) ?? {};
 
 /**
  * The step that a link leads to; undefined once the page has set the address itself, and for a step that has moved to
@@ -20,7 +25,7 @@ interface AddressState {
  */
 function linkedStep(): string | undefined {
   const named = namedInAddress();
-  if ((history.state as AddressState | null)?.followed || named?.dataset['movedTo']) return undefined;
+  if (addressState().followed || named?.dataset['movedTo']) return undefined;
   return named?.closest<HTMLElement>('.step')?.dataset['step'];
 }
 
@@ -32,8 +37,13 @@ export function firstStep(): FirstStep {
   return { id, from: document.getElementById('text')?.hasAttribute('data-placed') ? 'progress' : 'default' };
 }
 
-/** Shows the section of the runner's step, keeps the step in the address, and follows links to other steps. */
+/**
+ * Shows the section of the runner's step, and follows links to other steps. Each step that the learner goes to gets an
+ * entry in the browser's history.
+ */
 export function connectSteps(runner: LessonRunner): void {
+  const noteStep = (): void => history.replaceState({ ...addressState(), step: runner.shownStep }, '');
+  noteStep();
   let before = runner.shownStep;
   effect(() => {
     const step = runner.shownStep;
@@ -41,13 +51,20 @@ export function connectSteps(runner: LessonRunner): void {
     if (step === before) return;
     before = step;
     document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
-    // The address may hold something else, such as a class.
-    if (location.hash === '' || namedInAddress())
-      history.replaceState({ followed: true } satisfies AddressState, '', `#${step}`);
+    const state: AddressState = { followed: true, step };
+    const address = location.hash === '' || namedInAddress() ? `#${step}` : undefined;
+    // After a link, or Back or Forward, the browser is already at the entry for this step.
+    const hasEntry = (addressState().step ?? step) === step;
+    if (runner.isStepChosen && !hasEntry) history.pushState(state, '', address);
+    else history.replaceState(state, '', address);
   });
+  const follow = (step: string | undefined): void => {
+    if (step !== undefined) withFocus(runner, () => runner.goTo(step));
+  };
+  addEventListener('popstate', () => follow(addressState().step));
   addEventListener('hashchange', () => {
-    const linked = linkedStep();
-    if (linked !== undefined) withFocus(runner, () => runner.goTo(linked));
+    follow(linkedStep());
+    noteStep();
   });
 }
 

@@ -25,7 +25,7 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
     <section class="sticky-step">
       <div class="row">
         <button type="button" class="what" onClick={() => layout.showView('text')}>
-          <span class="no">{runner.indexOf(step.id) + 1}</span>
+          {runner.lesson.kind !== 'guide' && <span class="no">{runner.indexOf(step.id) + 1}</span>}
           <span class="grow">
             <b>{step.title[locale]}</b>
             <small>

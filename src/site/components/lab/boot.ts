@@ -6,6 +6,7 @@ import { loadFromCourse, type LoadedLesson } from '../../state/load-lesson.ts';
 import { readPageConfig } from '../../state/page-config.ts';
 import { removePreference, savePreference } from '../../state/preferences.ts';
 import { connectSteps, firstStep } from '../../state/steps.ts';
+import { startCommandCue } from '../lesson/command-cue.ts';
 import { startStepBars } from '../lesson/step-bars.ts';
 import { startStepPanes } from '../lesson/step-panes.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
@@ -40,6 +41,7 @@ export async function boot(): Promise<void> {
   if (!page.lesson) return;
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
+  startCommandCue(page.t);
   startStepPanes(page, page.lesson);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
