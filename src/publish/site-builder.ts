@@ -7,6 +7,7 @@ import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
 import type { SiteSource } from '../site/render/site.ts';
 import { readPage } from './html.ts';
+import { addTranslation } from './not-found-page.ts';
 import { addPreloads } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
 import { searchIndex } from './search-index.ts';
@@ -89,7 +90,9 @@ export class SiteBuilder {
     const { frames, scripts } = this.#toolkit;
     const isFrame = file.startsWith(embedFolder);
     const page = readPage(isFrame ? finishFrame(rendered, { ...frames, version: await this.#version() }) : rendered);
-    const { published } = this.#source.course;
+    const { published, languages } = this.#source.course;
+    for (const language of file === '404.html' ? languages : [])
+      addTranslation(page, language, readPage(await this.#renderer.render(`${path}?language=${language}`)));
     addPreloads(page, scripts, (id) => published.has(id) && !('builtIn' in published.get(id)!));
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);

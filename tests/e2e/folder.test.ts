@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
+import { notFoundWords } from '../../src/site/words/sections.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
 import { serveIn, type FileServer } from './file-server.ts';
 import { test as base } from './fixtures.ts';
@@ -76,7 +77,9 @@ for (const missing of ['nothing', 'ko/nodes/no/such/step/', 'nothing/'])
     await page.getByRole('searchbox').fill('quorum');
     await expect(page.locator('.finder a').first()).toBeVisible();
     await page.getByRole('button', { name: ko.close }).click();
-    await page.getByRole('link', { name: 'Go to the home page' }).click();
-    await expect(page).toHaveURL(`${server.address}en/`);
+    // An address that names no language gets the page in both.
+    const language = missing.startsWith('ko/') ? 'ko' : 'en';
+    await page.getByRole('link', { name: notFoundWords[language].home }).click();
+    await expect(page).toHaveURL(`${server.address}${language}/`);
     expect(server.requests.filter((request) => !request.startsWith('200 '))).toEqual([`404 ${folder}${missing}`]);
   });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { common as en } from '../../src/site/words/en.ts';
-import { menuWords, searchWords } from '../../src/site/words/sections.ts';
+import { menuWords, searchWords, siteLinkWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';
 import { openLesson } from './host-terminal.ts';
@@ -26,7 +26,7 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await manager.expectPrompt();
 
   const title = page.getByRole('button', { name: '3 · Service modes' });
-  const menu = page.getByRole('dialog', { name: menuWords.en.menu });
+  const menu = page.getByRole('dialog', { name: siteLinkWords.en.bar.lessons });
   await title.focus();
   await page.keyboard.press('Space');
   await releaseTopBar();
@@ -43,6 +43,12 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   await expect(page).toHaveURL(/\/en\/service-modes\/#global$/);
   await bar.nth(1).click();
   await expect(page).toHaveURL(/#scale-up$/);
+  await page.goBack();
+  await expect(page.locator('[data-step="global"]')).toBeVisible();
+  await page.getByRole('button', { name: en.back, exact: true }).click();
+  await expect(page.locator('[data-step="global"]')).toBeHidden();
+  await page.goBack();
+  await expect(page.locator('[data-step="global"]')).toBeVisible();
 
   await page.getByRole('button', { name: en.search }).click();
   const search = page.getByRole('dialog', { name: searchWords.en.title });
@@ -54,6 +60,29 @@ test('a lesson’s title opens the menu, by keys too; search, menu and bars go t
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/en\/rolling-updates\/#no-gap$/);
+});
+
+test('the top bar leads to the tools and the reference, whose code can be copied', async ({
+  page,
+  context,
+  baseURL,
+}) => {
+  const { groups, links, bar } = siteLinkWords.en;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  // Even the page for missing addresses has it, in the language of the address.
+  await page.goto('/en/nope/');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  const nav = page.getByRole('navigation', { name: en.mainNav });
+  await expect(nav.getByRole('link')).toHaveText([links.playground.name, bar.rehearse, groups.teach]);
+  await nav.getByRole('button', { name: groups.reference }).click();
+  const menu = page.getByRole('dialog', { name: groups.reference });
+  await expect(menu.getByRole('link', { name: links.glossary.name })).toBeVisible();
+  await expect(menu.getByRole('link', { name: 'Your first swarm' })).toBeHidden();
+  await menu.getByRole('link', { name: links.embed.name }).click();
+
+  await page.locator('.copyable').first().getByRole('button', { name: en.copy }).click();
+  await expect(page.getByRole('button', { name: en.copied })).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`src="${baseURL}/embed/v1/embed.js"`);
 });
 
 test.describe('on a phone', () => {

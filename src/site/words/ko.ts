@@ -5,12 +5,9 @@ import type * as en from './en.ts';
 export const common: typeof en.common = {
   // Top bar
   mainNav: '주 메뉴',
-  learn: '수업',
   glossary: '용어',
   contents: '이 페이지의 목차',
   emulated: '에뮬레이션 범위',
-  teach: '강의에 활용하기',
-  embed: '내 문서에 넣기',
   toOther: 'English',
   toOtherLabel: '영어로 보기: English',
   search: '검색',
@@ -305,6 +302,7 @@ export const common: typeof en.common = {
   predictAnswer: '목표를 달성하면 답이 나와요',
   goalMet: '목표 달성',
   metEarlier: '이미 완료한 단계라서 언제든 다음으로 넘어갈 수 있어요.',
+  toCommand: '명령으로 가기',
   readOn: '이어서 읽기',
   verdict: { right: '예측이 맞았어요', wrong: '예측과 달랐어요', said: '내 예측', answer: '정답' },
   myGuess: '내 예측',
@@ -1279,14 +1277,12 @@ export const mistakes: typeof en.mistakes = {
 
 export const menu: typeof en.menu = {
   menu: '메뉴',
-  title: '수업과 실습 전체',
-  about: '모든 수업과 챌린지, 자유 실습으로 바로 갈 수 있어요.',
+  about: '모든 수업과 챌린지, 도구, 참고 자료로 바로 갈 수 있어요.',
   steps: '이 수업의 단계',
-  ownLab: '자유 실습',
+  ownLab: '플레이그라운드',
   challenges: '챌린지',
   lessons: '수업',
   real: '실제 서버에서',
-  manual: '매뉴얼',
   wholeManual: '매뉴얼 목차',
   done: '완료',
   /** Steps that are solved, for screen readers. */
@@ -1294,14 +1290,47 @@ export const menu: typeof en.menu = {
   failed: '메뉴를 불러오지 못했어요. 인터넷 연결을 확인하고 다시 열어 보세요.',
 };
 
+export const siteLinks: typeof en.siteLinks = {
+  groups: { learn: '배우기', try: '실험하기', teach: '가르치기', reference: '참고 자료' },
+  bar: { lessons: '수업', rehearse: '리허설' },
+  links: {
+    lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
+    challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
+    review: { name: '복습', about: '마친 수업의 내용을 짧은 과제로 다시 풀어요.' },
+    commands: { name: '명령 모음', about: '수업에 나온 명령을 한 페이지에 모았어요.' },
+    playground: {
+      name: '플레이그라운드',
+      about: '나만의 스웜에서 마음껏 명령을 실행하고, 장애를 일으키고, 시간을 되돌려 보세요.',
+    },
+    rehearse: {
+      name: '배포 리허설',
+      about: '스택 파일을 배포하기 전에 무엇이 바뀌고 어디서 문제가 생길지 미리 확인하세요.',
+    },
+    import: {
+      name: '내 스웜 가져오기',
+      about: '운영 중인 스웜을 플레이그라운드에 복제해서 드레인이나 업데이트를 먼저 해 보세요.',
+    },
+    serve: { name: '내 도구 테스트하기', about: '실제 Docker CLI나 SDK를 에뮬레이터에 연결해요.' },
+    teach: {
+      name: '강의에 활용하기',
+      about: '준비된 강의 계획과 슬라이드로 가르치면서 학습자의 클러스터를 실시간으로 볼 수 있어요.',
+    },
+    workshop: { name: '수업 만들기', about: '수업이나 연습 문제를 직접 써서 내 사이트나 LMS에 올릴 수 있어요.' },
+    embed: { name: '내 문서에 넣기', about: 'HTML 몇 줄이면 내 페이지에서도 클러스터가 실행돼요.' },
+    glossary: { name: '용어', about: '스웜의 용어와 태스크 상태를 설명해요.' },
+    emulated: { name: '에뮬레이션 범위', about: '지원하는 명령과 옵션, 실제와 다른 점을 정리했어요.' },
+    real: { name: '실제 서버에서', about: 'Docker를 설치하고 실제 스웜을 구성해요.' },
+    manual: { name: '매뉴얼', about: '수업 제작, 임베드, 강의, 호스팅 방법을 안내해요.' },
+  },
+};
+
 export const search: typeof en.search = {
-  title: '수업에서 검색',
+  title: '사이트 검색',
   found: '검색 결과 {n}개',
   failed: '검색을 불러오지 못했어요.',
   /** The search shows the lesson of each result. */
   lesson: '{n}과',
   instead: '다른 방법으로 찾기',
-  lessons: '모든 수업',
   nothing: '검색 결과가 없어요. 검색어를 줄이거나, 명령이나 오류 메시지로 검색해 보세요.',
 };
 
@@ -1345,9 +1374,8 @@ export const home: typeof en.home = {
   done: '완료',
   begun: '{done}/{all} 이어서 하기',
   minutes: '{n}분',
+  tools: '내 환경으로 실험하기',
   others: '강의와 문서에 활용하기',
-  teach: '학습자의 클러스터를 실시간으로 보거나, 링크만 나눠 줄 수 있어요. 계정은 필요 없어요.',
-  embed: 'HTML 두 줄이면 내 페이지에서도 클러스터가 실행돼요.',
   real: '실제 Docker와 같은 점, 다른 점',
   realText: {
     emulator:

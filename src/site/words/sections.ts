@@ -21,6 +21,7 @@ export const scormWords = { en: en.scorm, ko: ko.scorm };
 export const elementWords = { en: en.element, ko: ko.element };
 export const conditionWords = { en: en.conditions, ko: ko.conditions };
 export const mistakeWords = { en: en.mistakes, ko: ko.mistakes };
+export const siteLinkWords = { en: en.siteLinks, ko: ko.siteLinks };
 export const menuWords = { en: en.menu, ko: ko.menu };
 export const searchWords = { en: en.search, ko: ko.search };
 export const homeWords = { en: en.home, ko: ko.home };

@@ -18,11 +18,16 @@ function runScripts(dialog: HTMLDialogElement): void {
   document.head.append(scripts);
 }
 
-/** @param opener the pressed button or link: `data-opens` names its dialog */
+/** @param opener the pressed button or link: `data-opens` names its dialog, and `data-part` the part to show */
 function open(opener: HTMLElement): void {
   const dialog = document.getElementById(opener.dataset['opens']!) as HTMLDialogElement;
   opener.removeAttribute('aria-busy');
   if (dialog.open) return;
+  const { part, title } = opener.dataset;
+  if (part !== undefined) {
+    dialog.dataset['part'] = part;
+    dialog.querySelector('header b')!.textContent = title!;
+  }
   dialog.showModal();
   opener.setAttribute('aria-expanded', 'true');
   dialog.onclick = ({ target }) => {

@@ -49,7 +49,9 @@ function listSteps(place: HTMLElement, done: string): void {
     const number = document.createElement('span');
     number.className = 'no';
     number.textContent = String(i + 1);
-    link.append(number, step.querySelector('h2')!.textContent);
+    // A guide's sections aren't numbered.
+    if (step.querySelector('.eyebrow .num')) link.append(number);
+    link.append(step.querySelector('h2')!.textContent);
     if ('now' in step.dataset) link.setAttribute('aria-current', 'step');
     if ('solved' in step.dataset) mark(link, '✓', done);
     if (!('closed' in step.dataset)) link.href = `#${step.id}`;

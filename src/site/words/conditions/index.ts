@@ -6,7 +6,7 @@ import { conditionWords } from '../sections.ts';
 import { patterns } from './patterns.ts';
 
 /*
- * The checks of the lessons in words, made from their names: `conv(myweb,2)` is "2 tasks of `myweb` are running". A
+ * The checks of the lessons in words, made from their names: `conv(myweb,2)` is "`myweb` is running 2 tasks". A
  * name that matches no pattern is shown unchanged.
  */
 

@@ -1,0 +1,85 @@
+import { answerWords, siteLinkWords } from '../words/sections.ts';
+import type { Edition } from './edition.ts';
+import type { Site } from './site.ts';
+
+/* The links to the parts of the site, for the top bar, the menu, the footer and the front page. */
+
+export interface SiteLink {
+  readonly href: string;
+  readonly name: string;
+  /** One sentence on what the page is for. */
+  readonly about: string;
+}
+
+export interface LinkGroup {
+  readonly id: keyof typeof groups | 'answers';
+  readonly title: string;
+  readonly links: readonly SiteLink[];
+}
+
+type LinkName = keyof typeof siteLinkWords.en.links;
+
+/** Each link's address, from the folder of a language. */
+const addresses: Readonly<Record<LinkName, string>> = {
+  lessons: '#course',
+  challenges: 'challenges/',
+  review: 'review/',
+  commands: 'commands/',
+  playground: 'lab/',
+  rehearse: 'rehearse/',
+  import: 'lab/',
+  serve: 'serve/',
+  teach: 'teach/',
+  workshop: 'workshop/',
+  embed: 'embed/',
+  glossary: 'glossary/',
+  emulated: 'emulated/',
+  real: 'real/',
+  manual: 'docs/',
+};
+
+const groups = {
+  learn: ['lessons', 'challenges', 'review', 'commands'],
+  try: ['playground', 'rehearse', 'import', 'serve'],
+  teach: ['teach', 'workshop', 'embed'],
+  reference: ['glossary', 'emulated', 'real', 'manual'],
+} as const satisfies Record<string, readonly LinkName[]>;
+
+const answers = [
+  ['guide/common-errors', 'errors'],
+  ['guide/diagnosis', 'diagnosis'],
+  ['swarm-vs-kubernetes', 'comparison'],
+  ['compose-to-stack', 'compose'],
+  ['engine-29', 'engine'],
+] as const;
+
+/** The named links, without those to pages that the course's site lacks. */
+export const siteLinks = (course: Edition, names: readonly LinkName[]): SiteLink[] =>
+  names.flatMap((name) => {
+    const page = addresses[name].replace(/\/?([?#].*)?$/, '');
+    const words = siteLinkWords[course.locale].links[name];
+    return page === '' || course.hasPage(page) ? { href: course.href(addresses[name]), ...words } : [];
+  });
+
+/** The links to our answers to common questions. The sites of other authors' courses have none. */
+export function answerLinks(site: Site, course: Edition): SiteLink[] {
+  if (!site.isBuiltIn) return [];
+  return answers.map(([page, key]) => ({ href: course.href(`${page}/`), ...answerWords[course.locale][key] }));
+}
+
+/** All links, by what the visitor wants to do. */
+export function linkGroups(site: Site, course: Edition): LinkGroup[] {
+  const all: LinkGroup[] = [
+    ...(Object.keys(groups) as (keyof typeof groups)[]).map((id) => ({
+      id,
+      title: siteLinkWords[course.locale].groups[id],
+      links: siteLinks(course, groups[id]),
+    })),
+    { id: 'answers', title: answerWords[course.locale].title, links: answerLinks(site, course) },
+  ];
+  return all.filter(({ links }) => links.length > 0);
+}
+
+/** The group with a link to a page, or to a folder that contains it. */
+export const groupOf = (all: readonly LinkGroup[], path: string): LinkGroup['id'] | undefined =>
+  all.find(({ links }) => links.some(({ href }) => path.startsWith(href)))?.id;

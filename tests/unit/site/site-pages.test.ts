@@ -1,0 +1,45 @@
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { course } from '../../../src/course/built-in.ts';
+import type { Course } from '../../../src/course/index.ts';
+import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
+import { manualPages, planPages } from '../../../src/site/render/built-in-pages.ts';
+import { brokenReferences } from '../../../src/site/render/references.ts';
+import { linkGroups } from '../../../src/site/render/site-links.ts';
+import { Site, type SiteSource } from '../../../src/site/render/site.ts';
+
+const namesIn = (folder: string): string[] => readdirSync(folder).map((name) => name.replace('.astro', ''));
+
+test('the table of pages has the folders of content/pages, and every route is reserved', () => {
+  expect(Object.keys(textPages).sort()).toEqual(namesIn('content/pages').filter((name) => !name.endsWith('.mdx')));
+  const routes = namesIn('src/site/pages/[language]').filter((name) => !name.startsWith('['));
+  expect(reservedNames).toEqual(expect.arrayContaining(routes));
+});
+
+function problemWith(target: string): string | undefined {
+  const references = new Map([['nodes', [{ kind: 'link' as const, target, file: 'en.mdx', line: 1 }]]]);
+  return brokenReferences({ ...course, references }, [...planPages, ...manualPages])[0]?.message;
+}
+
+test.each(['../lab/', '../real/', '../review/jobs/', '../teach/half-day/', '../docs/checks/', '../challenges/'])(
+  'our lessons may link to %s',
+  (target) => expect(problemWith(target)).toBeUndefined(),
+);
+
+test.each([
+  ['../glosary/', 'glossary'],
+  ['../quorom/', 'quorum'],
+  ['../guide/diagnosys/', 'guide/diagnosis'],
+  ['../docs/check/', 'docs/checks'],
+])('a mistyped link in our lessons is reported: %s', (target, meant) => {
+  expect(problemWith(target)).toContain(`Did you mean "${meant}"?`);
+});
+
+test("the menu of another author's site links only to pages that it has", () => {
+  const other: Course = { ...course, isBuiltIn: false, guides: [], challenges: [] };
+  const site = new Site({ course: other, translations: new Map() } as unknown as SiteSource);
+  const pages = linkGroups(site, site.edition('en')).flatMap(({ links }) =>
+    links.map(({ href }) => href.split('/')[2]),
+  );
+  expect([...new Set(pages)].join(' ')).toBe('#course review commands lab rehearse teach glossary emulated');
+});
