@@ -115,8 +115,8 @@ canary:
         - docker service rollback web
       unmet: web-paused-one
       message:
-        en: Set a delay and the failure action pause, then release the broken version.
-        ko: 업데이트 간격을 주고 실패 시 동작을 pause로 바꾼 뒤 고장 난 버전을 배포하세요.
+        en: 'Set a delay and the failure action `pause`, then release the broken version.'
+        ko: '업데이트 간격을 주고 실패 시 동작을 `pause`로 바꾼 뒤 고장 난 버전을 배포하세요.'
     - actions:
         - docker service update --update-delay 10s web
         - docker service update --image demo/web:2.0-crash web
@@ -140,15 +140,15 @@ continue:
         - docker service update --image demo/web:1.1 web
       unmet: every-slot-web
       message:
-        en: Release the broken version with the failure action continue, and wait.
-        ko: 실패 시 동작을 continue로 바꿔 고장 난 버전을 배포하고 기다리세요.
+        en: 'Release the broken version with the failure action `continue`, and wait.'
+        ko: '실패 시 동작을 `continue`로 바꿔 고장 난 버전을 배포하고 기다리세요.'
     - actions:
         - docker service update --image demo/web:2.0-crash web
         - docker service update --image demo/web:1.1 web
       unmet: every-slot-web
       message:
-        en: Release the broken version with the failure action continue, and wait.
-        ko: 실패 시 동작을 continue로 바꿔 고장 난 버전을 배포하고 기다리세요.
+        en: 'Release the broken version with the failure action `continue`, and wait.'
+        ko: '실패 시 동작을 `continue`로 바꿔 고장 난 버전을 배포하고 기다리세요.'
   expects:
     - at: start
       run: docker service update -d --update-failure-action continue --image demo/web:2.0-crash web; sleep 70; docker service inspect -f '{{.UpdateStatus.Message}}' web; docker service ps -f desired-state=running -f desired-state=ready --format '{{.Image}}' web | sort -u

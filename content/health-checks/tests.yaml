@@ -82,8 +82,8 @@ safe-release:
         - docker service update --image demo/web:2.0-sick web
       unmet: automatic-rollback
       message:
-        en: Set the failure action to rollback, then release the broken version.
-        ko: 실패 시 동작을 rollback으로 바꾼 뒤 고장 난 버전을 배포하세요.
+        en: 'Set the failure action to `rollback`, then release the broken version.'
+        ko: '실패 시 동작을 `rollback`으로 바꾼 뒤 고장 난 버전을 배포하세요.'
     - actions:
         - docker service update --update-order start-first --update-failure-action rollback web
         - docker service update --image demo/web:2.0-sick web

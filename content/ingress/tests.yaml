@@ -68,8 +68,8 @@ empty-node:
           run: curl -s localhost
       unmet: tried-empty-node
       message:
-        en: Send a request to a node that has no task of hostname.
-        ko: hostname의 태스크가 없는 노드에 요청을 보내세요.
+        en: 'Send a request to a node that has no `hostname` task.'
+        ko: '`hostname`의 태스크가 없는 노드에 요청을 보내세요.'
     - actions:
         - for h in 101 102 103; do curl -s 192.168.99.$h; echo; done
       unmet: { service: hostname, running: 1 }

@@ -35,8 +35,8 @@ batch:
         - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
       unmet: more-than-two
       message:
-        en: 'You need to avoid this: more than two tasks of `batch` running at once. Press Undo and try again.'
-        ko: '`batch`의 태스크가 동시에 3개 이상 실행되는 것은 피해야 해요. 실행 취소를 누르고 다시 해 보세요.'
+        en: 'More than two tasks ran at once. Press Undo and try again.'
+        ko: '태스크가 동시에 3개 이상 실행됐어요. 실행 취소를 누르고 다시 해 보세요.'
     - actions:
         - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
       unmet: { service: batch, completed: 5 }

@@ -116,8 +116,8 @@ stop-engine:
           run: service docker restart
       unmet: swarm-worker2-down
       message:
-        en: Stop the engine, and leave it stopped until the node is Down.
-        ko: 엔진을 중지하고 노드가 Down이 될 때까지 그대로 두세요.
+        en: 'Stop the engine, and leave it stopped until the node is `Down`.'
+        ko: '엔진을 중지하고 노드가 `Down`이 될 때까지 그대로 두세요.'
     - actions:
         - { power: off, host: swarm-worker2 }
         - until: { node: swarm-worker2, status: down }

@@ -171,5 +171,5 @@ on-your-own:
         - { power: on, host: swarm-worker1 }
       unmet: swarm-worker1-drained
       message:
-        en: 'You need to see this first: swarm-worker1 drained and without tasks.'
-        ko: 먼저 swarm-worker1이 드레인돼 비워진 것을 확인해야 해요.
+        en: 'First drain `swarm-worker1`, and wait for its tasks to stop.'
+        ko: '먼저 `swarm-worker1`을 드레인하고 태스크가 모두 내려갈 때까지 기다리세요.'

@@ -126,8 +126,8 @@ autolock:
         - docker swarm update --autolock=true
       unmet: swarm-manager-locked
       message:
-        en: 'You need to see this first: `swarm-manager` locked after a restart.'
-        ko: 먼저 재시작한 `swarm-manager`가 잠긴 것을 확인해야 해요.
+        en: "`swarm-manager` hasn't been locked yet."
+        ko: '`swarm-manager`가 아직 잠긴 적이 없어요.'
     - actions:
         - docker swarm update --autolock=true
         - systemctl restart docker

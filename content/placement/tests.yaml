@@ -70,8 +70,8 @@ label:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
       unmet: cache-waiting-pending
       message:
-        en: 'You need to see this first: `cache` waiting in the `Pending` state.'
-        ko: 먼저 `cache`가 `Pending` 상태로 기다리는 것을 확인해야 해요.
+        en: "`cache` hasn't had to wait for a node yet."
+        ko: '`cache`가 아직 노드를 기다린 적이 없어요.'
     - actions:
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
         - docker node update --label-add disk=SDD swarm-worker1
@@ -167,8 +167,8 @@ max:
         - docker service create -d --name one --replicas 3 --replicas-max-per-node 1 nginx
       unmet: one-three-four
       message:
-        en: 'You need to see this first: `one` with three of its four replicas running.'
-        ko: 먼저 `one`의 레플리카 4개 중 3개만 실행 중인 것을 확인해야 해요.
+        en: "`one` hasn't had three replicas running and one waiting yet."
+        ko: '아직 `one`의 레플리카 3개가 실행되고 1개가 대기하는 상태가 되지 않았어요.'
   expects:
     - at: start
       run: docker service create -d -q --name one --replicas 4 --replicas-max-per-node 1 nginx; sleep 5; docker service ls

@@ -25,8 +25,8 @@ scale-trick:
         - docker service update --force web
       unmet: web-scaled-fewer
       message:
-        en: First scale web down to fewer than six replicas.
-        ko: 먼저 web의 레플리카를 6개보다 적게 줄이세요.
+        en: 'First scale `web` down to fewer than six replicas.'
+        ko: '먼저 `web`의 레플리카를 6개보다 적게 줄이세요.'
     - actions:
         - docker service scale web=5
         - docker service scale web=6

@@ -58,8 +58,8 @@ how-it-died:
           run: docker kill $(docker ps -q -f name=web)
       unmet: stopped
       message:
-        en: End one container with docker stop.
-        ko: 컨테이너 하나를 docker stop으로 종료하세요.
+        en: 'End one container with `docker stop`.'
+        ko: '컨테이너 하나를 `docker stop`으로 종료하세요.'
     - actions:
         - host: swarm-worker1
           run: docker stop $(docker ps -q -f name=web)

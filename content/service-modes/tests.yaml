@@ -71,15 +71,15 @@ to-zero:
         - docker service scale myweb=2
       unmet: myweb-no-tasks
       message:
-        en: 'You need to see this first: myweb with no tasks.'
-        ko: 먼저 myweb이 0개로 줄어든 것을 확인해야 해요.
+        en: 'First scale `myweb` to 0, and wait for its tasks to stop.'
+        ko: '먼저 `myweb`의 레플리카를 0개로 줄이고 태스크가 끝날 때까지 기다리세요.'
     - actions:
         - docker service rm myweb
         - docker service create --name myweb --replicas 2 -p 80:80 nginx
       unmet: myweb-no-tasks
       message:
-        en: 'You need to see this first: myweb with no tasks.'
-        ko: 먼저 myweb이 0개로 줄어든 것을 확인해야 해요.
+        en: 'First scale `myweb` to 0, and wait for its tasks to stop.'
+        ko: '먼저 `myweb`의 레플리카를 0개로 줄이고 태스크가 끝날 때까지 기다리세요.'
     - actions:
         - docker service scale myweb=0
       unmet: { service: myweb, running: 2 }
@@ -133,8 +133,8 @@ new-node:
         - docker service scale myweb=5
       unmet: new-node-works
       message:
-        en: swarm-worker3 isn't running the expected task yet.
-        ko: swarm-worker3에 떠야 할 태스크가 아직 없어요.
+        en: "`swarm-worker3` isn't running the expected task yet."
+        ko: '`swarm-worker3`에 떠야 할 태스크가 아직 없어요.'
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377

@@ -89,8 +89,8 @@ drift:
         - docker stack deploy -c shop.yml shop
       unmet: shop-web-scaled
       message:
-        en: First scale shop_web down to one replica.
-        ko: 먼저 shop_web의 레플리카를 1개로 줄이세요.
+        en: 'First scale `shop_web` down to one replica.'
+        ko: '먼저 `shop_web`의 레플리카를 1개로 줄이세요.'
   expects:
     - run: docker service update -q --env-add FIX=1 shop_web; docker stack deploy -c shop.yml shop; docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' shop_web
       stdout: 'null'
@@ -171,8 +171,8 @@ tear-down:
         - docker stack rm shop
       unmet: stack-without-shop
       message:
-        en: First remove shop_redis, while shop_web keeps running.
-        ko: 먼저 shop_web은 그대로 두고 shop_redis만 지우세요.
+        en: 'First remove `shop_redis`, while `shop_web` keeps running.'
+        ko: '먼저 `shop_web`은 그대로 두고 `shop_redis`만 지우세요.'
     - actions:
         - file: /root/shop.yml
           from: tear-down/shop.yml

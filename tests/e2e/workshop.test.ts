@@ -36,7 +36,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   await page.getByRole('button', { name: w.tryIt }).click();
   const [lab] = await EmbeddedLab.all(page);
   await lab!.expectRow(/^root@swarm-manager:~#$/);
-  await expect(lab!.frame.getByText('7 tasks of shop are running')).toBeVisible();
+  await expect(lab!.frame.getByText('shop is running 7 tasks')).toBeVisible();
 
   // The draft stays.
   await page.reload();
@@ -81,7 +81,7 @@ test('a lesson is edited beside its preview, checked and exported', async ({ pag
 
   // A new check gets a new lab, at the same step.
   await edit('lab.yaml', 'running: 3', 'running: 4');
-  await expect(preview.getByText('4 tasks of shop_web are running')).toBeVisible();
+  await expect(preview.getByText('shop_web is running 4 tasks')).toBeVisible();
   await page.getByRole('button', { name: words.prove }).click();
   await expect(page.getByRole('button', { name: /^lab\.yaml:6 .*not met by the solution/ })).toBeVisible();
 

@@ -18,5 +18,5 @@ nearMisses:
       - docker service scale web=6
     unmet: web-below-five
     message:
-      en: 'You need to avoid this: web below five tasks. Press Undo and try again.'
-      ko: web이 5개 아래로 줄어드는 것은 피해야 해요. 실행 취소를 누르고 다시 해 보세요.
+      en: 'Fewer than five tasks were running. Press Undo and try again.'
+      ko: '실행 중인 태스크가 5개 아래로 줄었어요. 실행 취소를 누르고 다시 해 보세요.'

@@ -52,7 +52,7 @@ export const components = {
     required: ['id'],
     optional: ['unmet'],
     description:
-      "Your own wording for the check with that `id`. `unmet` replaces the message shown while it doesn't hold.",
+      "Your own wording for the check with that `id`. `unmet` replaces the message shown while it doesn't hold. Without `unmet`, the wording of a `seen` or `never` check follows “See” or “Never have”.",
   },
   Output: {
     place: inStep,

@@ -11,8 +11,8 @@ import { worded } from './worded.ts';
 /** A stack file created the service, not a command that gave it a name like a stack's. */
 export const inStack = (S: string, stack: string): Predicate =>
   worded(has(S, 'label', 'com.docker.stack.namespace', stack), {
-    ko: `\`${S}\` 서비스가 ${stack} 스택에 속함`,
-    en: `\`${S}\` belongs to the stack ${stack}`,
+    ko: `\`${S}\` 서비스가 \`${stack}\` 스택에 속함`,
+    en: `\`${S}\` belongs to the \`${stack}\` stack`,
   });
 
 /**

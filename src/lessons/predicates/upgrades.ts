@@ -17,8 +17,8 @@ const texts = {
     '멈춘 매니저가 {have}대예요. {n}대여야 해요.',
     '{have|manager is/managers are} stopped, and you need {n}.',
   ),
-  alive: text('Ready 노드에서 `{S}`의 태스크 {n}개가 실행 중', '{n} tasks of `{S}` are running on Ready nodes'),
-  oneAlive: text('Ready 노드에서 `{S}`의 태스크 1개가 실행 중', '1 task of `{S}` is running on a Ready node'),
+  alive: text('Ready 노드에서 `{S}`의 태스크 {n}개가 실행 중', '`{S}` is running {n} tasks on Ready nodes'),
+  oneAlive: text('Ready 노드에서 `{S}`의 태스크 1개가 실행 중', '`{S}` is running 1 task on a Ready node'),
   notAlive: text(
     'Ready 노드에서 {S}의 태스크 {have}개가 실행 중이에요. {n}개여야 해요.',
     '{S} has {have} of {n|task/tasks} running on Ready nodes.',
