@@ -66,6 +66,17 @@ test('Ctrl-C at the prompt discards the line; while a service converges, it only
   expect(await terminal.output('docker service ls --format "{{.Name}}"')).toBe('web');
 });
 
+test('“Start of the output” appears only if output has scrolled away since the screen was cleared', async () => {
+  const terminal = await lesson();
+  const button = terminal.page.getByRole('button', { name: en.toOutputStart });
+  for (const clear of ['clear', String.raw`printf '\e[H\e[2J'`]) {
+    await terminal.run('seq 100');
+    await expect(button).toBeVisible();
+    await terminal.run(`${clear}; echo short`);
+    await expect(button).toBeHidden();
+  }
+});
+
 test('the line can be edited', async () => {
   const terminal = await lesson();
   await terminal.press('Control+l');

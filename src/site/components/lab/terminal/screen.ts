@@ -1,5 +1,5 @@
 import { FitAddon } from '@xterm/addon-fit';
-import { Terminal, type ITheme } from '@xterm/xterm';
+import { Terminal, type IMarker, type ITheme } from '@xterm/xterm';
 import type { Screen } from '../../../state/screen.ts';
 import { defaultTerminalSize } from '../../../../client/controller.ts';
 import { copyText } from '../../clipboard.ts';
@@ -97,6 +97,15 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
 
   let start = terminal.registerMarker(0);
   let startBefore = start;
+  /** The last line of the scrollback when the screen was last erased, together with the markers on it. */
+  let aboveErased: IMarker | undefined;
+  terminal.parser.registerCsiHandler({ final: 'J' }, ([mode]) => {
+    const { type, baseY, cursorY } = terminal.buffer.active;
+    if (mode !== 2 || type !== 'normal') return false;
+    aboveErased?.dispose();
+    aboveErased = baseY > 0 ? terminal.registerMarker(-cursorY - 1) : undefined;
+    return false;
+  });
   const recolour = new MutationObserver(() => (terminal.options.theme = theme()));
   recolour.observe(document.documentElement, { attributeFilter: ['data-theme'] });
   const refit = new ResizeObserver(() => {
@@ -127,7 +136,8 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const lastCommand = (): number => {
     const { baseY, cursorY } = terminal.buffer.active;
     // The line of a marker is -1 once that line has been erased.
-    return Math.max(0, (start && start.line < baseY + cursorY ? start : startBefore)?.line ?? 0);
+    const line = (start && start.line < baseY + cursorY ? start : startBefore)?.line ?? -1;
+    return line >= 0 ? line : (aboveErased?.line ?? -1) + 1;
   };
 
   return {
@@ -136,6 +146,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
     // xterm parses output later, so the reset has to wait in line with it.
     clear: () =>
       terminal.write('\x1bc', () => {
+        aboveErased = undefined;
         startBefore = start = terminal.registerMarker(0);
       }),
     focus: () => terminal.focus(),
