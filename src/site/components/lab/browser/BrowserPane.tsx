@@ -12,7 +12,7 @@ import PathList from '../map/PathList.tsx';
 const manyTimes = 10;
 const requestsListed = 10;
 
-/** A browser outside the cluster: address bar, page, and beside it the path of its requests and the tasks that answered. */
+/** A browser outside the cluster: address bar, page, and once it has made requests, their path and who answered. */
 export default function BrowserPane({ view, t }: { view: View; t: Messages }): JSX.Element {
   const { lab, browser, trace } = useLab();
   const { page, pending, isPreview } = browser;
@@ -25,46 +25,46 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
   }, [isLive, browser, view]);
   return (
     <div class="browser">
-      <div class="window">
-        <AddressBar t={t} first={Object.values(view.hosts)[0]?.address ?? ''} />
-        <div class="sheet">
-          {page.value?.fault ? (
-            <Failure t={t} fault={page.value.fault} at={shown?.hops.at(-1)} />
-          ) : page.value ? (
-            <PageFrame page={page.value} t={t} />
-          ) : (
-            <p class="mute">{t.noPage}</p>
-          )}
-        </div>
-        <p class="statusline" role="status">
-          {pending.value > 0 ? (
-            <>
-              <span class="badge info">{t.loading}</span>{' '}
-              <button type="button" class="btn s" onClick={() => browser.stop()}>
-                {t.stopLoading}
-              </button>
-            </>
-          ) : (
-            page.value && (
+      <AddressBar t={t} first={Object.values(view.hosts)[0]?.address ?? ''} />
+      <div class="parts">
+        <div class="window">
+          <div class="sheet">
+            {page.value?.fault ? (
+              <Failure t={t} fault={page.value.fault} at={shown?.hops.at(-1)} />
+            ) : page.value ? (
+              <PageFrame page={page.value} t={t} />
+            ) : (
+              <p class="mute">{t.noPage}</p>
+            )}
+          </div>
+          <p class="statusline" role="status">
+            {pending.value > 0 ? (
               <>
-                <span class={`badge ${page.value.fault || (page.value.status ?? 0) >= 400 ? 'bad' : 'ok'}`}>
-                  {page.value.status ?? t.noAnswer}
-                </span>{' '}
-                {isPreview.value ? t.openedByItself : fill(t.tookMs, { n: Math.round(page.value.took / 1000) })}
+                <span class="badge info">{t.loading}</span>{' '}
+                <button type="button" class="btn s" onClick={() => browser.stop()}>
+                  {t.stopLoading}
+                </button>
               </>
-            )
-          )}
-        </p>
-      </div>
-      <aside>
+            ) : (
+              page.value && (
+                <>
+                  <span class={`badge ${page.value.fault || (page.value.status ?? 0) >= 400 ? 'bad' : 'ok'}`}>
+                    {page.value.status ?? t.noAnswer}
+                  </span>{' '}
+                  {isPreview.value ? t.openedByItself : fill(t.tookMs, { n: Math.round(page.value.took / 1000) })}
+                </>
+              )
+            )}
+          </p>
+        </div>
         {shown && (
-          <>
+          <aside>
             <h3>{t.requestPath}</h3>
             <PathList view={view} request={shown} path={pathOf(view, shown)} t={t} />
-          </>
+            <Answers view={view} requests={own.slice(-requestsListed)} shown={shown} t={t} />
+          </aside>
         )}
-        <Answers view={view} requests={own.slice(-requestsListed)} shown={shown} t={t} />
-      </aside>
+      </div>
     </div>
   );
 }

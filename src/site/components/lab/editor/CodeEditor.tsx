@@ -62,7 +62,7 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
       language={languageOf(file.path)}
       theme={pageTheme}
       options={useMemo(() => options(label), [label])}
-      loading={t.loading}
+      loading={<p class="none">{t.loading}</p>}
       keepCurrentModel
       onChange={(text = '') => openText() && files.edit(text)}
       onMount={(made: monaco.editor.IStandaloneCodeEditor) => {

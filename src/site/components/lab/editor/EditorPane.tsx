@@ -125,7 +125,7 @@ function Status({ t }: { t: Messages }): JSX.Element {
   const { editor } = useLab();
   const file = editor.opened.value;
   return (
-    <span class="faint hide-m">
+    <span class="faint">
       {editor.wasRefused.value ? (
         <span class="bad">{t.savedElsewhere}</span>
       ) : editor.isOutdated ? (
@@ -144,7 +144,10 @@ function Status({ t }: { t: Messages }): JSX.Element {
 function FileChoice({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
   const { editor } = useLab();
   const [host, setHost] = useState(editor.opened.value?.host ?? (editor.folder.value.host || (hosts[0]?.name ?? '')));
-  const [path, setPath] = useState(editor.opened.value?.path ?? `${home}/docker-compose.yml`);
+  const [typed, setPath] = useState(editor.opened.value?.path);
+  const { path: folder, names } = editor.folder.value;
+  const stackFile = folder === home ? names.find((name) => /^[^.].*\.ya?ml$/.test(name)) : undefined;
+  const path = typed ?? `${home}/${stackFile ?? 'docker-compose.yml'}`;
   return (
     <form
       class="row"
