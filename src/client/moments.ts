@@ -7,10 +7,12 @@ export interface Moment {
   /** The number of script lines before the moment. */
   lineCount: number;
   kind: 'command' | 'action' | 'step';
-  /** The command, the action (the type of the input, `unplug` or `plug`), or the step's ID. */
+  /** The command, the action (the type of the input, or a word such as `unplug` or `power.off`), or the step's ID. */
   text: string;
   /** The host; empty for a step. */
   host: string;
+  /** The number of requests, if one press of a button made several. */
+  times?: number;
 }
 
 const actions: ReadonlySet<Input['type']> = new Set([
@@ -27,10 +29,15 @@ const actions: ReadonlySet<Input['type']> = new Set([
   'request',
 ]);
 
+/** The ID of a request that repeats an earlier one without another press of a button. */
+export const repeatedRequestId = (first: string, n: number): string => `${first}/${n}`;
+
 /** An input's action, and the host, link or address that it applies to. */
 function actionOf(input: Input, next: Input | undefined): Pick<Moment, 'text' | 'host'> {
   if (input.type === 'link' && next?.type === 'link' && next.between[0] === input.between[0])
     return { text: input.cut ? 'unplug' : 'plug', host: input.between[0] };
+  if (input.type === 'power') return { text: input.on ? 'power.on' : 'power.off', host: input.host };
+  if (input.type === 'engine') return { text: input.running ? 'engine.start' : 'engine.stop', host: input.host };
   return { text: input.type, host: placeOf(input) };
 }
 
@@ -65,6 +72,8 @@ export function moments(lines: readonly ScriptLine[]): Moment[] {
   let found: Moment[] = [];
   const typed = new Map<string, { from: number; text: string }>();
   let press: Input[] = [];
+  /** The latest request, as long as repeats of it may follow. */
+  let request: { id: string; moment: Moment } | undefined;
   for (const [i, { input }] of lines.entries()) {
     if (!actions.has(input.type)) press = [];
     if (input.type === 'mark' && input.name.startsWith('step ')) {
@@ -72,11 +81,19 @@ export function moments(lines: readonly ScriptLine[]): Moment[] {
       if (!found.some(({ kind }) => kind === 'step')) found = found.filter(({ kind }) => kind === 'command');
       found.push({ lineCount: i + 1, kind: 'step', text: input.name.slice('step '.length), host: '' });
     } else if (input.type === 'request' && input.preview) continue;
+    else if (
+      input.type === 'request' &&
+      request &&
+      request.moment === found.at(-1) &&
+      input.id.startsWith(`${request.id}/`)
+    )
+      request.moment.times = (request.moment.times ?? 1) + 1;
     else if (actions.has(input.type)) {
       if (isSamePress(press, input)) press.push(input);
       else {
         press = [input];
         found.push({ lineCount: i, kind: 'action', ...actionOf(input, lines[i + 1]?.input) });
+        if (input.type === 'request') request = { id: input.id.split('/')[0]!, moment: found.at(-1)! };
       }
     } else if (input.type === 'terminal.input') {
       const { terminal, data } = input;

@@ -11,15 +11,16 @@ export interface TimelineMark {
   readonly text: string;
   /** The host of an action, else empty. */
   readonly host: string;
+  /** The number of requests, if one press of a button made several. */
+  readonly times?: number;
 }
 
 /** The learner's commands and actions, each just before it began, the beginnings of steps, and goals that were met. */
 export function marksIn(lines: readonly ScriptLine[]): TimelineMark[] {
-  const own = moments(lines).map(({ kind, text, host, lineCount }): TimelineMark =>
-    kind === 'step'
-      ? { at: lines[lineCount - 1]!.at, kind, text, host }
-      : { at: lines[lineCount]!.at - 1, kind, text, host },
-  );
+  const own = moments(lines).map(({ lineCount, ...moment }): TimelineMark => ({
+    at: moment.kind === 'step' ? lines[lineCount - 1]!.at : lines[lineCount]!.at - 1,
+    ...moment,
+  }));
   const goals = lines.flatMap(({ at, input }): TimelineMark[] =>
     input.type === 'mark' && input.name.startsWith('goal ')
       ? [{ at, kind: 'goal', text: input.name.slice('goal '.length), host: '' }]

@@ -151,13 +151,15 @@ test('the browser opens the page of a published port, which counts for no goal a
 
 test('one Undo takes back a change of a link', async ({ page }) => {
   await open(page, 'en');
-  await page.getByRole('button', { name: fill(en.toolsOf, { host: 'swarm-worker1' }) }).click();
+  const tools = page.getByRole('button', { name: fill(en.toolsOf, { host: 'swarm-worker1' }) });
+  await tools.click();
   const link = page.getByLabel(fill(en.linkTo, { host: 'swarm-worker1', peer: 'swarm-manager' }));
   await link.selectOption('slow');
   await link.selectOption('oneWay');
   await expect(link).toHaveValue('oneWay');
   await page.getByRole('button', { name: `${en.undo}: ` }).click();
   await expect(page.locator('.preparing')).toHaveCount(0);
+  await tools.click();
   await expect(link).toHaveValue('slow');
 });
 

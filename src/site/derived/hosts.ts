@@ -1,6 +1,7 @@
 import type { HostView, NodeView, View } from '../../lab/index.ts';
 import type { GlyphName } from '../components/status.tsx';
 import { isCut } from './faults.ts';
+import { sharedPrefixes } from './names.ts';
 import { stateWord, taskRows, type TaskRow, type TaskWords } from './tasks.ts';
 
 /*
@@ -15,6 +16,8 @@ interface Mark {
 
 export interface HostRow {
   name: string;
+  /** The start of the name that other hosts have too. */
+  prefix: string;
   address: string;
   host: HostView;
   node: NodeView | undefined;
@@ -64,6 +67,7 @@ function troubleOf(view: View, host: HostView, node: NodeView | undefined): Host
 /** The hosts in the order of the topology. */
 export function hostRows(view: View, words: TaskWords): HostRow[] {
   const swarms = viewsBySwarm(view).map((each) => ({ each, tasks: taskRows(each, words) }));
+  const prefixes = sharedPrefixes(Object.keys(view.hosts));
   return Object.values(view.hosts).map((host) => {
     const { nodeId, state } = host.swarm;
     const { each: own, tasks } = swarms.find(({ each }) => each.swarm?.nodes[nodeId]) ?? swarms[0]!;
@@ -72,6 +76,7 @@ export function hostRows(view: View, words: TaskWords): HostRow[] {
     const availability = node?.availability;
     return {
       name: host.name,
+      prefix: prefixes.get(host.name) ?? '',
       address: host.address,
       host,
       node,
@@ -93,12 +98,26 @@ export function hostRows(view: View, words: TaskWords): HostRow[] {
   });
 }
 
-/** The managers of a swarm that has no leader; undefined where there is one, or no swarm. */
-export function withoutLeader({ swarm }: View): { reachable: number; all: number } | undefined {
-  if (!swarm || swarm.leader !== undefined) return undefined;
-  const managers = Object.values(swarm.nodes).filter(({ role }) => role === 'manager');
+interface ManagerCount {
+  reachable: number;
+  all: number;
+}
+
+function countManagers(nodes: Readonly<Record<string, NodeView>>): ManagerCount {
+  const managers = Object.values(nodes).filter(({ role }) => role === 'manager');
   return {
     reachable: managers.filter(({ reachability }) => reachability === 'reachable').length,
     all: managers.length,
   };
+}
+
+/** The managers of a swarm that has no leader; undefined where there is one, or no swarm. */
+export const withoutLeader = ({ swarm }: View): ManagerCount | undefined =>
+  swarm && swarm.leader === undefined ? countManagers(swarm.nodes) : undefined;
+
+/** The managers of a swarm that has lost so many of them that it can't lose another; otherwise undefined. */
+export function atQuorumLimit({ swarm }: View): ManagerCount | undefined {
+  if (swarm?.leader === undefined) return undefined;
+  const count = countManagers(swarm.nodes);
+  return count.reachable < count.all && count.reachable === Math.floor(count.all / 2) + 1 ? count : undefined;
 }

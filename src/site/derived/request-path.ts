@@ -42,7 +42,7 @@ export function pathOf(view: View, request: RequestView): PathStop[] {
   });
 }
 
-/** A connection between two columns of the map; -1 is the client outside. */
+/** A connection between two hosts, by their places on the map; -1 is the client outside. */
 export interface MapConnection {
   from: number;
   to: number;
@@ -62,4 +62,42 @@ export function wiresOf(path: readonly PathStop[], hosts: readonly string[]): Ma
     from = to;
   }
   return found;
+}
+
+/** The latest connections that pass to the left and to the right of a host's cable. */
+export function wiresAt(
+  wires: readonly MapConnection[],
+  place: number,
+): Record<'left' | 'right', MapConnection | undefined> {
+  const over = (point: number): MapConnection | undefined =>
+    wires.findLast(({ from, to }) => Math.min(from, to) < point && point < Math.max(from, to));
+  return { left: over(place - 0.5), right: over(place + 0.5) };
+}
+
+/** Whether the task that answered a request has ended since. Its slot may already hold another one. */
+export const isOutdated = (view: View, { taskId }: RequestView): boolean =>
+  taskId !== undefined &&
+  ![view.swarm, ...(view.otherSwarms ?? [])].some((swarm) => swarm?.tasks[taskId]?.state === 'running');
+
+/**
+ * Tells which requests to draw. Apps poll each other all the time, so their paths would never leave the map: a request
+ * that a container makes while no command runs is drawn only once after each of the learner's actions.
+ */
+export class RequestFilter {
+  /** The containers' requests since the learner's last action. Undefined before the first action. */
+  #seen: Set<string> | undefined;
+
+  noteAction(): void {
+    this.#seen = new Set();
+  }
+
+  accepts(view: View, { from, to, port, outcome, hops }: RequestView): boolean {
+    if (hops.length < 2) return false;
+    if (from === 'browser' || from in view.hosts || Object.values(view.terminals).some(({ idle }) => !idle))
+      return true;
+    const key = `${to}:${port} ${outcome}`;
+    if (this.#seen?.has(key) !== false) return false;
+    this.#seen.add(key);
+    return true;
+  }
 }

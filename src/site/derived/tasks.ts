@@ -2,6 +2,7 @@ import type { HostView, NodeView, ServiceView, TaskView, View } from '../../lab/
 import type { GlyphName } from '../components/status.tsx';
 import type { Messages } from '../words/index.ts';
 import { isCut } from './faults.ts';
+import { sharedPrefixes } from './names.ts';
 import { imageName, isUpdating } from './services.ts';
 
 /* The tasks of a swarm as the site shows them. */
@@ -16,6 +17,8 @@ export interface TaskRow {
   task: TaskView | undefined;
   /** `web.1`; a global service's own name. */
   name: string;
+  /** The start of the name that other services have too, such as that of their stack. */
+  prefix: string;
   /** The slot in the hexagon; `G` for a global service. */
   label: string;
   image: string;
@@ -79,7 +82,7 @@ function stateOf(
 const isMember = (host: HostView | undefined, node: NodeView): boolean =>
   host?.swarm.state === 'active' && host.swarm.nodeId === node.id;
 
-function rowOf(view: View, task: TaskView, words: TaskWords): TaskRow {
+function rowOf(view: View, task: TaskView, prefix: string, words: TaskWords): TaskRow {
   const service = view.swarm?.services[task.serviceId];
   const global = task.slot === 0;
   const state = stateOf(view, task, view.swarm?.nodes[task.nodeId], words);
@@ -89,6 +92,7 @@ function rowOf(view: View, task: TaskView, words: TaskWords): TaskRow {
     serviceId: task.serviceId,
     task,
     name: global ? task.serviceName : `${task.serviceName}.${task.slot}`,
+    prefix,
     label: global ? 'G' : String(task.slot),
     image: imageName(task.image),
     ...state,
@@ -99,13 +103,14 @@ function rowOf(view: View, task: TaskView, words: TaskWords): TaskRow {
 /** All tasks: by service in order of creation, then by slot, then the present one before past ones, then newest first. */
 export function taskRows(view: View, words: TaskWords): TaskRow[] {
   const place = new Map(Object.keys(view.swarm?.services ?? {}).map((id, i) => [id, i]));
+  const prefixes = sharedPrefixes(Object.values(view.swarm?.services ?? {}).map(({ name }) => name));
   const rank = (task: TaskView): number => place.get(task.serviceId) ?? place.size;
   return Object.values(view.swarm?.tasks ?? {})
     .sort(
       (a, b) =>
         rank(a) - rank(b) || a.slot - b.slot || Number(isPast(a)) - Number(isPast(b)) || b.createdAt - a.createdAt,
     )
-    .map((task) => rowOf(view, task, words));
+    .map((task) => rowOf(view, task, prefixes.get(task.serviceName) ?? '', words));
 }
 
 /** Tasks that wait for a node, and slots without a task. */
@@ -117,6 +122,7 @@ export function withoutNode(view: View, words: TaskWords): TaskRow[] {
       serviceId: service.id,
       task: undefined,
       name: `${service.name}.${slot}`,
+      prefix: '',
       label: String(slot),
       image: imageName(service.spec.TaskTemplate.ContainerSpec?.Image ?? ''),
       glyph: 'pending',
@@ -143,4 +149,21 @@ export function fold(rows: readonly TaskRow[]): { rows: readonly TaskRow[]; hidd
   const past = rows.filter(({ look }) => look === 'past').sort((a, b) => b.task!.createdAt - a.task!.createdAt);
   const old = new Set(past.slice(pastShown));
   return { rows: rows.filter((row) => !old.has(row)), hidden: old.size };
+}
+
+/** The most waiting tasks that are listed one by one. */
+const waitingListed = 8;
+
+/** Waiting tasks one by one, or if there are many, one entry for those of a service that are in the same state. */
+export function groupWaiting(rows: readonly TaskRow[]): TaskRow[] {
+  if (rows.length <= waitingListed) return [...rows];
+  const groups = new Map<string, { first: TaskRow; n: number }>();
+  for (const row of rows) {
+    const key = `${row.serviceId} ${row.image} ${row.word}`;
+    const { first = row, n = 0 } = groups.get(key) ?? {};
+    groups.set(key, { first, n: n + 1 });
+  }
+  return [...groups.values()].map(({ first, n }) =>
+    n === 1 ? first : { ...first, name: `${first.name.replace(/\.\d+$/, '')} ×${n}`, label: '' },
+  );
 }

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
+import { repeatedRequestId } from '../../client/moments.ts';
 import type { FromLab, Input } from '../../lab/index.ts';
 
 /** The answer to a request: a page, or the reason why there is none. */
@@ -65,8 +66,10 @@ export class BrowserPane {
     this.pending.value = 0;
   }
 
-  async #request(request: PageRequest): Promise<void> {
-    const id = (this.#current = `browser:${++this.#count}`);
+  /** @param first the ID of the request that this one repeats */
+  async #request(request: PageRequest, first?: string): Promise<void> {
+    const n = ++this.#count;
+    const id = (this.#current = first === undefined ? `browser:${n}` : repeatedRequestId(first, n));
     const page = await this.#lab.ask(
       { type: 'input', input: { type: 'request', id, ...request } },
       (message): message is Page => message.type === 'request.done' && message.id === id,
@@ -78,6 +81,6 @@ export class BrowserPane {
     this.address.value = page.url;
     if (this.pending.value <= 1) return this.stop();
     this.pending.value--;
-    void this.#request({ url: request.url });
+    void this.#request({ url: request.url }, first ?? id);
   }
 }

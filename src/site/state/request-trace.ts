@@ -1,6 +1,8 @@
 import { signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
+import { isByLearner } from '../../client/script.ts';
 import type { RequestView } from '../../lab/index.ts';
+import { RequestFilter } from '../derived/request-path.ts';
 
 /** Milliseconds of real time: for a hop at 1×, and for the complete path. */
 const [hopTime, shownFor] = [420, 8000];
@@ -22,18 +24,26 @@ export class RequestTrace {
     this.#lab = lab;
     lab.eachRun((run) => {
       let last: number | undefined;
+      const filter = new RequestFilter();
       this.pin();
-      run.on('view', ({ requests }) => {
-        const request = requests.at(-1);
+      run.on('line', (line) => {
+        const { input } = line;
+        const isTyping = input.type === 'terminal.input' && !input.data.includes('\r');
+        if (!lab.isReady || !isByLearner(line) || isTyping) return;
+        filter.noteAction();
+        if (this.pinned.peek() !== undefined) this.pin();
+      });
+      run.on('view', (view) => {
+        const request = view.requests.at(-1);
         // Requests of a replay or a preparation are not the learner's doing.
         const isShown = lab.isReady && !lab.time.isFastForwarding;
-        if (request && request.id !== last && request.hops.length > 1 && isShown) this.#add(request);
+        if (request && request.id !== last && isShown && filter.accepts(view, request)) this.#add(request);
         last = request?.id;
       });
     });
   }
 
-  /** Keeps a request drawn until this is called without one. */
+  /** Keeps a request drawn until this is called without one, or the learner does something else. */
   pin(request?: RequestView): void {
     clearTimeout(this.#timer);
     this.#timer = this.#next = undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastMoment, moments } from '../../../src/client/moments.ts';
+import { lastMoment, moments, repeatedRequestId } from '../../../src/client/moments.ts';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
 
 const script = (...inputs: Input[]): ScriptLine[] => inputs.map((input, seq) => ({ at: seq * 10, seq, input }));
@@ -52,7 +52,16 @@ test('a change of a link is one action, whatever it takes and whatever came befo
 test('pressing a button twice is two actions, and a page that opened by itself is none', () => {
   const power = (on: boolean): Input => ({ type: 'power', host: 'w', on });
   const preview: Input = { type: 'request', id: 'p', url: 'http://w/', preview: true };
-  expect(momentsOf(power(false), preview, power(true))).toEqual(['0 action w power', '2 action w power']);
+  expect(momentsOf(power(false), preview, power(true))).toEqual(['0 action w power.off', '2 action w power.on']);
+});
+
+test('repeats of a request belong to it, whereas a reload is another action', () => {
+  const request = (id: string): Input => ({ type: 'request', id, url: 'http://w/' });
+  const repeats = [2, 3].map((n) => request(repeatedRequestId('browser:1', n)));
+  expect(moments(script(request('browser:1'), ...repeats, request('browser:10')))).toEqual([
+    { lineCount: 0, kind: 'action', text: 'request', host: 'http://w/', times: 3 },
+    { lineCount: 3, kind: 'action', text: 'request', host: 'http://w/' },
+  ]);
 });
 
 test('an undo never goes back beyond the beginning of the step', () => {

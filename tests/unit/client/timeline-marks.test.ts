@@ -19,7 +19,7 @@ test('commands, actions, steps and goals have marks, in order', () => {
     { at: 1, kind: 'step', text: 'one', host: '' },
     { at: 4, kind: 'command', text: 'ls', host: 'm' },
     { at: 8, kind: 'goal', text: 'one', host: '' },
-    { at: 11, kind: 'action', text: 'power', host: 'w' },
+    { at: 11, kind: 'action', text: 'power.off', host: 'w' },
   ]);
 });
 

@@ -22,10 +22,18 @@ test('a slot is old until its newest task has the current spec', () => {
       done: 1,
       all: 2,
       slots: [
-        { label: '1', old: false, failed: true },
-        { label: '2', old: true, failed: false },
+        { label: '1', stage: 'done', failed: true },
+        { label: '2', stage: 'old', failed: false },
       ],
     },
+  ]);
+});
+
+test('only new tasks that run count as done', () => {
+  const states = ['running', 'preparing', 'starting', 'pending', 'failed'] as const;
+  const tasks = states.map((state, i) => task(state, 'web', i + 1, 'n1', { state }));
+  expect(updateRows(viewOf({ services: [service('s-web', 'web', { update })], tasks }))).toMatchObject([
+    { done: 1, starting: 2, pending: 1, all: 5 },
   ]);
 });
 

@@ -1,11 +1,14 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import type { Control } from '../../../lessons/controls.ts';
 import { Icon, type IconName } from '../icons.tsx';
+import { ShortName } from './ShortName.tsx';
 
 interface Tab {
   id: string;
   label: string;
-  mono?: boolean;
+  /** Makes the label a name in monospace, of which this much is left out if the tabs don't fit. */
+  prefix?: string | undefined;
   icon?: IconName;
   /** Its name, if a lesson can hide it. */
   control?: Control;
@@ -21,8 +24,22 @@ export function Tabs(props: {
   onSelect: (id: string) => void;
   /** Called after a click or Enter on a tab, but not after the arrow keys, which stay in the row. */
   onPress?: (id: string) => void;
+  /** The name of a menu with all tabs, which is shown while some of them are out of view. */
+  menuLabel?: string;
 }): JSX.Element {
-  const { label, tabs, selected, panel, onSelect, onPress } = props;
+  const { label, tabs, selected, panel, onSelect, onPress, menuLabel } = props;
+  const row = useRef<HTMLDivElement>(null);
+  const [overflows, setOverflows] = useState(false);
+  useEffect(() => {
+    const list = row.current!;
+    // The observer also reports the size at first.
+    const observer = new ResizeObserver(() => {
+      setOverflows(list.scrollWidth > list.clientWidth);
+      revealSelected(list);
+    });
+    observer.observe(list);
+    return () => observer.disconnect();
+  }, [selected, tabs.length]);
   const onKeyDown = (event: TargetedKeyboardEvent<HTMLDivElement>): void => {
     const buttons = event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]');
     const shown = tabs.filter((_, i) => buttons[i]!.offsetWidth > 0);
@@ -35,26 +52,55 @@ export function Tabs(props: {
     buttons[tabs.indexOf(next)]!.focus();
   };
   return (
-    <div class="tl" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-      {tabs.map((tab) => (
-        <button
-          type="button"
-          key={tab.id}
-          role="tab"
-          data-control={tab.control}
-          class={tab.mono ? 'mono' : undefined}
-          aria-selected={tab.id === selected}
-          aria-controls={panel}
-          tabIndex={tab.id === selected ? 0 : -1}
-          onClick={() => {
-            onSelect(tab.id);
-            onPress?.(tab.id);
-          }}
+    <>
+      <div class="tl" ref={row} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+        {tabs.map((tab) => (
+          <button
+            type="button"
+            key={tab.id}
+            role="tab"
+            data-control={tab.control}
+            {...(tab.prefix !== undefined && {
+              class: 'mono',
+              'aria-label': tab.label,
+              style: { '--letters': tab.label.length - Math.max(0, tab.prefix.length - 1) },
+            })}
+            aria-selected={tab.id === selected}
+            aria-controls={panel}
+            tabIndex={tab.id === selected ? 0 : -1}
+            onClick={() => {
+              onSelect(tab.id);
+              onPress?.(tab.id);
+            }}
+          >
+            {tab.icon && <Icon name={tab.icon} />}
+            {tab.prefix === undefined ? tab.label : <ShortName name={tab.label} prefix={tab.prefix} />}
+          </button>
+        ))}
+      </div>
+      {overflows && menuLabel !== undefined && (
+        <select
+          class="all-tabs"
+          aria-label={menuLabel}
+          title={menuLabel}
+          value={selected}
+          onChange={(event) => onSelect(event.currentTarget.value)}
         >
-          {tab.icon && <Icon name={tab.icon} />}
-          {tab.label}
-        </button>
-      ))}
-    </div>
+          {tabs.map((tab) => (
+            <option key={tab.id} value={tab.id}>
+              {tab.label}
+            </option>
+          ))}
+        </select>
+      )}
+    </>
   );
+}
+
+/** Centres the selected tab if it's cut off. `scrollIntoView` would also scroll the page. */
+function revealSelected(list: HTMLElement): void {
+  const tab = list.querySelector('[aria-selected=true]')?.getBoundingClientRect();
+  const row = list.getBoundingClientRect();
+  if (tab && (tab.left < row.left || tab.right > row.right))
+    list.scrollLeft += (tab.left + tab.right - row.left - row.right) / 2;
 }

@@ -5,10 +5,10 @@ import { mergeMarks, scaleOf, type TimelineMark } from '../../../client/timeline
 import { scriptEnd } from '../../../client/phase.ts';
 import { changesBetween } from '../../derived/announced-changes.ts';
 import { useLab } from './context.tsx';
-import { stepTitle } from './moment-words.ts';
-import { fill, lookUp, type Messages } from '../../words/index.ts';
+import { momentInWords, stepTitle } from './moment-words.ts';
+import { fill, type Messages } from '../../words/index.ts';
 import { timelineWords } from '../../words/sections.ts';
-import { Icon } from '../icons.tsx';
+import { Icon, type IconName } from '../icons.tsx';
 import { Glyph } from '../status.tsx';
 
 const signs: Readonly<Record<TimelineMark['kind'], JSX.Element>> = {
@@ -19,6 +19,22 @@ const signs: Readonly<Record<TimelineMark['kind'], JSX.Element>> = {
   election: <Glyph name="leader" />,
   failure: <Glyph name="failed" />,
 };
+
+/** The icons of actions, by the first word of their names. The others are in a host's tools, and have their icon. */
+const actionIcons: Readonly<Record<string, IconName>> = {
+  power: 'power',
+  engine: 'engine',
+  unplug: 'cable',
+  plug: 'cable',
+  link: 'cable',
+  file: 'save',
+  request: 'browser',
+};
+
+function signOf({ kind, text }: TimelineMark): JSX.Element {
+  const icon = kind === 'action' ? actionIcons[text.split('.')[0]!] : undefined;
+  return icon ? <Icon name={icon} size={12} /> : signs[kind];
+}
 
 const second = 1_000_000;
 /** In pixels: a mark with its margin, and the line until it has been measured. */
@@ -53,11 +69,11 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const scale = scaleOf([start, ...marks.map(({ at }) => at), end]);
   const isPast = scriptEnd(lab.phase) !== undefined;
 
-  const inWords = ({ kind, text, host, at }: TimelineMark, moment: number): string => {
+  const inWords = (mark: TimelineMark): string => {
+    const { kind, text } = mark;
     if (kind === 'step' || kind === 'goal') return fill(w[kind], { what: stepTitle(page, text) });
     if (kind === 'election' || kind === 'failure') return fill(w[kind], { what: text });
-    const what = kind === 'command' ? text : fill(lookUp(t.actions, text) ?? text, { host });
-    return fill(moment > at ? w.latest : w.before, { what });
+    return momentInWords(page, { ...mark, kind });
   };
   const happened = (from: number, to: number): string[] => {
     const { before, after, failed = [] } = timeline.between(from, to) ?? {};
@@ -68,8 +84,17 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const around = (at: number): { mark: string; then: string } => {
     const i = marks.findLastIndex((mark) => mark.at <= at);
     const mark = marks[Math.max(i, 0)]!;
-    const changes = happened(mark.at, marks[i + 1]?.at ?? end).slice(0, 6);
-    return { mark: inWords(mark, at), then: fill(w.then, { what: changes.join(', ') || w.calm }) };
+    const next = marks[i + 1];
+    const changes = happened(mark.at, next?.at ?? end).slice(0, 6);
+    const what = inWords(mark);
+    const isOwn = mark.kind === 'command' || mark.kind === 'action';
+    return {
+      mark: isOwn ? fill(at > mark.at ? w.latest : w.before, { what }) : what,
+      then:
+        changes.length === 0 && next
+          ? fill(w.next, { what: inWords(next) })
+          : fill(w.then, { what: changes.join(', ') || w.calm }),
+    };
   };
   const timeAt = (event: MouseEvent): number => {
     const line = rail.current!.getBoundingClientRect();
@@ -92,52 +117,65 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const tip = shown === undefined ? undefined : around(shown);
   const percent = (at: number): string => `${(scale.place(at) * 100).toFixed(2)}%`;
   return (
-    <div
-      class="scrub"
-      data-control="timeline"
-      role="slider"
-      tabIndex={0}
-      aria-label={w.label}
-      aria-valuemin={0}
-      aria-valuemax={Math.round((end - start) / second)}
-      aria-valuenow={Math.round((present - start) / second)}
-      aria-valuetext={
-        isPast || focused ? `${elapsed(present - header.start)}. ${Object.values(around(present)).join('. ')}` : w.now
-      }
-      onKeyDown={onKeyDown}
-      onFocus={() => setFocused(true)}
-      onBlur={() => setFocused(false)}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        go(timeAt(event));
-      }}
-      onPointerMove={(event) => {
-        setPointed(timeAt(event));
-        if (event.buttons > 0) go(timeAt(event));
-      }}
-      onPointerUp={(event) => go(timeAt(event))}
-      onPointerLeave={() => setPointed(undefined)}
-    >
-      <div ref={rail} class="rail">
-        <span class="past" style={{ width: percent(present) }} />
-        {mergeMarks(marks, scale, markWidth / width).map((mark, i) => (
-          <span key={i} class="mk" data-kind={mark.kind} style={{ left: percent(mark.at) }}>
-            {signs[mark.kind]}
-          </span>
-        ))}
-        <span class="knob" style={{ left: percent(present) }} />
-      </div>
-      {tip && (
-        <div class="tip" style={{ '--at': scale.place(shown!) }}>
-          <b class="num">{elapsed(shown! - header.start)}</b> <span>{tip.mark}</span>
-          <p>{tip.then}</p>
-          {isPast && pointed === undefined && (
-            <p class="mute">
-              {w.past} {w.rest}
-            </p>
-          )}
+    <>
+      <div
+        class="scrub"
+        data-control="timeline"
+        role="slider"
+        tabIndex={0}
+        aria-label={w.label}
+        aria-valuemin={0}
+        aria-valuemax={Math.round((end - start) / second)}
+        aria-valuenow={Math.round((present - start) / second)}
+        aria-valuetext={
+          isPast || focused ? `${elapsed(present - header.start)}. ${Object.values(around(present)).join('. ')}` : w.now
+        }
+        onKeyDown={onKeyDown}
+        onFocus={() => setFocused(true)}
+        onBlur={() => setFocused(false)}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          go(timeAt(event));
+        }}
+        onPointerMove={(event) => {
+          setPointed(timeAt(event));
+          if (event.buttons > 0) go(timeAt(event));
+        }}
+        onPointerUp={(event) => go(timeAt(event))}
+        onPointerLeave={() => setPointed(undefined)}
+      >
+        <div ref={rail} class="rail">
+          <span class="past" style={{ width: percent(present) }} />
+          {mergeMarks(marks, scale, markWidth / width).map((mark, i) => (
+            <span key={i} class="mk" data-kind={mark.kind} style={{ left: percent(mark.at) }}>
+              {signOf(mark)}
+            </span>
+          ))}
+          <span class="knob" style={{ left: percent(present) }} />
         </div>
-      )}
-    </div>
+        {tip && (
+          <div class="tip" style={{ '--at': scale.place(shown!) }}>
+            <b class="num">{elapsed(shown! - header.start)}</b> <span>{tip.mark}</span>
+            <p>{tip.then}</p>
+            {isPast && pointed === undefined && (
+              <p class="mute">
+                {w.past} {w.rest}
+              </p>
+            )}
+          </div>
+        )}
+      </div>
+      {/* It's always there: appearing would make the line shorter while the knob is being dragged. */}
+      <button
+        type="button"
+        class={isPast ? 'btn s to-now primary' : 'btn s to-now'}
+        data-control="timeline"
+        title={w.backToNow}
+        aria-disabled={!isPast}
+        onClick={() => isPast && go(end)}
+      >
+        {w.now}
+      </button>
+    </>
   );
 }

@@ -5,6 +5,8 @@ import { Icon } from '../icons.tsx';
 import { lastMoment, moments } from '../../../client/moments.ts';
 import { stepsIn } from '../../../client/script.ts';
 import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
+import { branchOf } from '../../derived/branches.ts';
+import { elapsed } from '../../derived/elapsed.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { useLab } from './context.tsx';
 import { momentInWords, stepTitle, undo } from './moment-words.ts';
@@ -60,7 +62,7 @@ function EarlierLabs(): JSX.Element {
   };
   return (
     <select
-      class="hide-s"
+      class="earlier"
       aria-label={label}
       value={chosen}
       onKeyDown={(event) => {
@@ -91,8 +93,22 @@ function EarlierLabs(): JSX.Element {
   );
 }
 
+/** The most characters of a command in the list. Browsers make the list as wide as its longest entry. */
+const longestCommand = 60;
+
 function earlierInWords(page: LabPage, { lab: { lines } }: EarlierLab): string {
-  const n = moments(lines).filter(({ kind }) => kind !== 'step').length;
   const step = stepsIn(lines).at(-1);
+  const branch = branchOf(lines, page.lab.lines);
+  // A lesson that was started over is best known by the step that it had reached.
+  if (branch && (branch.shared > 0 || step === undefined)) {
+    const w = timelineWords[page.locale];
+    const what = momentInWords(page, branch.first);
+    return fill(branch.more > 0 ? w.longBranch : w.branch, {
+      time: elapsed(branch.at - page.lab.header.start),
+      what: what.length > longestCommand ? `${what.slice(0, longestCommand - 1)}…` : what,
+      n: branch.more,
+    });
+  }
+  const n = moments(lines).filter(({ kind }) => kind !== 'step').length;
   return fill(page.t.earlierLab, { n, what: step === undefined ? '' : stepTitle(page, step) }).replace(/: $/, '');
 }

@@ -8,9 +8,10 @@ export const stepTitle = ({ lesson: runner, locale }: LabPage, id: string): stri
   (runner && gradedStep(runner.lesson, id))?.title[locale].replaceAll('`', '') ?? id;
 
 /** The command, the action or the title of the step at a moment. */
-export function momentInWords(page: LabPage, { kind, text, host }: Moment): string {
+export function momentInWords(page: LabPage, { kind, text, host, times }: Omit<Moment, 'lineCount'>): string {
   if (kind === 'step') return stepTitle(page, text);
-  return kind === 'command' ? text : fill(lookUp(page.t.actions, text) ?? text, { host });
+  if (kind === 'command') return text;
+  return fill(lookUp(page.t.actions, text) ?? text, { host }) + (times === undefined ? '' : ` ×${times}`);
 }
 
 /** Undoes the last command or action, and announces that. */

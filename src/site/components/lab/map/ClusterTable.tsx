@@ -9,14 +9,14 @@ import { fold, stateWord, withoutNode, type TaskRow } from '../../../derived/tas
 import { RegistryControl } from './RegistryControl.tsx';
 import { HostControls } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
-import { LeaderlessStrip } from './Strips.tsx';
+import { QuorumStrip } from './Strips.tsx';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
 export default function ClusterTable({ view, t }: { view: View; t: Messages }): JSX.Element {
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (
     <div class="cluster-table">
-      <LeaderlessStrip view={view} t={t} />
+      <QuorumStrip view={view} t={t} />
       <table class="data-table">
         <caption>{t.tableCaption}</caption>
         <thead>

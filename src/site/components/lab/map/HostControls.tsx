@@ -7,6 +7,7 @@ import type { HostRow } from '../../../derived/hosts.ts';
 import { isCut } from '../../../derived/faults.ts';
 import { useLab } from '../context.tsx';
 import { lazy } from '../../lazy.tsx';
+import { Popover } from './Popover.tsx';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
 
@@ -16,7 +17,10 @@ interface Props {
   t: Messages;
 }
 
-/** The buttons of a host: power, cable, availability, and a menu of tools for its parts. */
+/**
+ * The buttons of a host: power, cable, availability, and a menu of tools for its parts. A narrow host has a “⋯” button
+ * instead of the last two, and its availability in the menu: map.css chooses.
+ */
 export function HostControls({ row, view, t }: Props): JSX.Element {
   const { faults } = useLab();
   const [open, setOpen] = useState(false);
@@ -25,6 +29,22 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
   const powered = row.host?.powered ?? false;
   const cut = isCut(view, name);
   const active = node?.availability === 'active';
+  const availability = node && (
+    <Control
+      icon="drain"
+      word={active ? t.buttons.drain : t.buttons.activate}
+      label={fill(active ? t.drain : t.activate, { host: name })}
+      onClick={() => faults.setAvailability(view, name, active ? 'drain' : 'active')}
+    />
+  );
+  const opener = (label: string) =>
+    ({
+      'aria-label': fill(label, { host: name }),
+      title: fill(label, { host: name }),
+      'aria-expanded': open,
+      'aria-controls': menu,
+      popovertarget: menu,
+    }) as const;
   return (
     <>
       <Control
@@ -35,34 +55,24 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
       />
       <Control
         icon="cable"
-        word={t.cable}
+        word={cut ? t.buttons.plugIn : t.buttons.unplug}
         label={fill(cut ? t.plugIn : t.unplug, { host: name })}
         onClick={() => faults.setCable(view, name, !cut)}
       />
-      {node && (
-        <Control
-          icon="drain"
-          word={active ? 'Drain' : 'Active'}
-          label={fill(active ? t.drain : t.activate, { host: name })}
-          onClick={() => faults.setAvailability(view, name, active ? 'drain' : 'active')}
-        />
-      )}
-      <button
-        type="button"
-        class="btn s quiet"
-        data-control="tools"
-        aria-label={fill(t.toolsOf, { host: name })}
-        title={fill(t.toolsOf, { host: name })}
-        aria-expanded={open}
-        aria-controls={menu}
-        onClick={() => setOpen(!open)}
-      >
+      {availability}
+      <button type="button" class="btn s quiet" data-control="tools" {...opener(t.toolsOf)}>
         <Icon name="tools" size={14} />
         <span aria-hidden="true">{t.tools}</span>
       </button>
-      <div id={menu} class="faults" hidden={!open}>
-        {open && <HostTools row={row} view={view} t={t} />}
-      </div>
+      <button type="button" class="btn s quiet more-actions" {...opener(t.moreActions)}>
+        <Icon name="more" size={16} />
+      </button>
+      <Popover id={menu} class="faults" isOpen={open} onToggle={setOpen}>
+        {availability}
+        <div class="tools" data-control="tools">
+          <HostTools row={row} view={view} t={t} />
+        </div>
+      </Popover>
     </>
   );
 }

@@ -10,10 +10,10 @@ import { fold } from '../../../derived/tasks.ts';
 import type { Palette } from '../../../derived/services.ts';
 import type { PathStop } from '../../../derived/request-path.ts';
 import { useLab } from '../context.tsx';
+import { ShortName } from '../ShortName.tsx';
 import { HostControls } from './HostControls.tsx';
-import { HostName } from './HostName.tsx';
 import { PastTasks } from './PastTasks.tsx';
-import { Pins } from './RequestPath.tsx';
+import { PathWires, Pins } from './RequestPath.tsx';
 import type { MapMarks } from './layers/marks.tsx';
 import type { KeyboardTargets } from './keyboard.ts';
 import { TaskItem } from './TaskItem.tsx';
@@ -48,10 +48,14 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
       <section class={kind.filter(Boolean).join(' ')} aria-label={name}>
         <header>
           <h3 class="grow" aria-label={name} {...targets.target(name)}>
-            <HostName name={name} />
+            <ShortName name={name} prefix={row.prefix} />
           </h3>
           {manager && (
-            <span class={`badge line ${manager.glyph === 'unreachable' ? 'warn' : ''}`}>
+            <span
+              class={`badge line ${manager.glyph === 'unreachable' ? 'warn' : ''}`}
+              title={manager.word}
+              style={{ '--letters': name.length + manager.word.length }}
+            >
               <Glyph name={manager.glyph} />
               <span class="word">{manager.word}</span>
             </span>
@@ -59,6 +63,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
         </header>
         <div class="meta">
           <span class="mono">.{row.address.split('.').at(-1)}</span>
+          <Pins path={path} of={(stop) => stop.host === name && stop.taskId === undefined} />
           <span class="grow" />
           {status ? (
             <Status {...status} />
@@ -120,7 +125,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
           <HostControls row={row} view={view} t={t} />
         </footer>
       </section>
-      <Pins path={path} of={(stop) => stop.host === name && stop.taskId === undefined} />
+      <PathWires path={path} view={view} host={name} />
     </div>
   );
 }

@@ -6,8 +6,12 @@ import { viewsBySwarm, type HostRow } from '../../../derived/hosts.ts';
 import { isUpdating, type Palette } from '../../../derived/services.ts';
 import type { TaskRow } from '../../../derived/tasks.ts';
 
-function mode(service: ServiceView, t: Messages): string {
-  if (service.mode === 'replicated') return fill(t.replicated, { n: service.desired });
+/** Counts the tasks that the map shows as running. `docker service ls` also counts those on lost nodes. */
+function mode(service: ServiceView, tasks: readonly TaskRow[], t: Messages): string {
+  const running = tasks.filter(
+    ({ serviceId, glyph, look }) => serviceId === service.id && glyph === 'running' && look !== 'past',
+  );
+  if (service.mode === 'replicated') return fill(t.replicated, { n: `${running.length}/${service.desired}` });
   return service.mode === 'global' ? t.global : t.job;
 }
 
@@ -52,7 +56,7 @@ export function Legend(props: {
         <span class="svc" key={service.id}>
           <Hex colour={palette.of(service.id)} />
           <b>{service.name}</b>
-          <span class="faint">{mode(service, t)}</span>
+          <span class="faint">{mode(service, tasks, t)}</span>
         </span>
       ))}
       {states.length > 0 && <span class="sep" />}

@@ -8,23 +8,23 @@ import { fold, withoutNode } from '../../../derived/tasks.ts';
 import { keep } from '../../../derived/keep.ts';
 import { isUpdating, type Palette } from '../../../derived/services.ts';
 import { lazy } from '../../lazy.tsx';
-import { HostName } from './HostName.tsx';
 import { HostPanel } from './HostPanel.tsx';
 import { Legend } from './Legend.tsx';
 import { marksOf } from './layers/marks.tsx';
 import { RegistryControl } from './RegistryControl.tsx';
-import { PathWires, shownPath } from './RequestPath.tsx';
+import { shownPath } from './RequestPath.tsx';
 import type { PathStop } from '../../../derived/request-path.ts';
 import { createKeyboardTargets } from './keyboard.ts';
-import { LeaderlessStrip, UnassignedTasks } from './Strips.tsx';
+import { StartingHosts } from './StartingHosts.tsx';
+import { QuorumStrip, UnassignedTasks } from './Strips.tsx';
 
-const DenseHosts = lazy(() => import('./DenseHosts.tsx'));
+const DenseHosts = lazy(() => import('./dense/DenseHosts.tsx'));
 const LayerLists = lazy(() => import('./layers/LayerLists.tsx'));
 const PathList = lazy(() => import('./PathList.tsx'));
 const UpdateStrips = lazy(() => import('./UpdateStrips.tsx'));
 
-/** The most hosts that fit side by side. */
-const mostBeside = 8;
+/** The most hosts that get a panel each. More are shown as tiles. */
+const mostPanels = 8;
 
 interface Props {
   hosts: readonly HostSpec[];
@@ -50,20 +50,26 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
     ...row,
     tasks: keep(drawn.current?.tasks[row.name], row.tasks),
   }));
-  const path = keep(drawn.current?.path, view ? shownPath(view, trace) : []);
+  const count = view ? rows.length : hosts.length;
+  const isDense = count > mostPanels;
+  // Tiles have no cables that a path could follow.
+  const path = keep(drawn.current?.path, view && !isDense ? shownPath(view, trace) : []);
   const marks = view && layers.shown.value.length > 0 ? marksOf(layers, view, palette, t) : undefined;
   drawn.current = { tasks: Object.fromEntries(rows.map((row) => [row.name, row.tasks])), path };
   known.current = new Set(swarms.flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
   const isNew = (id: string): boolean => before !== undefined && !before.has(id);
   const waiting = swarms.flatMap((each) => withoutNode(each, t));
-  const count = view ? Object.keys(view.hosts).length : hosts.length;
-  const isDense = count > mostBeside;
   const network = hosts[0]?.address.replace(/\.\d+$/, '.0/24') ?? '';
   const ingress = Object.values(view?.swarm?.networks ?? {}).find((each) => each.ingress);
   return (
     // The arrow keys move between the elements inside; the map itself takes no focus.
     // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions
-    <div class={isDense ? 'map many' : 'map'} ref={map} onKeyDown={targets.onKeyDown}>
+    <div
+      class={isDense ? 'map many' : 'map'}
+      style={{ '--n': count, '--per-row': count > 3 ? Math.ceil(count / 2) : count }}
+      ref={map}
+      onKeyDown={targets.onKeyDown}
+    >
       <h2 class="vh">{t.map}</h2>
       <p class="vh">{t.mapHelp}</p>
       {view && !view.swarm && (
@@ -83,22 +89,21 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
       {swarms.some(({ swarm }) => Object.values(swarm?.services ?? {}).some(isUpdating)) && (
         <UpdateStrips {...{ swarms, palette, t }} />
       )}
-      {view && <LeaderlessStrip view={view} t={t} />}
+      {view && <QuorumStrip view={view} t={t} />}
       <UnassignedTasks rows={waiting} palette={palette} t={t} />
       {view && layers.shown.value.length > 0 && <LayerLists {...{ view, palette, t }} />}
-      {isDense && view ? (
-        <DenseHosts {...{ rows, palette, targets, t, isNew, path, marks }} />
+      {!view ? (
+        <StartingHosts {...{ hosts, isDense, t }} />
+      ) : isDense ? (
+        <DenseHosts {...{ rows, swarms, waiting, palette, targets, t, isNew, marks }} />
       ) : (
-        <div class="hosts" style={{ '--n': count }}>
-          {view
-            ? rows.map((row) => (
-                <HostPanel key={row.name} {...{ row, view: row.view, palette, targets, t, isNew, path, marks }} />
-              ))
-            : hosts.map((host) => <StartingHost key={host.name} host={host} t={t} />)}
+        <div class="hosts">
+          {rows.map((row) => (
+            <HostPanel key={row.name} {...{ row, view: row.view, palette, targets, t, isNew, path, marks }} />
+          ))}
         </div>
       )}
-      <div class="bus" style={{ '--n': count }}>
-        {view && <PathWires path={path} hosts={Object.keys(view.hosts)} />}
+      <div class="bus">
         <span>{network}</span>
         {ingress && (
           <span>
@@ -107,8 +112,10 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
         )}
         {view && <RegistryControl view={view} t={t} />}
       </div>
-      {view && trace.request.value && <PathList view={view} request={trace.request.value} path={path} t={t} />}
-      {view && (
+      {view && trace.request.value && path.length > 0 && (
+        <PathList view={view} request={trace.request.value} path={path} t={t} />
+      )}
+      {view && !isDense && (
         <Legend
           view={view}
           hosts={rows}
@@ -117,28 +124,6 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
           t={t}
         />
       )}
-    </div>
-  );
-}
-
-/** A host while the emulator is starting. */
-function StartingHost({ host, t }: { host: HostSpec; t: Messages }): JSX.Element {
-  return (
-    <div class="cable">
-      <section class="host" aria-label={host.name}>
-        <header>
-          <h3 class="grow" aria-label={host.name}>
-            <HostName name={host.name} />
-          </h3>
-        </header>
-        <div class="meta">
-          <span class="mono">.{host.address.split('.').at(-1)}</span>
-        </div>
-        <p class="none grow">{t.starting}</p>
-        <footer>
-          <span class="grow">&nbsp;</span>
-        </footer>
-      </section>
     </div>
   );
 }

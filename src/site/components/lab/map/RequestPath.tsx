@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import type { View } from '../../../../lab/index.ts';
-import { pathOf, wiresOf, type PathStop } from '../../../derived/request-path.ts';
+import { isOutdated, pathOf, wiresAt, wiresOf, type PathStop } from '../../../derived/request-path.ts';
 import type { RequestTrace } from '../../../state/request-trace.ts';
 
 /** The path of the traced request, up to the hop that the animation has reached. */
 export function shownPath(view: View, trace: RequestTrace): readonly PathStop[] {
   const request = trace.request.value;
-  return request ? pathOf(view, request).slice(0, trace.hopsShown.value) : [];
+  return request && !isOutdated(view, request) ? pathOf(view, request).slice(0, trace.hopsShown.value) : [];
 }
 
 /** The numbers of the path's stops at one host or task of the map. */
@@ -24,18 +24,14 @@ export function Pins({ path, of }: { path: readonly PathStop[]; of: (stop: PathS
   );
 }
 
-/** The lines between a path's stops: solid on the hosts' network, dashed through an overlay. */
-export function PathWires({ path, hosts }: { path: readonly PathStop[]; hosts: readonly string[] }): JSX.Element {
+/** The parts of a path that pass below a host: solid on the hosts' network, dashed through an overlay. */
+export function PathWires({ path, view, host }: { path: readonly PathStop[]; view: View; host: string }): JSX.Element {
+  const hosts = Object.keys(view.hosts);
   return (
     <>
-      {wiresOf(path, hosts).map(({ from, to, overlay, stop }) => (
-        <i
-          key={stop}
-          class={`wire ${overlay ? 'overlay' : ''} ${from === -1 ? 'outside' : ''}`}
-          style={{ '--a': Math.min(from, to), '--b': Math.max(from, to) }}
-          aria-hidden="true"
-        />
-      ))}
+      {Object.entries(wiresAt(wiresOf(path, hosts), hosts.indexOf(host))).map(
+        ([side, wire]) => wire && <i key={side} class={`wire ${side} ${wire.overlay ? 'overlay' : ''}`} />,
+      )}
     </>
   );
 }

@@ -1,19 +1,25 @@
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../../words/index.ts';
 import type { View } from '../../../../lab/index.ts';
+import { Icon } from '../../icons.tsx';
+import { useLesson } from '../context.tsx';
 import { Glyph, Hex, Status } from '../../status.tsx';
-import { withoutLeader } from '../../../derived/hosts.ts';
-import type { TaskRow } from '../../../derived/tasks.ts';
+import { atQuorumLimit, withoutLeader } from '../../../derived/hosts.ts';
+import { groupWaiting, type TaskRow } from '../../../derived/tasks.ts';
 import type { Palette } from '../../../derived/services.ts';
 
-/** A swarm without a leader, in which nothing can be changed: which of its managers are connected. */
-export function LeaderlessStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {
-  const managers = withoutLeader(view);
+/** A swarm that has lost its leader, or would lose it with the next manager: which of its managers are connected. */
+export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {
+  // In a lesson, the warning would give away what the learner is asked to predict or to find.
+  const warns = useLesson() === undefined;
+  const leaderless = withoutLeader(view);
+  const managers = leaderless ?? (warns ? atQuorumLimit(view) : undefined);
   if (!managers) return null;
   return (
-    <div class="strip leaderless">
-      <b class="bad">
-        <Glyph name="failed" /> {t.noLeader}
+    <div class={leaderless ? 'strip leaderless' : 'strip at-limit'}>
+      <b>
+        {leaderless ? <Glyph name="failed" /> : <Icon name="faults" size={14} />}{' '}
+        {leaderless ? t.noLeader : t.quorumAtLimit}
       </b>
       <span class="grow" />
       <span class="num">{fill(t.managersLeft, { n: managers.reachable, all: managers.all })}</span>
@@ -35,7 +41,7 @@ export function UnassignedTasks({
   return (
     <div class="strip tray">
       <b>{t.unassigned}</b>
-      {rows.map((row) => (
+      {groupWaiting(rows).map((row) => (
         <span key={row.id} class="row">
           <Hex colour={palette.of(row.serviceId)} label={row.label} look="pending" />
           <b class="mono">{row.name}</b>

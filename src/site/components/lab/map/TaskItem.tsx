@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
 import type { SwarmNetworkView } from '../../../../lab/index.ts';
 import { lazy } from '../../lazy.tsx';
+import { ShortName } from '../ShortName.tsx';
 import { Hex, Status } from '../../status.tsx';
 import { shortImageName } from '../../../derived/services.ts';
 import type { TaskRow } from '../../../derived/tasks.ts';
@@ -35,6 +36,7 @@ export function TaskItem(props: {
         type="button"
         class={past ? 'cell past' : 'cell'}
         aria-label={`${row.name} ${row.image} ${row.word}`}
+        style={{ '--letters': row.name.length - Math.max(0, row.prefix.length - 1) }}
         aria-expanded={open}
         {...targets.target(row.id)}
         onClick={() => targets.toggle(row.id)}
@@ -43,7 +45,8 @@ export function TaskItem(props: {
         <span class="who">
           <b>
             {past && '\\_ '}
-            {row.name} <Pins path={path} of={(stop) => stop.taskId === row.id} />
+            <ShortName name={row.name} prefix={row.prefix} />
+            <Pins path={path} of={(stop) => stop.taskId === row.id} />
           </b>
           <i title={row.image}>
             <span class="clip">{repository}</span>

@@ -17,12 +17,19 @@ export default function UpdateStrips(props: { swarms: readonly View[]; palette: 
   );
 }
 
+const looks = { old: 'old', pending: 'pending', starting: 'pending', ended: 'pending', done: 'new' } as const;
 const tones: Readonly<Record<string, string>> = { updating: 'info', paused: 'warn', rollback_paused: 'bad' };
 
 /** An update under way: the old and the new image, and the state of each slot. */
 function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t: Messages }): JSX.Element {
   const colour = palette.of(row.service.id);
-  const progress = fill(t.updated, { done: row.done, all: row.all });
+  const progress = [
+    fill(t.updated, { done: row.done, all: row.all }),
+    row.starting > 0 && fill(t.updateStarting, { n: row.starting }),
+    row.pending > 0 && fill(t.updatePending, { n: row.pending }),
+  ]
+    .filter(Boolean)
+    .join(', ');
   return (
     <div class="strip">
       <b class="mono">{row.service.name}</b>
@@ -36,7 +43,7 @@ function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t:
       </span>
       <span class="slots" role="img" aria-label={progress}>
         {row.slots.map((slot, i) => (
-          <Hex key={i} colour={colour} label={slot.label} look={slot.old ? 'old' : 'new'} failed={slot.failed} />
+          <Hex key={i} colour={colour} label={slot.label} look={looks[slot.stage]} failed={slot.failed} />
         ))}
       </span>
       <span class="grow" />

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
+import { sharedPrefixes } from '../../../derived/names.ts';
 import { Icon } from '../../icons.tsx';
 import { useLab } from '../context.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
@@ -23,6 +24,7 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
   const resizeText = (by: number): void => {
     fontSize.value = Math.max(sizes.min, Math.min(sizes.max, fontSize.value + by));
   };
+  const prefixes = sharedPrefixes(hosts.map(({ name }) => name));
   const pressed = useRef(false);
   useLayoutEffect(() => {
     // Until the next frame, the hidden terminal still has the focus.
@@ -38,7 +40,8 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
       <div class="tabs">
         <Tabs
           label={t.hostTerminals}
-          tabs={hosts.map((host) => ({ id: host.name, label: host.name, mono: true }))}
+          menuLabel={t.allHosts}
+          tabs={hosts.map(({ name }) => ({ id: name, label: name, prefix: prefixes.get(name) }))}
           selected={active}
           panel="screens"
           onSelect={(host) => terminals.show(host)}

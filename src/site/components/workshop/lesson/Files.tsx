@@ -49,7 +49,7 @@ export function Files({ session, place, onPlace, mistakes, w }: Props): JSX.Elem
       <div class="tabs">
         <Tabs
           label={w.files}
-          tabs={names.map((id) => ({ id, label: id, mono: true }))}
+          tabs={names.map((id) => ({ id, label: id, prefix: '' }))}
           selected={shown}
           panel="lesson-file"
           onSelect={(file) => onPlace({ file })}

@@ -1,0 +1,56 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+
+/** Pixels between a popover and the edges of the window. */
+const margin = 8;
+
+/** Puts a popover below an element, or above it where there is more room, and inside the window. */
+function place(popover: HTMLElement, anchor: Element): void {
+  const { top, bottom, right } = anchor.getBoundingClientRect();
+  const { clientWidth, clientHeight } = document.documentElement;
+  const isBelow = clientHeight - bottom >= top;
+  Object.assign(popover.style, {
+    top: isBelow ? `${Math.max(bottom, margin)}px` : 'auto',
+    bottom: isBelow ? 'auto' : `${Math.max(clientHeight - top, margin)}px`,
+    left: `${Math.max(margin, Math.min(right, clientWidth - margin) - popover.offsetWidth)}px`,
+    maxHeight: `${(isBelow ? clientHeight - bottom : top) - margin}px`,
+  });
+}
+
+interface Props {
+  /** Buttons open the popover by this ID. */
+  id: string;
+  class: string;
+  isOpen: boolean;
+  onToggle: (isOpen: boolean) => void;
+  children: ComponentChildren;
+}
+
+/** A panel that floats beside its parent element. Esc or a click elsewhere closes it. */
+export function Popover({ id, class: className, isOpen, onToggle, children }: Props): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (!isOpen) return undefined;
+    const follow = (): void => place(element.current!, element.current!.parentElement!);
+    const listening = new AbortController();
+    for (const type of ['scroll', 'resize'])
+      addEventListener(type, follow, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  }, [isOpen]);
+  // Whatever changes the map may also move the parent.
+  useLayoutEffect(() => {
+    if (isOpen) place(element.current!, element.current!.parentElement!);
+  });
+  return (
+    <div
+      id={id}
+      ref={element}
+      class={className}
+      popover="auto"
+      hidden={!isOpen}
+      onToggle={({ newState }) => onToggle(newState === 'open')}
+    >
+      {isOpen && children}
+    </div>
+  );
+}
