@@ -1,4 +1,4 @@
-import type { HostView, NodeView, View } from '../../lab/index.ts';
+import type { ContainerView, HostView, NodeView, View } from '../../lab/index.ts';
 import type { GlyphName } from '../components/status.tsx';
 import { isCut } from './faults.ts';
 import { sharedPrefixes } from './names.ts';
@@ -33,6 +33,8 @@ export interface HostRow {
   trouble: 'poweredOff' | 'engineStopped' | 'unplugged' | 'leftSwarm' | undefined;
   /** Each slot's present task, followed by its past ones. */
   tasks: TaskRow[];
+  /** The running containers that don't belong to a task, such as those from `docker run`. */
+  containers: ContainerView[];
 }
 
 const nodeGlyphs: Readonly<Record<NodeView['state'], GlyphName>> = {
@@ -68,6 +70,7 @@ function troubleOf(view: View, host: HostView, node: NodeView | undefined): Host
 export function hostRows(view: View, words: TaskWords): HostRow[] {
   const swarms = viewsBySwarm(view).map((each) => ({ each, tasks: taskRows(each, words) }));
   const prefixes = sharedPrefixes(Object.keys(view.hosts));
+  const standalone = Object.values(view.containers).filter((each) => !each.taskId && each.state === 'running');
   return Object.values(view.hosts).map((host) => {
     const { nodeId, state } = host.swarm;
     const { each: own, tasks } = swarms.find(({ each }) => each.swarm?.nodes[nodeId]) ?? swarms[0]!;
@@ -94,6 +97,7 @@ export function hostRows(view: View, words: TaskWords): HostRow[] {
       trouble: troubleOf(view, host, node),
       // A host that has left and rejoined the swarm has several nodes of its name.
       tasks: tasks.filter(({ task }) => nodes[task?.nodeId ?? '']?.hostname === host.name),
+      containers: standalone.filter((each) => each.host === host.name),
     };
   });
 }

@@ -38,6 +38,7 @@ export const common = {
   noSwarm: 'No swarm yet.',
   noSwarmDo: 'docker swarm init',
   noTasks: 'No tasks',
+  standalone: 'standalone container',
   tasks: '{n} {n|task|tasks}',
   notInSwarm: 'not in a swarm',
   separateSwarm: 'separate swarm',

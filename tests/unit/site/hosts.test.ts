@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HostView, View } from '../../../src/lab/index.ts';
+import type { ContainerView, HostView, View } from '../../../src/lab/index.ts';
 import { hostRows, withoutLeader } from '../../../src/site/derived/hosts.ts';
 import { fold, withoutNode } from '../../../src/site/derived/tasks.ts';
 import { node, service, task, viewOf } from './view.ts';
@@ -25,6 +25,21 @@ function withHost(view: View, name: string, changes: Partial<HostView>): View {
 }
 
 describe('the rows of a host', () => {
+  test('running containers that belong to no task are listed on their host', () => {
+    const container = (name: string, more: Partial<ContainerView> = {}): [string, ContainerView] => [
+      name,
+      { name, host: 'm', state: 'running', taskId: undefined, ...more } as ContainerView,
+    ];
+    const containers = Object.fromEntries([
+      container('registry'),
+      container('old', { state: 'exited' }),
+      container('web.1.x', { taskId: 'x' }),
+      container('probe', { host: 'spare' }),
+    ]);
+    const rows = hostRows({ ...viewOf({}), containers }, t);
+    expect(rows.map((row) => row.containers.map(({ name }) => name))).toEqual([['registry'], [], ['probe']]);
+  });
+
   test('hosts come in the order of the topology, with their state as the managers see it', () => {
     const rows = hostRows(
       viewOf({ nodes: [node('n1', 'm', { leader: true }), node('n2', 'w', { availability: 'drain' })] }),

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../../words/index.ts';
 import type { View } from '../../../../lab/index.ts';
 import { Status } from '../../status.tsx';
@@ -7,6 +7,7 @@ import { faultWords, isCut } from '../../../derived/faults.ts';
 import { hostRows, viewsBySwarm, type HostRow } from '../../../derived/hosts.ts';
 import { fold, stateWord, withoutNode, type TaskRow } from '../../../derived/tasks.ts';
 import { RegistryControl } from './RegistryControl.tsx';
+import { Containers } from './Containers.tsx';
 import { HostControls } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { QuorumStrip } from './Strips.tsx';
@@ -31,6 +32,7 @@ export default function ClusterTable({ view, t }: { view: View; t: Messages }): 
         {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} t={t} />}
         {hostRows(view, t).map((row) => (
           <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} t={t}>
+            <Containers list={row.containers} t={t} />
             <div class="controls">
               <HostControls row={row} view={row.view} t={t} />
             </div>
@@ -62,7 +64,7 @@ function Group(props: {
   state: string;
   tasks: readonly TaskRow[];
   t: Messages;
-  children?: JSX.Element;
+  children?: ComponentChildren;
 }): JSX.Element {
   const { name, state, tasks, t, children } = props;
   const [unfolded, setUnfolded] = useState(false);

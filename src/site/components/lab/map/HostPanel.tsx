@@ -11,6 +11,7 @@ import type { Palette } from '../../../derived/services.ts';
 import type { PathStop } from '../../../derived/request-path.ts';
 import { useLab } from '../context.tsx';
 import { ShortName } from '../ShortName.tsx';
+import { Containers } from './Containers.tsx';
 import { HostControls } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { PathWires, Pins } from './RequestPath.tsx';
@@ -117,6 +118,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
             )}
           </ul>
         )}
+        <Containers list={row.containers} t={t} />
         {marks?.openPorts(name)}
         <footer>
           <span class={`grow clip ${trouble ? 'trouble' : 'count'}`}>
