@@ -28,6 +28,7 @@ const actionIcons: Readonly<Record<string, IconName>> = {
   plug: 'cable',
   link: 'cable',
   file: 'save',
+  host: 'plus',
   request: 'browser',
 };
 
