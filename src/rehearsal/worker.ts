@@ -12,6 +12,7 @@ export interface Task {
   readonly before?: readonly StackFile[];
   readonly swarm?: string;
   readonly hideValues?: boolean;
+  readonly prune?: boolean;
   readonly variables?: Readonly<Record<string, string>>;
   readonly assumptions?: Partial<Assumptions>;
 }

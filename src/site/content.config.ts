@@ -15,6 +15,8 @@ const pages = defineCollection({
     description: z.string(),
     /** Words for the search. A page that has them ranks like a lesson's step, and not below. */
     keywords: z.array(z.string()).optional(),
+    /** Whether the page fills the window. It then brings its own heading, and has no footer. */
+    fullWindow: z.boolean().optional(),
     /** The lab of the page: `home`, or `own` for one that the visitor chooses. */
     lab: z.enum(['home', 'own']).optional(),
   }),

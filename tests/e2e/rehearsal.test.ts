@@ -1,43 +1,73 @@
+import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import { fill } from '../../src/site/words/index.ts';
-import { rehearsalWords } from '../../src/site/words/sections.ts';
+import { commonWords, rehearsalWords } from '../../src/site/words/sections.ts';
 import { violations } from '../axe.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 
-test('a stack file is rehearsed, and its lab opens where a finding can be seen', async ({ page }) => {
-  const r = rehearsalWords.en;
-  await page.setViewportSize({ width: 360, height: 800 });
-  await page.goto('/en/rehearse/');
-  const file = page.getByLabel(r.file, { exact: true });
-  const start = page.getByRole('button', { name: r.start, exact: true });
-  await file.fill('services: { web: { image: nginx, restarts: always } }');
-  await start.click();
-  await expect(page.getByText(/Additional property restarts is not allowed/).first()).toBeVisible({ timeout: 60_000 });
+const w = rehearsalWords.en;
+const whileRehearsing = { timeout: 120_000 };
 
-  await file.fill('services: { db: { image: redis:7 } }');
-  await page.getByLabel(r.name).fill('shop');
-  await start.click();
-  const finding = page.getByRole('listitem').filter({ hasText: 'If the new image of db ends at once' });
-  await expect(finding.getByText('failure_action: rollback')).toBeVisible({ timeout: 60_000 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+const running = 'services:\n  web:\n    image: nginx:1.25\n    ports: ["80:80"]\n    deploy:\n      replicas: 2\n';
+const stack = `${running.replace('1.25', '1.27')}      update_config:\n        parallelism: 2\n    environment:\n      TOKEN: hunter2\n`;
+
+test('a draft from the former form is rehearsed, watched, exported and fixed', async ({ page }) => {
+  await page.addInitScript(
+    (former) => sessionStorage.length === 0 && sessionStorage.setItem('swarmbox:rehearsal:2', former),
+    JSON.stringify({ fields: { name: 'shop', stack, before: running, swarm: '' }, open: [], top: 0 }),
+  );
+  await page.goto('/en/lab/#rehearsal');
+  await expect(page).toHaveURL('/en/rehearse/');
+  const editor = page.getByRole('textbox', { name: w.tabs.stack });
+  const finding = page.locator('.caused .finding').first();
+  const watch = finding.getByRole('button', { name: w.watch.open });
+  await expect(watch).toBeVisible(whileRehearsing);
+  await expect(page.locator('.cm-pins .number').first()).toBeVisible();
   expect(await violations(page)).toEqual([]);
 
-  await page.setViewportSize({ width: 1280, height: 800 });
-  const notes = page.locator('details', { hasText: fill(r.notes, { n: '' }).trim() }).first();
-  await notes.locator('summary').click();
-  await finding.getByRole('button', { name: r.see }).click();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  // The failing task is started anew every five seconds, so that its state changes while one looks.
-  const state = "docker service inspect --format '{{.UpdateStatus.State}} {{.Spec.TaskTemplate.ContainerSpec.Image}}'";
-  expect(await manager.output(`${state} shop_db`)).toMatch(/^paused busybox:/);
-
+  await watch.click();
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('docker service ps shop_web');
+  await expect(page.getByRole('button', { name: commonWords.en.resume })).toBeVisible();
   await page.goBack();
-  await expect(finding.getByRole('button', { name: r.see })).toBeInViewport();
-  await expect(notes).toHaveAttribute('open');
-  await expect(file).toHaveValue('services: { db: { image: redis:7 } }');
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: r.save }).click();
-  expect((await saved).suggestedFilename()).toBe('shop-rehearsal.md');
+  await expect(finding.getByRole('heading').getByRole('button')).toBeFocused();
+  await page.goForward();
+  await page.getByRole('button', { name: w.watch.back }).click();
+  await expect(page).toHaveURL('/en/rehearse/');
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+
+  await page.getByRole('button', { name: w.export.button }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: w.export.markdown.title }).click();
+  expect((await download).suggestedFilename()).toBe('shop-rehearsal.md');
+  const saved = await readFile(await (await download).path(), 'utf8');
+  expect(saved).toContain('TOKEN');
+  expect(saved).not.toContain('hunter2');
+
+  await finding.getByRole('button', { name: w.fix.apply }).click();
+  await expect(editor).not.toContainText('parallelism: 2');
+  await page.getByRole('button', { name: w.cancel }).click();
+  await page.getByRole('button', { name: w.undo }).click();
+  await expect(editor).toContainText('parallelism: 2');
+
+  await editor.press('Control+End');
+  await page.keyboard.type('# mine');
+  await page.reload();
+  await expect(editor).toContainText('# mine');
+  await expect(page.getByText(w.outdated.file)).toBeVisible();
+  await expect(watch).toBeDisabled();
+});
+
+test('on a phone, a refused file gets one error, which leads to its line', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 800 });
+  await page.goto('/en/rehearse/');
+  await page.getByRole('button', { name: w.panes.input, exact: true }).click();
+  const editor = page.getByRole('textbox', { name: w.tabs.stack });
+  await editor.fill('services:\n  web:\n    image: nginx\n    restarts: always\n');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.getByText(/Additional property restarts is not allowed/)).toHaveCount(1, whileRehearsing);
+  await expect(page.getByRole('heading', { name: w.changes.title })).toBeHidden();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await page.getByRole('button', { name: 'Line 4' }).click();
+  await expect(editor).toBeFocused();
+  await expect(page.locator('.cm-selected')).toHaveText('restarts: always');
 });

@@ -262,7 +262,7 @@ export class Outliner {
 }
 
 /** What a finding says, apart from the name of its service. */
-function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
+export function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
   const general = (text = ''): string[] => text.split(/([\w-]+)/).map((word) => (word === service ? '…' : word));
   return JSON.stringify([kind, severity, accepted, general(what.en), severity === 'risk' || general(fix?.summary.en)]);
 }

@@ -33,6 +33,9 @@ const icons = {
   down: 'M3.5 6 8 10.5 12.5 6',
   up: 'M3.5 10 8 5.5 12.5 10',
   check: 'm3 8.4 3.2 3.2L13 4.6',
+  cross: 'm4 4 8 8M12 4l-8 8',
+  folder: 'M2 12.5v-9h4l1.5 1.7H14v7.3z',
+  chart: 'M4 13V8M8 13V3M12 13V6',
   circle: 'M3 8a5 5 0 1 0 10 0 5 5 0 1 0-10 0',
   pause: 'M5 3v10M11 3v10',
   engine:

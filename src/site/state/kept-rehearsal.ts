@@ -1,61 +1,69 @@
-import type { Result, Task } from '../../rehearsal/worker.ts';
+import type { Rehearsal } from '../../rehearsal/index.ts';
+import type { Task } from '../../rehearsal/worker.ts';
+import { emptyDraft, normalized, type Draft } from '../derived/rehearsal-draft.ts';
+import { inCourse } from './course-storage.ts';
 
 /*
- * The rehearsal that the visitor made in this tab, so that Back from a lab leads to its report. Stack files may contain
- * passwords: sessionStorage ends with the tab, and no other tab reads it.
+ * Keeps the rehearsal page's inputs and report across reloads. Stack files may contain passwords, so they go into
+ * sessionStorage, which ends with the tab and which no other tab can read.
  */
 
-/** Raise the number when the type changes: an open tab may meet a newer release. */
-const key = 'swarmbox:rehearsal:2';
+const key = (): string => inCourse('swarmbox:rehearsal:3');
+/** The key from when the rehearsal was a form on the playground's page. It had `fields` in place of `draft`. */
+const formerKey = 'swarmbox:rehearsal:2';
 
-/** What the form's fields hold. */
-export interface RehearsalFields {
-  readonly name: string;
-  readonly stack: string;
-  readonly before: string;
-  readonly swarm: string;
+/** A finished rehearsal, with the inputs that it was made from. */
+export interface Report {
+  readonly task: Task;
+  readonly rehearsal: Rehearsal;
 }
 
 export interface KeptRehearsal {
-  readonly fields: RehearsalFields;
-  readonly done?: { readonly task: Task; readonly result: Result } | undefined;
-  /** Which of its parts are open, in the order of the page. */
-  readonly open: readonly boolean[];
-  /** The distance of its top from that of the window, in pixels. */
-  readonly top: number;
+  readonly draft: Draft;
+  readonly report?: Report | undefined;
 }
 
-export function keptRehearsal(): KeptRehearsal | undefined {
+interface Stored extends Partial<KeptRehearsal> {
+  readonly release?: string;
+  readonly fields?: Pick<Draft, 'name' | 'stack' | 'before' | 'swarm'>;
+}
+
+/** @param release the site's release. Another release's report is dropped, because its format may differ. */
+export function keptRehearsal(release: string): KeptRehearsal | undefined {
   try {
-    const text = sessionStorage.getItem(key);
-    return text === null ? undefined : (JSON.parse(text) as KeptRehearsal);
+    const stored = JSON.parse(sessionStorage.getItem(key()) ?? sessionStorage.getItem(formerKey) ?? '{}') as Stored;
+    const { draft, report, fields } = stored;
+    if (draft) return { draft: { ...emptyDraft, ...draft }, report: stored.release === release ? report : undefined };
+    if (!fields) return undefined;
+    const target = fields.swarm.trim() === '' ? 'empty' : 'imported';
+    const texts = { stack: normalized(fields.stack), before: normalized(fields.before) };
+    return { draft: { ...emptyDraft, ...fields, ...texts, target } };
   } catch {
-    return undefined; // The browser keeps nothing.
+    return undefined; // Storage is blocked, or holds something else.
   }
 }
 
 /**
- * Browsers keep a few megabytes. Of a rehearsal that does not fit, first the labs are left out, then the whole report,
- * at last the files.
+ * Browsers only keep a few megabytes. If there's no room, the report goes first, since it can be computed again, and then the
+ * swarm's description.
+ *
+ * @returns whether the whole draft was stored
  */
-export function keepRehearsal(kept: KeptRehearsal): void {
-  const { done, ...rest } = kept;
-  const { result } = done ?? {};
-  const withoutLabs = result && { ...result, rehearsal: { ...result.rehearsal, scripts: {} } };
-  const smaller = done && withoutLabs ? [{ ...rest, done: { ...done, result: withoutLabs } }, rest] : [];
-  const isEmpty = !done && Object.values(kept.fields).every((text) => text === '' || text === kept.fields.name);
-  if (!isEmpty && [kept, ...smaller].some(store)) return;
+export function keepRehearsal({ draft, report }: KeptRehearsal, release: string): boolean {
   try {
-    // What was kept before belongs to other files.
-    sessionStorage.removeItem(key);
+    // An older draft must not come back in place of one that doesn't fit.
+    for (const name of [formerKey, key()]) sessionStorage.removeItem(name);
   } catch {
-    // The browser keeps nothing.
+    return false;
   }
+  if (store({ draft, report, release }) || store({ draft })) return true;
+  store({ draft: { ...draft, swarm: '' } });
+  return false;
 }
 
-function store(kept: KeptRehearsal): boolean {
+function store(value: Stored): boolean {
   try {
-    sessionStorage.setItem(key, JSON.stringify(kept));
+    sessionStorage.setItem(key(), JSON.stringify(value));
     return true;
   } catch {
     return false;

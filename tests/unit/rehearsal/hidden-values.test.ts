@@ -1,12 +1,11 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLab, replayLab } from '../../../src/library/index.ts';
 import { hideValuesIn } from '../../../src/rehearsal/hiding/messages.ts';
-import { cureOf, rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
+import { rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
 import { annotationsOf } from '../../../src/rehearsal/report/annotations.ts';
 import { jsonOf } from '../../../src/rehearsal/report/json.ts';
 import { markdownOf } from '../../../src/rehearsal/report/markdown.ts';
 import { textOf } from '../../../src/rehearsal/report/text.ts';
-import { rehearsalText } from '../../../src/site/derived/rehearsal-text.ts';
 import { twinLine } from '../../../src/twin/index.ts';
 import { findingIn, stackOf } from './stacks.ts';
 
@@ -20,18 +19,13 @@ interface Reported {
 
 async function reported(input: Omit<RehearsalInput, 'name'>): Promise<Reported> {
   const rehearsal = await rehearse({ name: 'shop', onlyChanges: true, assumptions: { managers: 1 }, ...input });
-  const done = {
-    task: { name: 'shop', files: input.stack.files },
-    result: { rehearsal, cure: cureOf(rehearsal.findings) },
-  };
   const configs = Object.values(rehearsal.scripts).flatMap(({ header }) => header.twin?.objects.configs ?? []);
   const forms = [
     textOf(rehearsal),
     annotationsOf(rehearsal),
     markdownOf(rehearsal),
     jsonOf(rehearsal),
-    rehearsalText(done, 'en'),
-    rehearsalText(done, 'ko'),
+    markdownOf(rehearsal, { language: 'ko' }),
   ];
   return { rehearsal, output: [...forms, ...configs.map(({ Spec }) => atob(Spec.Data ?? ''))].join('\n') };
 }

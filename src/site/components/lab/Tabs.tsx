@@ -9,6 +9,8 @@ interface Tab {
   label: string;
   /** Makes the label a name in monospace, of which this much is left out if the tabs don't fit. */
   prefix?: string | undefined;
+  /** Shown after the label, in smaller print: a count or a file's name. */
+  note?: string;
   icon?: IconName;
   /** Its name, if a lesson can hide it. */
   control?: Control;
@@ -75,6 +77,7 @@ export function Tabs(props: {
           >
             {tab.icon && <Icon name={tab.icon} />}
             {tab.prefix === undefined ? tab.label : <ShortName name={tab.label} prefix={tab.prefix} />}
+            {tab.note && <small>{tab.note}</small>}
           </button>
         ))}
       </div>

@@ -10,8 +10,8 @@ const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map
  * Listens to the keyboard shortcuts of a page with a lab: Alt with 1, 2, 3 goes to text, terminal, map; Alt with an arrow in
  * the lab to another host; `?` opens the list. They are off in fields and terminals and while an input method composes.
  */
-export function startShortcuts({ lab, layout, terminals }: LabPage): void {
-  document.addEventListener('keydown', (event) => {
+export function startShortcuts({ lab, layout, terminals }: LabPage, until: AddEventListenerOptions = {}): void {
+  const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.isComposing) return;
     const from = event.target;
     if (from instanceof HTMLElement && from.matches('input, textarea, select, [contenteditable=true]')) return;
@@ -34,5 +34,6 @@ export function startShortcuts({ lab, layout, terminals }: LabPage): void {
     const { hosts } = lab;
     const at = hosts.findIndex(({ name }) => name === terminals.active);
     terminals.show(hosts[(at + move + hosts.length) % hosts.length]!.name);
-  });
+  };
+  document.addEventListener('keydown', onKeyDown, until);
 }

@@ -1,0 +1,74 @@
+/* The stack files that the rehearsal page offers. Their titles are in the words' section `rehearsal.examples`. */
+
+export interface Example {
+  readonly name: string;
+  readonly stack: string;
+  /** The version that's running; empty for a first deployment. */
+  readonly before: string;
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+const shop = `services:
+  web:
+    image: nginx:1.27
+    ports: ["80:80"]
+    healthcheck:
+      test: curl -fs http://localhost/
+      interval: 5s
+    deploy:
+      replicas: 2
+      update_config:
+        order: start-first
+        failure_action: rollback
+  api:
+    image: registry.example/shop/api:1.4
+    ports: ["8080:8080"]
+    environment:
+      DB_URL: \${DB_URL}
+    deploy:
+      replicas: 2
+  db:
+    image: postgres:16
+    environment:
+      POSTGRES_PASSWORD: \${DB_PASSWORD}
+    volumes:
+      - data:/var/lib/postgresql/data
+volumes:
+  data:
+`;
+
+const shopVariables = { DB_URL: 'postgres://db/shop', DB_PASSWORD: 'example', LOG_LEVEL: 'debug' };
+
+const blog = `services:
+  blog:
+    image: nginx:1.27
+    container_name: blog
+    restart: always
+    ports: ["8080:80"]
+    depends_on: [cache]
+  cache:
+    image: redis:7
+    ports: ["127.0.0.1:6379:6379"]
+`;
+
+export const examples = {
+  update: {
+    name: 'shop',
+    before: shop,
+    stack: shop
+      .replace('    deploy:\n      replicas: 2\n  db:', '      LOG_LEVEL: ${LOG_LEVEL}\n$&')
+      .replace('  db:\n', '      update_config:\n        parallelism: 2\n$&')
+      .replace('replicas: 2', 'replicas: 3')
+      .replace('api:1.4', 'api:1.5'),
+    variables: shopVariables,
+  },
+  volume: {
+    name: 'shop',
+    before: shop,
+    stack: shop.replace('- data:', '- db-data:').replace('\n  data:', '\n  db-data:'),
+    variables: shopVariables,
+  },
+  compose: { name: 'blog', before: '', stack: blog, variables: {} },
+} as const satisfies Record<string, Example>;
+
+export type ExampleName = keyof typeof examples;
