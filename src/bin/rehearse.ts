@@ -11,6 +11,7 @@ import { TwinError, twinLine } from '../twin/index.ts';
 import { choiceOf, fail, readOptions, secondsOf, wholeOf } from './options.ts';
 import { nameOf, readInput, readRunningStack, readStack } from './rehearse-files.ts';
 import { writePatch } from './rehearse-patch.ts';
+import { ProgressDisplay } from './rehearse-progress.ts';
 
 const usage = `usage: rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
@@ -81,6 +82,7 @@ const name = values.name ?? nameOf(first);
 const { stack, paths: given } = readStack(positionals);
 // Absolute paths are too long to repeat on every line, so reports show only the names of those files.
 const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
+const progress = new ProgressDisplay(process, { name, paths, isText: format === 'text', isLong: !values.changes });
 
 const rehearsal = await rehearse({
   name,
@@ -103,16 +105,15 @@ const rehearsal = await rehearse({
     memory: wholeOf('memory', values.memory, 1, 1000),
     startsIn: secondsOf('starts-in', values['starts-in']),
   },
-  onTrial: (trial) => {
-    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[KTrying: ${terminalText(trial)} …`);
-  },
+  ...progress.callbacks,
 }).catch((error: unknown) => {
+  progress.clear();
   if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
   // Status 1, which Node would use, means that the deployment fails.
   const isAboutFile = error instanceof Error && 'path' in error;
   return fail(isAboutFile ? terminalText(error.message) : `The rehearsal crashed: ${(error as Error).stack ?? ''}`);
 });
-if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
+progress.clear();
 
 const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
 const hints: string[] = [];
@@ -121,12 +122,15 @@ else if (rehearsal.fix) hints.push('Add --patch FILE to save the rehearsed fixes
 if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
 
 const reports: Record<typeof format, () => string> = {
-  text: () => textOf(rehearsal, { paths, hints }),
+  text: () => textOf(rehearsal, { paths, hints, afterChanges: progress.hasPrintedChanges }),
   markdown: () => markdownOf(rehearsal, { paths }),
   github: () => textOf(rehearsal, { paths, hints }) + annotationsOf(rehearsal, { paths: given }),
   json: () => jsonOf(rehearsal),
 };
 process.stdout.write(reports[format]());
+// Only the text report has the hints.
+if (values.patch !== undefined && (format === 'markdown' || format === 'json'))
+  process.stderr.write(`${terminalText(hints.join(' '))}\n`);
 const { GITHUB_STEP_SUMMARY: summary } = process.env;
 if (format === 'github' && summary) appendFileSync(summary, reports.markdown());
 if (hasFailed) process.exitCode = 1;
