@@ -21,6 +21,7 @@ export default {
         'bench/{index,page,map,class,emulator,offline,build,preview}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
+        'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
         'tests/conformance/course/{run,write-coverage}.ts',
         'tests/every-page/playwright.config.ts',

@@ -1,8 +1,9 @@
 import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../lab/index.ts';
 import { second } from '../emulator/sim/index.ts';
+import { startImportedSwarm } from '../lab/imported.ts';
 import { twinOf } from '../twin/index.ts';
 import { fail, readOptions, secondsOf } from './options.ts';
-import { readTwin } from './read-twin.ts';
+import { printDifferences, readTwin } from './read-twin.ts';
 
 const usage = `usage: lab [OPTIONS] 'docker service ls' …
   Runs commands in order on one host of a fresh lab, and prints what a learner would see. Exits with the status of the
@@ -12,7 +13,8 @@ const usage = `usage: lab [OPTIONS] 'docker service ls' …
   --tty         run them in a 120 × 40 terminal
   --wait N      virtual seconds to wait between commands (default: 0)
   --no-swarm    start with hosts that haven't joined a swarm
-  --swarm FILE  start with a copy of the swarm described in FILE (docs/twin.md)
+  --swarm FILE  import the swarm described in FILE (docs/twin.md)
+  --show-values keep its variables, arguments, labels and configs, and so its passwords
   --seed TEXT   random seed; a different one gives different IDs and timings`;
 
 const { values, positionals } = readOptions(usage, {
@@ -24,21 +26,24 @@ const { values, positionals } = readOptions(usage, {
     tty: { type: 'boolean', default: false },
     'no-swarm': { type: 'boolean', default: false },
     swarm: { type: 'string' },
+    'show-values': { type: 'boolean', default: false },
   },
 });
 
 if (positionals.length === 0) fail(usage);
 const wait = secondsOf('wait', values.wait);
+const imported =
+  values.swarm === undefined ? undefined : twinOf(readTwin(values.swarm), { keepValues: values['show-values'] });
 const lab = createLab(
-  values.swarm === undefined
-    ? headerOf(topologyOf({ nodes: 3, managers: 1, swarm: !values['no-swarm'] }), values.seed)
-    : { ...twinOf(readTwin(values.swarm)).header, seed: values.seed },
+  imported
+    ? { ...imported.header, seed: values.seed }
+    : headerOf(topologyOf({ nodes: 3, managers: 1, swarm: !values['no-swarm'] }), values.seed),
 );
 const names = [...lab.cluster.machines.keys()];
 const { host = names[0]! } = values;
 if (!names.includes(host)) fail(`Unknown host "${host}". Choose from: ${names.join(', ')}`);
-// The tasks of a copied swarm start with the lab.
-if (values.swarm !== undefined) await advanceTo(lab, lab.now + 30 * second);
+await startImportedSwarm(lab);
+printDifferences(lab);
 
 for (const line of positionals) {
   const before = lab.now;

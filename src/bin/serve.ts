@@ -5,7 +5,7 @@ import { serveLab } from '../library/serve/index.ts';
 import { endWhenTold } from './ending.ts';
 import { cannotListen, fail, readOptions, wholeOf } from './options.ts';
 import { readJson } from './read-text.ts';
-import { readTwin } from './read-twin.ts';
+import { printDifferences, readTwin } from './read-twin.ts';
 
 const usage = `usage: serve [OPTIONS]
   Exposes a lab's engines on real sockets, so you can use the real docker client, SDKs and dashboards. Ports that
@@ -13,7 +13,8 @@ const usage = `usage: serve [OPTIONS]
   --nodes N        number of hosts in the swarm; the first is a manager (default: 3)
   --managers N     number of managers among them (default: 1)
   --no-swarm       start with hosts that haven't joined a swarm
-  --swarm FILE     start with a copy of the swarm described in FILE (docs/twin.md)
+  --swarm FILE     import the swarm described in FILE (docs/twin.md)
+  --show-values    keep its variables, arguments, labels and configs, and so its passwords
   --port P         the first host listens on 127.0.0.1:P, the next on P+1, and so on (default: 23750)
   --address A      address to listen on; must be loopback unless you add --unsafe
   --sockets DIR    listen on Unix sockets (DIR/<host>.sock) instead of ports
@@ -28,6 +29,7 @@ const { values } = readOptions(usage, {
     managers: { type: 'string', default: '1' },
     'no-swarm': { type: 'boolean', default: false },
     swarm: { type: 'string' },
+    'show-values': { type: 'boolean', default: false },
     port: { type: 'string', default: '23750' },
     address: { type: 'string', default: '127.0.0.1' },
     unsafe: { type: 'boolean', default: false },
@@ -54,8 +56,12 @@ const own = values.images === undefined ? {} : (readJson(values.images) as OwnRe
 const problem = ownProblem(own);
 if (problem !== undefined) fail(`${values.images ?? ''}: ${problem}`);
 const hosts =
-  values.swarm === undefined ? { nodes, managers, swarm: !values['no-swarm'] } : { twin: readTwin(values.swarm) };
+  values.swarm === undefined
+    ? { nodes, managers, swarm: !values['no-swarm'] }
+    : { twin: readTwin(values.swarm), showValues: values['show-values'] };
 const lab = createLab({ ...hosts, seed, start: 'now', ...own });
+await lab.advance(0); // An imported swarm starts first.
+printDifferences(internalsOf(lab).lab());
 const served = await serveLab(
   internalsOf(lab),
   { port, address, ...(sockets === undefined ? {} : { sockets }), rate, publish: !values['no-publish'] },

@@ -1,3 +1,4 @@
+import { copySwarm } from '../emulator/engine/swarm/copy.ts';
 import type { Co } from '../emulator/sim/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { LabHeader, Topology, Twin } from './port.ts';
@@ -24,15 +25,17 @@ function spread({ fabric, machines }: Cluster, { latency = 0 }: Topology): void 
 }
 
 /** Makes the swarm a copy of another one. Its first host leads it. */
-function* copyTwin({ machines }: Cluster, { swarm = [] }: Topology, { objects, off }: Twin): Co<void> {
+function* copyTwin({ machines }: Cluster, { swarm = [] }: Topology, { objects, off = [] }: Twin): Co<void> {
   const first = machines.get(swarm[0] ?? '');
   // A header from a link may describe a swarm, but no hosts that form one.
   if (!first) return;
-  yield* first.engine.copySwarm(objects);
+  const daemons = new Map([...machines.values()].map(({ engine }) => [engine.member.nodeId, engine.daemon]));
+  const down = off.flatMap((name) => machines.get(name)?.engine.member.nodeId ?? []);
+  yield* copySwarm(first.engine.daemon, daemons, objects, down);
   for (const { host, engine } of machines.values()) {
     const labels = objects.nodes.find(({ ID }) => ID === engine.member.nodeId)?.EngineLabels;
     if (labels) host.root.files.writeFile('/etc/docker/daemon.json', settingsWith(labels), { parents: true });
-    if (off?.includes(host.name)) host.powerOff();
+    if (off.includes(host.name)) host.powerOff();
   }
 }
 

@@ -20,7 +20,9 @@ export interface LabOptions {
   publishes?: boolean;
 }
 
-const begin = lazy(() => import('./beginning.ts'), 'begin');
+/** The code that only imported swarms and those with latency need at their start. */
+export const beginning = () => import('./beginning.ts');
+const begin = lazy(beginning, 'begin');
 /** The number of lines between two digests of the view in the script. */
 const digestEvery = 50;
 

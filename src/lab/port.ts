@@ -34,7 +34,7 @@ export interface Topology {
   latency?: Micros;
 }
 
-/** A copy of another swarm, which the lab makes at its start. */
+/** An imported swarm, which the lab recreates at its start. */
 export interface Twin {
   /** IDs that the copy has too, by kind and owner, as `Chance` gives them: `node/NAME`. */
   readonly ids: Readonly<Record<string, string>>;
@@ -43,6 +43,18 @@ export interface Twin {
   /** Hosts that are off. */
   readonly off?: readonly string[];
   readonly objects: SwarmCopy;
+  /** What the import changed or could not tell. */
+  readonly notes?: {
+    /** How many values were hidden. */
+    readonly replaced: { readonly variables: number; readonly configs: number; readonly others: number };
+    /** Plugins whose place Docker's own drivers take. */
+    readonly plugins: readonly string[];
+    /** Nodes that were left out, and nodes that got another address. */
+    readonly skipped: readonly string[];
+    readonly readdressed: readonly string[];
+    /** Whether the description lists no tasks, although there should be some. */
+    readonly withoutTasks: boolean;
+  };
 }
 
 /** Everything that determines a lab before its first input. */

@@ -2,7 +2,7 @@ import { hostNamePattern, isAddress, maxHosts } from './added-hosts.ts';
 import { ownSchema } from './own-images.ts';
 import type { LabHeader } from './port.ts';
 import { isPlain } from './checks.ts';
-import { entries, like, list, matching, optional, oneOf, read, record, text, whole } from './schema.ts';
+import { count, entries, like, list, matching, optional, oneOf, read, record, text, truth, whole } from './schema.ts';
 
 const address = like(isAddress, 'an IPv4 address');
 const [megabyte, terabyte] = [1e6, 1e12];
@@ -22,6 +22,15 @@ const twin = record({
   images: list(text()),
   off: optional(list(text())),
   objects: like(isPlain, 'an object'),
+  notes: optional(
+    record({
+      replaced: record({ variables: count, configs: count, others: count }),
+      plugins: list(text()),
+      skipped: list(text()),
+      readdressed: list(text()),
+      withoutTasks: truth,
+    }),
+  ),
 });
 const header = record({
   format: oneOf(1),

@@ -1,5 +1,9 @@
+import { provide, second } from '../emulator/sim/index.ts';
+import * as beginningCode from '../lab/beginning.ts';
+import { startImportedSwarm } from '../lab/imported.ts';
 import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';
+import { beginning } from '../lab/lab.ts';
 import { twinOf } from '../twin/index.ts';
 import { whole } from './checks.ts';
 import { internalsOf, open } from './lab.ts';
@@ -24,6 +28,7 @@ export function createLab(options: LabOptions = {}): Lab {
     'images',
     'logins',
     'twin',
+    'showValues',
   ]);
   const { nodes = 3, managers = 1, swarm = true, twin, seed: givenSeed = 'lab', start, images, logins } = options;
   whole('nodes', nodes, 1, 100);
@@ -35,7 +40,10 @@ export function createLab(options: LabOptions = {}): Lab {
   const own = { ...(images ? { images } : {}), ...(logins ? { logins } : {}) };
   const problem = ownProblem(own);
   if (problem !== undefined) throw new TypeError(problem);
-  const hosts = twin === undefined ? headerOf(topologyOf({ nodes, managers, swarm }), seed) : twinOf(twin).header;
+  const hosts =
+    twin === undefined
+      ? headerOf(topologyOf({ nodes, managers, swarm }), seed)
+      : twinOf(twin, { keepValues: options.showValues === true }).header;
   const header = { ...hosts, seed, ...(images || logins ? { own } : {}) };
   const make = (): Emulated => {
     if (start === undefined) return emulate(header);
@@ -43,7 +51,21 @@ export function createLab(options: LabOptions = {}): Lab {
     if (!(date >= 0)) throw new TypeError("start must be a Date since 1970, or 'now'.");
     return emulate({ ...header, start: date * 1000 });
   };
-  return open(make(), make);
+  if (twin === undefined) return open(make(), make);
+  // `view` can't wait for code to load, and should show the imported services from the start.
+  provide(beginning, beginningCode);
+  const first = make();
+  const count = header.twin?.objects.services.length ?? 0;
+  first.advance(first.now + second, () => count === 0 || Object.keys(first.view().swarm?.services ?? {}).length > 0);
+  const started = async (lab: Emulated): Promise<Emulated> => {
+    await startImportedSwarm(lab);
+    return lab;
+  };
+  return open(
+    first,
+    () => started(make()),
+    () => started(first),
+  );
 }
 
 /** Creates a lab from the script of another one, and runs it up to the time at which the script was taken. */
@@ -59,6 +81,8 @@ export async function replayLab(script: Script): Promise<Lab> {
 
 /** Opens the engines and the published ports of a lab on ports of this machine, for real clients. */
 export async function serve(lab: Lab, options: ServeOptions = {}): Promise<Served> {
+  const internals = internalsOf(lab);
   const { serveLab } = await import('./serve/index.ts');
-  return serveLab(internalsOf(lab), options);
+  await lab.advance(0); // An imported swarm starts first.
+  return serveLab(internals, options);
 }

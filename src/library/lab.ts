@@ -24,17 +24,21 @@ export function internalsOf(lab: Lab): LabInternals {
   return inside;
 }
 
-/** @param make creates the emulated lab again, in its first state */
-export function open(first: Emulated, make: () => Emulated | Promise<Emulated>): Lab {
+/**
+ * @param make creates the emulated lab again, in its first state
+ * @param prepare runs before anything else is done to the lab
+ */
+export function open(first: Emulated, make: () => Emulated | Promise<Emulated>, prepare?: () => Promise<unknown>): Lab {
   let lab = first;
   const listeners = new Set<() => void>();
   const warnings = new Warnings();
   const hosts = [...lab.cluster.machines.keys()];
   const [manager = ''] = hosts;
+  let prepared: Promise<unknown> | undefined;
   let last: Promise<unknown> = Promise.resolve();
 
   const inTurn = <T>(work: () => T | Promise<T>): Promise<T> => {
-    const result = last.then(work);
+    const result = last.then(() => (prepared ??= prepare?.())).then(work);
     last = result.catch(() => undefined);
     return result;
   };

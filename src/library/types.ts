@@ -22,10 +22,11 @@ export interface LabOptions {
   /** Whether the hosts form a swarm before the lab begins (true). */
   swarm?: boolean;
   /**
-   * A description of a swarm, as docs/twin.md makes it: the lab's swarm is a copy of it, and `nodes` and `managers` are
-   * ignored.
+   * A description of a swarm, as in docs/twin.md. The lab imports that swarm, and ignores `nodes` and `managers`.
    */
   twin?: string;
+  /** Keeps the imported swarm's variables, arguments, labels and configs, and so its passwords (false). */
+  showValues?: boolean;
   /** Determines all random values, such as IDs: labs with the same seed are the same. `42` is the same as `'42'`. */
   seed?: string | number;
   /**

@@ -1,14 +1,25 @@
-import type { ServiceSpec } from '../emulator/api/index.ts';
-import type { ServiceView, View } from '../lab/index.ts';
-import { compareSpecs } from './fields.ts';
+import type { ServiceView, TaskView, View } from '../lab/index.ts';
+import { defaultedFields, isRespelled, spelledLike, type ServiceSpec } from '../lab/spec-defaults.ts';
+import { compareSpecs, keyOfField } from './fields.ts';
 import type { Scene } from './scene.ts';
 import { servicesOf, type Output } from './stage.ts';
 import type { FieldChange, ServiceChange } from './types.ts';
 
-/** The IDs of a service's tasks that are meant to run. */
-const tasksOf = ({ swarm }: View, { id }: ServiceView): string[] =>
-  Object.values(swarm?.tasks ?? {}).flatMap((task) =>
-    task.serviceId === id && task.desiredState === 'running' ? [task.id] : [],
+/** The tasks of a service that run, and are meant to. */
+const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
+  Object.values(swarm?.tasks ?? {}).filter(
+    ({ serviceId, state, desiredState }) => serviceId === id && state === 'running' && desiredState === 'running',
+  );
+
+/**
+ * The fields in which the import had guessed another spelling of a default than the deployment has. The swarm has taken the
+ * deployment's word for them, and shows that in its previous spec.
+ */
+const guessedIn = ({ spec: old }: ServiceView, { spec, previousSpec = spec }: ServiceView) =>
+  defaultedFields.filter(
+    (field) =>
+      isRespelled(old.TaskTemplate, spec.TaskTemplate, field) &&
+      !isRespelled(previousSpec.TaskTemplate, spec.TaskTemplate, field),
   );
 
 /** The service that an error of `docker stack deploy` names. */
@@ -64,15 +75,37 @@ export function changesOf(
     if (names.length > 0 && !names.includes(service)) return { ...unchanged, change: to ? 'left' : 'removed' };
     if (!to || !sent.includes(service)) return { ...unchanged, change: 'unreached' };
     if (!from) return { ...unchanged, change: 'made' };
-    const fields = compareSpecs(named(from.spec), named(to.spec), showValues).map((difference): FieldChange => {
-      const place = lines.lineOf(['services', service, ...difference.field.split('.')]);
-      return { ...difference, ...(place ? { place } : {}) };
-    });
-    const [was, is] = [tasksOf(before, from), tasksOf(settled, to)];
-    const kept = was.filter((id) => is.includes(id)).length;
+    const guessed = guessedIn(from, to);
+    const TaskTemplate = guessed.reduce(
+      (spec, field) => spelledLike(spec, to.spec.TaskTemplate, field),
+      from.spec.TaskTemplate,
+    );
+    const fields = compareSpecs(named({ ...from.spec, TaskTemplate }), named(to.spec), showValues).map(
+      (difference): FieldChange => {
+        const place = lines.lineOf(['services', service, ...difference.field.split('.')]);
+        return { ...difference, ...(place ? { place } : {}) };
+      },
+    );
+    const was = tasksOf(before, from);
+    const staying = new Set(tasksOf(settled, to).map(({ id }) => id));
+    const kept = was.filter(({ id }) => staying.has(id)).length;
+    // Any deployment resumes a paused update. Otherwise, tasks that end without a change have ended by themselves.
+    const isRolledOut = fields.some(({ restarts }) => restarts) || was.some(({ upToDate }) => !upToDate);
     // Fewer replicas end tasks without replacing them.
-    const replaced = Math.max(0, Math.min(was.length, to.desired) - kept);
-    return { service, change: fields.length === 0 ? 'same' : 'updated', fields, replaced, ran: was.length };
+    const replaced = isRolledOut ? Math.max(0, Math.min(was.length, to.desired) - kept) : 0;
+    const isJob = to.mode.endsWith('job');
+    const mayRestart = guessed.length > 0 && replaced === 0 && was.length > 0;
+    const updateState = settled.swarm?.services[to.id]?.update?.state ?? 'completed';
+    return {
+      service,
+      change: fields.length > 0 || isJob || replaced > 0 ? 'updated' : 'same',
+      fields,
+      replaced,
+      ran: was.length,
+      ...(mayRestart ? { mayRestart: guessed.map(keyOfField) } : {}),
+      ...(isJob ? { runsAgain: true } : {}),
+      ...(updateState === 'completed' ? {} : { updateState }),
+    };
   };
   return [...new Set([...names, ...old.keys()])].map(changeOf);
 }

@@ -1,5 +1,7 @@
-import type { ServiceSpec } from '../emulator/api/index.ts';
-import { isVariableName } from './hiding/allow-list.ts';
+import { isPlain } from '../lab/checks.ts';
+import { asStored, same, updateDefaults, type DefaultedField, type ServiceSpec } from '../lab/spec-defaults.ts';
+import { fieldOf, isHarmlessLabel, isVariableName, type AllowList } from '../twin/allow-list.ts';
+import { serviceFields } from '../twin/public-swarm.ts';
 import { ellipsis } from './hiding/messages.ts';
 import type { HiddenChange } from './types.ts';
 
@@ -26,6 +28,8 @@ const keys: readonly (readonly [path: string, key: string])[] = [
   ['TaskTemplate.ContainerSpec.OpenStdin', 'stdin_open'],
   ['TaskTemplate.ContainerSpec.Mounts', 'volumes'],
   ['TaskTemplate.ContainerSpec.Hosts', 'extra_hosts'],
+  ['TaskTemplate.ContainerSpec.DNSConfig.Nameservers', 'dns'],
+  ['TaskTemplate.ContainerSpec.DNSConfig.Search', 'dns_search'],
   ['TaskTemplate.ContainerSpec.DNSConfig', 'dns'],
   ['TaskTemplate.ContainerSpec.CapabilityAdd', 'cap_add'],
   ['TaskTemplate.ContainerSpec.CapabilityDrop', 'cap_drop'],
@@ -43,6 +47,7 @@ const keys: readonly (readonly [path: string, key: string])[] = [
   ['EndpointSpec.Mode', 'deploy.endpoint_mode'],
   ['Labels', 'deploy.labels'],
   ['Mode.Replicated.Replicas', 'deploy.replicas'],
+  ['Mode.ReplicatedJob.TotalCompletions', 'deploy.replicas'],
   ['Mode', 'deploy.mode'],
   ['UpdateConfig', 'deploy.update_config'],
   ['RollbackConfig', 'deploy.rollback_config'],
@@ -60,6 +65,9 @@ function keyOf(path: string): string {
   return [key, ...rest].filter(Boolean).join('.');
 }
 
+export const keyOfField = (field: DefaultedField): string =>
+  keyOf(field === 'RestartPolicy' ? `TaskTemplate.${field}` : `TaskTemplate.ContainerSpec.${field}`);
+
 const durations = /(Delay|Monitor|Interval|Timeout|StartPeriod|StartInterval|Window|StopGracePeriod)$/;
 
 /** A value as a stack file has it, in one line. */
@@ -69,16 +77,15 @@ function shown(value: unknown, path: string): string {
   if (typeof value === 'number' && path.endsWith('MemoryBytes')) return `${Math.round(value / 2 ** 20)}M`;
   if (typeof value !== 'object' || value === null) return String(value);
   const part = value as Readonly<Record<string, string | number | undefined>>;
-  if (path.endsWith('.Ports')) return `${part['PublishedPort'] ?? ''}:${part['TargetPort'] ?? ''}`;
-  if (path.endsWith('.Mounts')) return `${part['Source'] ?? ''}:${part['Target'] ?? ''}`;
+  if (path.endsWith('.Ports')) {
+    const { PublishedPort = '', TargetPort = '', Protocol = 'tcp', PublishMode } = part;
+    return `${PublishedPort}:${TargetPort}${Protocol === 'tcp' ? '' : `/${Protocol}`}${PublishMode === 'host' ? ' (host)' : ''}`;
+  }
+  if (path.endsWith('.Mounts'))
+    return `${part['Source'] ?? part['Type'] ?? ''}:${part['Target'] ?? ''}${part['ReadOnly'] ? ':ro' : ''}`;
   const name = part['SecretName'] ?? part['ConfigName'] ?? part['Target'];
   return typeof name === 'string' ? name : JSON.stringify(value);
 }
-
-const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 const isEmpty = (value: unknown): boolean =>
   value === undefined ||
@@ -92,37 +99,59 @@ const free = /(^|\.)(Labels|Options|Sysctls|DriverOpts)$/;
 
 /** The entries of such a map, without those that the client writes by itself. */
 const entriesOf = (map: unknown): string[] =>
-  Object.entries(isPlain(map) ? map : {}).flatMap(([key, value]) =>
-    key.startsWith('com.docker.stack.') ? [] : [`${key}=${String(value)}`],
-  );
+  Object.entries(isPlain(map) ? map : {})
+    .flatMap(([key, value]) => (key.startsWith('com.docker.stack.') ? [] : [`${key}=${String(value)}`]))
+    .sort();
 
-/** What the client writes where the file says nothing. */
-const defaults: Readonly<Record<string, unknown>> = { Parallelism: 1, MaxFailureRatio: 0, Order: 'stop-first' };
+/** A spec without the distinctions that make no difference to the swarm, and without what the client adds by itself. */
+function comparable({ UpdateConfig, RollbackConfig, TaskTemplate, Mode, ...spec }: ServiceSpec): unknown {
+  const { Placement, RestartPolicy, ContainerSpec, ...task } = asStored(TaskTemplate);
+  const withoutDefaults = (config: object = {}): object =>
+    Object.fromEntries(Object.entries(config).filter(([key, value]) => !same(value, Reflect.get(updateDefaults, key))));
+  return {
+    ...spec,
+    TaskTemplate: {
+      ContainerSpec: { ...ContainerSpec, PullOptions: undefined },
+      ...task,
+      RestartPolicy: RestartPolicy && { ...RestartPolicy, MaxAttempts: RestartPolicy.MaxAttempts || undefined },
+      Placement: { ...Placement, Platforms: undefined },
+    },
+    Mode: Mode.ReplicatedJob ? { ReplicatedJob: { TotalCompletions: Mode.ReplicatedJob.TotalCompletions } } : Mode,
+    UpdateConfig: withoutDefaults(UpdateConfig),
+    RollbackConfig: withoutDefaults(RollbackConfig),
+  };
+}
 
-const isDefault = (value: unknown, path: string): boolean =>
-  isEmpty(value) || defaults[path.replace(/.*\./, '')] === value;
+type Difference = readonly [path: string, from: unknown, to: unknown];
 
 /** Pairs of different values, by their paths. Lists are compared as a whole. */
-function* differences(a: unknown, b: unknown, path: string): Generator<readonly [string, unknown, unknown]> {
-  if (free.test(path)) {
-    const [own, other] = [entriesOf(a), entriesOf(b)];
-    if (!isSame(own, other)) yield [path, own, other];
-    return;
-  }
-  if (isSame(a, b) || (isDefault(a, path) && isDefault(b, path))) return;
-  const [left, right] = [isEmpty(a) ? {} : a, isEmpty(b) ? {} : b];
-  if (isPlain(left) && isPlain(right)) {
-    for (const name of new Set([...Object.keys(left), ...Object.keys(right)]))
-      yield* differences(left[name], right[name], path === '' ? name : `${path}.${name}`);
-  } else yield [path, a, b];
+function differences(a: unknown, b: unknown, path: string): Difference[] {
+  if (free.test(path)) return same(entriesOf(a), entriesOf(b)) ? [] : [[path, entriesOf(a), entriesOf(b)]];
+  if (same(a, b)) return [];
+  const [left, right] = [a ?? {}, b ?? {}];
+  if (!isPlain(left) || !isPlain(right)) return [[path, a, b]];
+  const inner = [...new Set([...Object.keys(left), ...Object.keys(right)])].flatMap((name) =>
+    differences(left[name], right[name], path === '' ? name : `${path}.${name}`),
+  );
+  // For SwarmKit, an empty section such as `limits: {}` differs from none.
+  return inner.length === 0 && !(a && b) ? [[path, a, b]] : inner;
 }
 
 /** The entries of a list that another one lacks. */
-function only(list: unknown, other: unknown, path: string): string | undefined {
-  if (!Array.isArray(list)) return isEmpty(list) ? undefined : shown(list, path);
-  const others = (Array.isArray(other) ? other : []).map((each) => JSON.stringify(each));
-  const own = list.filter((each) => !others.includes(JSON.stringify(each)));
-  const words = own.map((each) => shown(each, path));
+const onlyIn = (list: unknown, other: unknown): unknown[] =>
+  (Array.isArray(list) ? list : []).filter((each) => !(Array.isArray(other) && other.some((one) => same(one, each))));
+
+/** A value, or the entries of a list that the other side lacks. */
+function only(value: unknown, other: unknown, path: string): string | undefined {
+  if (!Array.isArray(value)) return value === undefined || value === null ? undefined : shown(value, path);
+  const counterparts = onlyIn(other, value);
+  const words = onlyIn(value, other).map((each) => {
+    // Entries may differ in settings that their short form leaves out, and that may be free-form.
+    const alike = counterparts.find((one) => shown(one, path) === shown(each, path));
+    const settings = alike === undefined ? [] : differences(each, alike, '').filter(([, own]) => !isEmpty(own));
+    const names = settings.map(([inner]) => written(inner.replace(/.*\./, '')));
+    return shown(each, path) + (names.length > 0 ? ` (${names.join(', ')})` : '');
+  });
   return words.length === 0 ? undefined : words.join(', ');
 }
 
@@ -132,19 +161,16 @@ const images = (from: string, to: string): readonly [string, string] => {
   return a === b ? [from.replace(/(@sha256:.{12}).*/, '$1'), to.replace(/(@sha256:.{12}).*/, '$1')] : [a, b];
 };
 
-/** The parts of a spec whose values a report may show. All others are free-form, and may contain passwords. */
-const harmless = [
-  ...['Mode', 'UpdateConfig', 'RollbackConfig', 'EndpointSpec'],
-  ...['Resources', 'RestartPolicy', 'Placement', 'Networks', 'ForceUpdate', 'LogDriver.Name'].map(
-    (field) => `TaskTemplate.${field}`,
-  ),
-  ...`Image Mounts Secrets Configs Init ReadOnly TTY OpenStdin StopSignal StopGracePeriod CapabilityAdd CapabilityDrop
-    Isolation Ulimits Healthcheck.Interval Healthcheck.Timeout Healthcheck.Retries Healthcheck.StartPeriod Healthcheck.StartInterval`
-    .split(/\s+/)
-    .map((field) => `TaskTemplate.ContainerSpec.${field}`),
-];
-
-const isHarmless = (path: string): boolean => harmless.some((each) => path === each || path.startsWith(`${each}.`));
+/** Whether a report may show the values of a difference. The short forms of mounts, networks and files have only names. */
+function isHarmless([path, a, b]: Difference): boolean {
+  if (path.endsWith('Labels'))
+    return [...onlyIn(a, b), ...onlyIn(b, a)].every((entry) => {
+      const [key = '', value = ''] = String(entry).split(/=(.*)/s);
+      return isHarmlessLabel(key, value);
+    });
+  const list = path.split('.').reduce<AllowList | undefined>(fieldOf, serviceFields);
+  return list === true || /\.(Mounts|Networks|Secrets|Configs)$/.test(path);
+}
 
 /** The keys of the `key=value` entries that only the first list has. */
 function keysOnlyIn(list: unknown, other: unknown, path: string): string[] {
@@ -189,9 +215,9 @@ function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldDiffer
  * @param showValues whether to include the values of free-form fields
  */
 export function compareSpecs(from: ServiceSpec, to: ServiceSpec, showValues = false): FieldDifference[] {
-  return [...differences(from, to, '')].map(([path, a, b]) => ({
+  return differences(comparable(from), comparable(to), '').map(([path, a, b]) => ({
     field: keyOf(path),
-    ...(showValues || isHarmless(path) ? shownDifference(a, b, path) : hiddenDifference(a, b, path)),
+    ...(showValues || isHarmless([path, a, b]) ? shownDifference(a, b, path) : hiddenDifference(a, b, path)),
     restarts: /^(TaskTemplate|EndpointSpec)\b/.test(path),
   }));
 }

@@ -133,7 +133,6 @@ function withExcerpt({ input, showValues }: Scene, finding: Finding): Finding {
  */
 export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
   const scene = new Scene(input);
-  await scene.align();
   const { facts: first, deployed, settled } = await deployOnce(scene);
   const nodes = nodesOf(settled, input.name);
   const isTried = first.refusal === undefined && !input.onlyChanges;

@@ -1,6 +1,5 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
 import {
-  advanceTo,
   createLab,
   runCommand,
   type Lab,
@@ -10,13 +9,14 @@ import {
   type Script,
 } from '../lab/index.ts';
 import { isStandIn } from '../lab/image-names.ts';
+import { startImportedSwarm } from '../lab/imported.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
-import { servicesOf, Stage, type Output } from './stage.ts';
+import { Stage, type Output } from './stage.ts';
 import { documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
-import { leftOut, twinOf, type TwinLab, type TwinOptions } from '../twin/index.ts';
+import { leftOut, twinOf, type TwinLab } from '../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange, TrialName } from './types.ts';
 import { fillVariables, type AssumedVariable, type UnsetVariable } from './variables.ts';
 
@@ -50,9 +50,9 @@ export class Scene {
   readonly assumedVariables: readonly AssumedVariable[];
   readonly unsetVariables: readonly UnsetVariable[];
   readonly #variables: Readonly<Record<string, string>>;
-  #header: LabHeader;
+  readonly #header: LabHeader;
   readonly #own: OwnRegistries;
-  /** The copy of the given swarm. */
+  /** The imported swarm. It keeps its values, so that they can be compared; reports and scripts hide them. */
   readonly twin: TwinLab | undefined;
   /** Why the stack that should run before could not be deployed as a whole. */
   beforeRefusal: string | undefined;
@@ -77,15 +77,10 @@ export class Scene {
     const images = Object.fromEntries(this.ownImages.map((name): [string, OwnImage] => [name, { startsIn }]));
     const size = { hosts, managers, cpus, memory: memory * 1024 ** 3 };
     this.#own = { images };
-    this.twin = input.swarm === undefined ? undefined : twinOf(input.swarm, this.#kept);
+    this.twin = input.swarm === undefined ? undefined : twinOf(input.swarm, { keepValues: true });
     this.#header = this.twin
       ? { ...this.twin.header, own: this.#own }
       : headerFor(filled.join('\n'), size, 'rehearsal', this.#own);
-  }
-
-  /** What a copied swarm keeps of its own values. Without its configs, it would refuse a stack that has them too. */
-  get #kept(): TwinOptions {
-    return this.input.hideValues ? { keepConfigs: true } : { keepValues: true };
   }
 
   /** The size of the invented swarm. */
@@ -114,21 +109,6 @@ export class Scene {
       await stage.settle(limit);
     }
     return stage;
-  }
-
-  /**
-   * Deploys the stack on a first copy of the given swarm to see its specs, and has further copies written like them. What
-   * `docker service inspect` adds to a spec would otherwise look like changes.
-   */
-  async align(): Promise<void> {
-    const { swarm, name } = this.input;
-    if (swarm === undefined) return;
-    const stage = await this.open('align');
-    await this.deploy(stage);
-    const services = [...servicesOf(stage.lab.view(), name).values()];
-    const next = Object.fromEntries(services.map(({ spec }) => [spec.Name, spec]));
-    this.#header = { ...twinOf(swarm, { ...this.#kept, next }).header, own: this.#own };
-    this.#stages.delete('align');
   }
 
   /** A new lab in which the stack is deployed and has had time to come up. */
@@ -160,10 +140,10 @@ export class Scene {
     return Object.fromEntries([...this.#stages].map(([trial, stage]) => [trial, scriptOf(stage)]));
   }
 
-  /** The tasks of a copied swarm start with the lab, and need their images first. */
+  /** The tasks of an imported swarm start with the lab. */
   async #copy(): Promise<Lab> {
     const lab = createLab(this.#header);
-    await advanceTo(lab, lab.now + 30 * second);
+    await startImportedSwarm(lab);
     return lab;
   }
 

@@ -39,7 +39,11 @@ export interface ServiceContent {
     };
     readonly rollback_config?: { readonly order?: string };
     readonly restart_policy?: { readonly condition?: string };
-    readonly placement?: { readonly constraints?: readonly string[]; readonly max_replicas_per_node?: number };
+    readonly placement?: {
+      readonly constraints?: readonly string[];
+      readonly preferences?: readonly { readonly spread?: string }[];
+      readonly max_replicas_per_node?: number;
+    };
   };
 }
 

@@ -161,7 +161,8 @@ export class Stage {
       this.#uploads.push({ stack, firstLine, printed: '', supplied: [] });
       return { refusal: (await this.deploy(stack)).stderr.trim(), printed: '', supplied: [] };
     }
-    const plain = texts.map(withoutPlugins);
+    // The nodes of an imported swarm have their own plugins.
+    const plain = this.#secret === undefined ? texts.map(withoutPlugins) : [];
     const plugins = plain.flatMap((each) => each.plugins);
     const { stdout: printed } = plugins.length > 0 ? await print(plain.map(({ text }) => text)) : { stdout };
     const known = await this.#bringSecrets(printed);

@@ -1,3 +1,4 @@
+import type { UpdateState } from '../emulator/api/index.ts';
 import type { Text } from '../lessons/text.ts';
 import type { Script } from '../lab/index.ts';
 import type { Beside } from './supply/index.ts';
@@ -48,11 +49,6 @@ export interface RehearsalInput {
   readonly variables?: Readonly<Record<string, string>>;
   /** What `twinLine` of `src/twin` prints on the real swarm; without it, the swarm is empty. */
   readonly swarm?: string;
-  /**
-   * Replaces the swarm's variables and whatever looks like a password before the rehearsal begins, so where the stack file sets
-   * them, they count as unchanged. The report hides free-form values with or without this option.
-   */
-  readonly hideValues?: boolean;
   /** Keeps free-form values, and so passwords, in the report and its scripts. */
   readonly showValues?: boolean;
   readonly assumptions?: Partial<Assumptions>;
@@ -110,6 +106,8 @@ export interface ServiceChange {
    * `fields` is empty, and reports must say "runs again".
    */
   readonly runsAgain?: true;
+  /** The state in which its update was left, such as `paused` or `rollback_completed`; absent if it completed. */
+  readonly updateState?: UpdateState;
 }
 
 /** `deploy`, `release`, `exits`, `silent`, `node NAME` or `registry`. */

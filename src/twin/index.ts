@@ -1,3 +1,5 @@
-export { emptyFile, leftOut } from './clean.ts';
+export { servicesAsImported, type ServiceComparison } from './compare.ts';
+export { differencesOf } from './differences.ts';
 export { twinLine } from './line.ts';
+export { emptyFile, leftOut } from './placeholders.ts';
 export { twinOf, TwinError, type TwinFault, type TwinLab, type TwinOptions } from './twin.ts';

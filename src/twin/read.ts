@@ -29,7 +29,7 @@ export function valuesIn(text: string): { readonly values: readonly unknown[]; r
     const end = endOf(plain, from);
     if (end === undefined) return { values, cut: true };
     const value = parsed(plain.slice(from, end));
-    if (Array.isArray(value)) values.push(...(value as unknown[]));
+    if (Array.isArray(value)) for (const item of value as unknown[]) values.push(item);
     else if (value !== undefined) values.push(value);
     begins.lastIndex = Math.max(end, found.index + 1);
   }

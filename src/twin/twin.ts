@@ -1,11 +1,16 @@
 import { headerOf } from '../lab/header.ts';
 import type { LabHeader, Twin } from '../lab/index.ts';
-import { isPlain, type Plain } from '../lab/checks.ts';
-import { aligned } from './align.ts';
-import { Cleaner } from './cleaner.ts';
-import { nodesOf, tasksOf, type TwinNode } from './hosts.ts';
-import { byKind, list, plain, text } from './objects.ts';
+import type { Plain } from '../lab/checks.ts';
+import { differencesOf, type Text } from './differences.ts';
+import { hiddenCounts } from './hidden-counts.ts';
+import { isPlugin, nodesOf, type ImportedNode } from './hosts.ts';
+import { networkOf } from './networks.ts';
+import { byKind, idOf, list, plain, text, type Objects } from './objects.ts';
+import { leftOut, Placeholders } from './placeholders.ts';
+import { publicSwarm } from './public-swarm.ts';
 import { valuesIn } from './read.ts';
+import { serviceOf, type Surroundings } from './services.ts';
+import { historiesOf } from './task-rows.ts';
 
 /** As many hosts as a lab has at most, and more text than a thousand services need. */
 const mostHosts = 100;
@@ -32,100 +37,117 @@ export class TwinError extends Error {
 }
 
 export interface TwinOptions {
-  /** Leaves the contents of configs as they are. */
+  /** Keeps the contents of configs. */
   readonly keepConfigs?: boolean;
-  /** Leaves everything as it is, also passwords: for tools that compare the swarm with files on the same machine. */
+  /** Keeps all values, and so passwords. */
   readonly keepValues?: boolean;
-  /** Specs that services get next, by their names. The copy's own are written like them wherever both mean the same. */
-  readonly next?: Readonly<Record<string, unknown>>;
 }
 
-/** A copy of a swarm, and how it differs from the original. */
-export interface TwinLab {
+/** An imported swarm, and how it differs from the original. */
+export interface TwinLab extends Pick<NonNullable<Twin['notes']>, 'replaced' | 'plugins' | 'skipped'> {
   readonly header: LabHeader;
-  /** How many values were replaced: of variables, of configs, and others that look like passwords. */
-  readonly replaced: Cleaner['replaced'];
-  /** Drivers of plugins, in place of which the lab uses Docker's own. */
-  readonly plugins: readonly string[];
-  /** Names of nodes that are down, and that another node has too. They are left out. */
-  readonly skipped: readonly string[];
+  /** What differs from the original, including what was hidden. `differencesOf` gives the same for a stored lab. */
+  readonly differences: readonly Text[];
 }
 
 /**
- * Makes a lab whose swarm is a copy of the one that a text describes: the output of `twinLine`, with anything in
- * between.
+ * Makes a lab of the swarm that a text describes: the output of `twinLine`, with anything in between.
  *
  * @throws TwinError where the text cannot become a lab
  */
-export function twinOf(
-  output: string,
-  { keepConfigs = false, keepValues = false, next = {} }: TwinOptions = {},
-): TwinLab {
+export function twinOf(output: string, { keepConfigs = false, keepValues = false }: TwinOptions = {}): TwinLab {
   if (output.length > mostMegabytes * 1024 * 1024) throw new TwinError('long');
   const { values, cut } = valuesIn(output);
   if (cut) throw new TwinError('cut');
   const found = byKind(values);
+  if (new Set(found.node.map(({ Description }) => plain(Description)['Hostname'])).size > mostHosts)
+    throw new TwinError('big');
   const { nodes, skipped } = nodesOf(found.node);
   const [leader] = nodes;
   if (!leader) throw new TwinError('empty');
   if (!leader.manager || leader.off) throw new TwinError('off');
   if (nodes.length > mostHosts) throw new TwinError('big');
-  const cleaner = new Cleaner(found, keepConfigs, keepValues);
-  const copied = (objects: readonly Plain[], spec: (object: Plain) => Plain) =>
-    objects.map((object) => ({ ID: text(object['ID']) || text(object['Id']), Spec: spec(object) }));
-  const objects = {
-    nodes: nodes.map(({ id, spec, engineLabels }) => ({
-      ID: id,
-      Spec: cleaner.labelled(spec),
-      ...(Object.keys(engineLabels).length > 0 ? { EngineLabels: cleaner.map(engineLabels) } : {}),
-    })),
-    networks: copied(
-      found.network.filter(({ Scope }) => Scope === 'swarm'),
-      (network) => cleaner.network(network),
-    ),
-    secrets: copied(found.secret, ({ Spec }) => cleaner.secret(Spec)),
-    configs: copied(found.config, ({ ID, Spec }) => cleaner.config(text(ID), Spec)),
-    services: found.service.map((service) => serviceOf(service, cleaner, next)),
-    tasks: tasksOf(found.task, found.service, nodes),
-    // The lab checks the specs when it starts, because a header may also come from a link.
-  } as unknown as Twin['objects'];
-  const twin: Twin = {
-    ids: idsOf(nodes, objects),
-    images: objects.services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
-    off: nodes.filter(({ off }) => off).map(({ host }) => host.name),
-    objects,
+
+  const { twin: real, listed } = importOf(found, nodes);
+  const shown = keepValues ? real : publicSwarm(real, { placeholders: new Placeholders(), keepConfigs });
+  const { services, tasks } = real.objects;
+  const notes = {
+    replaced: hiddenCounts(real, shown),
+    plugins: pluginsOf(found),
+    skipped,
+    readdressed: nodes.filter(({ isReaddressed }) => isReaddressed).map(({ host }) => host.name),
+    withoutTasks:
+      listed === 'none' &&
+      services.some(({ ID, Spec }) => Spec.Mode.Replicated?.Replicas !== 0 && !tasks.some((t) => t.ServiceID === ID)),
   };
+  const twin = { ...shown, notes };
   const hosts = nodes.map(({ host }) => host);
   const swarm = hosts.map(({ name }) => name);
   const managers = nodes.filter(({ manager }) => manager).map(({ host }) => host.name);
   return {
     header: { ...headerOf({ hosts, swarm, managers }, 'twin'), twin },
-    replaced: cleaner.replaced,
-    plugins: [...cleaner.plugins],
+    replaced: notes.replaced,
+    plugins: notes.plugins,
     skipped,
+    differences: differencesOf(twin),
   };
 }
 
-/** The IDs that the lab would otherwise draw. */
-function idsOf(nodes: readonly TwinNode[], { networks }: Twin['objects']): Twin['ids'] {
-  const ids = Object.fromEntries(nodes.map(({ host, id }) => [`node/${host.name}`, id]));
-  const ingress = networks.find(({ Spec }) => Spec.Ingress)?.ID;
-  if (ingress === undefined) return ids;
-  // The first node creates the cluster and its ingress network. Nothing in the description names the cluster's ID.
-  const cluster = [...ingress].reverse().join('');
-  return { ...ids, [`cluster/${nodes[0]!.host.name}`]: cluster, [`network/${cluster}`]: ingress };
+/** Which tasks a description lists. Unless it shows more than running ones, it may be from the command of earlier versions. */
+function listedIn({ task, taskSpec }: Objects): Surroundings['listed'] {
+  if (task.length === 0) return 'none';
+  const isRunning = ({ DesiredState, Node }: Plain): boolean => DesiredState === 'Running' && Node !== '';
+  return taskSpec.length === 0 && task.every(isRunning) ? 'running' : 'all';
 }
 
-function serviceOf({ ID, Spec, PreviousSpec, Endpoint, UpdateStatus }: Plain, cleaner: Cleaner, next: Plain): Plain {
-  const spec = cleaner.service(plain(Spec));
-  const nextSpec = next[text(spec['Name'])];
-  const { Ports } = plain(Endpoint);
-  const { State, Message } = plain(UpdateStatus);
-  return {
-    ID: text(ID),
-    Spec: nextSpec === undefined ? spec : plain(aligned(spec, nextSpec)),
-    ...(isPlain(PreviousSpec) ? { PreviousSpec: cleaner.service(PreviousSpec) } : {}),
-    ...(list(Ports).length > 0 ? { Ports } : {}),
-    ...(State === undefined ? {} : { UpdateStatus: { State: text(State), Message: text(Message) } }),
+/** The swarm with all its values. */
+function importOf(found: Objects, nodes: readonly ImportedNode[]): { twin: Twin; listed: Surroundings['listed'] } {
+  const networks = found.network.filter(({ Scope }) => Scope === 'swarm');
+  const around: Surroundings = {
+    nodes,
+    networks: new Set(networks.flatMap((network) => [idOf(network), text(network['Name'])])),
+    histories: historiesOf(found, nodes),
+    listed: listedIn(found),
   };
+  const imported = found.service.map((service) => ({
+    ...serviceOf(service, around),
+    updatedAt: text(service['UpdatedAt']),
+  }));
+  const objects = {
+    nodes: nodes.map(({ object }) => object),
+    networks: networks.map(networkOf),
+    // Docker never shows a secret's content.
+    secrets: found.secret.map((secret) => {
+      const { Driver: _plugin, ...spec } = plain(secret['Spec']);
+      return { ID: idOf(secret), Spec: { ...spec, Data: btoa(leftOut) } };
+    }),
+    configs: found.config.map((config) => ({ ID: idOf(config), Spec: config['Spec'] })),
+    services: imported.map(({ service }) => service),
+    tasks: imported.flatMap(({ tasks }) => tasks),
+    // The lab checks the specs when it starts, because a header may also come from a link.
+  } as unknown as Twin['objects'];
+  // A tag is taken to mean the image that was deployed last.
+  const byAge = imported.toSorted((a, b) => Number(a.updatedAt > b.updatedAt) - Number(a.updatedAt < b.updatedAt));
+  const specs = [...byAge.map(({ service }) => service.PreviousSpec), ...byAge.map(({ service }) => service.Spec)];
+  const twin = {
+    ids: Object.fromEntries(nodes.map(({ host, id }) => [`node/${host.name}`, id])),
+    images: specs.map((spec) => text(spec?.TaskTemplate.ContainerSpec?.Image)).filter((image) => image !== ''),
+    off: nodes.filter(({ off }) => off).map(({ host }) => host.name),
+    objects,
+  };
+  return { twin, listed: around.listed };
+}
+
+/** The drivers in use that the lab replaces by Docker's own. */
+function pluginsOf({ network, service }: Objects): string[] {
+  const tasks = service.map(({ Spec }) => plain(plain(Spec)['TaskTemplate']));
+  const mounts = tasks.flatMap(({ ContainerSpec }) => list(plain(ContainerSpec)['Mounts']));
+  const drivers = [
+    ...mounts.map((mount) => plain(plain(mount)['VolumeOptions'])['DriverConfig']),
+    ...tasks.map(({ LogDriver }) => LogDriver),
+  ].map((driver) => text(plain(driver)['Name']));
+  const ofNetworks = network.flatMap(({ Scope, Driver }) =>
+    Scope === 'swarm' && Driver !== 'overlay' ? text(Driver) : [],
+  );
+  return [...new Set([...ofNetworks, ...drivers.filter(isPlugin)])];
 }

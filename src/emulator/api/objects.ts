@@ -2,6 +2,7 @@ import type {
   ClusterSpec,
   ConfigSpec,
   EndpointSpec,
+  GenericResource,
   NodeSpec,
   Platform,
   PortConfig,
@@ -111,7 +112,7 @@ export interface TlsInfo {
 export interface NodeDescription {
   Hostname: string;
   Platform: Platform;
-  Resources: { NanoCPUs: number; MemoryBytes: number };
+  Resources: { NanoCPUs: number; MemoryBytes: number; GenericResources?: readonly GenericResource[] };
   Engine: EngineDescription;
   TLSInfo: TlsInfo;
 }

@@ -9,6 +9,7 @@ import type { Mesh } from './networks/mesh.ts';
 import type { NetworkStore } from './networks/store.ts';
 import type { Settings } from './settings.ts';
 import type { SwarmMembership } from './swarm/membership.ts';
+import type { Original } from './swarm/original.ts';
 import type { VolumeStore } from './volumes/store.ts';
 
 /** The parts of one engine. */
@@ -30,6 +31,8 @@ export interface Daemon {
   settings: Settings;
   /** The version of its package. */
   version: string;
+  /** Set on the nodes of an imported swarm. */
+  original?: Original;
 }
 
 /** The version that is emulated. Engines of other versions only say that they are. */

@@ -2,7 +2,7 @@ import { daemonParts } from './daemon-parts.ts';
 import { standIn, type Host, type Service } from '../host/index.ts';
 import { listedVersion } from '../host/packages.ts';
 import { lazy, load, millisecond, second, Signal, sleep, wait, type Co } from '../sim/index.ts';
-import { createMember, type Control, type Member, type SwarmCopy } from '../swarm/index.ts';
+import { createMember, type Control, type Member } from '../swarm/index.ts';
 import { createRouter } from './api/router.ts';
 import { PortTable } from './containers/ports.ts';
 import { ContainerStore } from './containers/store.ts';
@@ -12,7 +12,6 @@ import type { Registry } from './images/registry.ts';
 import { ImageStore } from './images/store.ts';
 import { Mesh } from './networks/mesh.ts';
 import { NetworkStore } from './networks/store.ts';
-import { onDemand } from './on-demand.ts';
 import { losePower, restartContainers } from './power.ts';
 import { routes } from './routes.ts';
 import type { Settings } from './settings.ts';
@@ -25,7 +24,6 @@ import { emitSwarmEvents } from './system/swarm-events.ts';
 import { viewOf, type EngineView } from './view.ts';
 import { VolumeStore } from './volumes/store.ts';
 
-const copySwarm = lazy(onDemand.copySwarm, 'copySwarm');
 const serveMetrics = lazy(daemonParts.metrics, 'serveMetrics');
 const stopContainers = lazy(daemonParts.stop, 'stopContainers');
 const settingsFile = '/etc/docker/daemon.json';
@@ -50,8 +48,8 @@ export interface Engine extends EngineView {
   /** Creates a swarm with this node as its first manager, or joins one, without an API request. */
   readonly beginSwarm: () => Co<void>;
   readonly joinSwarm: (remote: string, token: string) => Co<void>;
-  /** Makes the swarm, which this node leads, a copy of another one. */
-  readonly copySwarm: (copy: SwarmCopy) => Co<void>;
+  /** For `copySwarm`, which only labs with an imported swarm load. */
+  readonly daemon: Daemon;
   /** Emitted when any data in the views may have changed. */
   readonly changed: Signal<void>;
 }
@@ -124,7 +122,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
       yield* joinSwarm(daemon, { ...addresses, ...joining });
       follow();
     },
-    copySwarm: (copy) => copySwarm(daemon, copy),
+    daemon,
     get running() {
       return service.active;
     },

@@ -1,6 +1,5 @@
 /** Parts of the engine that are fetched when a user first needs them. Most lessons do not use them. */
 export const onDemand = {
-  copySwarm: () => import('./swarm/copy.ts'),
   createNetwork: () => import('./networks/create.ts'),
   health: () => import('./containers/health.ts'),
   serviceLogs: () => import('./swarm/logs.ts'),

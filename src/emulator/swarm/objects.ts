@@ -14,6 +14,7 @@ import type {
   UpdateState,
 } from '../api/index.ts';
 import type { Micros } from '../sim/index.ts';
+import type { DefaultedField } from './defaults.ts';
 
 /*
  * The objects of the cluster store. A spec is stored as the user sent it, in the API's format; the other fields are set
@@ -98,6 +99,8 @@ export interface Service extends StoreObject {
   readonly jobStatus: { readonly iteration: number; readonly lastExecution: Micros } | undefined;
   /** Set if the service was removed but still has tasks. Such a service is not shown. */
   readonly pendingDelete?: boolean;
+  /** Fields of an imported service for which it is unknown whether the original spells out their defaults. */
+  readonly uncertain?: readonly DefaultedField[];
 }
 
 export interface NetworkAttachment {
@@ -134,6 +137,10 @@ export interface Task extends StoreObject {
   readonly networks: readonly NetworkAttachment[];
   readonly endpoint: Endpoint | undefined;
   readonly jobIteration: number | undefined;
+  /** Set if the log driver in `spec` comes from the cluster's defaults, and not from the service. */
+  readonly hasDefaultLogDriver?: true;
+  /** Set if the task was already running on its node when the swarm was imported. */
+  readonly imported?: true;
 }
 
 export interface Network extends StoreObject {

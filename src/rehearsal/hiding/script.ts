@@ -1,11 +1,11 @@
 import { parse } from 'yaml';
 import type { Input, Script } from '../../lab/index.ts';
+import { Placeholders } from '../../twin/placeholders.ts';
+import { publicSwarm } from '../../twin/public-swarm.ts';
 import type { StackContent } from '../stack-content.ts';
 import type { Stage, Upload } from '../stage.ts';
 import type { ServiceChange, Stack } from '../types.ts';
 import { folder } from '../supply/index.ts';
-import { publicSwarm } from './imported-swarm.ts';
-import { Placeholders } from './placeholders.ts';
 import { publicStackFile } from './stack-file.ts';
 
 const contentIn = ({ printed }: Upload): StackContent => (parse(printed) as StackContent | null) ?? {};
@@ -45,10 +45,13 @@ function publicFiles(upload: Upload, changed: readonly string[], placeholders: P
 export function publicScript(stage: Stage, stack: Stack, changes: readonly ServiceChange[]): Script {
   const { header, lines } = stage.lab.script();
   const placeholders = new Placeholders();
-  const constraints = stage.uploads
+  const placement = stage.uploads
     .flatMap((upload) => Object.values(contentIn(upload).services ?? {}))
-    .flatMap(({ deploy }) => deploy?.placement?.constraints ?? []);
-  const twin = header.twin && publicSwarm(header.twin, constraints, placeholders);
+    .flatMap(({ deploy: { placement: { constraints = [], preferences = [] } = {} } = {} }) => [
+      ...constraints,
+      ...preferences.map(({ spread = '' }) => spread),
+    ]);
+  const twin = header.twin && publicSwarm(header.twin, { placeholders, placement });
   const changed = changes
     .filter(({ fields }) => fields.some(({ hidden, restarts }) => hidden && restarts))
     .map(({ service }) => service);

@@ -1,17 +1,17 @@
 import { isMap, isNode, isScalar, isSeq, LineCounter, parse, parseDocument, stringify } from 'yaml';
 import { isPlain, type Plain } from '../../lab/checks.ts';
+import { allowed, environmentOf, fieldOf, healthTest, keep, labels, type AllowList } from '../../twin/allow-list.ts';
 import { leftOut } from '../../twin/index.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Upload } from '../stage.ts';
 import { documentOf } from '../supply/index.ts';
-import { allowed, environmentOf, fieldOf, healthTest, keep, labels, type AllowList } from './allow-list.ts';
 import { ellipsis } from './messages.ts';
 
-/* The parts of a stack file that a report may contain. `imported-swarm.ts` must keep the same parts of a service's spec. */
+/* The parts of a stack file that a report may contain. `src/twin/public-swarm.ts` must keep the same parts of a service's spec. */
 
 const service: AllowList = {
   ...keep(`image ports volumes configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
-    cap_add cap_drop ulimits isolation`),
+    cap_add cap_drop ulimits isolation oom_score_adj`),
   deploy: {
     ...keep('mode replicas endpoint_mode update_config rollback_config restart_policy resources placement'),
     labels,

@@ -146,9 +146,9 @@ describe('a report on an imported swarm', () => {
       .replaceAll('"EngineVersion"', '"Labels": {"a": "zq9engine"}, "EngineVersion"');
   });
 
-  it.each([false, true])('contains no value of any stack (hideValues: %s)', async (hideValues) => {
+  it('contains no value of any stack', async () => {
     expect(markersIn(swarm)).toEqual(expect.arrayContaining(['zq9previous', 'zq9unknown', 'zq9message', 'zq9engine']));
-    const { rehearsal, output } = await reported({ swarm, stack: stack('b'), variables, hideValues });
+    const { rehearsal, output } = await reported({ swarm, stack: stack('b'), variables });
     expect(rehearsal.changes).toMatchObject([{ change: 'updated' }, { change: 'updated' }]);
     expect(markersIn(output)).toEqual([]);
   });

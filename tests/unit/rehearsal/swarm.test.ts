@@ -57,15 +57,25 @@ describe('on a copy of a swarm', () => {
     ]);
   });
 
-  it('hides the values of the running services, and takes them as unchanged', async () => {
+  it('compares the values of the running services, and shows only that they changed', async () => {
     const described = swarm.replaceAll('LEVEL=info', 'LEVEL=tr0ub4dor');
     const stack = stackOf(text, { 'key.txt': 'hunter2' });
-    const rehearsal = await rehearse({ name: 'shop', stack, swarm: described, onlyChanges: true, hideValues: true });
+    const rehearsal = await rehearse({ name: 'shop', stack, swarm: described, onlyChanges: true });
     expect(rehearsal.changes).toMatchObject([
-      { service: 'web', change: 'same', replaced: 0 },
+      { service: 'web', fields: [{ hidden: [{ key: 'LEVEL', change: 'changed' }] }], replaced: 1 },
       { service: 'db', change: 'same', replaced: 0 },
     ]);
     expect(JSON.stringify(rehearsal)).not.toContain('tr0ub4dor');
+  });
+
+  it.each([
+    ['removes a default', text.replace('    stop_grace_period: 10s\n', ''), [0, 1]],
+    ['spells out a default', text.replace('secrets: [key]', 'secrets: [key]\n    stop_grace_period: 10s'), [1, 0]],
+    ['says the same in other words', text.replace('condition: any', 'max_attempts: 0'), [0, 0]],
+  ])('knows from the tasks what restarts when the file %s', async (_, next, replaced) => {
+    const { changes } = await rehearsed(next);
+    expect(changes.map((each) => each.replaced)).toEqual(replaced);
+    expect(changes.filter(({ mayRestart }) => mayRestart)).toEqual([]);
   });
 
   it('finds a port that another service has', async () => {

@@ -65,6 +65,10 @@ describe('the output of a terminal', () => {
     expect(faultOf(output)).toBe(fault);
   });
 
+  test('with 200,000 other objects is refused', () => {
+    expect(faultOf(`[${'{"a":1},'.repeat(200_000)}{}]`)).toBe('empty');
+  });
+
   test('never fails otherwise, whatever is missing or changed in it', () => {
     const chance = new Chance('twin');
     for (let i = 0; i < 300; i++) {
@@ -122,14 +126,14 @@ describe('what nobody else may see', () => {
     const kept =
       JSON.stringify(header) + (header.twin?.objects.configs ?? []).map(({ Spec }) => atob(Spec.Data ?? '')).join();
     for (const secret of secrets) expect(kept).not.toContain(secret);
-    expect(replaced).toMatchObject({ variables: 3, configs: 1 });
+    expect(replaced).toMatchObject({ variables: 6, configs: 1 });
     expect(plugins).toEqual(['cifs']);
   });
 
-  test('does not include names of services, switches and ports', () => {
+  test('does not include switches', () => {
     const { Env, Args, Labels } = twinOf(output).header.twin!.objects.services[0]!.Spec.TaskTemplate.ContainerSpec!;
-    expect(Env).toEqual(expect.arrayContaining(['CACHE=shop_cache:6379', 'DB=db', 'DEBUG=true', 'EMPTY=']));
-    expect(Args).toContain('--port=80');
+    expect(Env).toEqual(expect.arrayContaining(['DEBUG=true', 'DB=left-out']));
+    expect(Args).toBeUndefined();
     expect(Labels).toMatchObject({ 'traefik.enable': 'true' });
   });
 

@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
-import { advanceTo, createLab, runCommand, type LabHeader } from '../../../src/lab/index.ts';
+import { advanceTo, createLab, isHeader, runCommand, type LabHeader } from '../../../src/lab/index.ts';
 import { twinOf } from '../../../src/twin/index.ts';
 
 /** What version 0.1.0 stored in place of any config whose path ends in `nginx.conf`. */
@@ -35,7 +36,10 @@ function storedHeader(): LabHeader {
       { ID: `s${i}`.padEnd(25, 's'), Spec: { Name, TaskTemplate, Mode: { Replicated: { Replicas: 1 } } } },
     ];
   });
-  return { ...twinOf(JSON.stringify([node, ...objects]), { keepConfigs: true }).header, emulator: '0.1.0' };
+  const { twin, ...header } = twinOf(JSON.stringify([node, ...objects]), { keepValues: true }).header;
+  // That version stored no outcomes, and ran the images' emulated programs.
+  const services = twin!.objects.services.map(({ ID, Spec }) => ({ ID, Spec }));
+  return { ...header, emulator: '0.1.0', twin: { ...twin!, objects: { ...twin!.objects, services } } };
 }
 
 test('the services of a swarm that was imported with version 0.1.0 start with its placeholders', async () => {
@@ -46,4 +50,15 @@ test('the services of a swarm that was imported with version 0.1.0 start with it
   expect(states.sort()).toEqual(mounts.map(([name]) => `${name} running`).sort());
   const main = await runCommand(lab, 'one', 'docker exec $(docker ps -qf name=main) cat /etc/nginx/nginx.conf');
   expect(main.stdout).toBe(wholeNginxFile);
+});
+
+test('a header that version 0.1.0 stored opens with its services, and they roll back', async () => {
+  const header = JSON.parse(readFileSync(new URL('stored-0.1.0.json', import.meta.url), 'utf8')) as LabHeader;
+  expect(isHeader(header)).toBe(true);
+  const lab = createLab(header);
+  await advanceTo(lab, lab.now + 30 * second);
+  const images = "docker service ps -f desired-state=running --format '{{.Image}} {{.CurrentState}}' $s | cut -c-18";
+  const line = `s=$(docker service ls -q); ${images}; docker service rollback -q $s > /dev/null; ${images}`;
+  const { stdout } = await runCommand(lab, 'swarm-manager', line);
+  expect(stdout).toBe('nginx:1.11 Running\n'.repeat(2) + 'nginx:1.10 Running\n'.repeat(2));
 });

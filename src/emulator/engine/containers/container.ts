@@ -7,7 +7,7 @@ import type {
   LogFrame,
   MountPoint,
 } from '../../api/index.ts';
-import type { MountEntry, Process, Space, TerminalMaster, Tree } from '../../host/index.ts';
+import type { MountEntry, Process, Space, TerminalMaster, Tree, TreeSource } from '../../host/index.ts';
 import type { Netns, Station } from '../../net/index.ts';
 import { Signal, type Cancel, type Channel, type Micros } from '../../sim/index.ts';
 import type { Endpoint as TaskEndpoint } from '../../swarm/objects.ts';
@@ -101,6 +101,8 @@ export interface ContainerTask {
   readonly endpoint: TaskEndpoint | undefined;
   /** Secrets and configs. */
   readonly files: readonly TaskFile[];
+  /** Programs in addition to the image's: the stand-in of an imported service. */
+  readonly programs?: TreeSource | undefined;
 }
 
 /** A secret or config as a file in the container. */

@@ -82,12 +82,31 @@ const isHash = (digest: string): boolean => new Set(digest.replace('sha256:', ''
  * @throws ApiError 404 with the error of Docker Hub and the daemon, 500 for a registry that wants a login
  */
 export function* findPublic(daemon: Daemon, ref: Reference): Co<RemoteImage> {
-  const { registry } = daemon;
   const { domain, path, name, digest, tag = 'latest' } = ref;
   const refusal = refusalOf(daemon, domain, ref.auth);
   if (refusal !== undefined)
     throw new ApiError(500, `Head "https://${domain}/v2/${path}/manifests/${digest ?? tag}": ${refusal}`);
-  const override = registry.overrides.get(`${name}:${tag}`) ?? registry.overrides.get(name);
+  const used = daemon.registry.used.get(name) ?? [];
+  const pinned = used.findLast((each) => each.digest && (digest ? each.digest === digest : each.tag === tag));
+  if (!pinned?.digest || overrideOf(daemon, ref)) return yield* findImage(daemon, ref);
+  // The images of an imported swarm keep their real digests, so that deploying the same tag again changes nothing.
+  return { ...(yield* findImage(daemon, { ...pinned, digest: undefined })), digest: pinned.digest };
+}
+
+/** Whether an imported swarm runs a tag without a digest: its client could not ask the registry for one. */
+export function isUnresolved({ registry }: Daemon, { name, tag = 'latest' }: Reference): boolean {
+  const used = registry.used.get(name)?.filter((each) => (each.tag ?? 'latest') === tag) ?? [];
+  return used.length > 0 && used.every(({ digest }) => !digest);
+}
+
+/** The behavior that a test has defined for an image while the lab runs. */
+export const overrideOf = ({ registry }: Daemon, { name, tag = 'latest' }: Pick<Reference, 'name' | 'tag'>) =>
+  registry.overrides.get(`${name}:${tag}`) ?? registry.overrides.get(name);
+
+function* findImage(daemon: Daemon, ref: Reference): Co<RemoteImage> {
+  const { registry } = daemon;
+  const { domain, name, digest, tag = 'latest' } = ref;
+  const override = overrideOf(daemon, ref);
   // Each revision is stored under a key of its own, which gives it its own ID and digest.
   const key = override && !digest ? `${tag}@${override.revision}` : tag;
   const image = registry.at({ ...ref, tag: key });
@@ -100,7 +119,9 @@ export function* findPublic(daemon: Daemon, ref: Reference): Co<RemoteImage> {
   }
   const own = override?.own ?? registry.own.images?.[name] ?? (isSomebodys(daemon, domain) ? {} : undefined);
   const listed = digest && !isHash(digest) ? undefined : hub?.find(name, tag, own);
-  const found = listed ?? (registry.used.has(name) ? hub?.find(name, tag, {}) : undefined);
+  // If an imported swarm runs a tag that the lab doesn't know, there is no telling which other tags exist.
+  const isUnlisted = ({ tag: other = 'latest' }: Reference): boolean => !hub?.find(name, other);
+  const found = listed ?? (registry.used.get(name)?.some(isUnlisted) ? hub?.find(name, tag, {}) : undefined);
   if (!found)
     throw unknownImage(ref, own !== undefined || registry.repositories.has(name) || hub?.tags(name) !== undefined);
   const { tags } = found;

@@ -3,7 +3,7 @@ import { load, millisecond, second, sleep, type Co } from '../../sim/index.ts';
 import type { Answer, Call } from '../api/call.ts';
 import { durationOf, type Daemon } from '../daemon.ts';
 import { progressOf, type Report } from './progress.ts';
-import { findPublic, isPublic, publicTags } from './public.ts';
+import { findPublic, isPublic, isUnresolved, publicTags } from './public.ts';
 import { withAuth, type Reference } from './reference.ts';
 import { requireReference, type Layer, type Offer, type RemoteImage } from './registry.ts';
 import { retrying } from './retry.ts';
@@ -159,6 +159,7 @@ export function* pull(daemon: Daemon, { query, headers }: Call): Co<Answer> {
  */
 export function* distribution(daemon: Daemon, { id, headers }: Call): Co<Answer> {
   const ref = withAuth(requireReference(id), headers);
+  if (isUnresolved(daemon, ref)) throw new ApiError(403, 'errors:\ndenied: requested access to the resource is denied');
   let remote;
   try {
     remote = yield* askRegistry(daemon, ref, 20, 60);
@@ -170,7 +171,9 @@ export function* distribution(daemon: Daemon, { id, headers }: Call): Co<Answer>
       error.message.replace(/^pull access .*denied: /, 'errors:\ndenied: '),
     );
   }
-  const platforms = remote.definition.platforms ?? [{ architecture: 'amd64', os: 'linux' }];
+  const imported = daemon.original?.platformsOf(ref.name, ref.tag ?? 'latest');
+  const platforms = imported?.map(({ Architecture = '', OS = '' }) => ({ architecture: Architecture, os: OS })) ??
+    remote.definition.platforms ?? [{ architecture: 'amd64', os: 'linux' }];
   return {
     body: {
       Descriptor: { mediaType: 'application/vnd.oci.image.index.v1+json', digest: remote.digest, size: 1_862 },

@@ -1,6 +1,7 @@
 import type { HubLoader, ImageDefinition, OwnImage, OwnRegistries, Program } from '../../host/index.ts';
 import { Chance, type Co, type Micros } from '../../sim/index.ts';
 import { ApiError } from '../../api/index.ts';
+import { groupBy } from '../../swarm/group.ts';
 import type { Backup } from '../../swarm/index.ts';
 import { parseReference, referenceProblem, type Reference } from './reference.ts';
 
@@ -62,8 +63,8 @@ export interface Registry {
   readonly overrides: ReadonlyMap<string, { readonly name: string; readonly own: OwnImage; readonly revision: number }>;
   /** Defines how an image behaves from now on. Earlier builds stay available by digest. Ignores an invalid name. */
   define: (reference: string, own: OwnImage) => void;
-  /** Names of images that another swarm runs, and that therefore exist. */
-  readonly used: ReadonlySet<string>;
+  /** The images that an imported swarm runs, and that therefore exist, by repository. The latest deployed comes last. */
+  readonly used: ReadonlyMap<string, readonly Reference[]>;
   /** Fetches the definitions of the other images. */
   readonly more: HubLoader | undefined;
   /** Adds an image under all its tags. */
@@ -115,7 +116,10 @@ export function createRegistry(
       if (name !== undefined)
         overrides.set(tag === undefined ? name : `${name}:${tag}`, { name, own: behavior, revision: ++revision });
     },
-    used: new Set(used.map((image) => parseReference(image)?.name ?? '')),
+    used: groupBy(
+      used.flatMap((image) => parseReference(image) ?? []),
+      ({ name }) => name,
+    ),
     add: (definition) => {
       const name = parseReference(definition.repository)?.name ?? definition.repository;
       const image = derive(definition, name);

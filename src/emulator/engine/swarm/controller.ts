@@ -6,6 +6,7 @@ import type { Container } from '../containers/container.ts';
 import { createContainer, removeContainer, startContainer, stopContainer, until } from '../containers/lifecycle.ts';
 import { work, type Daemon } from '../daemon.ts';
 import { pullImage } from '../images/pull.ts';
+import { findPublic } from '../images/public.ts';
 import { parseReference, withAuth } from '../images/reference.ts';
 import { planEndpoint, predefined } from '../networks/network.ts';
 import { serve } from '../networks/sandbox.ts';
@@ -33,6 +34,8 @@ class TaskController implements Controller {
   readonly #dependencies: Dependencies;
   #task: Task;
   #last: TaskStatus['container'];
+  /** The error with which the task fails to start in the original of an imported swarm. */
+  #startError: string | undefined;
 
   constructor(daemon: Daemon, task: Task, dependencies: Dependencies) {
     this.#daemon = daemon;
@@ -61,13 +64,16 @@ class TaskController implements Controller {
     yield* this.#pull(spec.ContainerSpec ?? {});
     yield* daemon.mesh.settled();
     yield* work(daemon, 'create', 60, 120);
+    const plan = daemon.original?.plan(this.#task);
+    if (plan?.rejection !== undefined) throw new ControllerError(plan.rejection);
+    this.#startError = plan?.startError;
     try {
-      const { name, body } = containerOf(this.#task, daemon.host.name);
+      const { name, body } = containerOf({ ...this.#task, spec: plan?.spec ?? spec }, daemon.host.name);
       if (needsPlugin(body)) yield* searchPlugin(daemon);
       const { id: taskId, serviceId, serviceName, endpoint } = this.#task;
       const files = filesOf(this.#task, this.#dependencies, body.Env ?? []);
       const container = createContainer(daemon, name, body, {
-        task: { taskId, serviceId, serviceName, endpoint, files },
+        task: { taskId, serviceId, serviceName, endpoint, files, programs: plan?.programs },
       });
       this.#plug(container);
       this.#remember(container);
@@ -94,7 +100,9 @@ class TaskController implements Controller {
     if (!known || (known.digest && this.#daemon.images.find(image))) return;
     const ref = withAuth(known, { 'x-registry-auth': PullOptions?.RegistryAuth ?? '' });
     try {
-      yield* pullImage(this.#daemon, ref, () => undefined);
+      // The node of an imported task has the image already.
+      if (this.#task.imported) this.#daemon.images.add(ref, yield* findPublic(this.#daemon, ref));
+      else yield* pullImage(this.#daemon, ref, () => undefined);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
     }
@@ -119,6 +127,7 @@ class TaskController implements Controller {
 
   *start(): Co<void> {
     const container = this.#get();
+    if (this.#startError !== undefined) throw new ControllerError(this.#startError);
     try {
       yield* this.#startOnNetworks(container);
     } catch (error) {

@@ -1,11 +1,13 @@
 import { ApiError, type ServiceSpec } from '../../api/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { copyObjects } from '../../swarm/control/copy.ts';
-import type { CopiedService, SwarmCopy } from '../../swarm/index.ts';
+import { defaultedFields } from '../../swarm/defaults.ts';
+import type { SwarmCopy } from '../../swarm/index.ts';
 import { objectBody } from '../api/body.ts';
 import type { Daemon } from '../daemon.ts';
-import { askRegistry } from '../images/pull.ts';
-import { parseReference } from '../images/reference.ts';
+import { ImportedSwarm } from './imported.ts';
+import { normalSpec } from './normal-spec.ts';
+import { shaped } from './shape.ts';
 
 type Plain = Readonly<Record<string, unknown>>;
 
@@ -15,7 +17,8 @@ function read(objects: unknown, of: (object: Plain) => Plain): never[] {
   return objects.flatMap((object: Plain | null) => {
     if (typeof object?.['ID'] !== 'string') return [];
     try {
-      return [{ ...object, ...of(object) }] as never[];
+      const fields = Object.entries({ ID: object['ID'], ...of(object) });
+      return [Object.fromEntries(fields.filter(([, value]) => value !== undefined))] as never[];
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       return [];
@@ -23,54 +26,85 @@ function read(objects: unknown, of: (object: Plain) => Plain): never[] {
   });
 }
 
+const decoded = (body: unknown, type: string): Plain => objectBody<Plain>({ body }, type);
+const optional = (body: unknown, type: string): Plain | undefined => (body ? decoded(body, type) : undefined);
+const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
+
 const spec =
   (type: string) =>
-  ({ Spec }: Plain): Plain => ({ Spec: objectBody({ body: Spec }, type) });
+  ({ Spec }: Plain): Plain => ({ Spec: decoded(Spec, type) });
 
-function service(object: Plain): Plain {
-  const { PreviousSpec, Ports, UpdateStatus } = object;
+function node({ Spec, EngineLabels, Platform, Plugins, GenericResources }: Plain): Plain {
+  const engine = decoded({ Labels: EngineLabels, Plugins }, 'swarm.EngineDescription');
   return {
-    ...spec('swarm.ServiceSpec')(object),
-    ...(PreviousSpec ? { PreviousSpec: objectBody({ body: PreviousSpec }, 'swarm.ServiceSpec') } : {}),
-    ...(Ports ? objectBody<Plain>({ body: { Ports } }, 'swarm.EndpointSpec') : {}),
-    ...(UpdateStatus ? { UpdateStatus: objectBody({ body: UpdateStatus }, 'swarm.UpdateStatus') } : {}),
+    Spec: decoded(Spec, 'swarm.NodeSpec'),
+    EngineLabels: EngineLabels ? engine['Labels'] : undefined,
+    Plugins: Plugins ? engine['Plugins'] : undefined,
+    Platform: optional(Platform, 'swarm.Platform'),
+    ...optional(GenericResources && { GenericResources }, 'swarm.Resources'),
   };
 }
 
+const stateOf = (value: unknown): string | undefined =>
+  ['running', 'complete', 'failed', 'rejected', 'shutdown'].find((state) => state === value);
+
+function outcome(value: unknown): Plain | undefined {
+  const { State, Error: error } = (value ?? {}) as Plain;
+  return stateOf(State) === undefined ? undefined : { State, Error: textOf(error) };
+}
+
+function serviceSpec(body: unknown): ServiceSpec {
+  const given = shaped(decoded(body, 'swarm.ServiceSpec'), 'swarm.ServiceSpec') as unknown as ServiceSpec;
+  return normalSpec(given, given.TaskTemplate.Networks ?? given.Networks ?? []);
+}
+
+function service(object: Plain): Plain {
+  const { Spec, PreviousSpec, Ports, VirtualIPs, UpdateStatus, FailsOn, Uncertain } = object;
+  const endpoint = decoded({ Ports, VirtualIPs }, 'swarm.Endpoint');
+  return {
+    Spec: serviceSpec(Spec),
+    PreviousSpec: PreviousSpec ? serviceSpec(PreviousSpec) : undefined,
+    Ports: Ports ? endpoint['Ports'] : undefined,
+    VirtualIPs: VirtualIPs ? (endpoint['VirtualIPs'] as Plain[]).filter(({ Addr }) => Addr) : undefined,
+    UpdateStatus: UpdateStatus ? { State: '', Message: '', ...decoded(UpdateStatus, 'swarm.UpdateStatus') } : undefined,
+    Outcome: outcome(object['Outcome']),
+    PreviousOutcome: outcome(object['PreviousOutcome']),
+    FailsOn: Object.fromEntries(Object.entries(FailsOn ?? {}).map(([id, each]) => [id, outcome(each)])),
+    Uncertain: Array.isArray(Uncertain) ? defaultedFields.filter((field) => Uncertain.includes(field)) : undefined,
+  };
+}
+
+const task = ({ ServiceID, NodeID, Slot, State, Error: error, Previous }: Plain): Plain => ({
+  ServiceID,
+  NodeID,
+  Slot: Number(Slot) || 0,
+  State: stateOf(State),
+  Error: textOf(error),
+  Previous: Previous === true,
+});
+
 /**
- * Makes this node's swarm a copy of another one. What it cannot read is left out, because a description may come from a
- * link.
+ * Makes a swarm a copy of another one. What cannot be read is left out, because a description may come from a link.
+ *
+ * @param leader the engine that leads the swarm
+ * @param daemons the engines of all nodes
+ * @param down the IDs of the nodes that are down
  */
-export function* copySwarm(daemon: Daemon, copy: SwarmCopy): Co<void> {
-  const services: CopiedService[] = [];
-  for (const each of read(copy.services, service) as CopiedService[])
-    services.push({ ...each, Spec: yield* pinned(daemon, each.Spec) });
+export function* copySwarm(
+  leader: Daemon,
+  daemons: ReadonlyMap<string, Daemon>,
+  copy: SwarmCopy,
+  down: readonly string[],
+): Co<void> {
   const objects: SwarmCopy = {
-    nodes: read(copy.nodes, spec('swarm.NodeSpec')),
+    nodes: read(copy.nodes, node),
     networks: read(copy.networks, spec('network.CreateRequest')),
     secrets: read(copy.secrets, spec('swarm.SecretSpec')),
     configs: read(copy.configs, spec('swarm.ConfigSpec')),
-    services,
-    tasks: read(copy.tasks, ({ Slot }) => ({ Slot: Number(Slot) || 0 })),
+    services: read(copy.services, service),
+    tasks: read(copy.tasks, task),
   };
-  yield* daemon.swarm.control().write((parts) => copyObjects(parts, objects));
-}
-
-/**
- * Where the spec's image has the digest that a client found at the registry, replaces it by the one of the emulated
- * registry. A client that deploys the same image again then finds no change.
- */
-function* pinned(daemon: Daemon, spec: ServiceSpec): Co<ServiceSpec> {
-  const container = spec.TaskTemplate.ContainerSpec;
-  const ref = parseReference(container?.Image ?? '');
-  if (!ref?.digest || ref.tag === undefined) return spec;
-  const [plain = ''] = container?.Image?.split('@') ?? [];
-  let Image = plain;
-  try {
-    Image += `@${(yield* askRegistry(daemon, { ...ref, digest: undefined }, 20, 60)).digest}`;
-  } catch (error) {
-    // The tasks will say that there is no such image.
-    if (!(error instanceof ApiError)) throw error;
-  }
-  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...container, Image } } };
+  const swarm = new ImportedSwarm(objects);
+  for (const [id, daemon] of daemons) daemon.original = swarm.on(daemon, id);
+  yield* leader.swarm.control().write((parts) => copyObjects(parts, objects, down));
 }

@@ -29,7 +29,10 @@ const SANDBOX = 'ingress-sbox';
  */
 export function createExecutor(daemon: () => Daemon, onSession: () => void): Executor {
   return {
-    describe: () => describe(daemon()),
+    describe: () => {
+      const own = describe(daemon());
+      return daemon().original?.describe(own) ?? own;
+    },
     configure: (node: Node, networks: readonly Network[]) => {
       onSession();
       configure(daemon(), node, networks);

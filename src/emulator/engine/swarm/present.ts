@@ -1,6 +1,7 @@
 import type { ServiceSpec } from '../../api/index.ts';
 import { rfc3339 } from '../../sim/index.ts';
 import { clusterTls } from '../../swarm/ca/root.ts';
+import { updateDefaults, withDefaults } from '../../swarm/defaults.ts';
 import type { Cluster, Config, Network, Node, Secret, Service, StoreObject, Task } from '../../swarm/objects.ts';
 import { shaped } from './shape.ts';
 
@@ -85,7 +86,7 @@ export function presentService(service: Service, defaults = false): Record<strin
   const { endpoint, updateStatus: update, jobStatus: job } = service;
   return {
     ...presentMeta(service),
-    Spec: shaped(defaults ? withDefaults(service.spec) : service.spec, 'swarm.ServiceSpec'),
+    Spec: shaped(defaults ? interpolated(service.spec) : service.spec, 'swarm.ServiceSpec'),
     ...(service.previousSpec ? { PreviousSpec: shaped(service.previousSpec, 'swarm.ServiceSpec') } : {}),
     Endpoint: {
       Spec: shaped(hasEndpoint(service) ? endpoint?.spec : {}, 'swarm.EndpointSpec'),
@@ -120,28 +121,17 @@ function hasEndpoint({ endpoint }: Service): boolean {
   return (endpoint?.ports.length ?? 0) > 0 || (endpoint?.virtualIps.length ?? 0) > 0;
 }
 
-const updateDefaults = {
-  Parallelism: 1,
-  FailureAction: 'pause',
-  Monitor: 5_000_000_000,
-  MaxFailureRatio: 0,
-  Order: 'stop-first',
-};
-
 /** The first run has no number in JSON. */
 const presentIteration = (iteration: number): { Index?: number } => (iteration > 0 ? { Index: iteration } : {});
 
 /** SwarmKit's defaults in the places where a spec says nothing (api/defaults InterpolateService). */
-function withDefaults(spec: ServiceSpec): ServiceSpec {
+function interpolated(spec: ServiceSpec): ServiceSpec {
   const { TaskTemplate: task } = spec;
-  const container = task.ContainerSpec;
   return {
     ...spec,
     TaskTemplate: {
-      ...task,
-      ...(container ? { ContainerSpec: { StopGracePeriod: 10_000_000_000, DNSConfig: {}, ...container } } : {}),
+      ...withDefaults(task),
       Resources: task.Resources ?? { Limits: {}, Reservations: {} },
-      RestartPolicy: { Condition: 'any', Delay: 5_000_000_000, MaxAttempts: 0, ...task.RestartPolicy },
       Placement: task.Placement ?? {},
     },
     Mode: Object.keys(spec.Mode).length > 0 ? spec.Mode : { Replicated: { Replicas: 1 } },

@@ -1,4 +1,4 @@
-import { ApiError, type EndpointSpec, type ServiceMode, type ServiceSpec, type UpdateConfig } from '../../api/index.ts';
+import { ApiError, type ServiceSpec } from '../../api/index.ts';
 import { lazy, type Co } from '../../sim/index.ts';
 import type { Service } from '../../swarm/objects.ts';
 import { objectBody } from '../api/body.ts';
@@ -9,9 +9,10 @@ import { randomName } from '../containers/names.ts';
 import type { Daemon } from '../daemon.ts';
 import { predefined } from '../networks/network.ts';
 import { onDemand } from '../on-demand.ts';
+import { normalSpec } from './normal-spec.ts';
 import { presentService } from './present.ts';
 import { shaped } from './shape.ts';
-import { normalCapabilities, normalIsolation, normalMount, validateService } from './validate.ts';
+import { validateService } from './validate.ts';
 
 const serviceLogs = lazy(onDemand.serviceLogs, 'serviceLogs');
 
@@ -19,23 +20,6 @@ const known = ['name', 'id', 'label', 'mode', 'runtime'];
 
 const modeOf = ({ Mode }: ServiceSpec): string =>
   Mode.Global ? 'global' : Mode.ReplicatedJob ? 'replicated-job' : Mode.GlobalJob ? 'global-job' : 'replicated';
-
-/** Missing counts are 1; a job completes as many tasks as may run at once. */
-function completeMode(mode: ServiceMode): ServiceMode {
-  if (mode.Global || mode.GlobalJob) return mode;
-  if (!mode.ReplicatedJob) return { Replicated: { Replicas: 1, ...mode.Replicated } };
-  const MaxConcurrent = mode.ReplicatedJob.MaxConcurrent ?? 1;
-  return { ReplicatedJob: { MaxConcurrent, TotalCompletions: mode.ReplicatedJob.TotalCompletions ?? MaxConcurrent } };
-}
-
-/** Without an order, tasks are stopped first. */
-const completeUpdate = (config: UpdateConfig): UpdateConfig => ({ ...config, Order: config.Order || 'stop-first' });
-
-/** The swarm stores these fields as enumerations, so a missing one comes back as the first value. */
-function completeEndpoint({ Mode = 'vip', Ports }: EndpointSpec): EndpointSpec {
-  const ports = Ports?.map((port) => ({ Protocol: 'tcp', PublishMode: 'ingress', ...port }));
-  return shaped({ Mode, Ports: ports }, 'swarm.EndpointSpec');
-}
 
 /** The spec with the user's credentials, with which nodes pull the image. */
 function pullingAs(auth: string | undefined, spec: ServiceSpec): ServiceSpec {
@@ -101,41 +85,10 @@ export function routes(daemon: Daemon): Route[] {
   function* prepare(given: ServiceSpec): Co<ServiceSpec> {
     const spec = shaped(given, 'swarm.ServiceSpec') as unknown as ServiceSpec;
     validateService(spec);
-    const task = spec.TaskTemplate;
-    const container = task.ContainerSpec;
-    const { CapabilityAdd, CapabilityDrop } = container ?? {};
-    const networks = task.Networks ?? spec.Networks ?? [];
     const resolved = [];
-    for (const network of networks) resolved.push({ ...network, Target: yield* networkId(network.Target) });
-    const { Networks: _deprecated, ...rest } = spec;
-    const { UpdateConfig, RollbackConfig } = spec;
-    // An empty placement preference is dropped (moby daemon/cluster/convert ServiceSpecToGRPC).
-    const { Preferences = [] } = task.Placement ?? {};
-    const spreads = Preferences.filter(({ Spread }) => Boolean(Spread));
-    return {
-      ...rest,
-      ...(UpdateConfig ? { UpdateConfig: completeUpdate(UpdateConfig) } : {}),
-      ...(RollbackConfig ? { RollbackConfig: completeUpdate(RollbackConfig) } : {}),
-      TaskTemplate: {
-        ...task,
-        ...(container
-          ? {
-              ContainerSpec: {
-                ...container,
-                ...(container.Mounts ? { Mounts: container.Mounts.map(normalMount) } : {}),
-                Isolation: normalIsolation(container.Isolation),
-                ...(CapabilityAdd ? { CapabilityAdd: normalCapabilities(CapabilityAdd) } : {}),
-                ...(CapabilityDrop ? { CapabilityDrop: normalCapabilities(CapabilityDrop) } : {}),
-              },
-            }
-          : {}),
-        ...(spreads.length < Preferences.length ? { Placement: { ...task.Placement, Preferences: spreads } } : {}),
-        ...(resolved.length > 0 ? { Networks: resolved } : {}),
-        Runtime: 'container',
-      },
-      Mode: completeMode(spec.Mode),
-      ...(spec.EndpointSpec ? { EndpointSpec: completeEndpoint(spec.EndpointSpec) } : {}),
-    };
+    for (const network of spec.TaskTemplate.Networks ?? spec.Networks ?? [])
+      resolved.push({ ...network, Target: yield* networkId(network.Target) });
+    return normalSpec(spec, resolved);
   }
 
   function* networkId(target: string): Co<string> {

@@ -1,4 +1,5 @@
-import type { ServiceSpec } from '../../api/index.ts';
+import type { ServiceSpec, TaskSpec } from '../../api/index.ts';
+import { isRespelled, spelledLike } from '../defaults.ts';
 import { checkVersion, fail, nameTaken } from '../errors.ts';
 import type { Service } from '../objects.ts';
 import { same } from '../same.ts';
@@ -32,15 +33,34 @@ export function updateService(tx: Transaction, service: Service, version: number
   if (!spec.TaskTemplate.Networks && !same(spec.Networks, service.spec.Networks))
     fail('Unimplemented', 'networks must be migrated to TaskSpec before being changed');
   checkVersion(service, version);
+  const current = service.uncertain ? adoptSpelling(tx, service, spec) : service;
   return tx.update('service', {
-    ...service,
+    ...current,
     spec,
-    previousSpec: service.spec,
+    previousSpec: current.spec,
     previousSpecVersion: service.specVersion,
     specVersion: service.meta.version,
     updateStatus: undefined,
     jobStatus: nextRun(tx, service),
   });
+}
+
+/**
+ * Where the import had to guess how the original spells a default, assumes that it is spelled as in the next spec. The same
+ * stack file then restarts nothing.
+ */
+function adoptSpelling(tx: Transaction, service: Service, { TaskTemplate: next }: ServiceSpec): Service {
+  const { spec, uncertain = [] } = service;
+  const adopted = uncertain.filter((field) => isRespelled(spec.TaskTemplate, next, field));
+  if (adopted.length === 0) return service;
+  const respell = (old: TaskSpec): TaskSpec =>
+    adopted.reduce((each, field) => (isRespelled(each, next, field) ? spelledLike(each, next, field) : each), old);
+  for (const task of tx.tasksOf(service.id)) tx.update('task', { ...task, spec: respell(task.spec) });
+  return {
+    ...service,
+    spec: { ...spec, TaskTemplate: respell(spec.TaskTemplate) },
+    uncertain: uncertain.filter((field) => !adopted.includes(field)),
+  };
 }
 
 /** Exchanges the present spec and the previous one. */

@@ -1,5 +1,6 @@
 import type { TaskSpec } from '../../api/index.ts';
 import type { Chance } from '../../sim/index.ts';
+import { asStored } from '../defaults.ts';
 import type { Node, Service, Task } from '../objects.ts';
 import { same } from '../same.ts';
 import { matches, parseConstraints } from '../scheduler/constraint.ts';
@@ -16,7 +17,7 @@ export interface Place {
 export const placeOf = (service: Service, { slot, nodeId }: Task): Place =>
   modeOf(service.spec).startsWith('global') ? { nodeId } : { slot };
 
-/** Creates a task. One that must wait for its start gets the desired state READY. A copied task has an ID already. */
+/** Creates a task. One that must wait for its start gets the desired state READY. An imported task has an ID already. */
 export function createTask(
   tx: Transaction,
   chance: Chance,
@@ -37,6 +38,7 @@ export function createTask(
     slot,
     nodeId,
     spec: LogDriver ? { ...TaskTemplate, LogDriver } : TaskTemplate,
+    ...(LogDriver && !TaskTemplate.LogDriver && { hasDefaultLogDriver: true }),
     specVersion: service.specVersion,
     status: { timestamp: tx.now, ...status },
     desiredState: waits ? 'ready' : job ? 'complete' : 'running',
@@ -59,8 +61,9 @@ export function isOutdated(service: Service, task: Task, node: Node | undefined)
   const { TaskTemplate, EndpointSpec } = service.spec;
   const { Placement, ...rest } = TaskTemplate;
   // The log driver may come from the cluster's defaults, which concern only new tasks.
-  const wanted = { ...rest, LogDriver: rest.LogDriver ?? task.spec.LogDriver };
-  if (!same(wanted, { ...task.spec, Placement: undefined })) return true;
+  const { Placement: _old, LogDriver, ...others } = task.spec;
+  const current = LogDriver && !task.hasDefaultLogDriver ? { ...others, LogDriver } : others;
+  if (!same(asStored(rest), asStored(current))) return true;
   // A new placement replaces only tasks whose node it excludes. The others stay even if the ports have changed, too.
   if (!same(Placement, task.spec.Placement)) return !node || !suits(node, TaskTemplate);
   return task.endpoint !== undefined && !same(EndpointSpec, task.endpoint.spec);

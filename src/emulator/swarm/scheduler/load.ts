@@ -1,3 +1,4 @@
+import type { GenericResource } from '../../api/index.ts';
 import type { Task } from '../objects.ts';
 import { active, terminal } from '../states.ts';
 import type { StoreChange } from '../store/tables.ts';
@@ -8,14 +9,24 @@ interface Claim {
   readonly cpus: number;
   /** Ports that it publishes on the node's own address, such as `udp/53`. */
   readonly ports: readonly string[];
+  readonly devices: readonly Amount[];
 }
 
+type Amount = readonly [kind: string, units: number];
+
+/** Generic resources such as GPUs. Each named one is a unit of its kind. */
+export const amountsOf = (resources: readonly GenericResource[] = []): Amount[] =>
+  resources.map(({ DiscreteResourceSpec: discrete, NamedResourceSpec: named }) => [
+    (discrete ?? named)?.Kind ?? '',
+    discrete?.Value ?? 1,
+  ]);
+
 export function claimOf({ spec, endpoint }: Task): Claim {
-  const { MemoryBytes = 0, NanoCPUs = 0 } = spec.Resources?.Reservations ?? {};
+  const { MemoryBytes = 0, NanoCPUs = 0, GenericResources } = spec.Resources?.Reservations ?? {};
   const ports = (endpoint?.spec.Ports ?? []).flatMap(({ PublishMode, PublishedPort, Protocol = 'tcp' }) =>
     PublishMode === 'host' && PublishedPort ? [`${Protocol}/${String(PublishedPort)}`] : [],
   );
-  return { memory: MemoryBytes, cpus: NanoCPUs, ports };
+  return { memory: MemoryBytes, cpus: NanoCPUs, ports, devices: amountsOf(GenericResources) };
 }
 
 /** Counts by name; names that are down to zero are dropped. */
@@ -33,6 +44,7 @@ export class Load {
   tasks = 0;
   #services = new Map<string, number>();
   #ports = new Map<string, number>();
+  #devices = new Map<string, number>();
 
   copy(): Load {
     const copy = new Load();
@@ -41,6 +53,7 @@ export class Load {
     copy.tasks = this.tasks;
     copy.#services = new Map(this.#services);
     copy.#ports = new Map(this.#ports);
+    copy.#devices = new Map(this.#devices);
     return copy;
   }
 
@@ -49,16 +62,22 @@ export class Load {
     return this.#services.get(serviceId) ?? 0;
   }
 
+  /** The reserved units of a generic resource. */
+  devicesOf(kind: string): number {
+    return this.#devices.get(kind) ?? 0;
+  }
+
   uses(port: string): boolean {
     return this.#ports.has(port);
   }
 
   /** Adds a task (1) or takes it away (-1). One that is to stop keeps its claim until it has stopped. */
   book(task: Task, by: 1 | -1): void {
-    const { memory, cpus, ports } = claimOf(task);
+    const { memory, cpus, ports, devices } = claimOf(task);
     this.memory += by * memory;
     this.cpus += by * cpus;
     for (const port of ports) count(this.#ports, port, by);
+    for (const [kind, units] of devices) count(this.#devices, kind, by * units);
     if (!active(task)) return;
     this.tasks += by;
     count(this.#services, task.serviceId, by);

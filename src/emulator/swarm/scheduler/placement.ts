@@ -36,7 +36,8 @@ export function place(waiting: readonly Task[], sites: ReadonlyMap<string, Site>
 
 /** Failures do not matter here: there is no other node to choose. */
 function placeBound(task: Task, site: Site): Placement {
-  const refusal = examine(task)(site);
+  // An imported task stays where it is, even on a paused node.
+  const refusal = task.imported ? undefined : examine(task)(site);
   if (refusal) return { task, reason: explain([refusal]) };
   site.load.book(task, 1);
   return { task, nodeId: site.node.id };

@@ -1,6 +1,6 @@
 import type { Node, Task } from '../objects.ts';
 import { matches, parseConstraints } from './constraint.ts';
-import { claimOf, type Load } from './load.ts';
+import { amountsOf, claimOf, type Load } from './load.ts';
 
 /** A node with what it has to do. */
 export interface Site {
@@ -28,7 +28,6 @@ const architecture = (name = ''): string => ({ x86_64: 'amd64', aarch64: 'arm64'
 const wishesOf = (task: Task) => ({
   ...claimOf(task),
   serviceId: task.serviceId,
-  generic: (task.spec.Resources?.Reservations?.GenericResources ?? []).length > 0,
   plugins: pluginsFor(task),
   constraints: parseConstraints(task.spec.Placement?.Constraints),
   platforms: task.spec.Placement?.Platforms ?? [],
@@ -51,12 +50,14 @@ const requirements: readonly Requirement[] = [
     unmet: (nodes) => `${nodes} not available for new tasks`,
   },
   {
-    met: ({ memory, cpus, generic }, { node, load }) => {
+    met: ({ memory, cpus, devices }, { node, load }) => {
       // A node whose tasks reserve more than it has still takes those that reserve nothing.
-      if (memory <= 0 && cpus <= 0 && !generic) return true;
-      const { MemoryBytes = 0, NanoCPUs = 0 } = node.description?.Resources ?? {};
-      // No emulated node has generic resources.
-      return !generic && load.memory + memory <= MemoryBytes && load.cpus + cpus <= NanoCPUs;
+      if (memory <= 0 && cpus <= 0 && devices.length === 0) return true;
+      const { MemoryBytes = 0, NanoCPUs = 0, GenericResources } = node.description?.Resources ?? {};
+      const capacity = (kind: string): number =>
+        amountsOf(GenericResources).reduce((sum, [each, units]) => sum + (each === kind ? units : 0), 0);
+      const hasDevices = devices.every(([kind, units]) => load.devicesOf(kind) + units <= capacity(kind));
+      return hasDevices && load.memory + memory <= MemoryBytes && load.cpus + cpus <= NanoCPUs;
     },
     unmet: (nodes) => `insufficient resources on ${nodes}`,
   },

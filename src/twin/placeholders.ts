@@ -1,7 +1,21 @@
-import { emptyFile, leftOut } from '../../twin/index.ts';
+/** What stands in place of a hidden value. */
+export const leftOut = 'left-out';
+
+/** The smallest file with which a program starts, by the end of the path where a container expects it. */
+const smallest: readonly (readonly [path: RegExp, content: string])[] = [
+  // Files in these folders are included in the `http` block, where a comment is enough.
+  [/(?<!(conf\.d|sites-enabled)\/[^/]*)nginx\.conf$/, 'events {}\nhttp { server { listen 80; } }\n'],
+  [/\.json$/, '{}\n'],
+  [/haproxy\.cfg$/, 'defaults\n  mode http\nfrontend all\n  bind :80\n'],
+  [/\.sh$/, '#!/bin/sh\n'],
+];
+
+/** What stands in place of a config's content. */
+export const emptyFile = (path: string): string =>
+  smallest.find(([pattern]) => pattern.test(path))?.[1] ?? `# ${leftOut}\n`;
 
 /**
- * Numbered placeholders for the values in one script. Equal values get equal placeholders, so a replay still notices which
+ * Numbered placeholders for the values in one lab. Equal values get equal placeholders, so a replay still notices which
  * configs and secrets have changed. Unlike a hash, a number can't be used to guess the value.
  */
 export class Placeholders {
