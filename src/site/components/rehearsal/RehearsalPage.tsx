@@ -33,7 +33,7 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
   // An address from another tab or an older report must not open a lab later on.
   useEffect(() => {
     if (index !== undefined && !isWatching && !isRunning) close();
-  });
+  }, [index, isWatching, isRunning, close]);
   const lastIndex = useRef(index);
   useEffect(() => {
     if (index === undefined && lastIndex.current !== undefined) session.showFinding(lastIndex.current);

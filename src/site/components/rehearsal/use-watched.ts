@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useCallback, useEffect, useState } from 'preact/hooks';
 
 function inAddress(): number | undefined {
   const index = new URLSearchParams(location.search).get('watch') ?? '';
@@ -22,10 +22,10 @@ export function useWatched(): { index: number | undefined; open: (index: number)
       history.pushState('from the report', '', `?watch=${next}`);
       setIndex(next);
     },
-    close: () => {
+    close: useCallback(() => {
       if (history.state === 'from the report') return history.back();
       history.replaceState(null, '', location.pathname);
       setIndex(undefined);
-    },
+    }, []),
   };
 }
