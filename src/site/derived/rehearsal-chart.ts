@@ -22,12 +22,19 @@ export interface Chart {
 }
 
 /** The requests to the ports of some services. */
-export function requestsOf(services: readonly Course[]): { asked: number; lost: number } {
+function requestsOf(services: readonly Course[]): { asked: number; lost: number } {
   const ports = services.flatMap((course) => course.ports);
   return {
     asked: ports.reduce((sum, { asked }) => sum + asked, 0),
     lost: ports.reduce((sum, { lost }) => sum + lost, 0),
   };
+}
+
+/** The requests to the services that lost any, so that the numbers match the findings'. If none did, all requests. */
+export function failuresOf(services: readonly Course[]): { asked: number; lost: number; services: string } {
+  const affected = services.filter((course) => requestsOf([course]).lost > 0);
+  const names = affected.map(({ service }) => service).join(', ');
+  return { ...requestsOf(affected.length > 0 ? affected : services), services: names };
 }
 
 /** A lane for each service whose tasks change, the worst first. Undefined if nothing happens. */

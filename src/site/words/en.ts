@@ -820,7 +820,7 @@ export const rehearsal = {
     settings: 'The inputs have changed since this rehearsal.',
   },
   summary: {
-    lost: '{lost} of {asked} requests {lost|fails|fail}.',
+    lost: '{lost} of {asked} requests to {services} {lost|fails|fail}.',
     noneLost: 'No request failed in this rehearsal.',
     upAfter: 'All services are up after {n}\u00a0s.',
     notUp: 'Not every service came up.',
@@ -868,7 +868,7 @@ export const rehearsal = {
   },
   severities: { error: 'Error {n}', warning: 'Warning {n}', risk: 'Existing risk' },
   line: 'Line {n}',
-  lesson: 'Lesson: {title}',
+  lesson: 'Lesson {title}',
   also: 'Also affects:',
   reason: 'Accepted because: {reason}',
   fix: {

@@ -801,7 +801,7 @@ export const rehearsal: typeof en.rehearsal = {
     settings: '리허설한 뒤에 입력이 바뀌었어요.',
   },
   summary: {
-    lost: '요청 {asked}개 중 {lost}개가 실패해요.',
+    lost: '{services}에 보낸 요청 {asked}개 중 {lost}개가 실패해요.',
     noneLost: '이번 리허설에서 실패한 요청은 없어요.',
     upAfter: '{n}초 뒤에 모든 서비스가 떠요.',
     notUp: '끝까지 뜨지 않은 서비스가 있어요.',
@@ -849,7 +849,7 @@ export const rehearsal: typeof en.rehearsal = {
   },
   severities: { error: '오류 {n}', warning: '경고 {n}', risk: '기존 위험' },
   line: '{n}번째 줄',
-  lesson: '수업: {title}',
+  lesson: '{title}',
   also: '같은 문제가 있는 곳:',
   reason: '감수하는 이유: {reason}',
   fix: {

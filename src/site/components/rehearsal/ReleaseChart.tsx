@@ -1,6 +1,6 @@
 import { Fragment, type JSX } from 'preact';
 import type { Release, ServiceChange } from '../../../rehearsal/index.ts';
-import { requestsOf, type Chart, type Lane } from '../../derived/rehearsal-chart.ts';
+import { failuresOf, type Chart, type Lane } from '../../derived/rehearsal-chart.ts';
 import { fill } from '../../words/index.ts';
 import { useRehearsal } from './context.ts';
 import { colorsOf, ServiceName } from './parts.tsx';
@@ -21,7 +21,7 @@ export function ReleaseChart(props: {
   const { length, ticks, lanes, omitted, outages } = chart;
   const w = useRehearsal().w.chart;
   const percent = (seconds: number): string => `${(100 * seconds) / length}%`;
-  const requests = requestsOf(release.services);
+  const requests = failuresOf(release.services);
   const ends = ({ steps }: Lane) => ({ first: steps[0]![1], last: steps.at(-1)![1] });
   const description = [
     ...lanes.map((lane) => fill(w.lane, { service: lane.service, fewest: lane.fewest, ...ends(lane) })),

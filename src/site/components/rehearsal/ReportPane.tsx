@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Rehearsal } from '../../../rehearsal/index.ts';
-import { chartOf, requestsOf } from '../../derived/rehearsal-chart.ts';
+import { chartOf, failuresOf } from '../../derived/rehearsal-chart.ts';
 import { missingInput } from '../../derived/rehearsal-draft.ts';
 import { groupsOf } from '../../derived/rehearsal-findings.ts';
 import type { Report } from '../../state/kept-rehearsal.ts';
@@ -83,8 +83,8 @@ function Fixed(): JSX.Element | null {
 /** The key figures of the deployment itself. */
 function summaryOf({ refusal, release, upAfter }: Rehearsal, w: RehearsalWords): string {
   if (refusal !== undefined) return '';
-  const { asked, lost } = requestsOf(release?.isNext === false ? release.services : []);
-  const requests = asked === 0 ? [] : [fill(lost > 0 ? w.summary.lost : w.summary.noneLost, { asked, lost })];
+  const { asked, lost, services } = failuresOf(release?.isNext === false ? release.services : []);
+  const requests = asked === 0 ? [] : [fill(lost > 0 ? w.summary.lost : w.summary.noneLost, { asked, lost, services })];
   return [...requests, upAfter === undefined ? w.summary.notUp : fill(w.summary.upAfter, { n: upAfter })].join(' ');
 }
 
