@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { second } from '../../src/emulator/sim/index.ts';
 import { createLab, runCommand } from '../../src/lab/index.ts';
 import { folderBeside } from '../../src/bin/folder-beside.ts';
-import { isLost, lastWord, notUp } from '../../src/rehearsal/standing.ts';
+import { diagnose, hasNoImage, notUp } from '../../src/rehearsal/standing.ts';
 import { headerFor } from '../../src/rehearsal/swarm.ts';
 import {
   documentOf,
@@ -127,15 +127,16 @@ export async function attempt(file: string, patience = 900, base?: string): Prom
   let before = '';
   while (lab.now - began < patience * second) {
     const { stdout: tasks } = await run("docker stack ps s -f desired-state=running --format '{{.ID}}'");
-    const waiting = await notUp(run);
+    const waiting = notUp(lab.view());
     if (waiting.length > 0 || tasks !== before) since = undefined;
     if (waiting.length === 0) since ??= lab.now;
     before = tasks;
     if (since !== undefined && lab.now - since >= steady * second)
       return { file, up: true, after: Math.round((since - began) / second), own, plugins, why: [] };
-    if (lab.now - began > steady * second && (await isLost(lab, run, waiting))) break;
+    if (lab.now - began > steady * second && waiting.some((service) => hasNoImage(lab.view(), service))) break;
     await run(`sleep ${pause}`);
   }
-  const why = await Promise.all((await notUp(run)).map((name) => lastWord(lab, run, name)));
+  const why: string[] = [];
+  for (const service of notUp(lab.view())) why.push(`${service.name}: ${(await diagnose(lab, run, service)).why}`);
   return { file, up: false, own, plugins, why: why.length > 0 ? why : ['its tasks do not stay'] };
 }

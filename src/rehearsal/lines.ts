@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type Document } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type Document, type Pair } from 'yaml';
 import type { Place, StackFile } from './types.ts';
 
 /* Finds the lines of stack files that say something. */
@@ -14,6 +14,8 @@ export interface ReadFiles {
   readonly has: (path: readonly string[]) => boolean;
   /** The text of a value as the file has it, with its variables; undefined where there is no such text. */
   readonly textOf: (path: readonly string[]) => string | undefined;
+  /** The entries of a list that are text, in all files and with their variables. */
+  readonly itemsOf: (path: readonly string[]) => string[];
   /** The lines at which further documents begin, which Docker ignores. */
   readonly ignoredDocuments: readonly Place[];
 }
@@ -22,6 +24,7 @@ interface Found {
   readonly depth: number;
   readonly offset: number;
   readonly text?: string;
+  readonly items?: readonly string[];
 }
 
 /** An entry of a list as text. Ports and volumes in the long syntax begin as in the short one. */
@@ -31,6 +34,17 @@ function entryText(entry: unknown): string {
   return typeof first === 'string' || typeof first === 'number' ? `${first}:` : '';
 }
 
+/** A map's entry for a key: its own, or else one that a merge key (`<<`) brings in. */
+function pairIn(document: Document, node: unknown, key: string, seen = new Set<unknown>()): Pair | undefined {
+  if (seen.has(node)) return undefined;
+  seen.add(node);
+  if (isAlias(node)) return pairIn(document, node.resolve(document), key, seen);
+  if (isSeq(node)) return node.items.map((item) => pairIn(document, item, key, seen)).find(Boolean);
+  if (!isMap(node)) return undefined;
+  const named = (name: string) => node.items.find((each) => isScalar(each.key) && each.key.source === name);
+  return named(key) ?? pairIn(document, named('<<')?.value, key, seen);
+}
+
 /** Follows a path as far as the document has it. An entry of a list is found by its beginning: `8080:`. */
 function follow(document: Document, path: readonly string[]): Found {
   let node: unknown = document.contents;
@@ -38,7 +52,7 @@ function follow(document: Document, path: readonly string[]): Found {
   for (const [i, key] of path.entries()) {
     if (isAlias(node)) node = node.resolve(document);
     if (isMap(node)) {
-      const pair = node.items.find((each) => isScalar(each.key) && String(each.key.value) === key);
+      const pair = pairIn(document, node, key);
       if (!pair || !isScalar(pair.key)) break;
       found = { depth: i + 1, offset: pair.key.range?.[0] ?? found.offset };
       node = pair.value;
@@ -49,7 +63,10 @@ function follow(document: Document, path: readonly string[]): Found {
       node = entry;
     } else break;
   }
-  return isScalar(node) && found.depth === path.length ? { ...found, text: String(node.value) } : found;
+  if (found.depth < path.length) return found;
+  if (isAlias(node)) node = node.resolve(document);
+  if (isSeq(node)) return { ...found, items: node.items.filter(isScalar).map(entryText) };
+  return isScalar(node) ? { ...found, text: String(node.value) } : found;
 }
 
 /** Reads the positions in stack files. Files with errors have those that come before the error. */
@@ -80,6 +97,7 @@ export function readFiles(files: readonly StackFile[]): ReadFiles {
     },
     has: (path) => best(path)?.depth === path.length,
     textOf: (path) => best(path)?.text,
+    itemsOf: (path) => read.flatMap(({ first }) => (first && follow(first, path).items) ?? []),
     ignoredDocuments: read.flatMap(({ others, placeAt }) =>
       others.flatMap(({ contents, range }) => (contents ? [placeAt(contents.range?.[0] ?? range[0])] : [])),
     ),

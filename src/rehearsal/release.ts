@@ -40,13 +40,15 @@ export async function follow<T>(
   await stage.pass(grace);
   const visited = visitors.end();
   const remaining = servicesOf(lab.view(), name);
+  const kept = portsOf(lab, name);
   // A swarm without a leader may show no services at all.
   const isPruned = (service: string): boolean => remaining.size > 0 && !remaining.has(service);
   const courses = [...services].flatMap(([service, { id, mode }]): Course[] => {
     const ready = readiness.get(id);
     // The tasks of jobs end by themselves, and those of pruned services are meant to.
     if (!ready || mode.endsWith('job') || isPruned(service)) return [];
-    const own = published.get(service) ?? [];
+    // Requests to a port that the service no longer publishes are meant to fail.
+    const own = (published.get(service) ?? []).filter((port) => kept.get(service)?.includes(port) ?? true);
     const firstLost = visitors.firstLost(own);
     return [
       {

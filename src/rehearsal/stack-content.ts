@@ -6,7 +6,25 @@ export interface StackContent {
   readonly version?: string;
   readonly services?: Readonly<Record<string, ServiceContent>>;
   readonly volumes?: Readonly<Record<string, VolumeContent | null>>;
-  readonly configs?: Readonly<Record<string, { readonly external?: boolean; readonly file?: string } | null>>;
+  readonly networks?: Readonly<Record<string, NetworkContent | null>>;
+  readonly configs?: Readonly<Record<string, FileContent | null>>;
+  readonly secrets?: Readonly<Record<string, FileContent | null>>;
+}
+
+interface FileContent {
+  readonly name?: string;
+  readonly external?: boolean;
+  readonly file?: string;
+}
+
+export interface NetworkContent {
+  readonly name?: string;
+  readonly external?: boolean;
+  readonly driver?: string;
+  readonly driver_opts?: Readonly<Record<string, string>>;
+  readonly attachable?: boolean;
+  readonly internal?: boolean;
+  readonly ipam?: { readonly config?: readonly { readonly subnet?: string }[] };
 }
 
 export interface ServiceContent {
@@ -14,7 +32,14 @@ export interface ServiceContent {
   readonly command?: string | readonly string[];
   readonly entrypoint?: string | readonly string[];
   readonly environment?: Readonly<Record<string, string | null>>;
-  readonly healthcheck?: { readonly disable?: boolean };
+  readonly env_file?: readonly string[];
+  readonly healthcheck?: { readonly disable?: boolean; readonly test?: readonly string[] };
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly networks?: Readonly<
+    Record<string, { readonly ipv4_address?: string; readonly ipv6_address?: string } | null>
+  >;
+  readonly read_only?: boolean;
+  readonly tmpfs?: readonly string[];
   readonly ports?: readonly {
     readonly target: number;
     readonly published?: number;
@@ -32,6 +57,8 @@ export interface ServiceContent {
   readonly deploy?: {
     readonly mode?: string;
     readonly replicas?: number;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly resources?: { readonly reservations?: object };
     readonly update_config?: {
       readonly order?: string;
       readonly failure_action?: string;
@@ -48,6 +75,8 @@ export interface ServiceContent {
 }
 
 interface VolumeContent {
+  readonly name?: string;
+  readonly external?: boolean;
   readonly driver?: string;
   readonly driver_opts?: Readonly<Record<string, string>>;
 }

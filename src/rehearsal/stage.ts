@@ -72,7 +72,7 @@ const isUpdating = (view: View, stack: string): boolean =>
   [...servicesOf(view, stack).values()].some(({ update }) => /^(updating|rollback_started)$/.test(update?.state ?? ''));
 
 /** Whether a service has its wanted tasks, or these have done their work and are not restarted. */
-function hasTasks({ swarm }: View, { id, mode, running, desired, completed }: ServiceView): boolean {
+export function hasTasks({ swarm }: View, { id, mode, running, desired, completed }: ServiceView): boolean {
   if (mode.endsWith('job')) return running + completed >= desired;
   if (mode === 'replicated' && running >= desired) return true;
   const tasks = Object.values(swarm?.tasks ?? {}).filter(({ serviceId }) => serviceId === id);

@@ -1,68 +1,82 @@
-import { runCommand, type Lab } from '../lab/index.ts';
+import { runCommand, type Lab, type ServiceView, type TaskView, type View } from '../lab/index.ts';
+import { hasTasks } from './stage.ts';
 
-/* Tells which services of a lab run, and of the others why they do not. */
+/* Tells which services of a lab are not up, and why. */
 
-/** Runs a line on a manager. */
+/** Runs a command line on a manager. */
 export type Run = (line: string) => ReturnType<typeof runCommand>;
 
-/**
- * The services without their wanted number of tasks. A service whose tasks have completed, and are not restarted,
- * counts as complete.
- */
-export async function notUp(run: Run): Promise<string[]> {
-  const { stdout } = await run("docker service ls --format '{{.Name}} {{.Mode}} {{.Replicas}}'");
-  const left: string[] = [];
-  for (const line of stdout.split('\n')) {
-    const [, name = '', mode = '', running = '', wanted = ''] = /^(\S+) (\D+) (\d+)\/(\d+)/.exec(line) ?? [];
-    const isShort = Number(running) < Number(wanted);
-    if (!isShort && mode !== 'global') continue;
-    const { stdout: states } = await run(`docker service ps ${name} --format '{{.DesiredState}} {{.CurrentState}}'`);
-    const last = states.split('\n').filter((each) => each !== '');
-    const isComplete = last.length > 0 && last.every((each) => each.startsWith('Shutdown Complete'));
-    // A global service whose tasks all wait for their restart shows 0/0.
-    if (isShort ? !isComplete : last.some((each) => each.startsWith('Ready'))) left.push(name);
+/** The services that lack tasks. One whose tasks have finished and are not restarted lacks none. */
+export const notUp = (view: View): ServiceView[] =>
+  Object.values(view.swarm?.services ?? {}).filter((service) => !hasTasks(view, service));
+
+/** A service's tasks, the newest first. */
+export const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
+  Object.values(swarm?.tasks ?? {})
+    .filter(({ serviceId }) => serviceId === id)
+    .sort((a, b) => b.createdAt - a.createdAt);
+
+/** Whether waiting can't help a service, because its image doesn't exist. */
+export const hasNoImage = (view: View, service: ServiceView): boolean =>
+  tasksOf(view, service).some(({ error }) => error.startsWith('No such image'));
+
+/** Why a service's tasks don't run. */
+export interface Diagnosis {
+  readonly cause: 'pending' | 'rejected' | 'exited' | 'unhealthy' | 'other';
+  /** The newest error, as `docker service ps` shows it, with what the program or its health check printed. */
+  readonly why: string;
+  readonly exitCode?: number | undefined;
+  /** The end of the service's log, if its program ran. */
+  readonly log: string;
+  /** The names that its containers tried to reach and couldn't resolve. */
+  readonly unresolved: readonly string[];
+}
+
+/** The last line that a container's failing health check printed. */
+async function checkOutput(lab: Lab, host: string, container: string): Promise<string> {
+  const { stdout, exit } = await runCommand(lab, host, `docker inspect -f '{{json .State.Health.Log}}' ${container}`);
+  const results = exit === 0 ? (JSON.parse(stdout) as { ExitCode: number; Output: string }[] | null) : null;
+  const last = results?.findLast(({ ExitCode }) => ExitCode !== 0);
+  return last?.Output.trim().split('\n').at(-1) || `its check exits with ${last?.ExitCode ?? 1}`;
+}
+
+/** The line of a log that most likely says why a program exited. */
+function reasonIn(log: string): string | undefined {
+  const lines = log.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('Swarmbox '));
+  return (lines.find((line) => /error|fatal|emerg|not found|no such|does not/i.test(line)) ?? lines.at(-1))?.trim();
+}
+
+export async function diagnose(lab: Lab, run: Run, service: ServiceView): Promise<Diagnosis> {
+  const view = lab.view();
+  const tasks = tasksOf(view, service);
+  const failed = tasks.find(({ error }) => error !== '');
+  const quoted = `"${failed?.error ?? ''}"`;
+  if (failed?.state === 'pending' || failed?.state === 'rejected')
+    return { cause: failed.state, why: quoted, log: '', unresolved: [] };
+  const containers = tasks.flatMap(({ containerId = '' }) => view.containers[containerId] ?? []);
+  const unresolved = view.requests.flatMap(({ from, to, outcome }) =>
+    outcome === 'no such host' && tasks.some(({ containerId }) => containerId === from) ? [to] : [],
+  );
+  const { stdout: log } = await run(`docker service logs --raw --tail 30 ${service.name} 2>&1`);
+  const unhealthy = containers.find(({ health }) => health === 'unhealthy');
+  // A server that exits cleanly when it is stopped, as nginx does, leaves no error on its task.
+  if (!failed && unhealthy) {
+    const why = `unhealthy container (${await checkOutput(lab, unhealthy.host, unhealthy.id)})`;
+    return { cause: 'unhealthy', why, log, unresolved };
   }
-  return left;
-}
-
-/** Whether waiting cannot help one of the services, because its image does not exist. */
-export async function isLost(lab: Lab, run: Run, names: readonly string[]): Promise<boolean> {
-  for (const name of names) if (/No such image/.test(await lastWord(lab, run, name))) return true;
-  return false;
-}
-
-/**
- * The output of a service's health check. If a server ends without an error after a failed check, as nginx does,
- * `docker service ps` shows no reason.
- */
-async function failedCheck(lab: Lab, name: string): Promise<string | undefined> {
-  const ids = `docker ps -aq -f health=unhealthy -f label=com.docker.swarm.service.name=${name}`;
-  const format = '{{range .State.Health.Log}}{{if .ExitCode}}{{println .ExitCode .Output}}{{end}}{{end}}';
-  for (const host of lab.cluster.machines.keys()) {
-    const { stdout } = await runCommand(lab, host, `for id in $(${ids}); do docker inspect -f '${format}' $id; done`);
-    const last =
-      stdout
-        .trim()
-        .split(/\n(?=-?\d+ )/)
-        .at(-1) ?? '';
-    const [, code, said = ''] = /^(-?\d+)(?: ([^]*))?$/.exec(last) ?? [];
-    if (code !== undefined)
-      return `unhealthy container (${said.trim().split('\n').at(-1) || `its check ends with ${code}`})`;
+  if (!failed) {
+    const { state } = tasks.find(({ desiredState }) => desiredState === 'shutdown') ?? tasks[0] ?? {};
+    return { cause: 'other', why: state === undefined ? 'no task' : `task state: ${state}`, log, unresolved };
   }
-  return undefined;
-}
-
-/** The states and errors of a service's tasks in `docker service ps`. */
-export async function lastWord(lab: Lab, run: Run, name: string): Promise<string> {
-  const format = "'{{.CurrentState}}\t{{.Error}}'";
-  const { stdout } = await run(`docker service ps --no-trunc ${name} --format ${format}`);
-  const lines = stdout.split('\n').map((line) => line.split('\t'));
-  const [state = 'no task'] = lines[0] ?? [];
-  const error = lines.map(([, text]) => text).find((text) => text);
-  if (error === undefined) return `${name}: ${(await failedCheck(lab, name)) ?? state}`;
-  if (!/non-zero exit/.test(error)) return `${name}: ${error}`;
-  const { stdout: out, stderr: err } = await run(`docker service logs --raw --tail 30 ${name}`);
-  const said = `${out}\n${err}`.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('Swarmbox '));
-  const reason = said.find((line) => /error|fatal|emerg|not found|no such|does not/i.test(line)) ?? said.at(-1);
-  return `${name}: ${error}${reason === undefined ? '' : ` (${reason.trim()})`}`;
+  const hasExited = (failed.exitCode ?? 0) !== 0 && failed.error.startsWith('task:');
+  const reason = hasExited ? reasonIn(log) : undefined;
+  const cause =
+    unhealthy || failed.error.endsWith('unhealthy container') ? 'unhealthy' : hasExited ? 'exited' : 'other';
+  return {
+    cause,
+    why: reason === undefined ? quoted : `${quoted} (${reason})`,
+    exitCode: failed.exitCode,
+    log,
+    unresolved,
+  };
 }

@@ -56,6 +56,8 @@ export interface RehearsalInput {
   readonly prune?: boolean;
   /** Leaves out broken releases and losses, which take most of the time. */
   readonly onlyChanges?: boolean;
+  /** Offers no fixes, which saves the time for rehearsing them. */
+  readonly skipFixes?: boolean;
   /** Called before each trial, with what it tries. */
   readonly onTrial?: (trial: TrialName) => void;
 }
@@ -114,7 +116,7 @@ export interface ServiceChange {
 export type TrialName = string;
 
 /** How one service fared while something happened. */
-export interface Course {
+export interface Availability {
   readonly service: string;
   /** The fewest containers that were ready for work at one moment, of how many before. */
   readonly fewest: number;
@@ -128,14 +130,14 @@ export interface Course {
   /** Each change in the number of ready containers, with the seconds since the watching began. */
   readonly counts?: readonly (readonly [seconds: number, ready: number])[];
   /** The requests of visitors, by published port. */
-  readonly ports: readonly PortCourse[];
+  readonly ports: readonly PortAvailability[];
   /** When the fewest were first ready, in microseconds since the Unix epoch. */
   readonly worst: number;
   /** When the first request was sent that got no answer. */
   readonly firstLost?: number;
 }
 
-export interface PortCourse {
+export interface PortAvailability {
   readonly port: number;
   readonly asked: number;
   readonly lost: number;
@@ -158,7 +160,7 @@ export interface Release {
   readonly isNext: boolean;
   /** Virtual seconds until all services were up; absent: they never were. */
   readonly took?: number;
-  readonly services: readonly Course[];
+  readonly services: readonly Availability[];
 }
 
 /** What an update to a broken image does to a service. */
@@ -186,15 +188,15 @@ export interface Loss {
   readonly at: number;
   /** Whether the swarm has a leader afterwards. Without one, nothing is replaced. */
   readonly isLed: boolean;
-  readonly services: readonly Course[];
+  readonly services: readonly Availability[];
   /** Services whose data stayed on the node while new tasks began without. */
   readonly leftData: readonly { readonly service: string; readonly volume: string }[];
   /** Tasks that found no place, with the scheduler's reason. */
   readonly waiting: readonly { readonly service: string; readonly why: string }[];
 }
 
-/** What one would write or type against a finding. */
-export interface Cure {
+/** Advice for a finding. Unlike a `Fix`, it may have placeholders and may not have been rehearsed. */
+export interface Suggestion {
   /** Part of a stack file. */
   readonly lines?: string;
   readonly commands?: readonly string[];
@@ -205,7 +207,7 @@ export interface Fix {
   readonly summary: Text;
   /** The edited files, whole. They hold the user's own text, so a report that hides values must leave them out. */
   readonly files: readonly StackFile[];
-  /** The same edit as a unified diff. Its lines never contain a hidden value. */
+  /** The same edit as a unified diff. Empty if the diff would have to contain a hidden value or a comment. */
   readonly patch: string;
 }
 
@@ -237,7 +239,7 @@ export interface Finding {
   /** The line at `place`, as far as the report may show it. */
   readonly excerpt?: string;
   readonly what: Text;
-  readonly cure?: Cure;
+  readonly cure?: Suggestion;
   readonly fix?: Fix;
   /** The lesson that treats it: the name of its folder in `content/`. */
   readonly lesson?: string;
@@ -294,3 +296,8 @@ export interface Rehearsal extends Facts {
   /** The lab of each trial, as `Lab.replay` reads it. */
   readonly scripts: Readonly<Record<TrialName, Script>>;
 }
+
+/* Former names of these types. */
+export type Course = Availability;
+export type PortCourse = PortAvailability;
+export type Cure = Suggestion;

@@ -1,20 +1,16 @@
 import type { ServiceContent } from './stack-content.ts';
+import type { Diagnosis } from './standing.ts';
 import { repositoryOf } from './supply/index.ts';
 import type { NotUp } from './types.ts';
 import type { AssumedVariable } from './variables.ts';
 
 /* Tells a stack's own failures from those that the rehearsal causes, by what it doesn't emulate or has made up. */
 
-/** A service that did not come up, with the log of its tasks. */
-export interface Failure extends NotUp {
-  readonly log: string;
-}
+/** A service whose tasks don't run. */
+export interface Failure extends NotUp, Diagnosis {}
 
 /** How an emulated program says that it cannot go on. */
 const givesUp = /not emulated by Swarmbox(?!(, so| and has no effect|: it acts))|Swarmbox has no .* cannot run here/;
-
-/** How a shell fails to find a program. The real image may well have one that its stand-in lacks. */
-const lacksProgram = /non-zero exit \(127\)/;
 
 /** How a server says that it answers some requests differently from the real one. */
 const answersDifferently = /not emulated by Swarmbox, so |Swarmbox has no .* a stand-in answers/;
@@ -43,6 +39,22 @@ const printedIn = (why: string): string =>
   /(?:non-zero exit \(-?\d+\).*?|unhealthy container) \((.*)\)$/s.exec(why)?.[1] ?? '';
 
 /**
+ * Whether a service failed for lack of a host name, or of any name if none is given. The view lists the lookups of requests,
+ * but not those that a server makes while it reads its configuration.
+ */
+export function failedToResolve({ unresolved, why }: Failure, names?: readonly string[]): boolean {
+  const logged = /host not found|resolve|no such host|bad address/i.test(why) ? printedIn(why).split(/[^\w-]+/) : [];
+  return [...unresolved, ...logged].some((name) => names?.includes(name.replace(/^tasks\./, '')) ?? true);
+}
+
+/** Whether a program stopped, or its health check failed, at something that is not emulated. Only its output can tell. */
+function hitsLimit({ cause, why, log }: Failure): boolean {
+  if (givesUp.test(why)) return true;
+  if (cause === 'exited') return givesUp.test(log.trim().split('\n').at(-1) ?? '');
+  return cause === 'unhealthy' && answersDifferently.test(log);
+}
+
+/**
  * Separates the services whose failure proves nothing about a real swarm, including those that fail for lack of such a
  * service.
  */
@@ -53,23 +65,15 @@ export function splitFailures(
   stack: string,
   ownImages: readonly string[],
 ): { readonly notUp: NotUp[]; readonly unchecked: NotUp[] } {
-  const unchecked = new Set(
-    failures.filter(
-      ({ service, why, log }) =>
-        givesUp.test(why) ||
-        (lacksProgram.test(why) && ownImages.includes(repositoryOf(services[service]?.image ?? ''))) ||
-        (why.includes('non-zero exit') && givesUp.test(log.trim().split('\n').at(-1) ?? '')) ||
-        (why.includes('unhealthy') && answersDifferently.test(log)) ||
-        guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printedIn(why), value)),
-    ),
-  );
+  const rejectsGuess = ({ service, why }: Failure): boolean =>
+    guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printedIn(why), value));
+  // A shell exits with 127 if it can't find a program. The real image may well have one that its stand-in lacks.
+  const lacksProgram = ({ service, exitCode }: Failure): boolean =>
+    exitCode === 127 && ownImages.includes(repositoryOf(services[service]?.image ?? ''));
+  const unchecked = new Set(failures.filter((each) => hitsLimit(each) || lacksProgram(each) || rejectsGuess(each)));
   // The loop also visits the services that it adds.
   for (const { service } of unchecked)
-    for (const other of failures) {
-      const words = printedIn(other.why).split(/[^\w-]+/);
-      const isLookup = /host not found|resolve|no such host|bad address/i.test(other.why);
-      if (isLookup && (words.includes(service) || words.includes(`${stack}_${service}`))) unchecked.add(other);
-    }
+    for (const other of failures) if (failedToResolve(other, [service, `${stack}_${service}`])) unchecked.add(other);
   const listed = (wanted: boolean): NotUp[] =>
     failures.filter((each) => unchecked.has(each) === wanted).map(({ service, why }) => ({ service, why }));
   return { notUp: listed(false), unchecked: listed(true) };

@@ -1,7 +1,7 @@
 import type { Micros } from '../emulator/sim/index.ts';
 import { second } from '../emulator/sim/index.ts';
 import { openPorts, type FromLab, type Lab } from '../lab/index.ts';
-import type { PortCourse } from './types.ts';
+import type { PortAvailability } from './types.ts';
 import { isRefusal } from './unchecked.ts';
 
 /** The time between two requests to each port. */
@@ -72,7 +72,7 @@ export class Visitors {
   }
 
   /** What became of the requests. Call it `patience` after the last one at the earliest. */
-  end(): PortCourse[] {
+  end(): PortAvailability[] {
     this.#unsubscribe();
     return [...this.#hosts.keys()].map((port) => {
       const visits = [...this.#visits.values()].filter((visit) => visit.port === port);

@@ -1,5 +1,5 @@
 import { TwinError, type TwinFault } from '../twin/index.ts';
-import { cureOf } from './cures.ts';
+import { combinedSuggestion } from './suggestions.ts';
 import { rehearse } from './rehearse.ts';
 import type { Assumptions, Cure, Rehearsal, StackFile, TrialName } from './types.ts';
 
@@ -36,7 +36,7 @@ addEventListener('message', ({ data }: MessageEvent<Task>) => {
     ...(before ? { before: { files: before } } : {}),
     onTrial: (trial) => answer({ trial }),
   }).then(
-    (rehearsal) => answer({ rehearsal, cure: cureOf(rehearsal.findings) }),
+    (rehearsal) => answer({ rehearsal, cure: combinedSuggestion(rehearsal.findings) }),
     (error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });
       // The page gets it as an error of the worker.

@@ -1,163 +1,108 @@
 import { stringify } from 'yaml';
+import { merging, type Proposal } from '../fixes/edit.ts';
 import { hideValuesIn } from '../hiding/messages.ts';
 import type { ReadFiles } from '../lines.ts';
-import { localVolumes, type ServiceContent, type StackContent } from '../stack-content.ts';
+import type { Observations } from '../observations.ts';
+import type { ServiceContent, StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
-import type { Course, Cure, Facts, Finding, Place, StackFile } from '../types.ts';
+import type { Facts, Finding, Place, ServiceChange, Severity, StackFile, Suggestion, Text } from '../types.ts';
 import type { AssumedVariable, UnsetVariable } from '../variables.ts';
+import type { Kind } from './kinds.ts';
 
-/** All that findings are derived from. */
+/** Everything that findings are derived from. */
 export interface Context {
   readonly facts: Facts;
+  readonly observed: Observations;
   readonly content: StackContent;
   readonly lines: ReadFiles;
   readonly files: readonly StackFile[];
-  /** What the files expect, and had to be made up. */
+  /** The files of the running version, if they were given. */
+  readonly filesBefore?: readonly StackFile[];
+  /** What the files expect and the rehearsal had to invent. */
   readonly supplied: readonly Supplied[];
   /** The variables that had no value. */
   readonly variables?: readonly AssumedVariable[];
   /** Where the files use variables that the deploying shell doesn't have. */
   readonly unset?: readonly UnsetVariable[];
-  /** Whether findings may contain free-form values. `facts`, `content` and `files` always have them. */
+  /** The repositories of images for which a stand-in ran. */
+  readonly standIns?: readonly string[];
+  /** A copy of the user's swarm, an invented one of the stated size, or one with more hosts because the files need them. */
+  readonly swarm?: 'imported' | 'sized' | 'enlarged';
+  /** Whether findings may contain free-form values. The other fields always have them. */
   readonly showValues?: boolean;
 }
+
+/** A finding as a rule returns it. */
+export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'accepted' | 'fix'> {
+  readonly kind: Kind;
+  /** Absent: a warning if this deployment brings it about, and otherwise a risk. */
+  readonly severity?: Severity;
+  /** One of the rehearsal's own guesses that may be the cause. It turns an error into a warning. */
+  readonly guess?: Text | undefined;
+  readonly proposal?: Proposal;
+}
+
+export type Rule = (context: Context) => readonly Draft[];
 
 /** A message from Docker or from a task, as a finding may show it. */
 export const quote = ({ showValues }: Context, message: string): string =>
   showValues ? message : hideValuesIn(message);
 
-/** A finding whose severity isn't decided yet. */
-export type Draft = Omit<Finding, 'severity'>;
+/** Sentences as one text. */
+export const joined = (...texts: readonly (Text | undefined | false)[]): Text => ({
+  ko: texts.flatMap((text) => (text ? text.ko : [])).join(' '),
+  en: texts.flatMap((text) => (text ? text.en : [])).join(' '),
+});
 
-/** Derives findings of one kind. */
-export type Rule = (context: Context) => readonly Draft[];
-
-/** Lines of a stack file. */
+/** Part of a stack file as YAML. */
 export const written = (content: object): string => stringify(content, { lineWidth: 0 }).trimEnd();
 
-/** A cure that completes a service in a stack file. */
-export const linesFor = (service: string, part: object): Cure => ({
-  lines: written({ services: { [service]: part } }),
+/** Suggests settings for a service, without a fix. */
+export const linesFor = (service: string, settings: object): Suggestion => ({
+  lines: written({ services: { [service]: settings } }),
 });
+
+/** Suggests part of a stack file, and proposes merging it in as the fix. */
+export const adding = (part: object, summary: Text): { cure: Suggestion; proposal: Proposal } => ({
+  cure: { lines: written(part) },
+  proposal: { summary, edits: merging(part) },
+});
+
+/** Like `adding`, for the settings of one service. */
+export const setting = (service: string, settings: object, summary: Text): ReturnType<typeof adding> =>
+  adding({ services: { [service]: settings } }, summary);
+
+/** A word in a suggested command, quoted where a shell needs that. */
+export const shellWord = (word: string): string => (/^[\w./:@=+,][\w./:@=+,-]*$/.test(word) ? word : quoted(word));
 
 /** A key in a service: `deploy.replicas`, or its parts where these may have dots. */
 type Key = string | readonly string[];
 
-/** The service and the line of the first of these keys that the file has, or else of the service. */
+/** The service and the line of the first of these keys that the file has, or else the service's own line. */
 export function at({ lines }: Context, service: string, ...keys: readonly Key[]): { service: string; place?: Place } {
   const path = (key: Key): string[] => ['services', service, ...(typeof key === 'string' ? key.split('.') : key)];
   const place = lines.lineOf(path(keys.find((key) => lines.has(path(key))) ?? ''));
   return place ? { service, place } : { service };
 }
 
+/** The end of the deployment, in the lab of the release. */
+export const whenDeployed = ({ facts }: Context): Pick<Draft, 'moment'> => ({
+  moment: { trial: 'release', at: facts.deployedAt },
+});
+
+export const servicesIn = ({ content }: Context): [string, ServiceContent][] => Object.entries(content.services ?? {});
+
 export const contentFor = ({ content }: Context, service: string): ServiceContent => content.services?.[service] ?? {};
 
-/** The image of a service, or a name for one that its file only tells how to build. */
-export const imageFor = (context: Context, service: string): string =>
-  contentFor(context, service).image || `REGISTRY/${service}:1`;
+export const changeOf = ({ facts }: Context, service: string): ServiceChange | undefined =>
+  facts.changes.find((each) => each.service === service);
 
-/** A path as a word of a command that the reader types. Variables of the stack file are left to the shell. */
-export const typed = (path: string): string => (/^[\w./~${}:-]+$/.test(path) ? path : quoted(path));
+/** Whether this deployment changes one of a running service's keys, or a key inside one. */
+export const hasChanged = (context: Context, service: string, keys: readonly string[]): boolean =>
+  changeOf(context, service)?.fields.some(({ field }) =>
+    keys.some((key) => `${field}.`.startsWith(`${key}.`) || key.startsWith(`${field}.`)),
+  ) ?? false;
 
-/** How to build a service's image for a swarm, and the image's line in the stack file where that has none. */
-export function buildFor(context: Context, service: string): Cure {
-  const textOf = (...keys: readonly string[]) => context.lines.textOf(['services', service, ...keys]);
-  const source = textOf('build', 'context') ?? textOf('build') ?? '.';
-  // Anything but a plain path may hold credentials, as the URL of a Git repository does.
-  const folder = context.showValues || /^[\p{L}\w ./~${}'-]+$/u.test(source) ? source : 'CONTEXT';
-  const file = textOf('build', 'dockerfile');
-  const image = imageFor(context, service);
-  const from = file === undefined ? '' : `-f ${typed(folder.replace(/\/?$/, '/') + file)} `;
-  return {
-    ...(textOf('image') === undefined ? linesFor(service, { image }) : {}),
-    commands: [`docker build -t ${image} ${from}${typed(folder)} && docker push ${image}`],
-  };
-}
-
-/** Whether a service reads files that may hold its settings: configs, and files or folders of a node. */
-export function hasFiles(context: Context, service: string): boolean {
-  const { configs = [], volumes = [] } = contentFor(context, service);
-  return configs.length > 0 || volumes.some(({ type, source = '' }) => type === 'bind' && !source.endsWith('.sock'));
-}
-
-/** Whether some of these are unknown here: configs from outside, and files that had to be made up. */
-export function hasUnknownFiles(context: Context, service: string): boolean {
-  const { content, supplied } = context;
-  const { configs = [], volumes = [] } = contentFor(context, service);
-  const isMadeUp = (path?: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
-  return (
-    configs.some(({ source }) => content.configs?.[source]?.external || isMadeUp(content.configs?.[source]?.file)) ||
-    volumes.some(({ type, source }) => type === 'bind' && isMadeUp(source))
-  );
-}
-
-/** Seconds without a ready task, or in which visitors got no answer. */
-export const downtimeSeconds = ({ without, ports }: Course): number =>
-  Math.max(without, ...ports.map(({ silent }) => silent));
-
-/** Whether a service has one task by its file. */
-export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
-  mode === 'replicated' && replicas === 1;
-
-const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
-
-/** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
-export function runsOnce(context: Context, service: string): boolean {
-  const { deploy, ports = [] } = contentFor(context, service);
-  const condition = deploy?.restart_policy?.condition;
-  // Many servers are restarted on failure too, so there only the name tells.
-  return ports.length === 0 && (condition === 'none' || (condition === 'on-failure' && oneOffJobNames.test(service)));
-}
-
-/** Published ports that speak TCP. */
-export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
-
-/** Whether a service keeps data on its node, in volumes of the file or in those of its image. */
-export const hasData = (context: Context, service: string): boolean =>
-  localVolumes(context.content, contentFor(context, service)).length > 0 ||
-  context.facts.unnamedVolumes.some((each) => each.service === service);
-
-/** Whether a service has a writable bind mount or volume, with any driver. Sockets and pipes hold no data. */
-export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
-  volumes.some(
-    ({ type, source = '', read_only: isFixed }) =>
-      type !== 'tmpfs' && type !== 'npipe' && !isFixed && !source.endsWith('.sock'),
-  );
-
-/** Whether a service can write to a mount from the stack file, or to a volume that its image declares. */
-export const writesData = (context: Context, service: string): boolean =>
-  writesToFolder(contentFor(context, service)) || context.facts.unnamedVolumes.some((each) => each.service === service);
-
-/**
- * The `deploy` settings that a fix must add so that at most one task of a service runs on a node at any time, because tasks
- * on the same node share its volumes. Undefined if the service's replicas may share a node anyway.
- */
-export function oneTaskPerNode({ deploy = {} }: ServiceContent): object | undefined {
-  if ((deploy.replicas ?? 1) > 1 && deploy.placement?.max_replicas_per_node !== 1) return undefined;
-  const overlapping = (['update_config', 'rollback_config'] as const).filter(
-    (key) => deploy[key]?.order === 'start-first',
-  );
-  return Object.fromEntries(overlapping.map((key) => [key, { order: 'stop-first' }]));
-}
-
-const databases =
-  /(^|[-_./])(db|database|postgres(ql)?|mysql|mariadb|galera|mongo(db)?|redis|elasticsearch|rabbitmq|kafka|etcd|influxdb|cassandra)([-_:.\d]|$)/i;
-
-/** Whether a service seems to be a database by its name or its image's. A second task would have other data, or share the same. */
-export const seemsDatabase = (context: Context, service: string): boolean =>
-  databases.test(service) || databases.test(contentFor(context, service).image ?? '');
-
-/**
- * Whether a new task of a service can start while the old one runs: they need neither the same data nor the same port of a
- * node, nor a free place that may not exist.
- */
-export function canOverlap(context: Context, service: string): boolean {
-  const content = contentFor(context, service);
-  return (
-    !writesData(context, service) &&
-    !seemsDatabase(context, service) &&
-    !(content.ports ?? []).some(({ mode }) => mode === 'host') &&
-    content.deploy?.mode !== 'global' &&
-    content.deploy?.placement?.max_replicas_per_node === undefined
-  );
-}
+/** Whether this deployment replaces running tasks of a service. */
+export const isRestarted = (context: Context, service: string): boolean =>
+  (changeOf(context, service)?.replaced ?? 0) > 0;

@@ -1,123 +1,111 @@
 import { say } from '../../lessons/text.ts';
 import { localVolumes } from '../stack-content.ts';
-import type { Course, Cure, Loss } from '../types.ts';
-import {
-  at,
-  downtimeSeconds,
-  contentFor,
-  hasData,
-  isSingle,
-  linesFor,
-  oneTaskPerNode,
-  runsOnce,
-  seemsDatabase,
-  tcpPorts,
-  writesToFolder,
-  type Context,
-  type Draft,
-  type Rule,
-} from './context.ts';
+import type { Availability, Loss, Suggestion } from '../types.ts';
+import { at, contentFor, servicesIn, setting, shellWord, type Context, type Draft, type Rule } from './context.ts';
+import { pinning, volumeGroup } from './data.ts';
+import { constraintsOf, downtimeSeconds, hasLocalData, isCache, isPinned, isSingle, runsOnce } from './services.ts';
+import { seemsDatabase, tcpPorts, writesToFolder } from './services.ts';
 
-/* Findings about the loss of a node or the registry. */
+/* Findings about what would happen if a node or the registry failed. They name no node, so that they read alike. */
 
 const nodeLosses = ({ facts }: Context): Loss[] => facts.losses.filter((loss) => loss.of === 'node');
 
-/** The moment at which a service has the fewest tasks; without a service, that at which the swarm has reacted. */
-const momentOf = ({ of, node, at: end }: Loss, course?: Course): NonNullable<Draft['moment']> => ({
+/** The moment at which a service has the fewest tasks; without a service, the one at which the swarm has reacted. */
+const momentOf = ({ of, node, at: end }: Loss, availability?: Availability): NonNullable<Draft['moment']> => ({
   trial: of === 'registry' ? 'registry' : `node ${node}`,
-  at: course?.worst ?? end,
+  at: availability?.worst ?? end,
 });
 
-/** Data that stays on a dead node while the service begins anew elsewhere. */
+/** Data that stays on a failed node while the service starts over elsewhere. */
 function leftData(context: Context, service: string): Draft[] {
-  for (const loss of nodeLosses(context)) {
-    const left = loss.leftData.find((each) => each.service === service);
-    if (!left || localVolumes(context.content, contentFor(context, service)).length === 0) continue;
-    const order = oneTaskPerNode(contentFor(context, service));
-    const cure = order && {
-      ...linesFor(service, { deploy: { ...order, placement: { constraints: [`node.labels.${service} == true`] } } }),
-      commands: [`docker node update --label-add ${service}=true ${loss.node}`],
-    };
-    return [
-      {
-        kind: 'left-data',
-        weight: 'serious',
-        ...at(context, service, 'volumes'),
-        what: say(
-          {
-            ko: '{node} 노드가 고장 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작해요. {volume} 볼륨의 데이터는 고장 난 노드에 남아요.',
-            en: 'If the node {node} fails, {S} starts on another one with an empty volume. The data of {volume} stays on the dead node.',
-          },
-          { S: service, node: loss.node, volume: left.volume },
-        ),
-        ...(cure ? { cure } : {}),
-        lesson: 'volumes#pin',
-        moment: momentOf(loss),
-      },
-    ];
-  }
-  return [];
+  const content = contentFor(context, service);
+  const loss = nodeLosses(context).find((each) => each.leftData.some((left) => left.service === service));
+  if (!loss || localVolumes(context.content, content).length === 0) return [];
+  // A constraint may leave only one node in the real swarm, as node.role == manager often does.
+  const isUnlikely = isCache(content) || (context.swarm !== 'imported' && constraintsOf(content).length > 0);
+  const advice = pinning(context, volumeGroup(context, service), loss.node);
+  return [
+    {
+      kind: 'left-data',
+      ...(isUnlikely ? { severity: 'risk' } : {}),
+      weight: 'serious',
+      ...at(context, service, 'volumes'),
+      what: say(
+        {
+          ko: '노드에 장애가 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작하고, 데이터는 장애가 난 노드에 남아요.',
+          en: 'If its node fails, {S} starts on another one with an empty volume, and its data stays behind.',
+        },
+        { S: service },
+      ),
+      // In an invented swarm, the node that gets the label may not be the one that fails, so the trial would prove nothing.
+      ...(context.swarm === 'imported' ? advice : advice.cure && { cure: advice.cure }),
+      lesson: 'volumes#pin',
+      moment: momentOf(loss),
+    },
+  ];
 }
 
-/**
- * A second node for a service that only one may run. Another constraint would not help: those of several files all apply.
- */
-function spareNode(context: Context, service: string): Cure | undefined {
+/** A second node for a service that may only run on one. Another constraint wouldn't help, because they all apply. */
+function spareNode(context: Context, service: string): Suggestion | undefined {
   const content = contentFor(context, service);
   // The folder may be on shared storage, where a task on a second node would be a second writer.
-  if (writesToFolder(content)) return undefined;
-  const { constraints = [] } = content.deploy?.placement ?? {};
-  const labels = constraints.flatMap((constraint) => {
+  if (writesToFolder(content) || isPinned(content)) return undefined;
+  const labels = constraintsOf(content).flatMap((constraint) => {
     const [, key, value = ''] = /^\s*node\.labels\.(\S+?)\s*==\s*(\S+)\s*$/i.exec(constraint) ?? [];
-    return key === undefined ? [] : [`--label-add ${key}=${value}`];
+    return key === undefined ? [] : [`--label-add ${shellWord(`${key}=${value}`)}`];
   });
-  if (labels.length === 0 || constraints.some((each) => /node\.(hostname|id)\s*==/i.test(each))) return undefined;
+  if (labels.length === 0) return undefined;
   // A node has one value for each label, so another service might lose its node.
   return {
-    commands: [`docker node update ${labels.join(' ')} NODE    # a second node, without other values for these`],
+    commands: [`docker node update ${labels.join(' ')} NODE    # a second node that doesn't have these labels yet`],
   };
 }
+
+const withoutNode = {
+  pinned: {
+    ko: '{S|은/는} 제약 조건으로 데이터가 있는 노드에 고정돼 있어서, 그 노드에 장애가 나면 복구될 때까지 중단돼요.',
+    en: 'If its node fails, {S} is down until the node is back, because its constraints keep it with its data.',
+  },
+  down: {
+    ko: '노드에 장애가 나면 {S|을/를} 대신 실행할 노드가 없어서 복구될 때까지 중단돼요: {why}',
+    en: 'If its node fails, {S} is down until the node is back, because no other one can run it: {why}',
+  },
+  short: {
+    ko: '노드에 장애가 나면 복구될 때까지 {S}의 태스크 일부가 Pending 상태로 남아요: {why}',
+    en: 'If a node fails, some tasks of {S} stay pending until it is back: {why}',
+  },
+} as const;
 
 /** Tasks that no other node takes. */
 function withoutPlace(context: Context, service: string): Draft[] {
   for (const loss of nodeLosses(context)) {
-    const waiting = loss.waiting.find((each) => each.service === service);
-    const course = loss.services.find((each) => each.service === service);
+    const why = loss.waiting.find((each) => each.service === service)?.why;
+    const availability = loss.services.find((each) => each.service === service);
     // A service that was not up before has a finding of its own.
-    if (!waiting || !course || course.before === 0) continue;
-    const hasData = localVolumes(context.content, contentFor(context, service)).length > 0;
-    const values = { S: service, node: loss.node, why: waiting.why };
-    const isPinned = hasData && /constraints/.test(waiting.why);
-    const cure = hasData || !/constraints/.test(waiting.why) ? undefined : spareNode(context, service);
-    const what = isPinned
-      ? {
-          ko: '{node} 노드가 고장 나면 {S|은/는} 그 노드가 돌아올 때까지 멈춰요. 배치 제약 조건 때문에 데이터가 있는 그 노드에서만 실행돼요.',
-          en: 'If the node {node} fails, {S} is down until it is back. Its constraints keep it there, with its data.',
-        }
-      : course.isDown
-        ? {
-            ko: '{node} 노드가 고장 나면 {S}의 태스크를 받을 노드가 없어서, 그 노드가 돌아올 때까지 서비스가 멈춰요: {why}',
-            en: 'If the node {node} fails, no other one takes the tasks of {S}, which is down until the node is back: {why}',
-          }
-        : {
-            ko: '{node} 노드가 고장 나면 그 노드가 돌아올 때까지 {S}의 태스크 일부가 시작되지 못해요: {why}',
-            en: 'If the node {node} fails, some tasks of {S} find no place until it is back: {why}',
-          };
+    if (why === undefined || !availability || availability.before === 0) continue;
+    const content = contentFor(context, service);
+    const hasData = localVolumes(context.content, content).length > 0;
+    const [isConstrained, isLimited] = [why.includes('constraints'), why.includes('max replicas')];
+    const state = hasData && isConstrained ? 'pinned' : availability.isDown ? 'down' : 'short';
+    const cure = !hasData && isConstrained ? spareNode(context, service) : undefined;
+    // Constraints and limits per node are deliberate, and in an invented swarm the rehearsal chose the nodes that match them.
+    const isExpected = state === 'short' || isPinned(content) || (isConstrained && context.swarm !== 'imported');
     return [
       {
-        kind: isPinned ? 'pinned-data' : 'no-spare-place',
-        weight: course.isDown && !hasData ? 'serious' : 'note',
+        kind: state === 'pinned' ? 'pinned-data' : 'no-spare-place',
+        ...(isExpected && !context.observed.before.has(service) ? { severity: 'risk' } : {}),
+        weight: availability.isDown && !hasData ? 'serious' : 'note',
         ...at(
           context,
           service,
-          ...(/max replicas/.test(waiting.why) ? ['deploy.placement.max_replicas_per_node'] : []),
-          ...(/resources/.test(waiting.why) ? ['deploy.resources'] : []),
+          ...(isLimited ? ['deploy.placement.max_replicas_per_node'] : []),
+          ...(why.includes('resources') ? ['deploy.resources'] : []),
           'deploy.placement',
           'deploy',
         ),
-        what: say(what, values),
+        what: say(withoutNode[state], { S: service, why }),
         ...(cure ? { cure } : {}),
-        lesson: /max replicas/.test(waiting.why) ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
+        lesson: isLimited ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
         moment: momentOf(loss),
       },
     ];
@@ -125,29 +113,30 @@ function withoutPlace(context: Context, service: string): Draft[] {
   return [];
 }
 
-/** A service that has a place, and yet no task that works when the trial ends. */
-function staysDown(context: Context, loss: Loss, course: Course): Draft[] {
+/** A service that another node could run, but that has no ready task when the trial ends. */
+function staysDown(context: Context, loss: Loss, service: string): Draft[] {
   // A swarm without a leader has a finding of its own.
   if (!loss.isLed) return [];
-  const { service } = course;
   const content = contentFor(context, service);
   const isRestarted = content.deploy?.restart_policy?.condition !== 'none';
+  const isExpected = content.deploy?.mode === 'global' && !context.observed.before.has(service);
   return [
     {
       kind: isRestarted ? 'stays-down' : 'not-restarted',
+      ...(isExpected ? { severity: 'risk' } : {}),
       weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.restart_policy.condition', 'deploy'),
       what: say(
         isRestarted
           ? {
-              ko: '{node} 노드가 고장 나면 {S|이/가} 멈추고, {seconds}초가 지나도 다시 동작하지 않아요.',
-              en: 'If the node {node} fails, {S} is down, and still does not work {seconds} s later.',
+              ko: '노드에 장애가 나면 {S|이/가} 중단되고 다른 노드에서 복구되지 않아요.',
+              en: "If its node fails, {S} goes down and doesn't recover on another one.",
             }
           : {
-              ko: '{S|은/는} 재시작 조건이 none이라서, 실행 중에 {node} 노드가 고장 나도 새 태스크가 시작되지 않아요. 한 번만 실행하는 작업에만 쓰세요.',
-              en: 'If the node {node} fails while {S} runs, no new task starts, because its restart condition is none. That suits only work that is done once.',
+              ko: '{S|은/는} 재시작 조건이 none이라서, 실행 중에 노드에 장애가 나도 새 태스크가 뜨지 않아요.',
+              en: 'If its node fails while {S} is running, no new task starts, because its restart condition is none.',
             },
-        { S: service, node: loss.node, seconds: Math.round(course.without) },
+        { S: service },
       ),
       lesson: 'self-healing#exits-zero',
       moment: momentOf(loss),
@@ -155,49 +144,47 @@ function staysDown(context: Context, loss: Loss, course: Course): Draft[] {
   ];
 }
 
-/** A time without any task, until the swarm has replaced those of the dead node. */
+/** A time without any task, until the swarm has replaced those on the failed node. */
 function outage(context: Context, service: string): Draft[] {
   const down = nodeLosses(context).flatMap((loss) =>
-    loss.services.flatMap((course) =>
-      course.service === service && course.before > 0 && course.without > 0
-        ? [{ loss, course, seconds: downtimeSeconds(course) }]
+    loss.services.flatMap((availability) =>
+      availability.service === service && availability.before > 0 && availability.without > 0
+        ? [{ loss, availability }]
         : [],
     ),
   );
-  const [worst] = down.sort((a, b) => b.seconds - a.seconds);
+  const [worst] = down.sort((a, b) => downtimeSeconds(b.availability) - downtimeSeconds(a.availability));
   if (!worst) return [];
-  const { loss, course, seconds } = worst;
+  const { loss, availability } = worst;
+  if (availability.isDown) return staysDown(context, loss, service);
   const content = contentFor(context, service);
-  const isVisited = tcpPorts(content).length > 0;
-  if (course.isDown) return staysDown(context, loss, course);
+  const isStateless = !hasLocalData(context, service) && !writesToFolder(content) && !seemsDatabase(context, service);
+  const values = { S: service };
+  const summary = say({ ko: '{S}의 레플리카를 2개로 늘려요.', en: 'Run two replicas of {S}.' }, values);
   return [
     {
       kind: 'one-replica',
-      weight: isVisited ? 'serious' : 'note',
+      weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.replicas', 'deploy'),
       what: say(
         {
-          ko: '{node} 노드가 고장 나면 {S|은/는} 스웜이 새 태스크를 시작할 때까지 약 {seconds}초 동안 멈춰요.',
-          en: 'If the node {node} fails, {S} is down for about {seconds} s, until the swarm has started a new task.',
+          ko: '노드에 장애가 나면 스웜이 새 태스크를 띄울 때까지 {S|이/가} 중단돼요.',
+          en: 'If its node fails, {S} is down until Swarm has started a new task.',
         },
-        { S: service, node: loss.node, seconds: Math.round(seconds) },
+        values,
       ),
-      ...(isSingle(content) &&
-      !runsOnce(context, service) &&
-      !hasData(context, service) &&
-      !writesToFolder(content) &&
-      !seemsDatabase(context, service)
-        ? { cure: linesFor(service, { deploy: { replicas: 2 } }) }
+      ...(isSingle(content) && isStateless && !runsOnce(context, service)
+        ? setting(service, { deploy: { replicas: 2 } }, summary)
         : {}),
       lesson: 'node-failure#power-off',
-      moment: momentOf(loss, course),
+      moment: momentOf(loss, availability),
     },
   ];
 }
 
-/** For each service, the worst that the loss of a node does to it. */
+/** For each service, the worst that the failure of a node does to it. */
 export const nodes: Rule = (context) =>
-  Object.keys(context.content.services ?? {}).flatMap((service) => {
+  servicesIn(context).flatMap(([service]) => {
     for (const rule of [leftData, withoutPlace, outage]) {
       const found = rule(context, service);
       if (found.length > 0) return found;
@@ -205,63 +192,55 @@ export const nodes: Rule = (context) =>
     return [];
   });
 
-/** A swarm that nobody leads after the loss of one node. */
+/** A swarm that has no leader after one node fails. */
 export const leader: Rule = (context) => {
   const loss = nodeLosses(context).find(({ isLed }) => !isLed);
   if (!loss || loss.services.length === 0) return [];
-  const others = nodeLosses(context).filter(({ node }) => node !== loss.node);
+  const others = nodeLosses(context).flatMap(({ node }) => (node === loss.node ? [] : shellWord(node)));
   return [
     {
       kind: 'no-leader',
       weight: 'serious',
       what: say(
         {
-          ko: '{node} 노드가 고장 나면 스웜에 리더가 없어요. 그 노드가 돌아올 때까지 멈춘 태스크를 대신할 태스크가 시작되지 않고, 배포도 할 수 없어요.',
-          en: 'Without the node {node}, the swarm has no leader. Until it is back, no lost task is replaced, and nothing can be deployed.',
+          ko: '{node} 노드에 장애가 나면 스웜에 리더가 없어져요. 복구될 때까지 태스크가 교체되지 않고 배포도 할 수 없어요.',
+          en: 'If {node} fails, the swarm has no leader. Until it is back, no task is replaced and nothing can be deployed.',
         },
         { node: loss.node },
       ),
-      cure: {
-        commands: [
-          `docker node promote ${others
-            .map(({ node }) => node)
-            .slice(0, 2)
-            .join(' ')}`,
-        ],
-      },
+      ...(others.length > 0 ? { cure: { commands: [`docker node promote ${others.slice(0, 2).join(' ')}`] } } : {}),
       lesson: 'quorum#two-are-worse',
       moment: momentOf(loss),
     },
   ];
 };
 
-/** Services that cannot move to another node while the registry is away, though they could otherwise. */
+/** Services that could move to another node, but not while the registry is unreachable. */
 export const registry: Rule = (context) => {
   const loss = context.facts.losses.find(({ of }) => of === 'registry');
   const same = nodeLosses(context).find(({ node }) => node === loss?.node);
   if (!loss || !same) return [];
-  const readyAtEnd = ({ services }: Loss, name: string): boolean =>
+  const recovered = ({ services }: Loss, name: string): boolean =>
     services.find(({ service }) => service === name)?.isComplete ?? true;
-  const stuck = loss.services.filter(
-    ({ service, before }) => before > 0 && !readyAtEnd(loss, service) && readyAtEnd(same, service),
+  const names = loss.services.flatMap(({ service, before, isComplete }) =>
+    before > 0 && !isComplete && recovered(same, service) ? [service] : [],
   );
-  const [first] = stuck;
-  if (!first) return [];
-  const names = stuck.map(({ service }) => service);
-  const images = new Set(names.map((name) => contentFor(context, name).image ?? ''));
+  const [first] = names;
+  if (first === undefined) return [];
+  const images = new Set(names.flatMap((name) => contentFor(context, name).image ?? []));
   return [
     {
       kind: 'needs-registry',
       weight: 'note',
-      ...at(context, first.service, 'image'),
+      ...at(context, first, 'image'),
       what: say(
         {
-          ko: '{node} 노드가 고장 났을 때 레지스트리에도 연결할 수 없으면, 이미지가 없는 노드에서는 태스크를 시작하지 못해요: {names}',
-          en: 'If the registry cannot be reached when the node {node} fails, tasks cannot start on nodes without their image: {names}',
+          ko: '레지스트리에 접속할 수 없을 때 {node} 노드에 장애가 나면, 다른 노드에 이미지가 없어서 태스크를 옮기지 못해요: {names}',
+          en: "If {node} fails while the registry is unreachable, these services can't move, because no other node has their image: {names}",
         },
         { names: names.join(', '), node: loss.node },
       ),
-      cure: { commands: [...images].map((image) => `docker pull ${image}    # on every node`) },
+      cure: { commands: [...images].map((image) => `docker pull ${shellWord(image)}    # on every node`) },
       lesson: 'delivery',
       moment: momentOf(loss),
     },

@@ -1,264 +1,302 @@
-import { say } from '../../lessons/text.ts';
-import type { BrokenRelease, Course } from '../types.ts';
+import { say, type Text } from '../../lessons/text.ts';
+import type { ServiceState } from '../observations.ts';
+import type { Availability, Severity } from '../types.ts';
 import {
   at,
-  downtimeSeconds,
-  canOverlap,
+  changeOf,
   contentFor,
-  seemsDatabase,
-  isSingle,
+  hasChanged,
+  joined,
   linesFor,
-  runsOnce,
-  tcpPorts,
-  writesData,
-  type Context,
-  type Draft,
-  type Rule,
+  servicesIn,
+  setting,
+  whenDeployed,
 } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
+import { healthCheckFor } from './health-check.ts';
+import { canOverlap, downtimeSeconds, hasHealthCheck, hasHostPort, hasReservations, isSingle } from './services.ts';
+import { runsOnce, seemsDatabase, tcpPorts, writesData } from './services.ts';
 
-/* Findings about releases: requests that get lost, and broken images that nobody stops. */
+/* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
 
-/** Checks of images that do not speak HTTP on their ports. */
-const checks: readonly (readonly [image: RegExp, test: string])[] = [
-  [/postgres|postgis|timescale/, 'pg_isready -U postgres'],
-  [/mariadb/, 'healthcheck.sh --connect --innodb_initialized'],
-  [/mysql/, 'mysqladmin ping -h 127.0.0.1'],
-  [/redis|valkey/, 'redis-cli ping'],
-  [/mongo/, `mongosh --quiet --eval 'db.runCommand("ping").ok'`],
-  [/rabbitmq/, 'rabbitmq-diagnostics -q ping'],
-  // Its published ports are inputs, which seldom speak HTTP.
-  [/logstash/, 'curl -fs http://localhost:9600/'],
-  // These have no shell.
-  [/(^|\/)(traefik:v?1[.\d]*|portainer(-ce|-ee)?(:[\d.]+|:latest)?)$/, 'COMMAND'],
-];
-
-/** A health check for a service; HTTP checks work in images with curl or wget. */
-function checkFor(context: Context, service: string): object {
-  const content = contentFor(context, service);
-  const [port] = tcpPorts(content);
-  const known = checks.find(([pattern]) => pattern.test(content.image ?? ''))?.[1];
-  const url = `http://localhost:${port?.target ?? 80}/`;
-  const isPathless = context.facts.pathlessPorts.includes(port?.published ?? 0);
-  const request = isPathless
-    ? `nc -z localhost ${port?.target ?? 80}`
-    : `curl -fs ${url} || wget -qO- ${url} || exit 1`;
-  const test = known ?? (port ? request : 'COMMAND');
-  return { test, interval: '5s', start_period: '30s' };
+/** How a service fared in the release. */
+interface Outcome {
+  readonly service: string;
+  readonly availability: Availability;
+  readonly asked: number;
+  readonly lost: number;
+  /** The service as it ran before this deployment; undefined if the release is the next one. */
+  readonly running: ServiceState | undefined;
 }
 
-const isChecked = (context: Context, service: string): boolean => {
-  const { healthcheck } = contentFor(context, service);
-  return healthcheck !== undefined && healthcheck.disable !== true;
+type Explanation = Omit<Draft, 'moment'>;
+
+/** The measurements of this deployment. Those of the next release are left to its table, so that its findings read alike. */
+function measured({ availability, asked, lost, running }: Outcome): Text | undefined {
+  if (!running) return undefined;
+  const values = { seconds: Math.ceil(downtimeSeconds(availability)), asked, lost };
+  if (availability.fewest > 0)
+    return say({ ko: '요청 {asked}개 중 {lost}개가 실패해요.', en: '{lost} of {asked} requests fail.' }, values);
+  return say(
+    lost > 0
+      ? {
+          ko: '약 {seconds}초 동안 중단되고, 요청 {asked}개 중 {lost}개가 실패해요.',
+          en: "It's down for about {seconds} s, and {lost} of {asked} requests fail.",
+        }
+      : { ko: '약 {seconds}초 동안 중단돼요.', en: "It's down for about {seconds} s." },
+    values,
+  );
+}
+
+/** Whether the running version's settings would keep a task running throughout an update. */
+function wouldStayUp(context: Context, { service, running, availability }: Outcome): boolean {
+  if (!running) return false;
+  const { Parallelism = 1, Order } = running.spec.UpdateConfig ?? {};
+  if (Parallelism > 0 && Parallelism < availability.before) return true;
+  // Giving up start-first is the fix for two writers, and for an update that would hang.
+  return Order === 'start-first' && canOverlap(context, service) && !hasReservations(contentFor(context, service));
+}
+
+const avoidable: Text = {
+  ko: '지금 실행 중인 버전의 설정이었다면 중단되지 않아요.',
+  en: "With the running version's settings, it would stay up.",
 };
 
-const lostIn = ({ ports }: Course): number => ports.reduce((sum, { lost }) => sum + lost, 0);
-const askedIn = ({ ports }: Course): number => ports.reduce((sum, { asked }) => sum + asked, 0);
+/** Requests that fail in the next release are worth a warning. Other pauses in it are just Docker's default. */
+const usualSeverity = ({ running, lost }: Outcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
 
-const pauses = {
-  'pause-for-data': {
-    ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 같은 데이터를 태스크 두 개가 함께 쓰면 안 되므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
-    en: '{S} is down for about {seconds} s during an update. That is right, because two tasks must not share its data. Check that its clients reconnect.',
-  },
-  'pause-for-database': {
-    ko: '{S|은/는} 업데이트하는 동안 약 {seconds}초 멈춰요. 데이터베이스라면 태스크 두 개의 데이터가 서로 달라지므로 이 순서가 맞아요. 이 서비스에 접속하는 프로그램이 다시 연결하는지 확인하세요.',
-    en: '{S} is down for about {seconds} s during an update. For a database that is right, because a second task would have other data. Check that its clients reconnect.',
-  },
-} as const;
+/** Restores the running version's way of updating. */
+function restoring(context: Context, { service, running }: Outcome): Pick<Draft, 'cure' | 'proposal'> | undefined {
+  const { Parallelism: parallelism = 1, Order: order = 'stop-first' } = running?.spec.UpdateConfig ?? {};
+  const now = contentFor(context, service).deploy?.update_config ?? {};
+  const settings = {
+    ...(parallelism === (now.parallelism ?? 1) ? {} : { parallelism }),
+    ...(order === 'start-first' && now.order !== order && canOverlap(context, service) ? { order } : {}),
+  };
+  const list = Object.entries(settings)
+    .map(([key, value]) => `${key}: ${value}`)
+    .join(', ');
+  if (list === '' || hasChanged(context, service, ['deploy.replicas'])) return undefined;
+  const summary = {
+    ko: '{S}의 업데이트 설정을 원래대로({list}) 되돌려요.',
+    en: 'Update {S} with {list}, as the running version does.',
+  };
+  return setting(service, { deploy: { update_config: settings } }, say(summary, { S: service, list }));
+}
 
-/** Services that do not answer while they are updated. */
-export const gaps: Rule = (context) =>
-  (context.facts.release?.services ?? []).flatMap((course): Draft[] => {
-    const { service, before, fewest, worst, firstLost = worst } = course;
-    const [lost, asked] = [lostIn(course), askedIn(course)];
-    const content = contentFor(context, service);
-    if (before === 0 || (fewest > 0 && lost === 0) || runsOnce(context, service)) return [];
+/** Starts the new task first, and lets Swarm wait until it is healthy. */
+function overlapping(context: Context, service: string): Pick<Draft, 'cure' | 'proposal'> {
+  const content = contentFor(context, service);
+  if (!canOverlap(context, service)) return {};
+  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
+  const isChecked = hasHealthCheck(content);
+  const order = { ...(isSingle(content) ? {} : { parallelism: 1 }), order: 'start-first' };
+  const summary = isUsable
+    ? {
+        ko: '{S}에 헬스 체크를 넣고 start-first로 업데이트해요.',
+        en: 'Give {S} a health check, and update it with start-first.',
+      }
+    : { ko: '{S|을/를} start-first로 업데이트해요.', en: 'Update {S} with start-first.' };
+  const { proposal } = setting(
+    service,
+    { ...(isUsable ? { healthcheck } : {}), deploy: { update_config: order } },
+    joined(say(summary, { S: service }), isUsable && caveat),
+  );
+  const settings = {
+    ...(isChecked ? {} : { healthcheck }),
+    deploy: { update_config: { parallelism: 1, order: 'start-first' } },
+  };
+  // Only a rehearsal can tell whether reservations leave room for one more task.
+  return hasReservations(content) ? { proposal } : { cure: linesFor(service, settings), proposal };
+}
+
+/** A time without any ready task. */
+function downtime(context: Context, outcome: Outcome): Explanation {
+  const { service, availability, asked } = outcome;
+  const content = contentFor(context, service);
+  const values = { S: service };
+  const { parallelism = 1, order } = content.deploy?.update_config ?? {};
+  const tasks =
+    content.deploy?.mode === 'global'
+      ? availability.before
+      : Math.min(availability.before, content.deploy?.replicas ?? 1);
+  const isUntouched = outcome.running !== undefined && (changeOf(context, service)?.replaced ?? 0) === 0;
+  if ((parallelism > 0 && parallelism < tasks) || order === 'start-first' || isUntouched) {
+    const what = {
+      ko: '릴리스 도중에 {S}의 태스크가 스스로 종료돼요. 함께 업데이트되는 다른 서비스에 의존하기 때문일 수 있어요.',
+      en: "The tasks of {S} fail during the release, perhaps because they depend on another service that's being updated.",
+    };
+    return {
+      kind: 'ends-meanwhile',
+      severity: usualSeverity(outcome),
+      weight: asked > 0 ? 'serious' : 'note',
+      ...at(context, service, 'image'),
+      what: joined(say(what, values), measured(outcome)),
+      lesson: 'self-healing#how-it-died',
+    };
+  }
+  const keepsData = writesData(context, service) || seemsDatabase(context, service);
+  // Going back to one task is the fix for replicas that share their data.
+  const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
+  if (keepsData && !isNew) {
+    const what = {
+      ko: '{S|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
+      en: '{S} pauses during an update, because it stores data and its old task has to stop first.',
+    };
+    return {
+      kind: writesData(context, service) ? 'pause-for-data' : 'pause-for-database',
+      severity: outcome.running ? 'warning' : 'risk',
+      weight: 'note',
+      ...at(context, service, 'deploy.update_config.order', 'volumes'),
+      what: joined(say(what, values), measured(outcome)),
+      lesson: 'rolling-updates#policy',
+    };
+  }
+  const what =
+    tasks === 1
+      ? {
+          ko: '{S|은/는} 태스크가 하나뿐인데, 업데이트할 때 새 태스크가 뜨기 전에 먼저 내려가요.',
+          en: '{S} has a single task, and an update stops it before the new one starts.',
+        }
+      : {
+          ko: '업데이트할 때 {S}의 태스크가 한꺼번에 내려가요.',
+          en: 'An update stops all tasks of {S} at the same time.',
+        };
+  const changed = ['deploy.update_config.parallelism', 'deploy.replicas'].filter((key) =>
+    hasChanged(context, service, [key]),
+  );
+  return {
+    kind: 'gap',
+    severity: isNew ? 'error' : usualSeverity(outcome),
+    weight: asked > 0 || isNew ? 'serious' : 'note',
+    ...at(
+      context,
+      service,
+      ...changed,
+      'deploy.update_config.order',
+      'deploy.update_config',
+      'deploy.replicas',
+      'deploy',
+    ),
+    what: joined(say(what, values), measured(outcome), isNew && avoidable),
+    ...((isNew ? restoring(context, outcome) : undefined) ?? overlapping(context, service)),
+    lesson: 'rolling-updates#no-gap',
+  };
+}
+
+/** Requests that fail although a task is ready all the time. */
+function failedRequests(context: Context, outcome: Outcome): Explanation {
+  const { service, availability, running } = outcome;
+  const content = contentFor(context, service);
+  const told = (what: Text, port = 0): Text => joined(say(what, { S: service, port }), measured(outcome));
+  const hostPort = tcpPorts(content).find(
+    ({ mode, published }) =>
+      mode === 'host' && availability.ports.some(({ port, lost }) => port === published && lost > 0),
+  )?.published;
+  if (hostPort !== undefined) {
+    const what = {
+      ko: '{S|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 앞단의 로드 밸런서가 다른 노드로 재시도해야 해요.',
+      en: "{S} publishes port {port} in host mode, so a node doesn't respond there while its task is replaced. A load balancer in front has to retry on another node.",
+    };
+    const where = at(context, service, `ports.${hostPort}:`, 'ports');
+    const severity = running ? 'warning' : 'risk';
+    return {
+      kind: 'host-port',
+      severity,
+      weight: 'note',
+      ...where,
+      what: told(what, hostPort),
+      lesson: 'ingress#host-mode',
+    };
+  }
+  const lesson = 'health-checks#safe-release';
+  if (hasHealthCheck(content) || hasHostPort(content) || (running && changeOf(context, service)?.replaced === 0)) {
+    const what = told({
+      ko: '{S}의 태스크가 계속 실행 중인데도 릴리스 도중에 일부 요청이 실패해요.',
+      en: 'Some requests to {S} fail during the release, although it always has a running task.',
+    });
+    return {
+      kind: 'lost-requests',
+      severity: 'warning',
+      weight: 'note',
+      ...at(context, service, 'healthcheck'),
+      what,
+      lesson,
+    };
+  }
+  const [test = 'NONE'] = running?.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? [];
+  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
+  const summary = say({ ko: '{S}에 헬스 체크를 넣어요.', en: 'Give {S} a health check.' }, { S: service });
+  const { cure, proposal } = setting(service, { healthcheck }, joined(summary, caveat));
+  const what = told({
+    ko: '{S}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
+    en: "{S} has no health check, so in an update its new tasks get requests before they're ready.",
+  });
+  return {
+    kind: 'too-early',
+    severity: test === 'NONE' ? 'warning' : 'error',
+    weight: 'serious',
+    ...at(context, service, 'image'),
+    what: joined(
+      what,
+      test !== 'NONE' && { ko: '지금 실행 중인 버전에는 헬스 체크가 있어요.', en: 'The running version has one.' },
+    ),
+    cure,
+    ...(isUsable ? { proposal } : {}),
+    lesson,
+  };
+}
+
+/** Services that don't respond while they are updated. */
+export const gaps: Rule = (context) => {
+  const { facts, observed, content } = context;
+  const failing = new Set([...observed.problems, ...(observed.next?.problems ?? [])].map(({ service }) => service));
+  return (facts.release?.services ?? []).flatMap((whole): Draft[] => {
+    const { service, before, fewest, worst, firstLost = worst } = whole;
+    // Services that fail, and ports that stay silent, have findings of their own.
+    if (before === 0 || failing.has(service) || runsOnce(context, service) || !content.services?.[service]) return [];
+    const ports = whole.ports.filter(({ port }) => !facts.silentPorts.includes(port));
+    const sum = (key: 'asked' | 'lost'): number => ports.reduce((total, port) => total + port[key], 0);
+    const running = observed.before.get(service);
+    const outcome = { service, availability: { ...whole, ports }, asked: sum('asked'), lost: sum('lost'), running };
+    if (fewest > 0 && outcome.lost === 0) return [];
     const moment = { trial: 'release', at: firstLost };
-    const requests =
-      asked === 0
-        ? ''
-        : say({ ko: '(요청 {asked}개 중 {lost}개 실패)', en: ': {lost} of {asked} requests fail' }, { lost, asked });
-    const values = { S: service, lost, asked, seconds: Math.ceil(downtimeSeconds(course)), requests };
-    const check = isChecked(context, service) ? {} : { healthcheck: checkFor(context, service) };
-    const { parallelism = 1 } = content.deploy?.update_config ?? {};
-    if (fewest === 0 && parallelism > 0 && parallelism < before)
-      return [
-        {
-          kind: 'ends-meanwhile',
-          weight: asked > 0 ? 'serious' : 'note',
-          ...at(context, service, 'image'),
-          what: say(
-            {
-              ko: '{S}의 태스크는 차례로 교체되지만, 그사이 나머지 태스크도 멈춰요. 함께 업데이트되는 다른 서비스가 없어서일 수 있어요. 약 {seconds}초 동안 응답할 태스크가 없어요{requests}.',
-              en: 'The tasks of {S} are replaced in turn, but the others fail meanwhile, perhaps for lack of a service that is updated too. For about {seconds} s none answers{requests}.',
-            },
-            values,
-          ),
-          lesson: 'self-healing#how-it-died',
-          moment,
-        },
-      ];
-    if (fewest === 0 && (writesData(context, service) || seemsDatabase(context, service))) {
-      const kind = writesData(context, service) ? 'pause-for-data' : 'pause-for-database';
-      return [
-        {
-          kind,
-          weight: 'note',
-          ...at(context, service, 'deploy.update_config.order', 'volumes'),
-          what: say(pauses[kind], values),
-          lesson: 'rolling-updates#policy',
-          moment,
-        },
-      ];
-    }
-    if (fewest === 0)
-      return [
-        {
-          kind: 'gap',
-          weight: asked > 0 ? 'serious' : 'note',
-          ...at(context, service, 'deploy.update_config.order', 'deploy.update_config', 'deploy.replicas', 'deploy'),
-          what: say(
-            isSingle(content)
-              ? {
-                  ko: '{S|은/는} 태스크가 하나뿐이고, 업데이트할 때 새 태스크보다 먼저 멈춰요. 약 {seconds}초 동안 응답할 태스크가 없어요{requests}.',
-                  en: '{S} has one task, which stops before the new one starts. For about {seconds} s none answers{requests}.',
-                }
-              : {
-                  ko: '{S}의 태스크가 업데이트 중에 모두 함께 멈춰요. 약 {seconds}초 동안 응답할 태스크가 없어요{requests}.',
-                  en: 'An update stops all tasks of {S} together. For about {seconds} s none answers{requests}.',
-                },
-            values,
-          ),
-          ...(canOverlap(context, service)
-            ? {
-                cure: linesFor(service, {
-                  ...check,
-                  deploy: { update_config: { parallelism: 1, order: 'start-first' } },
-                }),
-              }
-            : {}),
-          lesson: 'rolling-updates#no-gap',
-          moment,
-        },
-      ];
-    const ofHost = tcpPorts(content).find(
-      ({ mode, published }) => mode === 'host' && course.ports.some((each) => each.port === published && each.lost > 0),
+    if (contentFor(context, service).deploy?.replicas !== 0)
+      return [{ ...(fewest === 0 ? downtime(context, outcome) : failedRequests(context, outcome)), moment }];
+    const what = say(
+      { ko: '{S}의 레플리카가 0개가 돼서 서비스가 멈춰요.', en: '{S} is scaled to 0 replicas, so it stops.' },
+      { S: service },
     );
-    if (ofHost)
-      return [
-        {
-          kind: 'host-port',
-          weight: 'note',
-          ...at(context, service, `ports.${ofHost.published ?? ''}:`, 'ports'),
-          what: say(
-            {
-              ko: '{S|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 업데이트하는 동안 요청 {asked}개 중 {lost}개가 실패해요. 앞단의 로드 밸런서가 다른 노드로 다시 요청하게 하세요.',
-              en: '{S} publishes port {port} in host mode, so a node does not answer there while its task is replaced. {lost} of {asked} requests fail during an update. Let a load balancer in front try another node.',
-            },
-            { ...values, port: ofHost.published ?? '' },
-          ),
-          lesson: 'ingress#host-mode',
-          moment,
-        },
-      ];
-    if (isChecked(context, service))
-      return [
-        {
-          kind: 'lost-requests',
-          weight: 'note',
-          ...at(context, service, 'healthcheck'),
-          what: say(
-            {
-              ko: '{S}의 태스크가 계속 실행 중인데도, 업데이트하는 동안 요청 {asked}개 중 {lost}개가 실패해요.',
-              en: 'Although tasks of {S} run all the time, {lost} of {asked} requests fail during an update.',
-            },
-            values,
-          ),
-          lesson: 'health-checks#safe-release',
-          moment,
-        },
-      ];
+    return [
+      { kind: 'gap', severity: 'warning', weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
+    ];
+  });
+};
+
+/** Docker runs a job again whenever its stack is deployed. */
+export const jobs: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { deploy }]): Draft[] => {
+    const change = changeOf(context, service)?.change;
+    if (!deploy?.mode?.endsWith('job') || change === 'unreached' || change === 'refused') return [];
+    const isNow = context.observed.before.has(service);
+    const what = isNow
+      ? {
+          ko: '이번 배포에서 {S} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
+          en: "The job {S} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
+        }
+      : {
+          ko: '{S} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
+          en: "The job {S} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
+        };
     return [
       {
-        kind: 'too-early',
-        weight: 'serious',
-        ...at(context, service, 'image'),
-        what: say(
-          {
-            ko: '{S}에는 헬스 체크가 없어서, 새 태스크가 응답할 준비를 마치기 전에 요청을 받아요. 업데이트하는 동안 요청 {asked}개 중 {lost}개가 실패해요.',
-            en: '{S} has no health check, so new tasks get requests before they can answer. {lost} of {asked} requests fail during an update.',
-          },
-          values,
-        ),
-        cure: linesFor(service, check),
-        lesson: 'health-checks#safe-release',
-        moment,
+        kind: 'job-runs-again',
+        severity: isNow ? 'warning' : 'risk',
+        weight: 'note',
+        ...at(context, service, 'deploy.mode'),
+        what: say(what, { S: service }),
+        lesson: 'jobs#again',
+        ...(isNow ? whenDeployed(context) : {}),
       },
     ];
   });
-
-/** The settings that undo a release by themselves. */
-function rollback(context: Context, service: string): object {
-  const order = canOverlap(context, service) ? { order: 'start-first' } : {};
-  return { deploy: { update_config: { ...order, failure_action: 'rollback' } } };
-}
-
-const failures = {
-  exits: { ko: '바로 종료되면', en: 'ends at once' },
-  silent: { ko: '응답하지 않으면', en: 'never answers' },
-} as const;
-
-function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
-  const { service, kind, outcome, left, before } = release;
-  if (before === 0 || runsOnce(context, service)) return [];
-  const values = { S: service, left, before, fails: failures[kind] };
-  const moment = { trial: kind, at: release.at };
-  const isVisited = tcpPorts(contentFor(context, service)).length > 0;
-  if (outcome === 'stopped' && left < before)
-    return [
-      {
-        kind: left === 0 ? 'broken-takes-down' : 'broken-stops',
-        weight: left === 0 ? 'serious' : 'note',
-        ...at(context, service, 'deploy.update_config.failure_action', 'deploy.update_config', 'deploy'),
-        what: say(
-          left === 0
-            ? {
-                ko: '{S}의 새 이미지가 {fails}, 업데이트는 멈추지만 남은 태스크가 없어요. 직접 롤백할 때까지 서비스가 중단돼요.',
-                en: 'If the new image of {S} {fails}, the update stops, but no task is left. The service is down until somebody rolls it back.',
-              }
-            : {
-                ko: '{S}의 새 이미지가 고장 나 있으면 업데이트가 중간에 멈추고, 직접 롤백할 때까지 태스크 {before}개 중 {left}개만 일해요.',
-                en: 'If the new image of {S} is broken, the update stops half-way: {left} of {before} tasks work until somebody rolls it back.',
-              },
-          values,
-        ),
-        cure: linesFor(service, rollback(context, service)),
-        lesson: 'failed-updates#automatic',
-        moment,
-      },
-    ];
-  if (outcome === 'unnoticed')
-    return [
-      {
-        kind: 'broken-unnoticed',
-        weight: isVisited ? 'serious' : 'note',
-        ...at(context, service, 'healthcheck', 'image'),
-        what: say(
-          {
-            ko: '{S}의 새 이미지가 실행은 되지만 응답하지 않아도 스웜은 알아채지 못하고, 잘 동작하던 태스크를 모두 바꿔요.',
-            en: 'If the new image of {S} runs but never answers, the swarm does not notice, and replaces every task that works.',
-          },
-          values,
-        ),
-        cure: linesFor(service, { healthcheck: checkFor(context, service), ...rollback(context, service) }),
-        lesson: 'health-checks#safe-release',
-        moment,
-      },
-    ];
-  return [];
-}
-
-/** Releases of broken images. A service that one kind takes down is not reported for the other one again. */
-export const broken: Rule = (context) => {
-  const found = context.facts.broken.flatMap((release) => brokenFinding(context, release));
-  return found.filter(({ kind, service }, i) => found.findIndex((o) => o.kind === kind && o.service === service) === i);
-};

@@ -1,11 +1,11 @@
 import type { Severity } from '../types.ts';
-import type { Context, Draft } from './context.ts';
+import { hasChanged, type Context, type Draft } from './context.ts';
+import { kinds } from './kinds.ts';
 
-const errors =
-  /^(refused|missing-object|changed-file|port-taken|too-large|no-place|no-node|no-image|unhealthy|not-up)$/;
-
-export function severityOf({ facts }: Context, { kind, moment }: Draft): Severity {
-  if (errors.test(kind)) return 'error';
-  if (kind === 'unset-variable') return 'warning';
-  return moment?.trial === 'release' && facts.release?.isNext === false ? 'warning' : 'risk';
+/** Only a rule can call a finding an error, and only where none of the rehearsal's guesses may be its cause. */
+export function severityOf(context: Context, { kind, service = '', severity, guess }: Draft): Severity {
+  if (severity !== undefined) return severity === 'error' && guess ? 'warning' : severity;
+  const { settings = [], isUsual } = kinds.get(kind) ?? {};
+  const isNew = context.observed.before.has(service) ? hasChanged(context, service, settings) : !isUsual;
+  return isNew ? 'warning' : 'risk';
 }

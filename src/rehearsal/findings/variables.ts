@@ -44,6 +44,7 @@ export const unsetVariables: Rule = ({ facts, unset = [], lines }) =>
     return [
       {
         kind: 'unset-variable',
+        severity: 'warning',
         weight: 'note',
         ...(place ? { place } : {}),
         what: say(text, { names: namesOf(uses) }),
@@ -65,5 +66,5 @@ export function withMissingVariable({ facts, unset = [], variables = [], lines }
   if (!first) return draft;
   const place = lines.lineOf(first.path);
   const what = say(isRequired ? texts.refuses : rejectedGuess, { names: namesOf(culprits) });
-  return { ...draft, ...(place ? { place } : {}), what };
+  return { ...draft, ...(place ? { place } : {}), what, severity: isRequired ? 'error' : 'warning', guess: undefined };
 }

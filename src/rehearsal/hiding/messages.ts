@@ -79,7 +79,7 @@ const phrases = [
   `),
   // Tasks that don't run.
   ...patterns(String.raw`
-    no task|(?:New|Pending|Assigned|Accepted|Preparing|Ready|Starting|Running|Complete|Failed|Shutdown|Rejected) [\w ]+ ago$
+    no task|task state: [a-z]+$
     no suitable node|max replicas per node limit exceed|\d+ nodes? not available for new tasks
     (?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform) on \d+ nodes?
     host-mode port already in use on \d+ nodes?|No such image: ${image}

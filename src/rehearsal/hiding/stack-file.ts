@@ -22,7 +22,7 @@ const service: AllowList = {
   labels,
 };
 
-const stackFile: AllowList = {
+export const stackFile: AllowList = {
   version: true,
   services: { '*': service },
   networks: { '*': { ...keep('name external driver internal attachable ipam'), labels } },

@@ -31,12 +31,13 @@ describe('a rehearsal of a usual stack', () => {
   it('finds what its releases and the loss of a node break', () => {
     expect(seriousIn(rehearsal)).toEqual([
       'gap web:2',
+      'left-data db:8',
       'broken-takes-down web:2',
       'broken-takes-down db:5',
       'broken-unnoticed web:3',
       'one-replica web:2',
-      'left-data db:8',
     ]);
+    expect(rehearsal.verdict.outcome).toBe('warns');
   });
 
   it('finds nothing serious after its cures', async () => {

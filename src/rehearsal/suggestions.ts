@@ -1,5 +1,5 @@
 import { parse, stringify } from 'yaml';
-import type { Cure, Finding } from './types.ts';
+import type { Suggestion, Finding } from './types.ts';
 
 type Content = Record<string, unknown>;
 
@@ -8,11 +8,11 @@ const isMap = (value: unknown): value is Content =>
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
-/** Completes a content by another one. Lists get the entries that they lack. */
-function complete(into: Content, from: Content): void {
+/** Merges one file's content into another's. Lists get the entries that they lack. */
+function merge(into: Content, from: Content): void {
   for (const [key, value] of Object.entries(from)) {
     const own = into[key];
-    if (isMap(own) && isMap(value)) complete(own, value);
+    if (isMap(own) && isMap(value)) merge(own, value);
     else if (isList(own) && isList(value)) {
       const known = own.map((each) => JSON.stringify(each));
       into[key] = [...own, ...value.filter((each) => !known.includes(JSON.stringify(each)))];
@@ -20,10 +20,10 @@ function complete(into: Content, from: Content): void {
   }
 }
 
-/** The cures of several findings as one: a file that completes the stack file, and commands. */
-export function cureOf(findings: readonly Finding[]): Cure {
+/** The suggestions of several findings as one: an override file, and commands. */
+export function combinedSuggestion(findings: readonly Finding[]): Suggestion {
   const content: Content = {};
-  for (const { cure } of findings) if (cure?.lines !== undefined) complete(content, parse(cure.lines) as Content);
+  for (const { cure } of findings) if (cure?.lines !== undefined) merge(content, parse(cure.lines) as Content);
   const commands = [...new Set(findings.flatMap(({ cure }) => cure?.commands ?? []))];
   return {
     ...(Object.keys(content).length > 0 ? { lines: stringify(content, { lineWidth: 0 }).trimEnd() } : {}),

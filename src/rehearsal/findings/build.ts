@@ -1,0 +1,24 @@
+import type { Suggestion } from '../types.ts';
+import { contentFor, linesFor, shellWord, type Context } from './context.ts';
+
+/** The image of a service, or a placeholder if the file only says how to build it. */
+export const imageFor = (context: Context, service: string): string =>
+  contentFor(context, service).image || `REGISTRY/${service}:1`;
+
+/** A path as a word of a command. Plain variables from the stack file are left for the shell to fill in. */
+const pathWord = (path: string): string => (/^(?!-)([\w./~:-]|\$\w|\$\{\w+\})+$/.test(path) ? path : shellWord(path));
+
+/** How to build a service's image for a swarm, with an `image` key if the stack file has none. */
+export function buildFor(context: Context, service: string): Suggestion {
+  const textOf = (...keys: readonly string[]) => context.lines.textOf(['services', service, ...keys]);
+  const source = textOf('build', 'context') ?? textOf('build') ?? '.';
+  // Anything but a plain path may hold credentials, as the URL of a Git repository does.
+  const folder = context.showValues || /^[\p{L}\w ./~${}'-]+$/u.test(source) ? source : 'CONTEXT';
+  const file = textOf('build', 'dockerfile');
+  const image = imageFor(context, service);
+  const from = file === undefined ? '' : `-f ${pathWord(folder.replace(/\/?$/, '/') + file)} `;
+  return {
+    ...(textOf('image') === undefined ? linesFor(service, { image }) : {}),
+    commands: [`docker build -t ${shellWord(image)} ${from}${pathWord(folder)} && docker push ${shellWord(image)}`],
+  };
+}

@@ -1,0 +1,134 @@
+import { localVolumes, type ServiceContent } from '../stack-content.ts';
+import { repositoryOf } from '../supply/index.ts';
+import type { Availability } from '../types.ts';
+import { contentFor, type Context } from './context.ts';
+
+/* What kind of service something is, judging by its settings and its name. */
+
+/** Seconds without a ready task, or in which requests got no response. */
+export const downtimeSeconds = ({ without, ports }: Availability): number =>
+  Math.max(without, ...ports.map(({ silent }) => silent));
+
+export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
+  mode === 'replicated' && replicas === 1;
+
+export const isStartFirst = ({ deploy }: ServiceContent): boolean => deploy?.update_config?.order === 'start-first';
+
+export const hasHostPort = ({ ports = [] }: ServiceContent): boolean =>
+  ports.some(({ mode, published }) => mode === 'host' && published !== undefined);
+
+export const hasHealthCheck = ({ healthcheck }: ServiceContent): boolean =>
+  healthcheck !== undefined && healthcheck.disable !== true && healthcheck.test?.[0] !== 'NONE';
+
+export const constraintsOf = ({ deploy }: ServiceContent): readonly string[] => deploy?.placement?.constraints ?? [];
+
+/** Whether a constraint names the one node on which a service may run. */
+export const isPinned = (content: ServiceContent): boolean =>
+  constraintsOf(content).some((each) => /node\.(hostname|id)\s*==/i.test(each));
+
+export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
+
+const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
+
+/** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
+export function runsOnce(context: Context, service: string): boolean {
+  const { deploy, ports = [] } = contentFor(context, service);
+  const condition = deploy?.restart_policy?.condition;
+  if (deploy?.mode?.endsWith('job')) return true;
+  // Many servers are restarted on failure too, so there only the name tells.
+  return ports.length === 0 && (condition === 'none' || (condition === 'on-failure' && oneOffJobNames.test(service)));
+}
+
+/** Whether a service keeps data on its node, in volumes from the file or from its image. */
+export const hasLocalData = (context: Context, service: string): boolean =>
+  localVolumes(context.content, contentFor(context, service)).length > 0 ||
+  context.facts.unnamedVolumes.some((each) => each.service === service);
+
+type Mount = NonNullable<ServiceContent['volumes']>[number];
+
+const isWritable = ({ type, source = '', read_only: isReadOnly }: Mount): boolean =>
+  type !== 'tmpfs' && type !== 'npipe' && !isReadOnly && !source.endsWith('.sock');
+
+/** Whether a service has a writable bind mount or volume, with any driver. Sockets and pipes hold no data. */
+export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean => volumes.some(isWritable);
+
+/** Whether a service can write to a mount from the stack file, or to a volume that its image declares. */
+export const writesData = (context: Context, service: string): boolean =>
+  writesToFolder(contentFor(context, service)) || context.facts.unnamedVolumes.some((each) => each.service === service);
+
+const systemPaths =
+  /^\/(etc|proc|sys|dev|run|var\/run|var\/lib\/docker|host|hostfs|rootfs|docker-entrypoint[\w.-]*)(\/|$)/;
+const expendable = /(^|[-_./])(caches?|logs?|te?mp|static|assets|conf|configs?|scripts?|init|node_modules)([-_./]|$)/i;
+
+/** Whether a mount's path and name suggest data that matters, as opposed to settings, logs or a cache. */
+export const seemsValuable = (source: string, target: string): boolean =>
+  !systemPaths.test(target) &&
+  !/\.\w+$/.test(target) &&
+  !expendable.test(`${source.split('/').at(-1) ?? ''}/${target}`);
+
+/** The named volumes and folders in which a service seems to keep data that matters. */
+export const dataMounts = ({ volumes = [] }: ServiceContent): (Mount & { readonly source: string })[] =>
+  volumes.flatMap(({ source, ...mount }) =>
+    source && isWritable({ ...mount, source }) && seemsValuable(source, mount.target) ? [{ ...mount, source }] : [],
+  );
+
+/** The name of a volume on the nodes. */
+export const volumeName = ({ content, facts }: Context, key: string): string =>
+  content.volumes?.[key]?.name ?? (content.volumes?.[key]?.external ? key : `${facts.name}_${key}`);
+
+/** Whether a template such as `{{.Task.Slot}}` gives each task a volume or folder of its own. */
+export const isPerTask = (context: Context, { type, source = '' }: Mount): boolean =>
+  /\{\{[^}]*\.Task\./.test(type === 'volume' ? volumeName(context, source) : source);
+
+/**
+ * The `deploy` settings that a fix must add so that at most one task of a service runs on a node at any time, because tasks
+ * on the same node share its volumes. Undefined if the service's replicas may share a node anyway.
+ */
+export function oneTaskPerNode({ deploy = {} }: ServiceContent): object | undefined {
+  if ((deploy.replicas ?? 1) > 1 && deploy.placement?.max_replicas_per_node !== 1) return undefined;
+  return stopFirst({ deploy });
+}
+
+/** The `deploy` settings that change every `start-first` of a service to `stop-first`. */
+export function stopFirst({ deploy = {} }: ServiceContent): object {
+  const keys = (['update_config', 'rollback_config'] as const).filter((key) => deploy[key]?.order === 'start-first');
+  return Object.fromEntries(keys.map((key) => [key, { order: 'stop-first' }]));
+}
+
+const databases =
+  /(^|[-_./])(db|database|postgres(ql)?|postgis|timescaledb|mysql|mariadb|galera|mongo(db)?|couchdb|redis|valkey|elasticsearch|opensearch|rabbitmq|kafka|etcd|influxdb|cassandra|clickhouse)([-_:.\d]|$)/i;
+
+/** Whether a service's name or image suggests a database. A second task would have different data, or share the same. */
+export const seemsDatabase = (context: Context, service: string): boolean =>
+  databases.test(service) || databases.test(contentFor(context, service).image ?? '');
+
+/** Images that are often used for data that may get lost. */
+export const isCache = ({ image = '' }: ServiceContent): boolean => /redis|valkey|memcached/.test(image);
+
+/** Tools are often named after the database that they serve. */
+const tools = /exporter|admin|express|backup|dump|migrat|proxy|bouncer|pool|router|dashboards|client|[-_]ui\b/i;
+
+/** A stricter `seemsDatabase`, without caches and tools: whether losing the service's files means losing data. */
+export function storesData(context: Context, service: string): boolean {
+  const content = contentFor(context, service);
+  const name = `${service} ${repositoryOf(content.image ?? '').replace(/^.*\//, '')}`;
+  return seemsDatabase(context, service) && !isCache(content) && !runsOnce(context, service) && !tools.test(name);
+}
+
+/**
+ * Whether a new task of a service can start while the old one runs: they need neither the same data nor the same port on a
+ * node, and the service doesn't limit its tasks per node. Reservations may still leave no room.
+ */
+export function canOverlap(context: Context, service: string): boolean {
+  const content = contentFor(context, service);
+  return (
+    !writesData(context, service) &&
+    !seemsDatabase(context, service) &&
+    !(content.ports ?? []).some(({ mode }) => mode === 'host') &&
+    content.deploy?.mode !== 'global' &&
+    content.deploy?.placement?.max_replicas_per_node === undefined
+  );
+}
+
+export const hasReservations = ({ deploy }: ServiceContent): boolean =>
+  Object.keys(deploy?.resources?.reservations ?? {}).length > 0;
