@@ -1,4 +1,5 @@
 import { say, type Text, type Values } from '../lessons/text.ts';
+import type { TwinLab } from '../twin/index.ts';
 import type { StackNode } from './losses.ts';
 import type { Scene } from './scene.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
@@ -24,6 +25,18 @@ const texts = {
   copy: {
     ko: '가져온 스웜의 복사본에서 실행했어요. 이미지 태그는 지금 실행 중인 이미지를 그대로 가리킨다고 가정했어요.',
     en: 'This ran on a copy of your swarm. Image tags are assumed to point to the images that are running now.',
+  },
+  standIns: {
+    ko: '지금 정상인 서비스는 태그나 환경 변수가 바뀌어도 지금처럼 동작한다고 가정했어요.',
+    en: 'Services that work in your swarm are assumed to keep working with a new tag or new variables.',
+  },
+  failing: {
+    ko: '지금 태스크가 실패하고 있는 서비스는 이미지나 설정을 바꾸지 않는 한 계속 실패한다고 가정했어요: {names}',
+    en: 'Tasks are already failing in the service{s} {names}, and keep failing here unless the image or a setting changes.',
+  },
+  defaults: {
+    ko: '기본값을 그대로 적어 둔 stop_grace_period나 restart_policy를 파일에서 지웠다면 태스크가 재시작될 수 있어요. 스웜 정보에 태스크의 스펙이 없어서 확인하지 못했어요.',
+    en: "Tasks may restart if you removed a stop_grace_period or restart_policy that only spelled out the default. The swarm's description has no task specs to tell.",
   },
   drivers: {
     ko: '플러그인 대신 Docker의 기본 드라이버를 썼어요: {names}',
@@ -87,6 +100,22 @@ function about(text: Text, all: readonly string[], values: Values = {}): Text[] 
   return names.length === 0 ? [] : [say(text, { ...values, names: names.join(', '), s: names.length > 1 ? 's' : '' })];
 }
 
+/** What is assumed about the services of the stack that an imported swarm already has. */
+function importedServices({ header }: TwinLab, stack: string): Text[] {
+  const { services = [], tasks = [] } = header.twin?.objects ?? {};
+  const own = services.filter(({ Spec }) => Spec.Name.startsWith(`${stack}_`));
+  const failing = own.filter(({ Outcome, FailsOn }) => FailsOn ?? /^(failed|rejected)$/.test(Outcome?.State ?? ''));
+  const running = new Set(tasks.flatMap(({ ServiceID, State }) => (State ? [] : ServiceID)));
+  return [
+    ...(own.length > failing.length ? [texts.standIns] : []),
+    ...about(
+      texts.failing,
+      failing.map(({ Spec }) => Spec.Name),
+    ),
+    ...(own.some(({ ID, Uncertain }) => Uncertain && running.has(ID)) ? [texts.defaults] : []),
+  ];
+}
+
 export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
   const { twin, beforeRefusal, showValues } = scene;
   const { cpus, memory, startsIn } = scene.assumptions;
@@ -104,6 +133,7 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
     twin ? texts.copy : say(texts.size, { ...scene.size, cpus, memory }),
     ...(beforeRefusal === undefined ? [] : [say(texts.earlier, { why: beforeRefusal })]),
     ...(isOrderUnknown ? [texts.order] : []),
+    ...(twin ? importedServices(twin, scene.input.name) : []),
     ...about(texts.drivers, twin?.plugins ?? []),
     ...about(texts.rejoined, twin?.skipped ?? []),
     ...about(texts.ownImages, scene.ownImages, { startsIn }),

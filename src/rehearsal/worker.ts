@@ -11,7 +11,6 @@ export interface Task {
   readonly files: readonly StackFile[];
   readonly before?: readonly StackFile[];
   readonly swarm?: string;
-  readonly hideValues?: boolean;
   readonly prune?: boolean;
   readonly variables?: Readonly<Record<string, string>>;
   readonly assumptions?: Partial<Assumptions>;

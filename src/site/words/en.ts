@@ -802,7 +802,6 @@ export const rehearsal = {
   },
   progress: { title: 'Rehearsing…', label: 'Progress', starting: 'Starting the emulator' },
   trials: {
-    align: 'Importing your swarm',
     release: 'Deploying the stack',
     exits: 'Trying an image that crashes on start',
     silent: 'Trying an image that hangs',

@@ -783,7 +783,6 @@ export const rehearsal: typeof en.rehearsal = {
   },
   progress: { title: '리허설 중이에요…', label: '진행률', starting: '에뮬레이터를 켜는 중' },
   trials: {
-    align: '스웜을 가져오는 중',
     release: '스택을 배포하는 중',
     exits: '시작하자마자 죽는 이미지를 배포해 보는 중',
     silent: '응답하지 않는 이미지를 배포해 보는 중',

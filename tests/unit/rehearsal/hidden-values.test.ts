@@ -108,8 +108,8 @@ describe('a report on two versions of a stack', () => {
   it('says which keys were added, changed or removed', () => {
     expect(report.output).toMatch(/environment +.*ONLY_a removed, PLAIN changed, .*ONLY_b added +restarts tasks/);
     expect(report.output).toMatch(/command +changed +restarts tasks/);
-    expect(report.output).toContain('**deploy.labels** note changed (Line 29)');
-    expect(report.output).toContain('Line 7: `container_name: …`');
+    expect(report.output).toContain('deploy.labels: note changed (shop.yml:29)');
+    expect(report.rehearsal.findings.map(({ excerpt }) => excerpt)).toContain('container_name: …');
   });
 
   it('has scripts that replay the update', async () => {

@@ -12,6 +12,11 @@ test.each(casesIn(folder))('the real deployment %s is predicted from the importe
   expect(await compareCase(folder, name, 'swarm')).toMatchObject(expected);
 });
 
+test('a report says that an unchanged file may hide a removed default', async () => {
+  const { assumptions } = await rehearseCase(folder, 'same', 'swarm');
+  expect(assumptions.map(({ en }) => en).join()).toContain('may restart if you removed a stop_grace_period');
+});
+
 test('a start-first update without room for another task hangs', async () => {
   const { changes } = await rehearseCase(folder, 'no-room', 'swarm', 'cd');
   expect(changes).toMatchObject([{ replaced: 0, ran: 3, updateState: 'updating' }]);
