@@ -1,4 +1,4 @@
-import type { Course, Release } from '../../rehearsal/index.ts';
+import type { Availability, Release } from '../../rehearsal/index.ts';
 
 /* The chart of a release. Times are in seconds since the deployment began. */
 
@@ -22,8 +22,8 @@ export interface Chart {
 }
 
 /** The requests to the ports of some services. */
-function requestsOf(services: readonly Course[]): { asked: number; lost: number } {
-  const ports = services.flatMap((course) => course.ports);
+function requestsOf(services: readonly Availability[]): { asked: number; lost: number } {
+  const ports = services.flatMap((each) => each.ports);
   return {
     asked: ports.reduce((sum, { asked }) => sum + asked, 0),
     lost: ports.reduce((sum, { lost }) => sum + lost, 0),
@@ -31,17 +31,17 @@ function requestsOf(services: readonly Course[]): { asked: number; lost: number 
 }
 
 /** The requests to the services that lost any, so that the numbers match the findings'. If none did, all requests. */
-export function failuresOf(services: readonly Course[]): { asked: number; lost: number; services: string } {
-  const affected = services.filter((course) => requestsOf([course]).lost > 0);
+export function failuresOf(services: readonly Availability[]): { asked: number; lost: number; services: string } {
+  const affected = services.filter((each) => requestsOf([each]).lost > 0);
   const names = affected.map(({ service }) => service).join(', ');
   return { ...requestsOf(affected.length > 0 ? affected : services), services: names };
 }
 
 /** A lane for each service whose tasks change, the worst first. Undefined if nothing happens. */
 export function chartOf({ services, took = 0 }: Release): Chart | undefined {
-  const lost = (course: Course): number => requestsOf([course]).lost;
+  const lost = (each: Availability): number => requestsOf([each]).lost;
   const changed = services
-    .filter((course) => (course.counts ?? []).length > 0 || lost(course) > 0)
+    .filter((each) => (each.counts ?? []).length > 0 || lost(each) > 0)
     .sort((a, b) => lost(b) - lost(a) || b.without - a.without);
   if (changed.length === 0) return undefined;
   const lanes = changed.slice(0, mostLanes).map(({ service, before, fewest, counts = [] }): Lane => {

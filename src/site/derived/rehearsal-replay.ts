@@ -56,9 +56,9 @@ export const canWatch = ({ scripts }: Rehearsal, { moment }: Finding): boolean =
 /** Requests to other services would draw the wrong paths on the map. */
 function isRelevant({ release, losses }: Rehearsal, { service }: Finding, input: Input): boolean {
   if (input.type !== 'request' || service === undefined) return true;
-  const courses = [release, ...losses].flatMap((each) => each?.services ?? []);
+  const measured = [release, ...losses].flatMap((each) => each?.services ?? []);
   const port = Number(/:(\d+)\/$/.exec(input.url)?.[1]);
-  return !courses.some((course) => course.service !== service && course.ports.some((each) => each.port === port));
+  return !measured.some((other) => other.service !== service && other.ports.some((each) => each.port === port));
 }
 
 /** A manager that's still on after some lines, preferably the one that was used last. */

@@ -1,4 +1,4 @@
-import type { BrokenRelease, Course, Loss, Rehearsal } from '../../rehearsal/index.ts';
+import type { Availability, BrokenRelease, Loss, Rehearsal } from '../../rehearsal/index.ts';
 import { fill } from '../words/index.ts';
 import type { RehearsalWords } from '../words/sections.ts';
 import { groupsOf, type ListedFinding } from './rehearsal-findings.ts';
@@ -32,10 +32,10 @@ function brokenOutcome({ kind, outcome, left, before }: BrokenRelease, w: Words)
   return { result, detail, trial: kind };
 }
 
-const lostIn = ({ ports }: Course): number => ports.reduce((sum, { lost }) => sum + lost, 0);
+const lostIn = ({ ports }: Availability): number => ports.reduce((sum, { lost }) => sum + lost, 0);
 
-function lossOutcome(loss: Loss, course: Course, w: Words): Outcome {
-  const { service, without, isDown, isComplete } = course;
+function lossOutcome(loss: Loss, availability: Availability, w: Words): Outcome {
+  const { service, without, isDown, isComplete } = availability;
   const trial = loss.of === 'registry' ? 'registry' : `node ${loss.node}`;
   const n = Math.max(1, Math.round(without));
   const has = (list: readonly { service: string }[]): boolean => list.some((each) => each.service === service);
@@ -43,7 +43,7 @@ function lossOutcome(loss: Loss, course: Course, w: Words): Outcome {
   if (has(loss.leftData)) return { result: 'emptyVolume', detail: fill(w.movesAfter, { n }), trial };
   if (without > 0) return { result: 'interrupted', detail: fill(w.backAfter, { n }), trial };
   if (has(loss.waiting) || (!loss.isLed && !isComplete)) return { result: 'degraded', detail: w.notReplaced, trial };
-  const lost = lostIn(course);
+  const lost = lostIn(availability);
   return { result: 'staysUp', detail: lost > 0 ? fill(w.requestsFail, { n: lost }) : w.noInterruption, trial };
 }
 
@@ -54,8 +54,11 @@ function worstLoss(losses: readonly Loss[], service: string, w: Words): Outcome 
     .filter(({ of }) => of === 'node')
     .flatMap((loss) =>
       loss.services
-        .filter((course) => course.service === service && course.before > 0)
-        .map((course) => ({ outcome: lossOutcome(loss, course, w), cost: course.without + lostIn(course) })),
+        .filter((availability) => availability.service === service && availability.before > 0)
+        .map((availability) => ({
+          outcome: lossOutcome(loss, availability, w),
+          cost: availability.without + lostIn(availability),
+        })),
     )
     .sort((a, b) => rank(b.outcome) - rank(a.outcome) || b.cost - a.cost)[0]?.outcome;
 }
@@ -87,7 +90,7 @@ export function lossRows(
     isLed: loss.isLed,
     harmed: loss.services
       .filter(({ before }) => before > 0)
-      .map((course) => ({ service: course.service, ...lossOutcome(loss, course, w) }))
+      .map((availability) => ({ service: availability.service, ...lossOutcome(loss, availability, w) }))
       .filter((outcome) => !isHarmless(outcome)),
   }));
 }

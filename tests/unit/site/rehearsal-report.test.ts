@@ -18,7 +18,7 @@ beforeAll(async () => {
   const stack = example.stack.replace('${LOG_LEVEL}', secret);
   const variables = { ...example.variables, DB_PASSWORD: secret };
   const { files, before = [], ...task } = taskOf({ ...emptyDraft, ...example, stack, variables });
-  rehearsal = await rehearse({ ...task, stack: { files }, before: { files: before } });
+  rehearsal = await rehearse({ ...task, stack: { files }, before: { files: before }, skipFixes: true });
 });
 
 const findingAt = (trial: string, service: string): Finding =>
@@ -38,7 +38,7 @@ async function watch(finding: Finding) {
 }
 
 test('the example fails because of api, and the editor marks the changed lines', () => {
-  expect(rehearsal.verdict.outcome).not.toBe('passes');
+  expect(rehearsal.verdict.outcome).toBe('fails');
   const [first] = groupsOf(rehearsal).caused;
   expect(first).toMatchObject({ number: 1, finding: { service: 'api' } });
   const marks = marksOf(rehearsal);
