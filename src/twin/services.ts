@@ -1,5 +1,5 @@
 import { isPlain, type Plain } from '../lab/checks.ts';
-import { allows } from '../lab/constraints.ts';
+import { allows, constraintFault } from '../lab/constraints.ts';
 import type { NodeView, Twin } from '../lab/index.ts';
 import type { ServiceSpec } from '../lab/spec-defaults.ts';
 import type { ImportedNode } from './hosts.ts';
@@ -28,10 +28,12 @@ const mostTasks = 10_000;
 const isJob = ({ Mode }: ServiceSpec): boolean => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
 
 const specOf = (spec: unknown, { networks }: Surroundings): ServiceSpec =>
-  withHostNetwork({ Mode: {}, ...plain(spec) } as unknown as ServiceSpec, networks);
+  withHostNetwork({ ...plain(spec), Mode: plain(plain(spec)['Mode']) } as unknown as ServiceSpec, networks);
 
 /** The nodes that satisfy a service's constraints. */
 function nodesFor({ TaskTemplate }: ServiceSpec, nodes: readonly ImportedNode[]): ImportedNode[] {
+  const constraints = list(TaskTemplate.Placement?.Constraints).map(text);
+  if (constraints.some(constraintFault)) return [];
   return nodes.filter(({ id, host, manager, object }) => {
     const labels = plain(plain(object['Spec'])['Labels']);
     const role = manager ? 'manager' : 'worker';
@@ -43,7 +45,7 @@ function nodesFor({ TaskTemplate }: ServiceSpec, nodes: readonly ImportedNode[])
       labels,
       engineLabels: object['EngineLabels'],
     };
-    return allows(TaskTemplate.Placement?.Constraints, facts as NodeView);
+    return allows(constraints, facts as NodeView);
   });
 }
 

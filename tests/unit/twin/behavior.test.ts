@@ -46,6 +46,16 @@ test('a rollback replaces the tasks', async () => {
   expect(stdout).toBe('nginx:1.10\nnginx:1.10\n');
 });
 
+test.each([
+  ['"Mode":{"Replicated"', '"Mode":null,"Other":{"Replicated"', 1],
+  ['"Placement":{', '"Placement":{"Constraints":["odd"],', 0],
+])('a description in which %s was edited to %s still opens', async (from, to, services) => {
+  expect(recorded('rollback')).toContain(from);
+  const lab = createLab({ twin: recorded('rollback').replaceAll(from, to) });
+  await lab.advance(0);
+  expect(Object.keys(lab.view().swarm.services)).toHaveLength(services);
+});
+
 test('failures, finished tasks and a paused update are read from the tasks', async () => {
   const original = createLab({ nodes: 2 });
   const create = 'docker service create -d --name';

@@ -3,6 +3,7 @@ import type { Co } from '../../sim/index.ts';
 import { copyObjects } from '../../swarm/control/copy.ts';
 import { defaultedFields } from '../../swarm/defaults.ts';
 import type { SwarmCopy } from '../../swarm/index.ts';
+import { parseConstraints } from '../../swarm/scheduler/constraint.ts';
 import { objectBody } from '../api/body.ts';
 import type { Daemon } from '../daemon.ts';
 import { ImportedSwarm } from './imported.ts';
@@ -55,6 +56,12 @@ function outcome(value: unknown): Plain | undefined {
 
 function serviceSpec(body: unknown): ServiceSpec {
   const given = shaped(decoded(body, 'swarm.ServiceSpec'), 'swarm.ServiceSpec') as unknown as ServiceSpec;
+  try {
+    parseConstraints(given.TaskTemplate.Placement?.Constraints);
+  } catch (error) {
+    // No swarm accepts such a service, and the scheduler relies on that.
+    throw new ApiError(400, (error as Error).message);
+  }
   return normalSpec(given, given.TaskTemplate.Networks ?? given.Networks ?? []);
 }
 
