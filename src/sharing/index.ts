@@ -2,4 +2,5 @@ export { maxLines } from './line-bytes.ts';
 export { linesFromText, linesToText } from './lines.ts';
 export type { SharedLab } from './script-bytes.ts';
 export { fromText, toText } from './shared-lab.ts';
+export { isStackName, maxStackBytes, stackFragment, stackIn, type LinkedStack } from './stack-link.ts';
 export { SharingError, type SharingFault } from './sharing-error.ts';

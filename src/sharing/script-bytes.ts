@@ -9,6 +9,8 @@ export interface SharedLab {
   readonly script: Script;
   /** The lab's time when it was shared, microseconds since the Unix epoch. */
   readonly until: number;
+  /** The name that it had in the playground. */
+  readonly name?: string;
   /** The lesson that it was made in. */
   readonly lesson?: string;
   /** The exercise that it was made in, as JSON text. */
@@ -19,17 +21,19 @@ const head = record({
   lab: like<LabHeader>(isHeader, 'a cluster'),
   /** Microseconds from the lab's start to the time at which it was shared. */
   until: count,
+  name: optional(text()),
   lesson: optional(matching(/^[a-z\d-]{1,60}$/, 'the name of a lesson')),
   exercise: optional(text()),
 });
 
 /** Encodes a lab as bytes: docs/sharing.md describes the format. */
-export function scriptToBytes({ script, until, lesson, exercise }: SharedLab): Uint8Array<ArrayBuffer> {
+export function scriptToBytes({ script, until, name, lesson, exercise }: SharedLab): Uint8Array<ArrayBuffer> {
   const { header, lines } = script;
   const out = new Writer();
   const first: Read<typeof head> = {
     lab: header,
     until: until - header.start,
+    ...(name === undefined ? {} : { name }),
     ...(lesson === undefined ? {} : { lesson }),
     ...(exercise === undefined ? {} : { exercise }),
   };

@@ -17,8 +17,8 @@ const pages = defineCollection({
     keywords: z.array(z.string()).optional(),
     /** Whether the page fills the window. It then brings its own heading, and has no footer. */
     fullWindow: z.boolean().optional(),
-    /** The lab of the page: `home`, or `own` for one that the visitor chooses. */
-    lab: z.enum(['home', 'own']).optional(),
+    /** The lab of the page: `home`, `own` for one that the visitor chooses, or `playground`, in a lesson's layout. */
+    lab: z.enum(['home', 'own', 'playground']).optional(),
   }),
 });
 

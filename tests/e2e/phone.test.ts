@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../src/site/words/en.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
-import { playgroundWords, recallWords, timelineWords } from '../../src/site/words/sections.ts';
+import { recallWords, timelineWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { hold } from './hold.ts';
 import { HostTerminal, languages, openLesson, type Language } from './host-terminal.ts';
@@ -260,17 +260,17 @@ test('a tablet on its side, and a lab of one’s own, have the keys that on-scre
   await page.getByRole('button', { name: 'Tab', exact: true }).tap();
   await expect.poll(() => terminal.lastRow()).toContain('hostname');
   await page.setViewportSize(sizes.upright);
-  await page.goto('en/lab/');
-  await page.getByRole('button', { name: /^Three hosts in a swarm/ }).tap();
+  await page.goto('en/lab/?lab=S3');
+  await tab(page, 'terminal').tap();
   await expect(page.locator('.phone-input .keys')).toBeVisible();
   await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
 });
 
 test('a tap on the timeline goes back, and its words make way for typing', async ({ page }) => {
-  await page.goto('/en/lab/');
-  await page.getByRole('button', { name: playgroundWords.en.start }).tap();
+  // An upright tablet shows the timeline and the terminal together.
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await page.goto('/en/lab/?lab=S3');
   const terminal = new HostTerminal(page, 'swarm-manager');
-  await terminal.screen.scrollIntoViewIfNeeded();
   await terminal.expectPrompt();
   await send(page, 'sleep 1; echo woke$((1+1))');
   await expect.poll(() => terminal.text()).toContain('woke2');

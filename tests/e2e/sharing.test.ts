@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { common as en } from '../../src/site/words/en.ts';
 import { common as ko } from '../../src/site/words/ko.ts';
-import { sharingWords } from '../../src/site/words/sections.ts';
+import { playgroundWords, sharingWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';
@@ -51,7 +51,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   expect(await theirs.output('cat note')).toBe('mine');
 
   await friend.goto('/en/lab/');
-  await friend.getByLabel(w.openFile).setInputFiles(file);
+  await friend.getByLabel(playgroundWords.en.openFile).setInputFiles(file);
   await friend.getByRole('button', { name: w.open }).click();
   await theirs.enter();
   expect(await theirs.output('cat note')).toContain('No such file');
@@ -61,7 +61,8 @@ test('a lab is shared by a link, opened after a question, and continues from its
 test('a truncated link is reported, and a new lab starts anyway', async ({ page }) => {
   await page.goto('/ko/lab/#1eJyrVkrLz1eyUkpKLFKqBQAdegQ0');
   await expect(page.getByRole('alert')).toHaveText(sharingWords.ko.faults.damaged);
-  await page.getByRole('button', { name: sharingWords.ko.starts['M3+2'].title }).click();
+  await page.getByRole('link', { name: playgroundWords.ko.startingPoints['M3+2'].name }).click();
+  await expect(page.getByRole('alert')).toBeHidden();
   const last = new HostTerminal(page, 'swarm-manager3');
   await last.enter();
   expect(await last.output(`docker node ls --format '{{.Hostname}}' | wc -l`)).toBe('5');

@@ -1,71 +1,132 @@
+import { defaultTerminalSize } from '../../client/controller.ts';
+import { terminalOf } from '../../client/script.ts';
+import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import { headerOf } from '../../lab/header.ts';
-import type { Input, OwnImage, ScriptLine, Topology } from '../../lab/index.ts';
-import type { SharedLab } from '../../sharing/index.ts';
-import { beginnings, type Beginning } from './beginnings.ts';
+import type { HostSpec, Input, ScriptLine, Topology } from '../../lab/index.ts';
+import { starts } from '../../lessons/starts.ts';
+import type { LinkedStack } from '../../sharing/index.ts';
+import { sampleApps, setupOf, type SampleAppName } from './sample-apps.ts';
 
-/** What one chooses for a new lab. */
-export interface NewLab {
+/* The states in which the playground's labs start. */
+
+export interface NewLabOptions {
   readonly managers: number;
   readonly workers: number;
-  /** Hosts that have not joined the swarm. */
-  readonly others: number;
-  /** Whether the managers and workers form a swarm already. */
-  readonly formed: boolean;
-  /** Among how many places the hosts are spread. */
-  readonly places: number;
-  /** Milliseconds of one way between two places, or between any two hosts where all are in one place; 0 for the usual. */
+  /** Hosts that haven't joined the swarm. */
+  readonly standalone: number;
+  /** Whether the managers and workers already form a swarm. */
+  readonly hasSwarm: boolean;
+  /** The number of zones that the hosts are spread across. */
+  readonly zones: number;
+  /** One-way latency in milliseconds between zones, or between all hosts if there's only one zone; 0 for a LAN. */
   readonly latency: number;
-  readonly images: Readonly<Record<string, OwnImage>>;
-  readonly beginning: Beginning;
+  readonly app: SampleAppName | undefined;
 }
 
-export const mostHosts = 30;
-export const mostManagers = 7;
+export const defaultOptions: NewLabOptions = {
+  managers: 3,
+  workers: 2,
+  standalone: 0,
+  hasSwarm: true,
+  zones: 1,
+  latency: 0,
+  app: undefined,
+};
 
-/** How many managers of these a swarm can lose and still decide. */
-export const canLose = (managers: number): number => Math.ceil(managers / 2) - 1;
+export const maxPlaygroundHosts = 30;
+export const maxManagers = 7;
 
-/** `a`, `b` … by turns, so that the managers are spread too. */
-const placeOf = (i: number, places: number): string => 'abcdefg'.charAt(i % places);
+const second = 1_000_000;
+const seed = 'lab';
 
-function topologyOf({ managers, workers, others, formed, places, latency }: NewLab): Topology {
+/** How many managers can fail before the swarm loses its quorum. */
+export const faultTolerance = (managers: number): number => Math.ceil(managers / 2) - 1;
+
+/** `a`, `b` … in turn, so that the managers are spread too. */
+const zoneOf = (i: number, zones: number): string => 'abcdefg'.charAt(i % zones);
+
+function topologyOf({ managers, workers, standalone, hasSwarm, zones, latency }: NewLabOptions): Topology {
   const names = [
     ...Array.from({ length: managers }, (_, i) => (i === 0 ? 'swarm-manager' : `swarm-manager${i + 1}`)),
     ...Array.from({ length: workers }, (_, i) => `swarm-worker${i + 1}`),
-    ...Array.from({ length: others }, (_, i) => `host${i + 1}`),
+    ...Array.from({ length: standalone }, (_, i) => `host${i + 1}`),
   ];
   const hosts = names.map((name, i) => ({
     name,
     address: `192.168.99.${101 + i}`,
-    ...(places > 1 ? { place: placeOf(i, places) } : {}),
+    ...(zones > 1 ? { place: zoneOf(i, zones) } : {}),
   }));
   return {
     hosts,
-    ...(formed ? { swarm: names.slice(0, managers + workers) } : {}),
+    ...(hasSwarm ? { swarm: names.slice(0, managers + workers) } : {}),
     ...(latency > 0 ? { latency: latency * 1000 } : {}),
   };
 }
 
-/** Labels nodes with their place, so that services can be spread. */
-const labels = ({ swarm = [] }: Topology, places: number): string =>
-  places < 2
-    ? ''
-    : swarm.map((name, i) => `docker node update --label-add place=${placeOf(i, places)} ${name}`).join('\n');
+/** A lab that gets these inputs at its start, and is shown `seconds` later. */
+export function labWith(topology: Topology, inputs: readonly Input[] = [], seconds = 0): SavedLab {
+  const header = headerOf(topology, seed);
+  const lines = inputs.map((input, seq): ScriptLine => ({ at: header.start, seq, input }));
+  return { header, lines, now: header.start + seconds * second };
+}
 
-/** The beginning of a new lab. */
-export function newLab(chosen: NewLab, seed: string): SharedLab {
-  const topology = topologyOf(chosen);
-  const header = {
-    ...headerOf(topology, seed),
-    ...(Object.keys(chosen.images).length > 0 ? { own: { images: chosen.images } } : {}),
-  };
-  const host = topology.hosts[0]!.name;
-  const { inputs, seconds } = beginnings[chosen.formed ? chosen.beginning : 'empty'](topology);
-  const command = labels(topology, chosen.places);
-  const all: Input[] = [
-    ...(command === '' ? [] : [{ type: 'exec', id: 'places', host, command } satisfies Input]),
-    ...inputs,
-  ];
-  const lines = all.map((input, seq): ScriptLine => ({ at: header.start, seq, input }));
-  return { script: { header, lines }, until: header.start + seconds * 1_000_000 };
+export function newLab(options: NewLabOptions): SavedLab {
+  const topology = topologyOf(options);
+  const { hosts, swarm } = topology;
+  if (!swarm) return labWith(topology);
+  const { zones, app } = options;
+  const inputs: Input[] = [];
+  if (zones > 1) {
+    const labels = swarm.map((name, i) => `docker node update --label-add zone=${zoneOf(i, zones)} ${name}`);
+    inputs.push({ type: 'exec', id: 'zones', host: hosts[0]!.name, command: labels.join('\n') });
+  }
+  if (app) inputs.push(setupOf(app, topology));
+  return labWith(topology, inputs, app && sampleApps[app].seconds);
+}
+
+/**
+ * The labs that are one click away. Their names appear in addresses (`?lab=S3`) and in storage, so they must not change.
+ * Nothing is stored for one until somebody works in it.
+ */
+export const startingPoints = {
+  'example-shop': () => newLab({ ...defaultOptions, app: 'shop' }),
+  'example-votes': () => newLab({ ...defaultOptions, managers: 1, app: 'votes' }),
+  'example-trouble': () => newLab({ ...defaultOptions, app: 'trouble' }),
+  T3: () => labWith(starts.T3),
+  S3: () => labWith(starts.S3),
+  'M3+2': () => labWith(starts['M3+2']),
+} as const satisfies Record<string, () => SavedLab>;
+
+export type StartingPoint = keyof typeof startingPoints;
+
+export const isStartingPoint = (name: string): name is StartingPoint => Object.hasOwn(startingPoints, name);
+
+/** The only command that a lab from a stack link runs. */
+export const deployCommand = (name: string): string => `docker stack deploy -d -c ${name}.yml ${name}`;
+
+/** A lab that deploys a stack file. The command is typed into the terminal, so that its output and errors are visible. */
+export function stackLab({ name, file }: LinkedStack): SavedLab {
+  const host = starts.S3.hosts[0]!.name;
+  const terminal = terminalOf(host);
+  // The shell needs a moment to print its prompt.
+  const { header, lines, now } = labWith(
+    starts.S3,
+    [
+      { type: 'file.write', host, path: `/root/${name}.yml`, content: file },
+      { type: 'terminal.open', terminal, host, ...defaultTerminalSize },
+    ],
+    1,
+  );
+  const input: Input = { type: 'terminal.input', terminal, data: `${deployCommand(name)}\r` };
+  return { header, lines: [...lines, { at: now, seq: lines.length, input }], now };
+}
+
+/** A free name and address for another host; undefined if the lab is full. */
+export function nextHost(hosts: readonly HostSpec[]): HostSpec | undefined {
+  if (hosts.length >= maxPlaygroundHosts) return undefined;
+  const subnet = hosts[0]!.address.replace(/\d+$/, '');
+  let [n, octet] = [1, 101];
+  while (hosts.some(({ name }) => name === `swarm-worker${n}`)) n++;
+  while (hosts.some(({ address }) => address === `${subnet}${octet}`)) octet++;
+  return { name: `swarm-worker${n}`, address: `${subnet}${octet}` };
 }

@@ -8,6 +8,8 @@ export interface PageLab {
   lesson: Lesson | undefined;
   /** Whether the lab starts with the page. */
   starts: boolean;
+  /** Whether the page has a lesson's full-window layout although it has no lesson. */
+  fillsWindow?: boolean;
   /** The command that the first host runs before the visitor can type. */
   setup?: string;
 }
@@ -16,12 +18,13 @@ export interface PageLab {
 const frontService = 'docker service create --name web --replicas 6 -p 80:80 nginx:1.25';
 
 /**
- * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` is only a
- * proposal, and starts when the visitor has chosen a lab.
+ * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` and
+ * `playground` are only proposals: the page's own script decides which lab to start.
  */
-export function pageLab(name: 'home' | 'own' | undefined): PageLab | undefined {
+export function pageLab(name: 'home' | 'own' | 'playground' | undefined): PageLab | undefined {
   if (name === undefined) return undefined;
   const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
+  if (name === 'playground') return { ...lab, starts: false, fillsWindow: true };
   return name === 'home' ? { ...lab, starts: true, setup: frontService } : { ...lab, starts: false };
 }
 

@@ -41,6 +41,14 @@ test('labs are listed, renamed and deleted with all that belongs to them', async
   expect(await named.startOf(name)).toBeUndefined();
 });
 
+test('a built-in lab keeps its start, also under a new name', async () => {
+  const builtIn = { ...start, now: start.now + 30 };
+  expect(await named.startOf('S3', builtIn)).toBe(builtIn);
+  expect(await named.startOf('S3', { ...builtIn, header: { ...header, seed: 'other' } })).toMatchObject({ header });
+  await named.rename('S3', 'Renamed', builtIn);
+  expect(await named.startOf('Renamed')).toMatchObject({ now: builtIn.now });
+});
+
 test('a name that is taken gets a number', async () => {
   expect(await named.create('Mine', start)).toBe('Mine 2');
   expect(await named.rename('S3', 'Mine')).toBe('Mine 3');

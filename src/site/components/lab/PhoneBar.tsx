@@ -10,7 +10,7 @@ const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', terminal: '
  * The bar at the bottom of a phone, which switches between text, terminal and map. A dot marks a view that has changed
  * while it was hidden.
  */
-export function PhoneBar({ t }: { t: Messages }): JSX.Element {
+export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: string }): JSX.Element {
   const { layout } = useLab();
   return (
     <nav class="mbar needs-js" aria-label={t.views}>
@@ -22,7 +22,7 @@ export function PhoneBar({ t }: { t: Messages }): JSX.Element {
           onClick={() => layout.showView(view)}
         >
           <Icon name={icons[view]} size={20} />
-          <span>{t[view]}</span>
+          <span>{view === 'text' ? textLabel : t[view]}</span>
           {layout.unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
         </button>
       ))}

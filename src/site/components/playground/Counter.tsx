@@ -3,33 +3,50 @@ import { fill } from '../../words/index.ts';
 import type { PlaygroundWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 
-/** A number between two limits, with a button for each direction. */
-export function Counter(props: {
-  label: string;
+interface NumberProps {
   value: number;
-  low: number;
-  high: number;
-  w: PlaygroundWords;
+  min: number;
+  max: number;
   onChange: (value: number) => void;
-}): JSX.Element {
-  const { label, value, low, high, w, onChange } = props;
-  const button = (by: 1 | -1, can: boolean): JSX.Element => (
+}
+
+/** A field for a whole number. A value outside the limits is replaced with the nearest limit. */
+export function NumberInput({ value, min, max, onChange, label }: NumberProps & { label?: string }): JSX.Element {
+  return (
+    <input
+      type="number"
+      aria-label={label}
+      value={value}
+      onChange={({ currentTarget: field }) => {
+        const typed = Math.round(field.valueAsNumber);
+        const next = Number.isNaN(typed) ? min : Math.min(max, Math.max(min, typed));
+        field.value = String(next);
+        onChange(next);
+      }}
+    />
+  );
+}
+
+/** A number that can be typed, or changed with two buttons. */
+export function Counter(props: NumberProps & { label: string; w: PlaygroundWords }): JSX.Element {
+  const { label, value, min, max, w, onChange } = props;
+  const button = (step: 1 | -1, isEnabled: boolean): JSX.Element => (
     <button
       type="button"
       class="btn icon s"
-      aria-disabled={!can}
-      aria-label={fill(by < 0 ? w.fewer : w.more, { what: label })}
-      onClick={() => can && onChange(value + by)}
+      aria-disabled={!isEnabled}
+      aria-label={fill(step < 0 ? w.fewer : w.more, { what: label })}
+      onClick={() => isEnabled && onChange(value + step)}
     >
-      <Icon name={by < 0 ? 'minus' : 'plus'} />
+      <Icon name={step < 0 ? 'minus' : 'plus'} />
     </button>
   );
   return (
-    <div class="counter" role="group" aria-label={label}>
+    <div class="counter">
       <span class="grow">{label}</span>
-      {button(-1, value > low)}
-      <output class="num">{value}</output>
-      {button(1, value < high)}
+      {button(-1, value > min)}
+      <NumberInput {...{ label, value, min, max, onChange }} />
+      {button(1, value < max)}
     </div>
   );
 }

@@ -15,7 +15,12 @@ import { EmbedCode } from './EmbedCode.tsx';
 const longestLink = 8192;
 
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
-export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () => void }): JSX.Element {
+export default function ShareDialog(props: {
+  t: Messages;
+  name: string | undefined;
+  onClose: () => void;
+}): JSX.Element {
+  const { t, name, onClose } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const page = useLab();
   const { lab, timeline, locale } = page;
@@ -37,7 +42,12 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
     const until = upTo === '' ? timeline.end : (all[count]?.at ?? header.start);
     setCopied(false);
     let isLatest = true;
-    void toText({ script: { header, lines: all.slice(0, count) }, until, ...(lesson ? { lesson } : {}) })
+    void toText({
+      script: { header, lines: all.slice(0, count) },
+      until,
+      ...(name ? { name } : {}),
+      ...(lesson ? { lesson } : {}),
+    })
       .then(
         (text) => `${sharedLabPage()}#${text}`,
         () => '',
@@ -48,7 +58,7 @@ export default function ShareDialog({ t, onClose }: { t: Messages; onClose: () =
         setTooLarge(made === '');
       });
     return () => (isLatest = false);
-  }, [upTo, moments, lab, timeline, header, lesson]);
+  }, [upTo, moments, lab, timeline, header, name, lesson]);
   const size = (link.length / 1024).toFixed(1);
   const isLong = link.length > longestLink;
   const save = (

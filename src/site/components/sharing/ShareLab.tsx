@@ -6,13 +6,13 @@ import { ShareButton } from './ShareButton.tsx';
 
 const ShareDialog = lazy(() => import('./ShareDialog.tsx'));
 
-/** The site's Share button, with its dialog. */
-export function ShareLab({ t }: { t: Messages }): JSX.Element {
+/** The site's Share button, with its dialog. A link carries the lab's `name`, if it has one. */
+export function ShareLab({ t, name }: { t: Messages; name?: string | undefined }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <ShareButton t={t} onClick={() => setOpen(true)} />
-      {isOpen && <ShareDialog t={t} onClose={() => setOpen(false)} />}
+      {isOpen && <ShareDialog t={t} name={name} onClose={() => setOpen(false)} />}
     </>
   );
 }

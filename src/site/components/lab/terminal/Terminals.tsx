@@ -109,7 +109,8 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   const done = ((lab.clock.value?.now ?? header.start) - header.start) / Math.max(phase.until - header.start, 1);
   return (
     <p class="preparing" role="status">
-      {t.replaying} <span aria-hidden="true">{Math.floor(100 * Math.min(1, done))} %</span>
+      {lab.run?.hasWork ? t.replaying : t.starting}{' '}
+      <span aria-hidden="true">{Math.floor(100 * Math.min(1, done))} %</span>
       {keys}
     </p>
   );
