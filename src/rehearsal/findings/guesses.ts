@@ -1,5 +1,6 @@
 import { say, type Text } from '../../lessons/text.ts';
 import type { Problem } from '../observations.ts';
+import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
 import { failedToResolve, mentions } from '../unchecked.ts';
 import type { AssumedVariable } from '../variables.ts';
@@ -138,11 +139,19 @@ const missingPassword = /Database is uninitialized and (superuser )?password/;
 /** Settings that decide by themselves whether a program starts. */
 const startSettings = ['command', 'entrypoint', 'healthcheck', 'user', 'read_only', 'working_dir'];
 
+/** Images whose programs are emulated closely enough to trust their failures. Others only get a rough imitation. */
+const wellEmulated =
+  /^(docker\.io\/)?(library\/)?(nginx|traefik|postgres|mysql|mariadb|redis|registry|alpine|busybox|debian|ubuntu)([:@]|$)/;
+
+/** Whether a service starts with a shell script, which may need packages or files that the lab doesn't have. */
+const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
+  [entrypoint, command].flat().some((word) => /(^|\/)(ba|a)?sh$|\.sh$/.test(word));
+
 function guessForProgram(context: Context, problem: Problem): Text | undefined {
   const { service, why, log } = problem;
   const content = contentFor(context, service);
   const running = context.observed.before.get(service);
-  if (isStandIn(context, service)) return texts.standIn;
+  if (isStandIn(context, service) || context.lines.has(['services', service, 'build'])) return texts.standIn;
   if (running?.ready === 0) return texts.imitation;
   // Guesses with which the running version works are not the cause.
   const old = JSON.stringify(running?.spec ?? '');
@@ -154,13 +163,17 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
     ({ value }) => !old.includes(value),
   );
   if (variable) return aboutVariable(variable);
-  if (files.length > 0) return texts.files;
+  const hasExternalData = !running && volumes.some(({ source = '' }) => context.content.volumes?.[source]?.external);
+  if (files.length > 0 || hasExternalData) return texts.files;
   const isImportedData = context.swarm === 'imported' && volumes.length + secrets.length > 0;
   if (isImportedData && !hasChanged(context, service, startSettings)) return texts.files;
   const isCutOff = failedToResolve(problem) || /connection refused|timed out|unreachable/i.test(why);
   if (isCutOff && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem)) return texts.outside;
-  // Tools that a real image has may be missing from its imitation.
-  return !running && /not found|no such file/i.test(why) && content.image?.includes('/') ? texts.imitation : undefined;
+  // A server that worked and now exits has been given something that it rejects.
+  if (running && problem.cause !== 'unhealthy') return undefined;
+  const isScriptCutShort =
+    problem.cause === 'exited' && /not found|no such file|can(no|')t|unable to/i.test(why) && runsScript(content);
+  return wellEmulated.test(content.image ?? '') && !isScriptCutShort ? undefined : texts.imitation;
 }
 
 /** Whether the host that a service couldn't reach may belong to another stack, to the internet, or to a failing service. */

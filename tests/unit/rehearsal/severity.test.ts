@@ -129,6 +129,11 @@ describe('a first deployment', () => {
     ],
     ['a missing password', 'db: { image: "postgres:17" }', ['error not-up']],
     ['a failing stand-in', 'app: { image: "acme/app:1", entrypoint: [sh, -c, "exit 3"] }', ['warning not-up']],
+    [
+      'a health check on an imitated program',
+      'mq: { image: "rabbitmq:4", healthcheck: { test: "false", interval: 60s, retries: 1 } }',
+      ['warning unhealthy'],
+    ],
     ['a placeholder registry', 'app: { image: "registry.example.com/app:1" }', ['warning no-image']],
     [
       'a mistyped role',
