@@ -27,7 +27,7 @@ const addresses: Readonly<Record<LinkName, string>> = {
   commands: 'commands/',
   playground: 'lab/',
   rehearse: 'rehearse/',
-  import: 'lab/',
+  import: 'lab/?import',
   serve: 'serve/',
   teach: 'teach/',
   workshop: 'workshop/',

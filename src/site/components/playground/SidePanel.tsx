@@ -10,7 +10,7 @@ import { playgroundWords, sharingWords } from '../../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { lazy } from '../lazy.tsx';
 import { AboutLab } from './AboutLab.tsx';
-import { openNewLab, openShared } from './address.ts';
+import { asksForImport, openNewLab, openShared } from './address.ts';
 import { OpenFile } from './FileField.tsx';
 import { HostsSection } from './HostsSection.tsx';
 import { ImagesSection } from './ImagesSection.tsx';
@@ -37,7 +37,9 @@ export function SidePanel({ current, app, problem, rehearsalPage }: Props): JSX.
   const [labs] = useState(() => new NamedLabs(store));
   const [error, setError] = useState(problem ? problemInWords(problem, locale) : '');
   /** The open dialog, and the text that it starts with. */
-  const [dialog, setDialog] = useState<{ kind: 'swarm' | 'stack'; text: string }>();
+  const [dialog, setDialog] = useState<{ kind: 'swarm' | 'stack'; text: string } | undefined>(() =>
+    asksForImport() ? { kind: 'swarm', text: '' } : undefined,
+  );
   const title = labTitle(current, locale);
   const onClose = (): void => setDialog(undefined);
   const onStart = (name: string, start: SavedLab): void =>

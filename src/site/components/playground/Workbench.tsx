@@ -18,6 +18,7 @@ import { Tip } from '../lab/terminal/Tip.tsx';
 import { TimeBar } from '../lab/TimeBar.tsx';
 import { UpperPanes } from '../lab/UpperPanes.tsx';
 import { ShareLab } from '../sharing/ShareLab.tsx';
+import { asksForImport } from './address.ts';
 import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
@@ -37,7 +38,7 @@ export function Workbench({ locale, lab, problem, rehearsalPage }: Props): JSX.E
   const app = sampleAppIn(lab.start?.lines ?? []);
   useLayoutEffect(() => {
     // A phone shows one view at a time. A stack's deployment prints its errors in the terminal.
-    page.layout.showView(problem ? 'text' : lab.stack === undefined ? 'map' : 'terminal');
+    page.layout.showView(problem || asksForImport() ? 'text' : lab.stack === undefined ? 'map' : 'terminal');
     startSitePage(page);
     handleSkipLinks(page);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard();

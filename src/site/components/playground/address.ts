@@ -7,6 +7,9 @@ import { toText } from '../../../sharing/index.ts';
 export const addressOf = (name: string): string =>
   `${location.pathname}?${new URLSearchParams({ lab: name }).toString()}`;
 
+/** Whether the address asks for the dialog that imports a swarm. */
+export const asksForImport = (): boolean => new URLSearchParams(location.search).has('import');
+
 /** Opens the text of a shared lab. */
 export const openShared = (text: string): void => location.assign(`${location.pathname}#${text}`);
 
