@@ -1,6 +1,6 @@
 /* The emulator's rules for the defaults in a task's spec, for the code that imports swarms and compares specs. */
 
-export type { ContainerSpec, ServiceSpec, TaskSpec } from '../emulator/api/index.ts';
+export type { ServiceSpec, TaskSpec } from '../emulator/api/index.ts';
 export {
   asStored,
   defaultedFields,

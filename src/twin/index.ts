@@ -1,4 +1,4 @@
-export { servicesAsImported, type ServiceComparison } from './compare.ts';
+export { servicesAsImported } from './compare.ts';
 export { differencesOf } from './differences.ts';
 export { twinLine } from './line.ts';
 export { emptyFile, leftOut } from './placeholders.ts';
