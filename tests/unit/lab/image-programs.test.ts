@@ -77,6 +77,10 @@ describe('start-up files', () => {
     expect(await typed(`docker exec db mysql -uroot -pp app -Nse 'select * from t' ${quietly}`)).toBe('3\n4\n');
     await typed('docker restart db; sleep 2');
     expect(await typed(`docker exec db mysql -uroot -pp app -Nse 'select count(*) from t' ${quietly}`)).toBe('2\n');
+    // Unlike PostgreSQL, MySQL names a computed column after its expression.
+    expect(
+      await typed(`docker exec db mysql -uroot -pp app -e "select COUNT(*) from t; select 1, 'a'" ${quietly}`),
+    ).toBe('COUNT(*)\n2\n1\ta\n1\ta\n');
   });
 
   it('postgres runs them too, creates users, and exits if a file has an error', async () => {

@@ -14,7 +14,12 @@ export interface Databases {
 
 /** The result of one statement: rows, or the command and the number of rows that it changed. */
 export type Result =
-  | { readonly columns: readonly string[]; readonly rows: readonly (readonly Cell[])[] }
+  | {
+      readonly columns: readonly string[];
+      /** For computed columns: the expressions as they were written, which MySQL uses as their names. */
+      readonly expressions?: readonly string[];
+      readonly rows: readonly (readonly Cell[])[];
+    }
   | { readonly done: string; readonly count: number };
 
 export class SqlError extends Error {
@@ -253,7 +258,7 @@ const statements: readonly Statement[] = [
         const sign = /desc/i.test(direction ?? '') ? -1 : 1;
         rows.sort((a, b) => ((a[key] ?? '') < (b[key] ?? '') ? -sign : sign));
       }
-      if (/^count\(.*\)$/i.test(what)) return { columns: ['count'], rows: [[rows.length]] };
+      if (/^count\(.*\)$/i.test(what)) return { columns: ['count'], expressions: [what], rows: [[rows.length]] };
       const wanted = what.trim() === '*' ? columns.map((_, i) => i) : parts(what).map(at);
       const shown = rows.slice(0, limit === undefined ? undefined : Number(limit));
       return {
@@ -268,6 +273,7 @@ const statements: readonly Statement[] = [
       const texts = parts(what);
       return {
         columns: texts.map((text) => (/^[\w@]+(\(\))?$/.test(text) && !/^\d/.test(text) ? text : '?column?')),
+        expressions: texts,
         rows: [texts.map((text) => valueOf(text, facts))],
       };
     },

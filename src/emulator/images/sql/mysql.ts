@@ -20,7 +20,8 @@ const long = {
 /** Formats rows as a framed table on a terminal, and with tabs elsewhere. @param named whether the columns' names come first */
 function table(result: Result, human: boolean, named: boolean): string {
   if (!isRows(result)) return human ? `Query OK, ${result.count} rows affected\n\n` : '';
-  const { columns, rows } = result;
+  const { expressions, rows } = result;
+  const columns = expressions?.map((text) => text.replace(/^'(.*)'$/, '$1')) ?? result.columns;
   const texts = [columns, ...rows.map((row) => row.map((cell) => cellText(cell, 'NULL')))];
   if (!human)
     return rows.length === 0
