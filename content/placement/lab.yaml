@@ -36,7 +36,7 @@ steps:
   label-moves:
     checks:
       - { service: cache, running: 1, evicted: true }
-      - { tasks: cache, moved: true }
+      - { id: settled, tasks: cache, moved: true }
     outputs:
       moved:
         run: docker service ps --no-trunc --format 'table {{.Name}}\t{{.Node}}\t{{.CurrentState}}\t{{.Error}}' cache

@@ -43,7 +43,7 @@ steps:
   no-quorum:
     checks:
       - { host: swarm-manager3, power: off }
-      - { swarm: { leader: false } }
+      - { id: noticed, swarm: { leader: false } }
       - { port: 80, host: swarm-worker1, answered: 1 }
     solution:
       - { power: off, host: swarm-manager3 }
