@@ -51,10 +51,13 @@ use:
         en: mysql has 0 of 1 task running.
         ko: mysql의 태스크 1개 중 0개가 실행 중이에요.
   expects:
+    # The real client lists the secrets in a random order.
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
-      stdout: mysql_root_password mysql_password
+      stdout: mysql_root_password
+    - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
+      stdout: mysql_password
     - host: '@mysql'
-      run: docker exec $(docker ps -q -f name=mysql) mysql -uwordpress -p1q2w3e4r -e 'select 1'
+      run: sleep 20; docker exec $(docker ps -q -f name=mysql) mysql -uwordpress -p1q2w3e4r -e 'select 1'
       stdout: |
         1
 

@@ -163,7 +163,7 @@ bind:
       stdout: |
         /srv/other
     - host: swarm-worker1
-      run: docker exec $(docker ps -q -f name=conf) ls -l /conf
+      run: sleep 10; docker exec $(docker ps -q -f name=conf) ls -l /conf
       stdout: total 0
 
 on-your-own:

@@ -43,8 +43,10 @@ function converged(service: string, replicas?: string): string {
   return `${states(service)} | awk '/^Running/ { n++ } END { exit !(n == NR && ${enough}) }' && ${notUpdating(service)}`;
 }
 
+const capitalized = (word: string): string => `${word[0]!.toUpperCase()}${word.slice(1)}`;
+
 const nodeIs = (host: string, state: string): string =>
-  has(nodes('{{.Hostname}} {{.Status}} {{.Availability}}'), `^${host} .*${state[0]!.toUpperCase()}${state.slice(1)}`);
+  has(nodes('{{.Hostname}} {{.Status}} {{.Availability}}'), `^${host} .*${capitalized(state)}`);
 
 /** By the name of the predicate, in which `X` stands for an argument, `N` for a number and `B` for a bound: `>=2`. */
 const translations: Readonly<Record<string, (...args: string[]) => string | Condition>> = {
@@ -54,7 +56,10 @@ const translations: Readonly<Record<string, (...args: string[]) => string | Cond
   'alive(X,N)': (service, n) => `${lacks(nodes('{{.Status}}'), 'Unknown')} && ${converged(service, n)}`,
   'stable(X,Ns)': (service, seconds) => ({ command: converged(service), lasting: Number(seconds) }),
   'up(X,N)': (stack, n) => count(services('{{.Name}} {{.Replicas}}'), `^${stack}_[^ ]* ([1-9][0-9]*)/\\1`, `>=${n}`),
+  'svc(X)': (service) => has(services('{{.Name}}'), `^${service}$`),
   '!svc(X)': (service) => lacks(services('{{.Name}}'), `^${service}$`),
+  'pinned(X)&conv(X,N)': (service, _, n) =>
+    `${has(inspect(service, '{{json .Spec.TaskTemplate.Placement.Constraints}}'), '==')} && ${converged(service, n)}`,
   'running(X)B': (service, bound) => count(states(service), '^Running', bound),
   'enough(X,N)': (service, n) => `${converged(service)} && ${count(states(service), '^Running', `>=${n}`)}`,
   'pending(X)': (service) => has(tasks(service, '{{.CurrentState}} {{.Error}}'), '^Pending.*no suitable node'),
@@ -62,8 +67,23 @@ const translations: Readonly<Record<string, (...args: string[]) => string | Cond
   'img(X,X)': (service, image) => `! ${tasks(service, '{{.Image}}')} | grep -qvF '${image}'`,
   'slots(X,X)B': (service, image, bound) =>
     count(`docker service ps --format '{{.Name}} {{.Image}}' ${service} | sort -u`, ` ${image}$`, bound),
-  'hist(X,failed)B': (service, bound) =>
-    count(`docker service ps --format '{{.CurrentState}}' ${service}`, '^Failed', bound),
+  'hist(X,X)B': (service, state, bound) =>
+    count(`docker service ps --format '{{.CurrentState}}' ${service}`, `^${capitalized(state)}`, bound),
+  // A task with a health check is only Running while it is healthy.
+  'healthy(X)B': (service, bound) => count(states(service), '^Running', bound),
+  // The task list doesn't say that a health check ended a task, so any ended task of the current image counts.
+  'fellIll(X)B': (service, bound) =>
+    count(
+      `docker service ps --format '{{.Image}} {{.CurrentState}}' ${service} | grep -F "$(${tasks(service, '{{.Image}}')} | head -1) "`,
+      ' (Complete|Failed)',
+      bound,
+    ),
+  'votes(X)B': (service, bound) =>
+    count(
+      `ssh $(${tasks(service, '{{.Node}}')} | head -1) 'docker exec $(docker ps -q -f name=${service}) psql -U postgres -tAc "SELECT vote FROM votes"'`,
+      '.',
+      bound,
+    ),
   'upd(X,X)': (service, state) => has(updateStatus(service), `"State":"${state}"`),
   'job(X,N)': (service, n) => has(services('{{.Name}} {{.Replicas}}'), `^${service} .*[(]${n}/[0-9]+ completed`),
   'idle(X)': (host) =>
@@ -106,6 +126,16 @@ export function conditionFor(name: string): Condition | undefined {
   if (!parts.every((part) => part !== undefined)) return undefined;
   const lasting = Math.max(...parts.map((part) => part.lasting ?? 0));
   return { command: parts.map(({ command }) => command).join(' && '), ...(lasting > 0 ? { lasting } : {}) };
+}
+
+/**
+ * The condition for a wait in a solution. Unlike a check, which comes after the solution, a wait is there when the
+ * predicate comes true, so it can also watch for something that must have been seen.
+ */
+export function waitFor(name: string): Condition | undefined {
+  const [, inner = name, seconds = '0'] = /^(?:seen\()?lasting\((.*),([\d.]+)s\)\)?$/.exec(name) ?? [];
+  const condition = conditionFor(inner);
+  return condition && Number(seconds) >= 1 ? { ...condition, lasting: Number(seconds) } : condition;
 }
 
 /** Holds when no service is being updated or rolled back. */

@@ -40,7 +40,7 @@ function section(course: readonly Lesson[], covered: readonly LessonCoverage[]):
     `Of the ${steps.length} steps below, ${count('checked')} were checked on a real swarm, ${count('partly')} were partly checked, ${count('unchecked')} cannot be checked with the recorder, and ${count('pending')} are not recorded yet.`,
     '',
     '<!-- prettier-ignore -->',
-    '| Lesson or challenge | Checked steps | Other steps |',
+    '| Lesson, guide or challenge | Checked steps | Other steps |',
     '| --- | --- | --- |',
     ...covered.map(row),
     '',

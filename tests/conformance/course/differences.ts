@@ -16,8 +16,106 @@ const stillStarting: Text = {
   ko: '라우팅 메시를 제공하는 가상 머신이 느려서, 목록을 조회할 때 태스크가 아직 시작 중이었어요.',
 };
 
-/** By lesson or challenge. */
+const busy: Text = {
+  en: 'The recording machine was busy, so tasks were still starting or stopping when they were listed.',
+  ko: '기록하는 머신이 바빠서, 목록을 조회할 때 태스크가 아직 시작 중이거나 종료 중이었어요.',
+};
+
+const crashLoop: Text = {
+  en: 'The tasks crash and restart all the time, so the list of tasks depends on the moment at which it is printed.',
+  ko: '태스크가 계속 죽고 다시 시작하기 때문에, 태스크 목록은 조회한 순간에 따라 달라요.',
+};
+
+const busyBox = (program: string): Text => ({
+  en: `The recorder's image has BusyBox's ${program}, whose output differs slightly from that of the real image.`,
+  ko: `기록용 이미지에 든 ${program} 명령은 BusyBox 버전이라, 출력이 실제 이미지와 조금 달라요.`,
+});
+
+const slowDatabase: Text = {
+  en: 'PostgreSQL took minutes to download and start in the slow virtual machine, so it was not ready for some commands.',
+  ko: '느린 가상 머신에서 PostgreSQL을 내려받고 시작하는 데 몇 분이 걸려서, 일부 명령을 실행할 때는 아직 준비되지 않았어요.',
+};
+
+/** The commands that list services or tasks. */
+const listings = /docker service (ls|ps)/;
+
+/** By lesson, guide or challenge. */
 export const differences: Readonly<Record<string, readonly Difference[]>> = {
+  'services-and-tasks': [
+    {
+      steps: ['bad-image'],
+      matching: /^\$ docker service ps typo$/,
+      reason: {
+        en: 'Swarm keeps retrying the missing image, so the number of rejected tasks depends on when they are listed.',
+        ko: '스웜이 없는 이미지를 계속 다시 시도하기 때문에, 거부된 태스크 수는 조회한 순간에 따라 달라요.',
+      },
+    },
+  ],
+  'self-healing': [{ steps: ['crash-loop', 'exits-zero'], matching: /docker service ps/, reason: crashLoop }],
+  'node-failure': [
+    { steps: ['stop-engine'], matching: /docker service ls/, reason: busy },
+    {
+      steps: ['cut-cable'],
+      matching: /^\$ docker service ps web$/,
+      reason: {
+        en: 'Which slots are on the node that gets cut off is a matter of chance, so their histories were distributed differently.',
+        ko: '연결이 끊기는 노드에 어느 슬롯이 있는지는 매번 달라서, 슬롯별 이력이 다르게 나왔어요.',
+      },
+    },
+  ],
+  rebalancing: [
+    {
+      steps: ['shrink'],
+      matching: /^\$ docker service ps -f desired-state=running web$/,
+      reason: {
+        en: 'Scaling down kept other slots, because it is a matter of chance which slots share a node.',
+        ko: '어느 슬롯이 같은 노드에 놓이는지는 매번 달라서, 레플리카를 줄인 뒤 남은 슬롯이 달랐어요.',
+      },
+    },
+  ],
+  'failed-updates': [
+    { steps: ['paused', 'rollback-twice'], matching: listings, reason: crashLoop },
+    {
+      steps: ['rollback', 'automatic'],
+      matching: /^\$ docker service (rollback|update --image)/,
+      reason: {
+        en: 'The client polls for progress, so which messages it prints before it exits depends on timing.',
+        ko: '클라이언트는 진행 상황을 주기적으로 조회하기 때문에, 끝나기 전에 어떤 메시지를 출력하는지는 타이밍에 따라 달라요.',
+      },
+    },
+  ],
+  secrets: [
+    {
+      steps: ['use'],
+      matching: /ContainerSpec.Secrets/,
+      reason: {
+        en: "The real client adds a service's secrets in a random order. The emulator keeps the order of the command.",
+        ko: '실제 클라이언트는 서비스의 시크릿을 무작위 순서로 추가해요. 에뮬레이터는 명령에 적은 순서를 지켜요.',
+      },
+    },
+    { steps: ['inside'], matching: /ls -l/, reason: busyBox('ls') },
+  ],
+  volumes: [{ steps: ['run-v'], matching: /ubuntu:14.04 ls /, outcome: true, reason: busyBox('ls') }],
+  'overlay-networks': [
+    { steps: ['cards'], matching: /ip route$/, reason: busyBox('ip') },
+    {
+      steps: ['attach'],
+      matching: /docker network inspect/,
+      reason: {
+        en: 'The tasks ran on other nodes: a real swarm leaves the choice among equally loaded nodes to chance.',
+        ko: '태스크가 다른 노드에서 실행됐어요. 실제 스웜은 조건이 같은 노드 중 하나를 무작위로 고르거든요.',
+      },
+    },
+    {
+      steps: ['two-networks'],
+      matching: /wget -T 3/,
+      outcome: true,
+      reason: {
+        en: "The recorder's gateway has no route to the outside, so the request to the other network failed at once instead of timing out.",
+        ko: '기록 환경의 게이트웨이에는 바깥으로 가는 경로가 없어서, 다른 네트워크로 보낸 요청이 시간 초과 없이 바로 실패했어요.',
+      },
+    },
+  ],
   nodes: [
     {
       steps: ['pause', 'drain', 'return'],
@@ -27,6 +125,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
         ko: '조건이 같은 노드 2대가 태스크 7개를 나눠 맡아요. 실제 스웜은 남는 하나를 어느 쪽에든 배치하지만 대개 swarm-worker1을 골라요. 에뮬레이터는 항상 먼저 참여한 노드를 골라요.',
       },
     },
+    { steps: ['leave', 'on-your-own'], matching: /docker service ls/, reason: busy },
   ],
   'stack-data': [
     {
@@ -115,6 +214,35 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  'voting-app': [
+    { steps: ['write'], matching: /-ge 5 \]$|^\$ docker stack services app$/, outcome: true, reason: slowDatabase },
+    { steps: ['secret'], matching: /psql/, outcome: true, reason: slowDatabase },
+    {
+      steps: ['write', 'vote', 'secret', 'data', 'release'],
+      matching: /^\$ docker node ls$/,
+      reason: {
+        en: 'The virtual machine was so slow that the managers elected another leader.',
+        ko: '가상 머신이 너무 느려서 매니저들이 리더를 새로 뽑았어요.',
+      },
+    },
+    {
+      steps: ['vote'],
+      matching: /service logs app_worker$/,
+      reason: {
+        en: 'The script that stood in for worker logs fewer lines.',
+        ko: 'worker를 대신한 스크립트는 로그를 더 적게 남겨요.',
+      },
+    },
+    {
+      steps: ['release'],
+      matching: /grep title$/,
+      reason: {
+        en: 'The first request after the deployment still reached the old version, because the virtual machine is slow.',
+        ko: '가상 머신이 느려서, 배포 직후의 첫 요청에는 아직 이전 버전이 응답했어요.',
+      },
+    },
+    { steps: ['storm'], matching: /^\$ docker service ls$/, reason: busy },
+  ],
   'impatient-check': [
     {
       steps: ['repair'],
@@ -129,10 +257,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
     {
       steps: ['repair'],
       matching: /^\$ docker service ps web$/,
-      reason: {
-        en: 'The tasks crash and restart all the time, so the list of tasks depends on the moment at which it is printed.',
-        ko: '태스크가 계속 죽고 다시 시작하기 때문에, 태스크 목록은 조회한 순간에 따라 달라요.',
-      },
+      reason: crashLoop,
     },
   ],
 };

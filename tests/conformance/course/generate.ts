@@ -3,7 +3,7 @@ import type { Action, Command, Expectation, Lesson, Step } from '../../../src/le
 import { startOf } from '../../../src/lessons/starts.ts';
 import { conditionFor, updatesOver } from './conditions.ts';
 import { omissionOf, type Plan, type Scope } from './plan.ts';
-import type { Script } from './script.ts';
+import type { Entry, Script } from './script.ts';
 import { ScriptWriter } from './writer.ts';
 
 /* Generates the scenarios of a lesson from its loaded definition, so that they cannot drift from it. */
@@ -82,7 +82,10 @@ class Generator {
 
   /** Performs the step's solution, and waits for those of its checks that a command can evaluate. */
   solve(step: Step): void {
+    const first = this.#writer.entries.length;
     this.perform(step.solution);
+    const command = this.#writer.entries.slice(first).find(({ kind }) => kind === 'cmd');
+    command?.claims?.push(...this.#openingClaims(step));
     const names = step.checks.map(({ name }) => name).filter((name) => this.#keeps(name));
     const conditions = names.flatMap((name) => conditionFor(name) ?? []);
     if (!endsWithoutLeader(step)) conditions.push({ command: updatesOver });
@@ -98,7 +101,10 @@ class Generator {
   inspect(step: Step, moment: Moment): void {
     const isDue = ({ at = 'end', run }: Pick<Expectation, 'at' | 'run'>): boolean =>
       at === moment && this.#keeps(lineOf(run));
-    const claims = (step.expects ?? []).filter(isDue).filter(isHarmless);
+    const opening = this.#openingClaims(step);
+    const claims = (step.expects ?? []).filter(
+      (claim) => isDue(claim) && isHarmless(claim) && !opening.includes(claim),
+    );
     const shown = Object.values(step.outputs ?? {}).filter((output) => isDue(output) && isHarmless(output));
     const keyOf = ({ run }: Pick<Expectation, 'run'>): string => JSON.stringify(asCommand(this.#lesson, run));
     for (const [key, { run }] of new Map([...shown, ...claims].map((source) => [keyOf(source), source]))) {
@@ -112,6 +118,13 @@ class Generator {
     // Without a leader, all of these commands fail in the same way.
     for (const command of stateCommands.slice(0, endsWithoutLeader(step) ? 1 : undefined))
       this.#writer.observe(command);
+  }
+
+  /** The claims about a change that the solution begins with. Even one that fails may have an effect, so it runs once. */
+  #openingClaims(step: Step): Expectation[] {
+    const command = step.solution[0] && asCommand(this.#lesson, step.solution[0]);
+    if (!command || !changing.test(command.line) || !this.#keeps(command.line)) return [];
+    return claimsAbout(this.#lesson, step, { at: 'start', run: command });
   }
 
   #keeps(text: string): boolean {
@@ -132,6 +145,14 @@ export const textsOf = (step: Step): string[] => [
 const planOfBranch = (plan: Plan, last: string): Scope =>
   requests.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: requests }] };
 
+const sendsRequest = (entry: Entry): boolean => entry.kind === 'cmd' && /\bcurl\b/.test(entry.cmd);
+
+/** What a step claims about the command of one of its outputs. */
+function claimsAbout(lesson: Lesson, step: Step, output: Pick<Expectation, 'at' | 'run'>): Expectation[] {
+  const keyOf = ({ at = 'end', run }: typeof output): string => JSON.stringify([at, asCommand(lesson, run)]);
+  return (step.expects ?? []).filter((claim) => keyOf(claim) === keyOf(output));
+}
+
 /**
  * The scripts of a lesson. The first one goes through all steps. An output whose command changes the swarm would spoil
  * the rest of the lesson, so it gets a script of its own, which ends with that command.
@@ -151,14 +172,16 @@ export function scriptsOf(lesson: Lesson, plan: Plan): Script[] {
     for (const [name, output] of Object.entries(step.outputs ?? {})) {
       if (isHarmless(output) || omissionOf(plan, step.id, lineOf(output.run))) continue;
       const branch = new Generator(lesson, planOfBranch(plan, lineOf(output.run)));
-      for (const earlier of steps.slice(0, i)) {
+      for (const earlier of plan.independentSteps ? [] : steps.slice(0, i)) {
         branch.begin(earlier);
         branch.solve(earlier);
       }
       branch.begin(step);
       if (output.at !== 'start') branch.solve(step);
       branch.perform([output.run]);
-      branches.push(branch.script(`${lesson.id}.${step.id}.${name}`));
+      const script = branch.script(`${lesson.id}.${step.id}.${name}`);
+      script.entries.findLast(({ kind }) => kind === 'cmd')?.claims?.push(...claimsAbout(lesson, step, output));
+      branches.push({ ...script, mesh: script.mesh && script.entries.some(sendsRequest) });
     }
   }
   return [main.script(lesson.id), ...branches];

@@ -18,7 +18,11 @@ export interface Omission {
 export interface Plan {
   /** The lesson needs virtual IPs or the routing mesh, which makes its recording slow. */
   mesh?: true;
+  /** No step needs the ones before it, so the scenario for one output starts at its step. */
+  independentSteps?: true;
   omit?: readonly Omission[];
+  /** The steps that were recorded without the commands that only their text has. Remove them before recording again. */
+  textPending?: readonly string[];
   /** By step: how the recorded swarm differs from the one that the lesson describes. */
   caveats?: Readonly<Record<string, Text>>;
 }
@@ -44,14 +48,41 @@ const standIn = (program: string): Text => ({
   ko: `${program} 패키지가 Debian에 없어서 작은 스크립트로 대신했어요.`,
 });
 
+const votingScripts: Text = {
+  en: "Small scripts stood in for the app's vote, worker and result programs. Redis and PostgreSQL were real.",
+  ko: '앱의 vote, worker, result는 작은 스크립트로 대신했어요. Redis와 PostgreSQL은 실제 프로그램이에요.',
+};
+
+export const textPendingReason: Text = {
+  en: 'The solution is recorded, but some other commands in the text are not recorded yet.',
+  ko: '정답은 기록했지만, 본문에 나오는 다른 명령 중 일부는 아직 기록하지 않았어요.',
+};
+
 export const plans: Readonly<Record<string, Plan>> = {
+  'first-swarm': { mesh: true },
+  'services-and-tasks': { mesh: true },
+  'service-modes': {},
+  'self-healing': {},
+  'node-failure': {},
+  rebalancing: {},
+  'rolling-updates': { mesh: true },
+  'failed-updates': {},
+  'health-checks': { mesh: true },
+  stacks: {},
+  secrets: {},
+  configs: { mesh: true },
+  volumes: {},
+  ingress: { mesh: true },
+  'overlay-networks': { mesh: true },
+  'service-discovery': { mesh: true },
   nodes: {},
   placement: { caveats: { role: standIn('Portainer') } },
-  'stack-data': { mesh: true },
+  'stack-data': { mesh: true, textPending: ['new-config', 'networks'] },
   jobs: {},
-  quorum: { mesh: true },
+  quorum: { mesh: true, textPending: ['two-are-worse'] },
   operations: {
     mesh: true,
+    textPending: ['events', 'logs', 'why'],
     omit: [
       {
         matching: /^sleep 240$/,
@@ -62,10 +93,11 @@ export const plans: Readonly<Record<string, Plan>> = {
       },
     ],
   },
-  'front-door': { mesh: true },
-  delivery: { mesh: true },
+  'front-door': { mesh: true, textPending: ['proxy', 'caller', 'release'] },
+  delivery: { mesh: true, textPending: ['who-pulls', 'remote', 'same-tag'] },
   upgrades: {
     mesh: true,
+    textPending: ['backup', 'disaster'],
     omit: [
       {
         steps: ['roll', 'on-your-own'],
@@ -79,6 +111,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   },
   watching: {
     mesh: true,
+    textPending: ['clean'],
     omit: [
       { steps: ['full', 'on-your-own'], reason: fullDisk },
       { matching: /demo\/chatty|^conv\(api,|^sleep 480$/, reason: fullDisk },
@@ -86,6 +119,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   },
   'network-faults': {
     mesh: true,
+    textPending: ['blocked', 'large', 'idle', 'dns'],
     caveats: {
       idle: {
         en: 'The recording shows the connection being reset after 20 minutes. It does not wait another 20 minutes to see the fix work.',
@@ -93,6 +127,9 @@ export const plans: Readonly<Record<string, Plan>> = {
       },
     },
   },
+  'voting-app': { mesh: true, caveats: { write: votingScripts, vote: votingScripts, release: votingScripts } },
+  'common-errors': { mesh: true, independentSteps: true },
+  diagnosis: { mesh: true },
   amnesia: { mesh: true },
   'bad-address': { mesh: true },
   ghosts: {},

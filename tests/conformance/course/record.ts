@@ -16,7 +16,7 @@ import { verify } from './verify.ts';
 
 const usage = `Usage: npm run record:course -- [--print] NAME...
 
-Records lessons or challenges on a real Docker Swarm, compares the recordings with the lessons and the emulator, and
+Records lessons, guides or challenges on a real Docker Swarm, compares the recordings with the lessons and the emulator, and
 updates the list of checked steps. Needs root.
 
   --print  only print the generated scenarios

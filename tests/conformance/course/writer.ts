@@ -1,6 +1,6 @@
 import { asCommand, firstHost } from '../../../src/lessons/actions.ts';
 import type { Action, Command, Expectation, Lesson } from '../../../src/lessons/index.ts';
-import { conditionFor, inPlace, type Condition } from './conditions.ts';
+import { inPlace, waitFor, type Condition } from './conditions.ts';
 import type { Entry, Operation } from './script.ts';
 
 /** The most seconds that a wait may take. It is generous because everything is slow in a recording with the mesh. */
@@ -59,13 +59,17 @@ export class ScriptWriter {
   perform(action: Action): void {
     if (typeof action === 'string' || 'line' in action) return this.run(action);
     if ('until' in action) {
-      const condition = conditionFor(action.until.name);
+      const condition = waitFor(action.until.name);
       if (!condition) throw this.#unsupported(`the wait for ${action.until.name}`);
       return this.wait(condition);
     }
     if (action.type === 'file.write') {
       const { host, path, content } = action;
       return this.#add({ kind: 'file', host, path, content: content.replace(/\n?$/, '\n') });
+    }
+    if (action.type === 'request') {
+      const form = action.form === undefined ? '' : `-d ${quoted(action.form)} `;
+      return this.observe(`curl -s -o /dev/null -w '%{http_code}' ${form}${action.url}`);
     }
     if (action.type === 'power') return this.#power(action.host, action.on);
     if (action.type === 'engine') {

@@ -1,5 +1,7 @@
 import { defaultPath, type Image, type ImageConfig, type ImageFile } from '../image.ts';
+import { databaseImages } from './databases.ts';
 import { plainEntrypoint, Programs, script, setOf } from './programs.ts';
+import { votingImages } from './voting.ts';
 import { webImages } from './web.ts';
 
 /*
@@ -33,7 +35,7 @@ function servers(programs: Programs): Image[] {
   ];
   const traefik = [...programs.unpacked('/usr/bin/traefik'), script('/entrypoint.sh', 'exec traefik "$@"')];
   return [
-    ...['latest', '7'].map((tag) =>
+    ...['latest', '7', 'alpine'].map((tag) =>
       image(`redis:${tag}`, redis, {
         Entrypoint: ['docker-entrypoint.sh'],
         Cmd: ['redis-server', '--protected-mode', 'no'],
@@ -42,12 +44,14 @@ function servers(programs: Programs): Image[] {
         WorkingDir: '/data',
       }),
     ),
-    image('registry:2', registry, {
-      Entrypoint: ['/entrypoint.sh'],
-      Cmd: ['/etc/docker/registry/config.yml'],
-      ExposedPorts: setOf('5000/tcp'),
-      Volumes: setOf('/var/lib/registry'),
-    }),
+    ...['2', '2.6'].map((tag) =>
+      image(`registry:${tag}`, registry, {
+        Entrypoint: ['/entrypoint.sh'],
+        Cmd: ['/etc/docker/registry/config.yml'],
+        ExposedPorts: setOf('5000/tcp'),
+        Volumes: setOf('/var/lib/registry'),
+      }),
+    ),
     pulled('traefik:v3.5', traefik, { Entrypoint: ['/entrypoint.sh'], ExposedPorts: setOf('80/tcp') }),
   ];
 }
@@ -71,13 +75,14 @@ function monitoring(programs: Programs): Image[] {
 function tools(programs: Programs): Image[] {
   return [
     image('alpine:latest', programs.unpacked('/usr/bin/busybox', '/bin/busybox'), { Cmd: ['/bin/sh'] }),
+    image('ubuntu:14.04', programs.installed('bash'), { Cmd: ['bash'] }),
     // The lessons use this image only for its htpasswd.
     image('httpd:2.4', programs.unpacked('/usr/bin/htpasswd'), { Cmd: ['htpasswd'] }),
     pulled('docker:cli', [entrypoint, ...programs.installed('docker')], { Entrypoint: ['docker-entrypoint.sh'] }),
   ];
 }
 
-/** Debian has neither MySQL nor Portainer. The lessons only need them to start, or to fail without a password file. */
+/** Neither Debian nor conda-forge has MySQL 5.7 or Portainer. The lessons only need them to start, or to fail without a password file. */
 function standIns(): Image[] {
   const idle = ["trap 'exit 0' TERM", 'sleep 1d & wait'];
   const readPassword = '[ -z "$MYSQL_ROOT_PASSWORD_FILE" ] || cat "$MYSQL_ROOT_PASSWORD_FILE" > /dev/null || exit 1';
@@ -102,5 +107,6 @@ function standIns(): Image[] {
  */
 export function realImages(): Image[] {
   const programs = new Programs();
-  return [...webImages(programs), ...servers(programs), ...monitoring(programs), ...tools(programs), ...standIns()];
+  const sets = [webImages, servers, databaseImages, votingImages, monitoring, tools, standIns];
+  return sets.flatMap((set) => set(programs));
 }

@@ -4,11 +4,14 @@
 set -euo pipefail
 programs=$(realpath -m "${SWARMBOX_RECORDER:-/var/lib/swarmbox-recorder}")/programs
 traefik=3.6.12
+mysql=8.4.2
 work=$(mktemp -d); trap 'rm -rf "$work"' EXIT; cd "$work"; chmod 755 .
 
 # The libraries are those that a minimal Debian lacks.
 apt-get -qq -o APT::Sandbox::User=root download nginx redis-tools docker-registry prometheus prometheus-node-exporter \
-  apache2-utils libapr1 libaprutil1 libatomic1 libexpat1 libjemalloc2 liblzf1 libssl3
+  apache2-utils libapr1 libaprutil1 libatomic1 libexpat1 libjemalloc2 liblzf1 libssl3 \
+  postgresql-15 postgresql-client-15 libpq5 libicu72 libxml2 libreadline8 libldap-2.5-0 libsasl2-2 libgssapi-krb5-2 \
+  libkrb5-3 libk5crypto3 libkrb5support0 libkeyutils1
 
 # The BusyBox of Debian 12 crashes on `wget -T`, so it comes from the suite that the engine comes from.
 mirror=$(awk '/^URIs:/ { print $2; exit }' /etc/apt/sources.list.d/debian.sources)
@@ -23,6 +26,7 @@ for package in *.deb; do dpkg-deb -x "$package" root; done
 micromamba create -q -y -p "$work/conda" -c conda-forge "traefik=$traefik"
 # Without its symbols, the program is half the size, and every host that pulls it has half as much to unpack.
 strip -o root/usr/bin/traefik conda/bin/traefik
+micromamba create -q -y -p "$work/root/mysql" -c conda-forge "mysql-server=$mysql" "mysql-client=$mysql"
 
 rm -rf "$programs"; mkdir -p "$(dirname "$programs")"; mv root "$programs"
 echo "The programs are in $programs."

@@ -22,6 +22,11 @@ export class Programs {
     return this.#withLibraries(join(this.#root, source), path);
   }
 
+  /** An unpacked file or folder that is not a program, at `path` in the image. */
+  data(source: string, path = source): ImageFile {
+    return { path, copy: join(this.#root, source) };
+  }
+
   /** A program from this machine's PATH, with the libraries that it needs. */
   installed(name: string): ImageFile[] {
     const source = execFileSync('sh', ['-c', 'command -v "$0"', name], { encoding: 'utf8' }).trim();

@@ -25,8 +25,8 @@ server {
   location / { include /run/answer.conf; }
 }`;
 
-const serve = (answer: string): string[] => [
-  `echo 'return 200 "${answer}\\n";' > /run/answer.conf`,
+const serve = (answer: string, ending = '\\n'): string[] => [
+  `echo 'return 200 "${answer}${ending}";' > /run/answer.conf`,
   "exec nginx -c /etc/nginx/demo.conf -g 'daemon off;'",
 ];
 
@@ -89,6 +89,8 @@ function sharedFiles(programs: Programs): ImageFile[] {
     plainEntrypoint('/docker-entrypoint.sh'),
     script('/usr/local/bin/web', ...serve(`web '"$VERSION"' $hostname from $client`)),
     script('/usr/local/bin/slow', "trap 'exit 0' TERM", 'sleep 8 & wait', ...serve('ready')),
+    script('/usr/local/bin/sick', 'touch /tmp/sick', 'VERSION=2.0 exec web'),
+    script('/serve.sh', ...serve('<p>Hello,  my name is $hostname</p>', '')),
     script('/usr/local/bin/crash', 'sleep 2', "echo 'fatal: cannot go on' >&2", 'exit 1'),
     script('/usr/local/bin/api', "trap 'exit 0' TERM", 'httpd -f -h /srv/api & wait'),
     apiAnswer,
@@ -114,12 +116,18 @@ export function webImages(programs: Programs): Image[] {
     config: { Cmd: [command], Env: [defaultPath, `VERSION=${tag}`], ExposedPorts: setOf('80/tcp') },
   });
   return [
-    ...['latest', '1.25', '1.27'].map(nginx),
+    ...['latest', '1.10', '1.11', '1.25', '1.27'].map(nginx),
     demo('web', '1.0'),
     demo('web', '1.1'),
     demo('web', '2.0-crash', 'crash'),
+    demo('web', '2.0-sick', 'sick'),
     demo('slow', '1'),
     demo('api', '1'),
+    {
+      name: 'alicek106/book:hostname',
+      files,
+      config: { Cmd: ['/bin/sh', '-c', '/serve.sh'], Env: [defaultPath], ExposedPorts: setOf('80/tcp') },
+    },
     {
       name: 'demo/pool:1',
       files: [...programs.installed('perl'), { path: '/usr/local/bin/pool', content: pool, mode: 0o755 }],

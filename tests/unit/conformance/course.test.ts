@@ -3,11 +3,12 @@ import { replay } from '../../../src/bin/transcript.ts';
 import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
 import { layOut, readTable } from '../../conformance/comparer/tables.ts';
 import { drift, findings } from '../../conformance/course/check.ts';
-import { conditionFor } from '../../conformance/course/conditions.ts';
+import { conditionFor, waitFor } from '../../conformance/course/conditions.ts';
 import { coverageOf } from '../../conformance/course/coverage.ts';
 import { scriptsOf } from '../../conformance/course/generate.ts';
 import type { Plan } from '../../conformance/course/plan.ts';
 import { lineOf, type Script } from '../../conformance/course/script.ts';
+import { withTextCommands } from '../../conformance/course/text-commands.ts';
 import type { Recording } from '../../conformance/recordings.ts';
 
 const text = { ko: '글', en: 'text' };
@@ -68,6 +69,28 @@ describe('a script generated from a lesson', () => {
     expect([asking.mesh, linesOf(asking).includes('$ curl localhost')]).toEqual([true, true]);
   });
 
+  it('starts a branch at its step if the steps are independent, and checks the claims about its command', () => {
+    const run = 'docker service rm web';
+    const lesson = lessonWith({}, { solution: [], outputs: { gone: { run } }, expects: [{ run, stdout: 'web' }] });
+    const { entries } = scriptsOf(lesson, { independentSteps: true })[1]!;
+    expect(entries.filter(({ kind }) => kind === 'cmd')).toMatchObject([{ cmd: run, claims: [{ stdout: 'web' }] }]);
+  });
+
+  it('runs a failing change only once if the solution begins with it', () => {
+    const { entries } = scriptOf(lessonWith({ expects: [{ at: 'start', run: create, exit: 1 }] }));
+    expect(entries.filter((entry) => lineOf(entry) === `$ ${create}`)).toMatchObject([{ claims: [{ exit: 1 }] }]);
+  });
+
+  it('includes the commands that only the text has, in their place', () => {
+    const commands = (...lines: string[]) => lines.map((line) => ({ type: 'command', line }) as const);
+    const body = commands(create, 'hostname', 'vi app.yml', 'uptime');
+    const steps = [{ id: 'step1', keywords: [], body, afterwards: commands('date') }];
+    const document = { description: '', keywords: [], introduction: [], steps, recap: [], usages: [] };
+    const lesson = withTextCommands(lessonWith({ solution: [create, 'sleep 3', 'uptime'] }), document);
+    const lines = linesOf(scriptOf(lesson)).filter((line) => !line.startsWith('!'));
+    expect(lines.slice(0, 5)).toEqual([`$ ${create}`, '~ 3', '$ hostname', '$ uptime', '$ date']);
+  });
+
   it('looks up tokens and hosts on the swarm that runs it', () => {
     const solution = [{ host: '@web', line: "echo '{worker-token}'" }];
     const lines = linesOf(scriptOf(lessonWith({ solution })));
@@ -105,6 +128,8 @@ it('translates predicates into conditions that hold only when they do', async ()
     ...failing.map(() => false),
   ]);
   expect(conditionFor('seen(pending(web)&running(web)=3)')).toBeUndefined();
+  expect(waitFor('lasting(mgrs=2,5s)')).toEqual({ ...conditionFor('mgrs=2'), lasting: 5 });
+  expect(waitFor('seen(lasting(svc(web),0.03s))')).toEqual(conditionFor('svc(web)'));
 });
 
 describe('a recording', () => {

@@ -1,0 +1,64 @@
+import { stable, up, type Action } from '../../../src/lessons/index.ts';
+
+/*
+ * In these steps the learner first meets a failure and diagnoses it, while the solution goes straight to the fix. Each
+ * function puts the first attempt into the solution, so that the failure is recorded too.
+ */
+
+type Attempt = (solution: readonly Action[]) => Action[];
+
+const onBuilder = (line: string): Action => ({ host: 'builder', line });
+
+/** By lesson and step. */
+export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Attempt>>>> = {
+  'front-door': {
+    proxy: (solution) => [
+      'docker stack deploy -c front.yml front',
+      { until: stable('front_proxy', 10) },
+      'docker service ps front_proxy',
+      'docker service logs --raw --tail 2 front_proxy',
+      ...solution,
+    ],
+    release: (solution) => [
+      String.raw`sed -i 's/^    command:$/&\n      - --accesslog=true/' secure.yml`,
+      'docker stack deploy -c front.yml -c secure.yml front',
+      { until: stable('front_proxy', 16) },
+      {
+        host: 'swarm-worker1',
+        line: `for i in $(seq 60); do curl -s -o /dev/null -w '%{http_code} ' --cacert site.crt https://shop.lab.test; sleep 0.5; done; echo &`,
+      },
+      'docker service update --image demo/web:1.1 site_shop',
+      { until: stable('site_shop', 30) },
+      'docker service ps site_shop',
+      "docker service logs --raw front_proxy 2>&1 | grep ' 502 '",
+      'docker exec $(docker ps -q -f name=front_proxy) nslookup tasks.site_shop',
+      ...solution,
+    ],
+  },
+  delivery: {
+    'same-tag': ([restart, ...rest]) => [
+      restart!,
+      onBuilder('curl swarm-manager:8080'),
+      onBuilder("docker --context prod service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' shop_web"),
+      onBuilder('docker images --digests swarm-manager:5000/shop'),
+      ...rest,
+    ],
+  },
+  'voting-app': {
+    write: (solution) => [
+      'docker stack deploy -c app.yml app',
+      { until: up('app', 5) },
+      'sleep 15',
+      'docker service logs --tail 5 app_worker',
+      ...solution,
+    ],
+    release: ([visitors, ...rest]) => [
+      visitors!,
+      'docker service update --force app_vote',
+      'docker service inspect --pretty app_vote',
+      'sleep 30',
+      visitors!,
+      ...rest,
+    ],
+  },
+};
