@@ -9,6 +9,7 @@ import { inCourse } from './course-storage.ts';
  */
 
 const key = (): string => inCourse('swarmbox:rehearsal:3');
+const handOverKey = (): string => inCourse('swarmbox:rehearsal:file');
 /** The key from when the rehearsal was a form on the playground's page. It had `fields` in place of `draft`. */
 const formerKey = 'swarmbox:rehearsal:2';
 
@@ -61,9 +62,25 @@ export function keepRehearsal({ draft, report }: KeptRehearsal, release: string)
   return false;
 }
 
-function store(value: Stored): boolean {
+/** Leaves a stack file for the rehearsal page. It's kept apart from the draft, so that replacing the draft can be undone. */
+export function handOverFile(name: string, stack: string): void {
+  store({ draft: { ...emptyDraft, name, stack: normalized(stack) } }, handOverKey());
+}
+
+/** The draft with a file that another page has handed over. It can only be taken once. */
+export function takeHandedOver(): Draft | undefined {
   try {
-    sessionStorage.setItem(key(), JSON.stringify(value));
+    const { draft } = JSON.parse(sessionStorage.getItem(handOverKey()) ?? '{}') as Stored;
+    sessionStorage.removeItem(handOverKey());
+    return draft;
+  } catch {
+    return undefined;
+  }
+}
+
+function store(value: Stored, name = key()): boolean {
+  try {
+    sessionStorage.setItem(name, JSON.stringify(value));
     return true;
   } catch {
     return false;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Rehearsal } from '../../../src/rehearsal/index.ts';
 import { emptyDraft, taskOf, type Draft } from '../../../src/site/derived/rehearsal-draft.ts';
-import { keepRehearsal, keptRehearsal } from '../../../src/site/state/kept-rehearsal.ts';
+import { handOverFile, keepRehearsal, keptRehearsal, takeHandedOver } from '../../../src/site/state/kept-rehearsal.ts';
 import { memoryStorage } from './memory-storage.ts';
 
 const stack = 'services:\n  web:\n    image: nginx:$TAG\n';
@@ -46,6 +46,15 @@ test('a draft from the former form opens with all its fields', () => {
   expect(keptRehearsal('')).toEqual({ draft: { ...emptyDraft, ...fields, stack, target: 'imported' } });
   keepRehearsal({ draft }, '');
   expect(keptRehearsal('')).toEqual({ draft });
+});
+
+test('a file from another page is taken once, and leaves the draft alone', () => {
+  storageOf(Infinity);
+  keepRehearsal({ draft }, '');
+  handOverFile('blog', 'services: {}');
+  expect(keptRehearsal('')).toEqual({ draft });
+  expect(takeHandedOver()).toEqual({ ...emptyDraft, name: 'blog', stack: 'services: {}' });
+  expect(takeHandedOver()).toBeUndefined();
 });
 
 test('a page without storage works', () => {

@@ -142,7 +142,7 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
   return (
     <>
       {changes.length > 0 && (
-        <div class="overview">
+        <div class="side-by-side">
           <Changes changes={changes} />
           {release && chart && <ReleaseChart {...{ chart, release, changes }} />}
         </div>

@@ -2,7 +2,7 @@ import { effect, signal, type ReadonlySignal } from '@preact/signals';
 import type { Answer } from '../../../rehearsal/worker.ts';
 import { releaseTag } from '../../offline/protocol.ts';
 import { siteRoot } from '../../state/class/membership.ts';
-import { keepRehearsal, keptRehearsal } from '../../state/kept-rehearsal.ts';
+import { keepRehearsal, keptRehearsal, takeHandedOver } from '../../state/kept-rehearsal.ts';
 import { RehearsalSession, type StartWorker } from '../../state/rehearsal-session.ts';
 
 /** Milliseconds from the last change until it's stored. */
@@ -39,6 +39,8 @@ export function startSession(): { session: RehearsalSession; isKept: ReadonlySig
     keep();
     if (!isKept.value) event.preventDefault();
   });
-  session.open();
+  const handedOver = takeHandedOver();
+  if (handedOver) session.load(handedOver);
+  else session.open();
   return { session, isKept };
 }
