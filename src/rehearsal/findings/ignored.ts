@@ -127,8 +127,7 @@ export const dockerWarnings: Rule = (context) => {
 function differences(wanted: NetworkContent, actual: NetworkState): string[] {
   const { driver = 'overlay', attachable = false, internal = false, driver_opts: options = {}, ipam } = wanted;
   const subnet = ipam?.config?.[0]?.subnet;
-  const isSet = ([key, value]: [string, string]): boolean =>
-    [String(value), leftOut].includes(actual.options[key] ?? '\0');
+  const isSet = ([key, value]: [string, string]): boolean => [value, leftOut].includes(actual.options[key] ?? '\0');
   // Docker adds options of its own, so of those that the file lacks only this one counts.
   const staysEncrypted = 'encrypted' in actual.options && !('encrypted' in options);
   return [
