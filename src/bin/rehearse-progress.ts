@@ -18,7 +18,6 @@ interface Options extends Pick<TextOptions, 'paths'> {
 }
 
 const activities: Readonly<Record<TrialName, string>> = {
-  align: 'Copying the swarm',
   release: 'Deploying',
   exits: 'Trying a new image that crashes',
   silent: 'Trying a new image that hangs',

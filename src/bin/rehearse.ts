@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../rehearsal/env-file.ts';
-import { failsOn, rehearse } from '../rehearsal/index.ts';
+import { failsOn, rehearse, type RehearsalInput } from '../rehearsal/index.ts';
 import { annotationsOf } from '../rehearsal/report/annotations.ts';
 import { terminalText } from '../rehearsal/report/escape.ts';
 import { jsonOf } from '../rehearsal/report/json.ts';
@@ -12,6 +12,7 @@ import { choiceOf, fail, readOptions, secondsOf, wholeOf } from './options.ts';
 import { nameOf, readInput, readRunningStack, readStack } from './rehearse-files.ts';
 import { writePatch } from './rehearse-patch.ts';
 import { ProgressDisplay } from './rehearse-progress.ts';
+import { trialThreads } from './trial-threads.ts';
 
 const usage = `usage: rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
@@ -84,7 +85,7 @@ const { stack, paths: given } = readStack(positionals);
 const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
 const progress = new ProgressDisplay(process, { name, paths, isText: format === 'text', isLong: !values.changes });
 
-const rehearsal = await rehearse({
+const input: RehearsalInput = {
   name,
   stack,
   ...(values.before.length > 0 ? { before: readRunningStack(values.before) } : {}),
@@ -106,7 +107,8 @@ const rehearsal = await rehearse({
     startsIn: secondsOf('starts-in', values['starts-in']),
   },
   ...progress.callbacks,
-}).catch((error: unknown) => {
+};
+const rehearsal = await rehearse(input, trialThreads).catch((error: unknown) => {
   progress.clear();
   if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
   // Status 1, which Node would use, means that the deployment fails.

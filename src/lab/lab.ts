@@ -16,8 +16,11 @@ export interface LabOptions {
   cached?: 'all' | readonly string[];
   /** Further images, which can be pulled. */
   hub?: HubLoader | undefined;
-  /** False for a lab that only runs commands. It is faster, because it computes no patches of its view. */
-  publishes?: boolean;
+  /**
+   * Which changes of the view are sent as patches: all (the default), none, or those of containers. Computing them all
+   * takes half of a lab's time. A lab that doesn't also adds no digests to its script.
+   */
+  publishes?: boolean | 'containers';
 }
 
 /** The code that only imported swarms and those with latency need at their start. */
@@ -190,8 +193,9 @@ export class Lab {
 
   /** Sends the changes of the view since the last call. */
   publish(): void {
-    if (this.#options.publishes === false) return;
-    const patches = this.#observer.changes();
+    const { publishes = true } = this.#options;
+    if (!publishes) return;
+    const patches = publishes === 'containers' ? this.#observer.containerChanges() : this.#observer.changes();
     if (patches.length > 0) this.output.emit({ type: 'patch', patches });
   }
 
@@ -200,7 +204,7 @@ export class Lab {
       if (this.#run(this.now) === 'held') return false;
       const { input, digest: recorded } = this.#inbox.shift() as { input: Input; digest?: string };
       const line: ScriptLine = { at: this.now, seq: this.#seq++, input };
-      if (line.seq % digestEvery === digestEvery - 1) {
+      if (line.seq % digestEvery === digestEvery - 1 && (this.#options.publishes ?? true) === true) {
         line.digest = this.digest();
         if (recorded && recorded !== line.digest) this.output.emit({ type: 'diverged', seq: line.seq });
       }

@@ -3,6 +3,7 @@ import type { Control, Kinds } from '../emulator/swarm/index.ts';
 import { faultsOf } from './faults.ts';
 import { alike } from './alike.ts';
 import { Cached } from './cached.ts';
+import { containerChangesOf } from './container-changes.ts';
 import { peek } from './peek.ts';
 import { withoutLeader } from './leaderless.ts';
 import type { Follower } from './follower.ts';
@@ -49,6 +50,7 @@ export class Observer {
   #published: View | undefined;
   #follower: Follower | undefined;
   #isLearning = false;
+  #containerChanges: readonly (() => Patch[])[] | undefined;
   /** The last view of the swarm with a leader. */
   #known: SwarmView | undefined;
   readonly #leaderless = new Cached(([known, ...hosts]: readonly unknown[]) =>
@@ -114,6 +116,14 @@ export class Observer {
       this.#isLearning = true;
       run(this.#cluster.clock, this.#learnToFollow(), () => undefined);
     }
+    return patches;
+  }
+
+  /** Changes of containers since the last call. An observer is asked either for these or for `changes`. */
+  containerChanges(): Patch[] {
+    this.#containerChanges ??= [...this.#cluster.machines.values()].map((machine) => containerChangesOf(machine, {}));
+    const patches: Patch[] = [];
+    for (const changes of this.#containerChanges) for (const patch of changes()) patches.push(patch);
     return patches;
   }
 

@@ -3,10 +3,12 @@ import type { View } from '../lab/index.ts';
 import { changesOf } from './changes.ts';
 import { observeDeployment, type Observations } from './observations.ts';
 import { answeringPorts, follow, portsOf } from './release.ts';
-import { limit, type Deployed, type Scene } from './scene.ts';
+import type { Deployed, Scene } from './scene.ts';
 import { contentOf } from './stack-content.ts';
-import { isUnnamed, mountsOf, servicesOf, type Stage } from './stage.ts';
+import { isUnnamed, limit, mountsOf, servicesOf, unsettledIn, type Stage } from './stage.ts';
 import { folder } from './supply/index.ts';
+import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
+import type { Start } from './trials/trial.ts';
 import type { Facts, Release } from './types.ts';
 import { splitFailures } from './unchecked.ts';
 import { visitEvery } from './visitors.ts';
@@ -21,7 +23,7 @@ const unnamedVolumes = (view: View, stack: string): Facts['unnamedVolumes'] =>
   });
 
 /**
- * An update of all services to another image.
+ * An update of all services to another image. It doesn't wait for those that aren't up to begin with.
  *
  * @param only limits the update and the requests to these services
  */
@@ -34,9 +36,10 @@ export async function nextRelease(
   const names = [...new Set(services)].map((service) => `${stage.name}_${service}`);
   const published = portsOf(stage.lab, stage.name);
   const ports = answering.filter((port) => services.some((service) => published.get(service)?.includes(port)));
+  const down = unsettledIn(stage.lab.view(), stage.name);
   const { result, courses } = await follow(stage, ports, async (ask) => {
     for (const name of names) await stage.run(`docker service update -d --force ${name}`);
-    return await stage.settle(limit, visitEvery, ask);
+    return await stage.settle(limit, visitEvery, ask, down);
   });
   return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: courses };
 }
@@ -48,13 +51,13 @@ export interface Deployment {
   readonly deployed: Deployed;
   readonly settled: View;
   readonly observed: Observations;
-  /** The published ports that answer. Absent if Docker refused the deployment. */
-  readonly ports?: readonly number[];
+  /** Absent if Docker refused the deployment. */
+  readonly start?: Start;
 }
 
 /** Deploys the stack in a new lab, and watches what happens. */
 export async function deploy(scene: Scene): Promise<Deployment> {
-  const stage = await scene.open('release');
+  const stage = await scene.open();
   const { lab, name } = stage;
   const before = lab.view();
   const ran = servicesOf(before, name).size > 0;
@@ -73,6 +76,7 @@ export async function deploy(scene: Scene): Promise<Deployment> {
   const error = deployed.refusal ?? (deployed.output.exit === 0 ? undefined : deployed.output.stderr.trim());
   const refusal = error?.replaceAll(`${folder}/`, './');
   const facts = { name, ...(refusal === undefined ? {} : { refusal }), changes, deployedAt: settled.clock.now };
+  scene.input.onChanges?.(changes, refusal === undefined ? undefined : scene.quote(refusal));
   const observed = await observeDeployment(stage, before, deployed.output.stderr, refusal !== undefined);
   if (refusal !== undefined)
     return {
@@ -86,6 +90,7 @@ export async function deploy(scene: Scene): Promise<Deployment> {
   const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name, scene.ownImages);
   const ports = await answeringPorts(stage);
   const release: Release = { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: courses };
+  const at = took === undefined ? lastProgressOf(settled, after.clock.now) : settled.clock.now;
   return {
     facts: {
       ...facts,
@@ -101,6 +106,6 @@ export async function deploy(scene: Scene): Promise<Deployment> {
     deployed,
     settled,
     observed,
-    ports: ports.answering,
+    start: { stack: name, script: scriptUpTo(lab.script(), at), at, ports: ports.answering },
   };
 }

@@ -4,4 +4,6 @@ export { stackName } from './stack-name.ts';
 export { combinedSuggestion, combinedSuggestion as cureOf } from './suggestions.ts';
 export { besideOf, type Beside } from './supply/index.ts';
 export { failsOn } from './verdict.ts';
+export type { Threads } from './trials/runner.ts';
+export { runTrial, type Trial, type TrialResult } from './trials/trial.ts';
 export type * from './types.ts';

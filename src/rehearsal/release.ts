@@ -18,24 +18,32 @@ export const portsOf = (lab: Lab, stack: string): Map<string, number[]> =>
 
 /** How long requests may still take after the last one was sent. */
 const grace: Micros = 6 * second;
+/** How long a port is visited in every round after the containers behind it have changed. */
+const afterChange: Micros = 3 * second;
 
 /**
  * Watches the services of a stack, and visits its ports, while something happens.
  *
  * @param ports those that are visited
- * @param during lets time pass and calls `ask` at each `visitEvery`
+ * @param during lets time pass and calls `ask` at each `visitEvery`. `isFailing` tells whether requests to a service
+ *   have just been lost
  */
 export async function follow<T>(
   stage: Stage,
   ports: readonly number[],
-  during: (ask: () => void) => Promise<T>,
+  during: (ask: () => void, isFailing: (service: string) => boolean) => Promise<T>,
 ): Promise<{ readonly result: T; readonly courses: readonly Course[] }> {
   const { lab, name } = stage;
   const services = servicesOf(lab.view(), name);
   const published = portsOf(lab, name);
   const watch = new Watch(lab);
   const visitors = new Visitors(lab, ports);
-  const result = await during(() => visitors.ask());
+  const owners = new Map([...published].flatMap(([service, own]) => own.map((port) => [port, `${name}_${service}`])));
+  const isChanging = (port: number): boolean => lab.now - watch.changedAt(owners.get(port) ?? '') < afterChange;
+  const result = await during(
+    () => visitors.ask(isChanging),
+    (service) => published.get(service)?.some((port) => visitors.isFailing(port)) ?? false,
+  );
   const readiness = watch.end();
   await stage.pass(grace);
   const visited = visitors.end();

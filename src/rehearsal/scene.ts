@@ -1,29 +1,17 @@
-import { second, type Micros } from '../emulator/sim/index.ts';
-import {
-  createLab,
-  runCommand,
-  type Lab,
-  type LabHeader,
-  type OwnImage,
-  type OwnRegistries,
-  type Script,
-} from '../lab/index.ts';
+import { runCommand, type Lab, type LabHeader, type OwnImage, type OwnRegistries, type Script } from '../lab/index.ts';
 import { isStandIn } from '../lab/image-names.ts';
 import { startImportedSwarm } from '../lab/imported.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
-import { Stage, type Output } from './stage.ts';
+import { limit, rehearsalLab, Stage, type Output } from './stage.ts';
 import { documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../twin/index.ts';
-import type { Assumptions, RehearsalInput, ServiceChange, TrialName } from './types.ts';
+import type { Assumptions, RehearsalInput, ServiceChange } from './types.ts';
 import { fillVariables, type AssumedVariable, type UnsetVariable } from './variables.ts';
 
 export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
-
-/** Virtual time after which a deployment that does not come up is left as it is. */
-export const limit: Micros = 300 * second;
 
 /** Names of images that the lab can describe. */
 const describable = /^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?$/;
@@ -58,7 +46,6 @@ export class Scene {
   beforeRefusal: string | undefined;
   /** What was supplied for that stack, and so is there already for the next one. */
   suppliedBefore: readonly Supplied[] = [];
-  readonly #stages = new Map<TrialName, Stage>();
 
   constructor(input: RehearsalInput) {
     this.input = input;
@@ -95,12 +82,10 @@ export class Scene {
   }
 
   /** A new lab with what runs before the deployment. */
-  async open(trial: TrialName): Promise<Stage> {
+  async open(): Promise<Stage> {
     const { name, before } = this.input;
-    this.input.onTrial?.(trial);
     const lab = this.twin ? await this.#copy() : await this.#invent();
     const stage = new Stage(lab, name, this.#variables, this.twin && leftOut);
-    this.#stages.set(trial, stage);
     if (before) {
       const { refusal, supplied } = await stage.bring(before);
       this.suppliedBefore = supplied;
@@ -108,14 +93,6 @@ export class Scene {
       if (exit !== 0) this.beforeRefusal = this.quote(stderr.trim()).split('\n').at(-1) ?? '';
       await stage.settle(limit);
     }
-    return stage;
-  }
-
-  /** A new lab in which the stack is deployed and has had time to come up. */
-  async openDeployed(trial: TrialName): Promise<Stage> {
-    const stage = await this.open(trial);
-    await this.deploy(stage);
-    await stage.settle(limit);
     return stage;
   }
 
@@ -133,22 +110,20 @@ export class Scene {
     return this.showValues ? message : hideValuesIn(message);
   }
 
-  /** The scripts of all trials, as the report may contain them. */
-  scripts(changes: readonly ServiceChange[]): Record<TrialName, Script> {
-    const scriptOf = (stage: Stage): Script =>
-      this.showValues ? stage.lab.script() : publicScript(stage, this.input.stack, changes);
-    return Object.fromEntries([...this.#stages].map(([trial, stage]) => [trial, scriptOf(stage)]));
+  /** The script of a stage, as the report may contain it. */
+  scriptOf(stage: Stage, changes: readonly ServiceChange[]): Script {
+    return this.showValues ? stage.lab.script() : publicScript(stage, this.input.stack, changes);
   }
 
   /** The tasks of an imported swarm start with the lab. */
   async #copy(): Promise<Lab> {
-    const lab = createLab(this.#header);
+    const lab = rehearsalLab(this.#header);
     await startImportedSwarm(lab);
     return lab;
   }
 
   async #invent(): Promise<Lab> {
-    const lab = createLab(this.#header);
+    const lab = rehearsalLab(this.#header);
     const hosts = [...lab.cluster.machines.keys()];
     const [first = ''] = hosts;
     // A lab's hosts have many images from the start, which real ones would have to pull.

@@ -1,6 +1,15 @@
 import { parse } from 'yaml';
 import { mix, second, type Micros } from '../emulator/sim/index.ts';
-import { advanceTo, runCommand, type Lab, type ServiceView, type View } from '../lab/index.ts';
+import {
+  advanceTo,
+  createLab,
+  runCommand,
+  type Lab,
+  type LabHeader,
+  type ServiceView,
+  type TaskView,
+  type View,
+} from '../lab/index.ts';
 import {
   besideOf,
   folder,
@@ -18,7 +27,16 @@ import type { Stack } from './types.ts';
 const stackLabel = 'com.docker.stack.namespace';
 
 /** Virtual time for which all services must be up before a swarm counts as settled. */
-const steady: Micros = 10 * second;
+export const steady: Micros = 10 * second;
+
+/** Virtual time without progress after which a deployment that doesn't come up is left as it is. */
+export const limit: Micros = 300 * second;
+
+/** How often the whole view is looked at while time passes. */
+export const lookEvery: Micros = second;
+
+/** A lab for a rehearsal, which follows only containers from event to event. */
+export const rehearsalLab = (header: LabHeader): Lab => createLab(header, { publishes: 'containers' });
 
 /** The longest update that is watched to its end. */
 export const longest: Micros = 1800 * second;
@@ -68,14 +86,37 @@ export const mountsOf = ({ containers, swarm }: View, serviceId: string, host?: 
 /** Whether Docker has made up the name of a volume, because the container asked for none. */
 export const isUnnamed = (volume: string): boolean => /^[\da-f]{64}$/.test(volume);
 
-const isUpdating = (view: View, stack: string): boolean =>
-  [...servicesOf(view, stack).values()].some(({ update }) => /^(updating|rollback_started)$/.test(update?.state ?? ''));
+/** Returns a function that gives the tasks of a service by its ID. */
+export function tasksByService({ swarm }: View): (serviceId: string) => readonly TaskView[] {
+  const tasks = new Map<string, TaskView[]>();
+  for (const task of Object.values(swarm?.tasks ?? {})) {
+    const others = tasks.get(task.serviceId);
+    if (others) others.push(task);
+    else tasks.set(task.serviceId, [task]);
+  }
+  return (serviceId) => tasks.get(serviceId) ?? [];
+}
+
+const isUpdating = ({ update }: ServiceView): boolean => /^(updating|rollback_started)$/.test(update?.state ?? '');
+
+/** Until when the running updates of a stack count as making progress: their last step, and the delay after it. */
+export function lastUpdateOf(view: View, stack: string): Micros {
+  const tasksOf = tasksByService(view);
+  let last = -Infinity;
+  for (const { id, spec } of [...servicesOf(view, stack).values()].filter(isUpdating)) {
+    const waits = [spec.UpdateConfig, spec.RollbackConfig].map((each) => (each?.Delay ?? 0) + (each?.Monitor ?? 0));
+    for (const { state, since } of tasksOf(id)) {
+      // A health check decides about a starting task sooner or later. Docker counts the waits in nanoseconds.
+      last = Math.max(last, state === 'starting' ? view.clock.now : since + Math.max(...waits) / 1000);
+    }
+  }
+  return last;
+}
 
 /** Whether a service has its wanted tasks, or these have done their work and are not restarted. */
-export function hasTasks({ swarm }: View, { id, mode, running, desired, completed }: ServiceView): boolean {
+export function hasTasks({ mode, running, desired, completed }: ServiceView, tasks: readonly TaskView[]): boolean {
   if (mode.endsWith('job')) return running + completed >= desired;
   if (mode === 'replicated' && running >= desired) return true;
-  const tasks = Object.values(swarm?.tasks ?? {}).filter(({ serviceId }) => serviceId === id);
   // A global service does not count a task that waits for its restart as a wanted one.
   if (tasks.some(({ desiredState }) => desiredState === 'ready')) return false;
   const current = tasks.filter(({ upToDate }) => upToDate);
@@ -83,9 +124,13 @@ export function hasTasks({ swarm }: View, { id, mode, running, desired, complete
   return running >= desired || (current.length > 0 && isDone);
 }
 
-/** Whether every service of a stack has its wanted tasks and none is being updated. */
-const isUp = (view: View, stack: string): boolean =>
-  !isUpdating(view, stack) && [...servicesOf(view, stack).values()].every((service) => hasTasks(view, service));
+/** The services of a stack that lack tasks or are being updated, by their names in the stack file. */
+export function unsettledIn(view: View, stack: string): string[] {
+  const tasksOf = tasksByService(view);
+  return [...servicesOf(view, stack)]
+    .filter(([, service]) => isUpdating(service) || !hasTasks(service, tasksOf(service.id)))
+    .map(([name]) => name);
+}
 
 /** A lab on which one thing is tried, as a person at a manager would do it. */
 export class Stage {
@@ -112,8 +157,8 @@ export class Stage {
 
   /** A host with a manager that is on. */
   get manager(): string {
-    const hosts = Object.values(this.lab.view().hosts).filter(({ powered }) => powered);
-    return (hosts.find(({ swarm }) => swarm.manager) ?? hosts[0])?.name ?? '';
+    const machines = [...this.lab.cluster.machines.values()].filter(({ host }) => host.powered);
+    return (machines.find(({ engine }) => engine.running && engine.member.isManager) ?? machines[0])?.host.name ?? '';
   }
 
   async run(line: string): Promise<Output> {
@@ -210,28 +255,35 @@ export class Stage {
     await advanceTo(this.lab, this.lab.now + time);
   }
 
+  /** Lets time pass, and calls `every` at the start and after each `pause`. */
+  async passWith(time: Micros, pause: Micros, every: () => void): Promise<void> {
+    for (const end = this.lab.now + time; this.lab.now < end; await this.pass(pause)) every();
+  }
+
   /**
    * Lets time pass until all services of the stack have been up for a while.
    *
-   * @param limit virtual time without an update after which it gives up
+   * @param limit virtual time without progress in an update after which it gives up
    * @param every called each `pause`
+   * @param ignored services that aren't waited for
    * @returns the time until they were up; undefined: not within the limit
    */
   async settle(
     limit: Micros,
-    pause: Micros = second,
+    pause: Micros = lookEvery,
     every: () => void = () => undefined,
+    ignored: readonly string[] = [],
   ): Promise<Micros | undefined> {
     const begin = this.lab.now;
     let since: Micros | undefined;
-    // An update with long delays makes progress all the time.
     let progress = begin;
     while (this.lab.now - progress < limit && this.lab.now - begin < longest) {
-      if (isUpdating(this.lab.view(), this.name)) progress = this.lab.now;
-      since = isUp(this.lab.view(), this.name) ? (since ?? this.lab.now) : undefined;
+      const view = this.lab.view();
+      progress = Math.max(progress, lastUpdateOf(view, this.name));
+      const isUp = unsettledIn(view, this.name).every((service) => ignored.includes(service));
+      since = isUp ? (since ?? this.lab.now) : undefined;
       if (since !== undefined && this.lab.now - since >= steady) return since - begin;
-      every();
-      await this.pass(pause);
+      await this.passWith(lookEvery, pause, every);
     }
     return undefined;
   }

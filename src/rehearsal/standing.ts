@@ -1,5 +1,5 @@
 import { runCommand, type Lab, type ServiceView, type TaskView, type View } from '../lab/index.ts';
-import { hasTasks } from './stage.ts';
+import { hasTasks, tasksByService } from './stage.ts';
 
 /* Tells which services of a lab are not up, and why. */
 
@@ -7,8 +7,10 @@ import { hasTasks } from './stage.ts';
 export type Run = (line: string) => ReturnType<typeof runCommand>;
 
 /** The services that lack tasks. One whose tasks have finished and are not restarted lacks none. */
-export const notUp = (view: View): ServiceView[] =>
-  Object.values(view.swarm?.services ?? {}).filter((service) => !hasTasks(view, service));
+export function notUp(view: View): ServiceView[] {
+  const tasks = tasksByService(view);
+  return Object.values(view.swarm?.services ?? {}).filter((service) => !hasTasks(service, tasks(service.id)));
+}
 
 /** A service's tasks, the newest first. */
 export const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>

@@ -60,6 +60,17 @@ export interface RehearsalInput {
   readonly skipFixes?: boolean;
   /** Called before each trial, with what it tries. */
   readonly onTrial?: (trial: TrialName) => void;
+  /** Called as soon as it is known what the deployment changes, with Docker's error if it refuses it. */
+  readonly onChanges?: (changes: readonly ServiceChange[], refusal: string | undefined) => void;
+  /** Called before each of the trials that follow. */
+  readonly onProgress?: (progress: Progress) => void;
+}
+
+/** The trial that begins, and how many have ended. */
+export interface Progress {
+  readonly trial: TrialName;
+  readonly done: number;
+  readonly total: number;
 }
 
 /** What happened to a value that the report hides. */

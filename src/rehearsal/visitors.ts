@@ -8,6 +8,8 @@ import { isRefusal } from './unchecked.ts';
 export const visitEvery: Micros = second / 2;
 /** Visitors leave after so long without an answer. */
 const patience: Micros = 5 * second;
+/** How many of the ports at which nothing is happening are visited in each round. They take turns. */
+const quietPerRound = 4;
 
 interface Visit {
   readonly port: number;
@@ -26,6 +28,7 @@ export class Visitors {
   readonly #lab: Lab;
   readonly #hosts: ReadonlyMap<number, readonly string[]>;
   readonly #visits = new Map<string, Visit>();
+  readonly #visitsOf = new Map<number, Visit[]>();
   readonly #unsubscribe: () => void;
   readonly #begin: Micros;
   #round = 0;
@@ -35,21 +38,38 @@ export class Visitors {
     this.#lab = lab;
     this.#begin = lab.now;
     this.#hosts = new Map([...openPorts(lab)].filter(([port]) => ports.includes(port)));
+    for (const port of this.#hosts.keys()) this.#visitsOf.set(port, []);
     this.#unsubscribe = lab.output.subscribe((message) => {
       if (message.type === 'request.done') this.#receive(message);
     });
   }
 
-  /** Asks each port once. */
-  ask(): void {
+  /**
+   * Visits the ports that have just failed or are changing, and some of the others. Visiting all of them all the time
+   * would cost the square of a stack's size.
+   *
+   * @param isChanging whether the containers behind a port have just changed
+   */
+  ask(isChanging: (port: number) => boolean = () => true): void {
     const round = this.#round++;
-    for (const [port, hosts] of this.#hosts) {
+    const turns = Math.ceil(this.#hosts.size / quietPerRound);
+    for (const [i, [port, hosts]] of [...this.#hosts].entries()) {
+      if ((round + i) % turns !== 0 && !isChanging(port) && !this.isFailing(port)) continue;
+      const visits = this.#visitsOf.get(port) ?? [];
       const on = hosts.filter((name) => this.#lab.cluster.machines.get(name)?.host.powered);
-      const host = on[round % Math.max(1, on.length)];
+      const host = on[visits.length % Math.max(1, on.length)];
       const id = `visit-${this.#begin}-${round}-${port}`;
-      this.#visits.set(id, { port, at: this.#lab.now, answered: false });
+      const visit = { port, at: this.#lab.now, answered: false };
+      this.#visits.set(id, visit);
+      visits.push(visit);
       if (host !== undefined) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/` });
     }
+  }
+
+  /** Whether one of the recent requests to a port has had no answer. */
+  isFailing(port: number): boolean {
+    const last = this.#visitsOf.get(port)?.findLast(({ answered }) => !answered);
+    return last !== undefined && this.#lab.now - last.at < patience;
   }
 
   /** An error of the server behind a proxy, or its silence, counts as lost. */
@@ -62,7 +82,8 @@ export class Visitors {
 
   /** The time of the first request to one of these ports that was lost. */
   firstLost(ports: readonly number[]): Micros | undefined {
-    return [...this.#visits.values()].find(({ port, answered }) => !answered && ports.includes(port))?.at;
+    const times = ports.flatMap((port) => this.#visitsOf.get(port)?.find(({ answered }) => !answered)?.at ?? []);
+    return times.length > 0 ? Math.min(...times) : undefined;
   }
 
   /** Ports whose last answer was an error of the request. */
@@ -74,8 +95,7 @@ export class Visitors {
   /** What became of the requests. Call it `patience` after the last one at the earliest. */
   end(): PortAvailability[] {
     this.#unsubscribe();
-    return [...this.#hosts.keys()].map((port) => {
-      const visits = [...this.#visits.values()].filter((visit) => visit.port === port);
+    return [...this.#visitsOf].map(([port, visits]) => {
       const lost = visits.filter(({ answered }) => !answered).length;
       return { port, asked: visits.length, lost, silent: (lost * visitEvery) / second, outages: this.#outages(visits) };
     });

@@ -1,5 +1,6 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
-import type { ContainerView, Lab, View } from '../lab/index.ts';
+import type { ContainerView, Lab, Patch, View } from '../lab/index.ts';
+import { apply } from '../lab/patch.ts';
 
 /** How many containers of a service were ready for work over a time. */
 export interface Readiness {
@@ -16,6 +17,12 @@ export interface Readiness {
   readonly counts: readonly (readonly [seconds: number, ready: number])[];
 }
 
+const isReady = ({ state, health = 'healthy', taskId }: ContainerView): boolean =>
+  taskId !== undefined && state === 'running' && health === 'healthy';
+
+/** A task's container is called SERVICE.SLOT.TASK, and a service's name has no dots. */
+const serviceNameOf = ({ name }: ContainerView): string => name.split('.', 1)[0] ?? '';
+
 /**
  * Containers that work, by service: they run on a host that is on, and are healthy if they have a check. The swarm's own
  * count would include the tasks of a dead node until the leader notices.
@@ -28,67 +35,97 @@ export function readyContainers(
 ): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const container of Object.values(containers)) {
-    const { state, health, taskId } = container;
-    const service = taskId === undefined ? undefined : swarm?.tasks[taskId]?.serviceId;
-    if (service !== undefined && state === 'running' && (health ?? 'healthy') === 'healthy' && which(container))
+    const service = swarm?.tasks[container.taskId ?? '']?.serviceId;
+    if (service !== undefined && isReady(container) && which(container))
       counts.set(service, (counts.get(service) ?? 0) + 1);
   }
   return counts;
 }
 
-interface Record {
+/** A service's ready containers, and what has happened to their number so far. */
+interface Tally {
   readonly before: number;
+  ready: number;
   fewest: number;
   worst: Micros;
   /** Since when there is none. */
   since: Micros | undefined;
   without: Micros;
+  /** When one of its containers last started, stopped or changed its health. */
+  changedAt: Micros;
   readonly counts: [seconds: number, ready: number][];
 }
 
-/** Follows at every event how many containers of each service work. */
+/** Follows at every event how many containers of each service work. An event costs only as much as it changes. */
 export class Watch {
   readonly #lab: Lab;
   readonly #begin: Micros;
-  readonly #records = new Map<string, Record>();
+  readonly #containers: Map<string, ContainerView>;
+  /** By the service's name, with which the names of its containers begin. */
+  readonly #tallies = new Map<string, Tally & { readonly id: string }>();
   readonly #unsubscribe: () => void;
 
   constructor(lab: Lab) {
     this.#lab = lab;
     this.#begin = lab.now;
-    const ready = readyContainers(lab.view());
-    for (const id of Object.keys(lab.view().swarm?.services ?? {})) {
-      const before = ready.get(id) ?? 0;
-      const since = before === 0 ? lab.now : undefined;
-      this.#records.set(id, { before, fewest: before, worst: lab.now, since, without: 0, counts: [] });
+    lab.publish();
+    const view = lab.view();
+    const counts = readyContainers(view);
+    this.#containers = new Map(Object.entries(view.containers));
+    for (const { id, name } of Object.values(view.swarm?.services ?? {})) {
+      const ready = counts.get(id) ?? 0;
+      const since = ready === 0 ? lab.now : undefined;
+      const start = { before: ready, ready, fewest: ready, worst: lab.now, since, without: 0 };
+      this.#tallies.set(name, { id, ...start, changedAt: -Infinity, counts: [] });
     }
     this.#unsubscribe = lab.output.subscribe((message) => {
-      if (message.type === 'patch' && message.patches.some(({ path }) => path[0] === 'containers')) this.#look();
+      if (message.type === 'patch') this.#receive(message.patches);
     });
   }
 
-  #look(): void {
+  #receive(patches: readonly Patch[]): void {
+    const changed = new Set<Tally>();
+    const count = (container: ContainerView | undefined, by: number): void => {
+      const tally = container && isReady(container) && this.#tallies.get(serviceNameOf(container));
+      if (!tally) return;
+      tally.ready += by;
+      changed.add(tally);
+    };
+    for (const { path, value } of patches) {
+      const [part, id, ...inside] = path;
+      if (part !== 'containers' || typeof id !== 'string') continue;
+      const before = this.#containers.get(id);
+      const after = apply(before, [{ path: inside, value }]);
+      if (after) this.#containers.set(id, after);
+      else this.#containers.delete(id);
+      count(before, -1);
+      count(after, 1);
+    }
     const { now } = this.#lab;
-    const ready = readyContainers(this.#lab.view());
-    for (const [id, record] of this.#records) {
-      const count = ready.get(id) ?? 0;
-      if (count !== (record.counts.at(-1)?.[1] ?? record.before))
-        record.counts.push([(now - this.#begin) / second, count]);
-      if (count < record.fewest) Object.assign(record, { fewest: count, worst: now });
-      if (count === 0) record.since ??= now;
-      else if (record.since !== undefined) {
-        record.without += now - record.since;
-        record.since = undefined;
+    for (const tally of changed) {
+      tally.changedAt = now;
+      if (tally.ready !== (tally.counts.at(-1)?.[1] ?? tally.before))
+        tally.counts.push([(now - this.#begin) / second, tally.ready]);
+      if (tally.ready < tally.fewest) Object.assign(tally, { fewest: tally.ready, worst: now });
+      if (tally.ready === 0) tally.since ??= now;
+      else if (tally.since !== undefined) {
+        tally.without += now - tally.since;
+        tally.since = undefined;
       }
     }
   }
 
+  /** When the ready containers of a service last changed, by its full name. */
+  changedAt(service: string): Micros {
+    return this.#tallies.get(service)?.changedAt ?? -Infinity;
+  }
+
   /** What happened, by the ID of the service. */
   end(): ReadonlyMap<string, Readiness> {
+    this.#lab.publish();
     this.#unsubscribe();
-    const ready = readyContainers(this.#lab.view());
     return new Map(
-      [...this.#records].map(([id, { before, fewest, worst, since, without, counts }]) => [
+      [...this.#tallies.values()].map(({ id, before, ready, fewest, worst, since, without, counts }) => [
         id,
         {
           before,
@@ -97,7 +134,7 @@ export class Watch {
           counts,
           without: (without + (since === undefined ? 0 : this.#lab.now - since)) / second,
           isDown: since !== undefined,
-          isComplete: (ready.get(id) ?? 0) >= before,
+          isComplete: ready >= before,
         },
       ]),
     );

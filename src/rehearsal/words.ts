@@ -1,6 +1,6 @@
 import { say, type Text, type Values } from '../lessons/text.ts';
 import type { TwinLab } from '../twin/index.ts';
-import type { StackNode } from './losses.ts';
+import type { StackNode } from './trials/losses.ts';
 import type { Scene } from './scene.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
 import { folder, repositoryOf, type Supplied } from './supply/index.ts';

@@ -1,9 +1,12 @@
 import { TwinError, type TwinFault } from '../twin/index.ts';
 import { combinedSuggestion } from './suggestions.ts';
 import { rehearse } from './rehearse.ts';
-import type { Assumptions, Cure, Rehearsal, StackFile, TrialName } from './types.ts';
+import { runTrial, type Trial } from './trials/trial.ts';
+import { webThreads } from './trials/web-threads.ts';
+import type { Assumptions, Cure, Progress, Rehearsal, ServiceChange, StackFile } from './types.ts';
 
-/* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. */
+/* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. Further copies of it run
+ * the trials of large swarms. */
 
 /** What a page asks for. See `RehearsalInput`. */
 export interface Task {
@@ -22,19 +25,28 @@ export interface Result {
   readonly cure: Cure;
 }
 
-/** What the worker tells: each trial when it begins, and at last a result, or why the swarm's description is none. */
-export type Answer = { readonly trial: TrialName } | { readonly fault: TwinFault } | Result;
+/** The worker sends the changes, each trial when it begins, and then a result, or why it can't read the swarm. */
+export type Answer =
+  | { readonly changes: readonly ServiceChange[]; readonly refusal?: string }
+  | Progress
+  | { readonly fault: TwinFault }
+  | Result;
 
 const answer = (message: Answer): void => postMessage(message);
 
-addEventListener('message', ({ data }: MessageEvent<Task>) => {
+addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial }>) => {
+  if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
   const { files, before, ...input } = data;
-  rehearse({
-    ...input,
-    stack: { files },
-    ...(before ? { before: { files: before } } : {}),
-    onTrial: (trial) => answer({ trial }),
-  }).then(
+  rehearse(
+    {
+      ...input,
+      stack: { files },
+      ...(before ? { before: { files: before } } : {}),
+      onChanges: (changes, refusal) => answer({ changes, ...(refusal === undefined ? {} : { refusal }) }),
+      onProgress: answer,
+    },
+    webThreads(location.href),
+  ).then(
     (rehearsal) => answer({ rehearsal, cure: combinedSuggestion(rehearsal.findings) }),
     (error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });
