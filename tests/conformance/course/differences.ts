@@ -31,9 +31,19 @@ const busyBox = (program: string): Text => ({
   ko: `기록용 이미지에 든 ${program} 명령은 BusyBox 버전이라, 출력이 실제 이미지와 조금 달라요.`,
 });
 
+const noPortScan: Text = {
+  en: "The recorder's nc comes from Debian's BusyBox, which lacks the option -z, so the port could not be tested.",
+  ko: '기록용 nc는 Debian의 BusyBox 버전이라 -z 옵션이 없어서, 포트를 확인하지 못했어요.',
+};
+
 const slowDatabase: Text = {
   en: 'PostgreSQL took minutes to download and start in the slow virtual machine, so it was not ready for some commands.',
   ko: '느린 가상 머신에서 PostgreSQL을 내려받고 시작하는 데 몇 분이 걸려서, 일부 명령을 실행할 때는 아직 준비되지 않았어요.',
+};
+
+const noBuildx: Text = {
+  en: "The recorder's hosts have no buildx, so builds print the output of the legacy builder rather than BuildKit's.",
+  ko: '기록용 호스트에는 buildx가 없어서, 빌드할 때 BuildKit이 아닌 이전 빌더의 출력이 나와요.',
 };
 
 /** The commands that list services or tasks. */
@@ -70,6 +80,24 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       reason: {
         en: 'Scaling down kept other slots, because it is a matter of chance which slots share a node.',
         ko: '어느 슬롯이 같은 노드에 놓이는지는 매번 달라서, 레플리카를 줄인 뒤 남은 슬롯이 달랐어요.',
+      },
+    },
+  ],
+  'rolling-updates': [
+    {
+      steps: ['no-gap'],
+      matching: /seq 7\)/,
+      reason: {
+        en: 'The new task had not started yet when the sample requests ended, so the old version answered all of them.',
+        ko: '예시 요청이 끝날 때까지 새 태스크가 시작되지 않아서, 모두 이전 버전이 응답했어요.',
+      },
+    },
+    {
+      steps: ['no-gap'],
+      matching: /curl -sS -m 2|background\.log$/,
+      reason: {
+        en: 'Some requests timed out in the slow virtual machine, even around the start-first update. So the recording shows the gap of stop-first, but does not prove that start-first has none.',
+        ko: '느린 가상 머신에서는 start-first 업데이트 전후에도 시간 초과로 끝난 요청이 있었어요. 그래서 stop-first의 공백은 확인했지만, start-first에 공백이 없다는 것까지는 확인하지 못했어요.',
       },
     },
   ],
@@ -179,10 +207,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
     {
       steps: ['push', 'verdict', 'same-tag', 'on-your-own'],
       matching: /docker build/,
-      reason: {
-        en: "The recorder's hosts have no buildx, so builds print the output of the legacy builder rather than BuildKit's.",
-        ko: '기록용 호스트에는 buildx가 없어서, 빌드할 때 BuildKit이 아닌 이전 빌더의 출력이 나와요.',
-      },
+      reason: noBuildx,
     },
   ],
   watching: [
@@ -242,6 +267,48 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
     { steps: ['storm'], matching: /^\$ docker service ls$/, reason: busy },
+  ],
+  'common-errors': [
+    { steps: ['no-such-image'], matching: /docker build/, reason: noBuildx },
+    { steps: ['no-such-image'], matching: /docker service ps --no-trunc shop$/, reason: busy },
+    {
+      steps: ['no-such-image'],
+      matching: /docker push/,
+      reason: {
+        en: "The recorder's image has other layers than the lab's, so its manifest has another size.",
+        ko: '기록용 이미지는 레이어가 실습의 이미지와 달라서 매니페스트 크기도 달라요.',
+      },
+    },
+    { steps: ['non-zero-exit'], matching: /docker service ps/, reason: crashLoop },
+    {
+      steps: ['non-zero-exit'],
+      matching: /docker service logs/,
+      reason: {
+        en: "The recorder's entrypoint for PostgreSQL is a script of ours, which prints only the first line of the error.",
+        ko: '기록용 PostgreSQL 이미지의 엔트리포인트는 직접 만든 스크립트라서, 오류의 첫 줄만 출력해요.',
+      },
+    },
+    { steps: ['not-attachable'], matching: /toolbox nc -zv/, outcome: true, reason: noPortScan },
+  ],
+  diagnosis: [
+    {
+      steps: ['outside'],
+      matching: /^\$ (curl|docker service)/,
+      outcome: true,
+      reason: {
+        en: 'The task of api was still starting in the slow virtual machine, so the first request was refused.',
+        ko: '느린 가상 머신에서 api의 태스크가 아직 시작 중이어서 첫 요청이 거부됐어요.',
+      },
+    },
+    {
+      steps: ['inside'],
+      matching: /docker service logs db$/,
+      reason: {
+        en: 'The recorder has Redis 7.0, whose log differs from that of the version in the lab.',
+        ko: '기록에 쓴 Redis 7.0은 실습의 버전과 로그가 달라요.',
+      },
+    },
+    { steps: ['inside'], matching: /nc -zv/, outcome: true, reason: noPortScan },
   ],
   'impatient-check': [
     {

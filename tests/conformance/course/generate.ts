@@ -66,7 +66,7 @@ class Generator {
 
   perform(actions: readonly Action[] = []): void {
     let previous = '';
-    for (const action of actions) {
+    for (const action of actions.map((each) => this.#keptPart(each))) {
       const text = textOf(action);
       if (!this.#keeps(text)) continue;
       if (changing.test(previous) && listing.test(text) && !changing.test(text)) this.#writer.sleep(typingSeconds);
@@ -125,6 +125,11 @@ class Generator {
     const command = step.solution[0] && asCommand(this.#lesson, step.solution[0]);
     if (!command || !changing.test(command.line) || !this.#keeps(command.line)) return [];
     return claimsAbout(this.#lesson, step, { at: 'start', run: command });
+  }
+
+  /** Of `A && B`, `A` is still run if the plan only leaves out `B`. */
+  #keptPart(action: Action): Action {
+    return typeof action === 'string' && !this.#keeps(action) ? action.split(' && ')[0]! : action;
   }
 
   #keeps(text: string): boolean {

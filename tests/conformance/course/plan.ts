@@ -67,7 +67,18 @@ export const plans: Readonly<Record<string, Plan>> = {
   rebalancing: {},
   'rolling-updates': { mesh: true },
   'failed-updates': {},
-  'health-checks': { mesh: true },
+  'health-checks': {
+    omit: [
+      {
+        matching: /\bcurl\b/,
+        pending: true,
+        reason: {
+          en: 'The requests through the routing mesh are not recorded yet. On a busy machine, the tasks did not become healthy in the slow virtual machine that provides it.',
+          ko: '라우팅 메시를 거치는 요청은 아직 기록하지 않았어요. 머신이 바쁠 때는 라우팅 메시를 제공하는 느린 가상 머신에서 태스크가 헬스 체크를 통과하지 못했거든요.',
+        },
+      },
+    ],
+  },
   stacks: {},
   secrets: {},
   configs: { mesh: true },

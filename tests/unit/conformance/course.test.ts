@@ -76,6 +76,11 @@ describe('a script generated from a lesson', () => {
     expect(entries.filter(({ kind }) => kind === 'cmd')).toMatchObject([{ cmd: run, claims: [{ stdout: 'web' }] }]);
   });
 
+  it('keeps the start of a command line whose requests the plan leaves out', () => {
+    const lesson = lessonWith({ solution: [`${create} && curl localhost`] });
+    expect(linesOf(scriptOf(lesson, { omit: [{ matching: /curl/, reason: text }] }))[1]).toBe(`$ ${create}`);
+  });
+
   it('runs a failing change only once if the solution begins with it', () => {
     const { entries } = scriptOf(lessonWith({ expects: [{ at: 'start', run: create, exit: 1 }] }));
     expect(entries.filter((entry) => lineOf(entry) === `$ ${create}`)).toMatchObject([{ claims: [{ exit: 1 }] }]);
