@@ -3,6 +3,8 @@ import { findBrowser, findShell, type Browser } from './scripts/browser.ts';
 
 /** Whole lessons, and all that people reach from elsewhere: in the whole browser, after `npm test`. */
 const walks = /\/(challenges|class|course|embed|folder|scorm|sharing|solutions|truth)[\w-]*\.test\.ts$/;
+/** Tests of pages that don't fit into the time of `npm test`. They run with the walks. */
+const longerPages = /\/(determinism|offline|return|review|swarm|troubles|workshop)\.test\.ts$/;
 /** Takes minutes: one of the longer proofs. */
 const halfDay = /\/half-day\.test\.ts$/;
 /** Rare cases of offline use, each with a download of its own: another of the longer proofs. */
@@ -18,7 +20,8 @@ export default defineConfig({
   retries: 0,
   workers: 3,
   projects: [
-    { name: 'pages', testIgnore: [walks, halfDay, offline], use: launch(await findShell()) },
+    { name: 'pages', testIgnore: [walks, longerPages, halfDay, offline], use: launch(await findShell()) },
+    { name: 'longer-pages', testMatch: longerPages, use: launch(await findShell()) },
     { name: 'walks', testMatch: walks, use: launch(await findBrowser()) },
     { name: 'half-day', testMatch: halfDay, use: launch(await findBrowser()) },
     { name: 'offline', testMatch: offline, workers: 1, use: launch(await findBrowser()) },

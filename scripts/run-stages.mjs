@@ -15,6 +15,8 @@ const folder = mkdtempSync(join(tmpdir(), 'swarmbox-test-'));
 const lacks = join(folder, 'lacking');
 writeFileSync(lacks, '');
 process.env.SWARMBOX_LACKING = lacks;
+// Tests start hundreds of processes, and each would otherwise strip the types from the emulator and compile it again.
+process.env.NODE_COMPILE_CACHE ??= join(folder, 'compiled');
 
 /**
  * Runs a stage and notes whether it passed.

@@ -24,8 +24,8 @@ export const stages = {
   pages: ['playwright test --project=pages', 'the built site in a Chromium without windows'],
 
   walks: [
-    'playwright test --project=walks',
-    'whole lessons, classes, embeds, packages and shared labs in the whole Chromium',
+    'playwright test --project=walks --project=longer-pages',
+    'whole lessons, classes, embeds, packages and shared labs in the whole Chromium, and the longer tests of pages',
   ],
   browsers: ['node tests/browsers/run.ts', 'a short walk in Firefox and in WebKit, the engine of Safari, also offline'],
   package: ['vitest run --project package', 'the package as its users install it, with the oldest Nodes'],
@@ -41,6 +41,7 @@ export const stages = {
   ],
   simulation: ['vitest run --project simulation', 'a lab loses no work in many more random orders of events'],
   skipping: ['playwright test --project=walks -g skipping.through', 'skipping solves no step of any lesson'],
+  solving: ['playwright test --project=walks -g solved.step.by.step', 'further lessons can be solved in the browser'],
   example: ['node src/bin/swarmbox.ts prove examples', 'the example course can be solved, and its tests pass'],
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],

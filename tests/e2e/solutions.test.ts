@@ -15,11 +15,14 @@ const secrets = await readLesson('secrets');
 
 const words = { ko, en };
 
-for (const [lesson, language] of [
+const walks = [
   [ingress, 'ko'],
   [secrets, 'en'],
   [rollingUpdates, 'ko'],
-] as const)
+] as const;
+
+// The page is the same for every lesson, so only `npm run test:more` walks through all three.
+for (const [lesson, language] of process.env['LESSONS'] === 'all' ? walks : walks.slice(0, 1))
   test(`${lesson.id}, solved step by step in the terminals: ${language}`, async ({ page }) => {
     test.setTimeout(180_000);
     const t = words[language];

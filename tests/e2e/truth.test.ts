@@ -10,10 +10,7 @@ import { HostTerminal, openLesson } from './host-terminal.ts';
 /* Tests that the site's messages are true when they appear, and appear where the learner is looking. */
 
 /** Skipping is the same code in every lesson, so only `npm run test:more` tries all of them. */
-const lessons =
-  process.env['LESSONS'] === 'all'
-    ? Object.keys(allLessons)
-    : ['first-swarm', 'node-failure', 'front-door', 'upgrades'];
+const lessons = process.env['LESSONS'] === 'all' ? Object.keys(allLessons) : ['first-swarm', 'node-failure'];
 
 /** The states of a lesson's steps, as the browser has stored them. */
 const storedSteps = (page: Page, lesson: string): Promise<Record<string, string>> =>
