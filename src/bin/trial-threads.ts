@@ -11,10 +11,12 @@ export const trialThreads: Threads = {
   cores: availableParallelism(),
   start: () => {
     const worker = new Worker(new URL(import.meta.url), { workerData: role });
+    const exited = new AbortController();
+    worker.on('exit', () => exited.abort());
     return {
       run: async (trial) => {
         worker.postMessage(trial);
-        const [result] = (await once(worker, 'message')) as [TrialResult];
+        const [result] = (await once(worker, 'message', { signal: exited.signal })) as [TrialResult];
         return result;
       },
       stop: () => void worker.terminate(),

@@ -28,9 +28,7 @@ export function requestsOf(cluster: Cluster): () => readonly RequestView[] {
 
 function present({ clock, machines }: Cluster, exchanged: Exchange, id: number): RequestView {
   const { from, to, port, fault, status, answer, server, path } = exchanged;
-  const container = [...machines.values()]
-    .flatMap(({ engine }) => engine.containers())
-    .find((one) => one.id === server);
+  const container = [...machines.values()].map(({ engine }) => engine.container(server ?? '')).find(Boolean);
   return {
     id,
     at: clock.now,

@@ -1,7 +1,7 @@
 import { deploy } from './deploy.ts';
 import { findingsIn } from './findings/of-scene.ts';
 import { withFixes } from './fixes/index.ts';
-import { excerptOf } from './hiding/stack-file.ts';
+import { excerptsOf } from './hiding/stack-file.ts';
 import { Scene } from './scene.ts';
 import { contentOf } from './stack-content.ts';
 import { nodesOf } from './trials/losses.ts';
@@ -13,13 +13,16 @@ import { unknownsOf } from './unknowns.ts';
 import { verdictOf } from './verdict.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
 
-/** A finding with the text of its line. */
-function withExcerpt({ input, showValues }: Scene, finding: Finding): Finding {
-  const { place } = finding;
-  const text = input.stack.files.find(({ name }) => name === place?.file)?.text;
-  if (!place || text === undefined) return finding;
-  const excerpt = showValues ? text.split('\n')[place.line - 1]?.trim() : excerptOf(text, place.line);
-  return excerpt === undefined ? finding : { ...finding, excerpt };
+/** Adds the text of its line to each finding. */
+function withExcerpts({ input, showValues }: Scene, findings: readonly Finding[]): Finding[] {
+  const linesOf = (text: string) => new Map(text.split('\n').map((line, i) => [i + 1, line.trim()]));
+  const files = new Map(
+    input.stack.files.map(({ name, text }) => [name, showValues ? linesOf(text) : excerptsOf(text)]),
+  );
+  return findings.map((finding) => {
+    const excerpt = finding.place && files.get(finding.place.file)?.get(finding.place.line);
+    return excerpt === undefined ? finding : { ...finding, excerpt };
+  });
 }
 
 /**
@@ -48,7 +51,7 @@ export async function rehearse(input: RehearsalInput, threads?: Threads): Promis
     ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
     valuesHidden: !scene.showValues,
     verdict: verdictOf(facts, findings),
-    findings: findings.map((finding) => withExcerpt(scene, finding)),
+    findings: withExcerpts(scene, findings),
     ...(fix ? { fix } : {}),
     ...(unknowns.length > 0 ? { unknowns } : {}),
     assumptions: assumptionsOf(scene, facts, supplied),

@@ -29,6 +29,7 @@ interface NetworkFacts {
 /** An engine's state. Objects that have not changed are identical to those of the previous call. */
 export interface EngineView {
   containers: () => ContainerFacts[];
+  container: (id: string) => ContainerFacts | undefined;
   /** Containers that may have changed since the last call, by ID; undefined where one is gone. */
   touchedContainers: () => ReadonlyMap<string, ContainerFacts | undefined>;
   networks: () => NetworkFacts[];
@@ -65,6 +66,10 @@ export function viewOf(daemon: Daemon): EngineView {
   });
   return {
     containers: () => daemon.containers.all.map(container),
+    container: (id) => {
+      const found = daemon.containers.byId(id);
+      return found && container(found);
+    },
     touchedContainers: () => {
       if (touched.size === 0) return none;
       const facts = new Map<string, ContainerFacts | undefined>();

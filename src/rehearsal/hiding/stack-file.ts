@@ -77,30 +77,32 @@ export function publicStackFile({ printed, stack }: Upload, changed: readonly st
 }
 
 /**
- * The first key or list item on a line of a stack file, with its value if that is allowed and never with a comment.
- * Undefined if there is nothing to show, or if syntax errors make it impossible to tell keys from values.
+ * For each line of a stack file, its first key or list item, with the value if that is allowed and never with a comment.
+ * Empty if syntax errors make it impossible to tell keys from values.
  */
-export function excerptOf(text: string, line: number): string | undefined {
+export function excerptsOf(text: string): ReadonlyMap<number, string> {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
-  if (document.errors.length > 0) return undefined;
-  const isOnLine = (node: unknown): boolean => isNode(node) && lineCounter.linePos(node.range?.[0] ?? 0).line === line;
+  const excerpts = new Map<number, string>();
+  if (document.errors.length > 0) return excerpts;
+  const lineOf = (node: unknown): number => (isNode(node) ? lineCounter.linePos(node.range?.[0] ?? 0).line : 0);
   const shown = (node: unknown, list: AllowList | undefined): string =>
     list === true && isScalar(node) ? text.slice(node.range?.[0], node.range?.[1]) : ellipsis;
-  function* excerpts(node: unknown, list: AllowList | undefined): Generator<string> {
+  const add = (line: number, excerpt: string): void => void excerpts.set(line, excerpts.get(line) ?? excerpt);
+  const visit = (node: unknown, list: AllowList | undefined): void => {
     if (isSeq(node) && list === true)
       for (const item of node.items) {
-        if (isScalar(item) && isOnLine(item)) yield `- ${shown(item, list)}`;
-        yield* excerpts(item, list);
+        if (isScalar(item)) add(lineOf(item), `- ${shown(item, list)}`);
+        visit(item, list);
       }
     if (isMap(node) && list !== undefined)
       for (const { key, value } of node.items) {
         if (!isScalar(key)) continue;
-        const inner = fieldOf(list, String(key.value));
-        if (isOnLine(key)) yield `${String(key.value)}:${isOnLine(value) ? ` ${shown(value, inner)}` : ''}`;
-        yield* excerpts(value, inner);
+        const [inner, line] = [fieldOf(list, String(key.value)), lineOf(key)];
+        add(line, `${String(key.value)}:${lineOf(value) === line ? ` ${shown(value, inner)}` : ''}`);
+        visit(value, inner);
       }
-  }
-  const [first] = excerpts(document.contents, stackFile);
-  return first;
+  };
+  visit(document.contents, stackFile);
+  return excerpts;
 }

@@ -4,6 +4,7 @@ import type { Container } from './container.ts';
 /** The containers of one host, newest last. */
 export class ContainerStore {
   readonly #all = new Map<string, Container>();
+  readonly #byTask = new Map<string, Container>();
   /** IDs of containers that may have changed since the set was emptied. */
   readonly touched = new Set<string>();
 
@@ -13,6 +14,7 @@ export class ContainerStore {
 
   add(container: Container): void {
     this.#all.set(container.id, container);
+    if (container.task) this.#byTask.set(container.task.taskId, container);
     const touch = (): void => void this.touched.add(container.id);
     touch();
     container.changed.subscribe(touch);
@@ -20,12 +22,17 @@ export class ContainerStore {
 
   delete(container: Container): void {
     this.#all.delete(container.id);
+    if (container.task) this.#byTask.delete(container.task.taskId);
     this.touched.add(container.id);
   }
 
   /** The container with exactly this ID. */
   byId(id: string): Container | undefined {
     return this.#all.get(id);
+  }
+
+  ofTask(taskId: string): Container | undefined {
+    return this.#byTask.get(taskId);
   }
 
   named(name: string): Container | undefined {

@@ -47,7 +47,7 @@ class TaskController implements Controller {
   }
 
   #find(): Container | undefined {
-    return this.#daemon.containers.all.find((container) => container.task?.taskId === this.#task.id);
+    return this.#daemon.containers.ofTask(this.#task.id);
   }
 
   #get(): Container {

@@ -35,11 +35,16 @@ export function allocate(leader: Leader): void {
   const unsettle = (): void => {
     for (const { id } of store.all('node')) recheck(id);
   };
-  const round = worklist(leader, (tx) => new Round(tx, addresses, ports).run(unsettled));
+  /** Versions of services that have all they need, so that a change of one task doesn't check every service. */
+  let complete = new WeakSet<Service>();
+  const round = worklist(leader, (tx) => new Round(tx, addresses, ports).run(unsettled, complete));
   for (const [kind, after] of store.snapshot()) addresses.follow({ kind, before: undefined, after } as StoreChange);
   watch(leader, (change) => {
     addresses.follow(change);
-    if (change.kind === 'network') unsettle();
+    if (change.kind === 'network') {
+      unsettle();
+      complete = new WeakSet();
+    }
     if (change.kind === 'network' || change.kind === 'service') round('');
     else if (change.kind === 'node') {
       if (!change.after) unsettled.delete(change.before?.id ?? '');
@@ -84,8 +89,11 @@ class Round {
     this.#ingress = [...this.#networks.values()].find((network) => network.spec.Ingress);
   }
 
-  /** @param unsettled the nodes to check; those that have all their addresses are removed */
-  run(unsettled: Map<string, readonly string[]>): void {
+  /**
+   * @param unsettled the nodes to check; those that have all their addresses are removed
+   * @param complete the services not to check; those that need nothing are added
+   */
+  run(unsettled: Map<string, readonly string[]>, complete: WeakSet<Service>): void {
     if (unsettled.size > 0)
       for (const node of this.#tx.all('node')) {
         const awaited = unsettled.get(node.id);
@@ -93,7 +101,7 @@ class Round {
         if (missing.length > 0) unsettled.set(node.id, missing);
         else unsettled.delete(node.id);
       }
-    for (const service of this.#tx.all('service')) this.#service(service);
+    for (const service of this.#tx.all('service')) if (!complete.has(service)) this.#service(service, complete);
     for (const task of this.#tx.tasksIn('new')) this.#task(task);
   }
 
@@ -142,7 +150,7 @@ class Round {
     return [...needed].filter((id) => !(id in attachments));
   }
 
-  #service(service: Service): void {
+  #service(service: Service, complete: WeakSet<Service>): void {
     const spec = service.spec.EndpointSpec;
     const targets = this.#targets(service);
     if (!targets || bare(service, targets)) return;
@@ -152,7 +160,7 @@ class Round {
     const kept = before.flatMap((id) => targets.find((network) => network.id === id) ?? []);
     const vips = spec?.Mode === 'dnsrr' ? [] : [...new Set([...kept, ...targets])];
     const after = vips.map(({ id }) => id);
-    if (same(spec ?? {}, service.endpoint?.spec) && same(after, before)) return;
+    if (same(spec ?? {}, service.endpoint?.spec) && same(after, before)) return void complete.add(service);
     const ports = this.#ports.allocate(service, this.#tx.all('service'));
     if (!ports) return;
     const virtualIps: Endpoint['virtualIps'][number][] = [];

@@ -6,35 +6,29 @@ import type { StoreChange } from '../store/tables.ts';
 const LIMIT = 5;
 const MEMORY: Micros = 5 * minute;
 
-interface Failure {
-  readonly at: Micros;
-  readonly nodeId: string;
-  readonly serviceId: string;
-  readonly specVersion: number;
-}
+const keyOf = (nodeId: string, { serviceId, specVersion }: Task): string => `${nodeId} ${serviceId} ${specVersion}`;
 
 /** Remembers which tasks failed where. */
 export class Failures {
-  #recent: Failure[] = [];
+  /** When a version of a service failed on a node. */
+  readonly #times = new Map<string, Micros[]>();
 
   follow(change: StoreChange, now: Micros): void {
     if (change.kind !== 'task' || !change.after) return;
-    const { nodeId, serviceId, specVersion, status } = change.after;
+    const { nodeId, status } = change.after;
     if (status.state !== 'failed' && status.state !== 'rejected') return;
     if (status.state === change.before?.status.state) return;
-    this.#recent = this.#recent.filter(({ at }) => at > now - MEMORY);
-    this.#recent.push({ at: now, nodeId, serviceId, specVersion });
+    const key = keyOf(nodeId, change.after);
+    this.#times.set(key, [...this.#recent(key, now), now]);
   }
 
   /** How many failures speak against a node for a task: none until the limit is reached. */
   against(nodeId: string, task: Task, now: Micros): number {
-    const { length } = this.#recent.filter(
-      (failure) =>
-        failure.at > now - MEMORY &&
-        failure.nodeId === nodeId &&
-        failure.serviceId === task.serviceId &&
-        failure.specVersion === task.specVersion,
-    );
+    const length = this.#times.size === 0 ? 0 : this.#recent(keyOf(nodeId, task), now).length;
     return length < LIMIT ? 0 : length;
+  }
+
+  #recent(key: string, now: Micros): Micros[] {
+    return this.#times.get(key)?.filter((at) => at > now - MEMORY) ?? [];
   }
 }
