@@ -35,7 +35,7 @@ export const setSelected = StateEffect.define<number | undefined>();
 
 /** The marks move with the text while it's edited. */
 const field = StateField.define<{ pins: RangeSet<PinMarker>; bars: DecorationSet; selected?: number | undefined }>({
-  create: () => ({ pins: RangeSet.empty, bars: Decoration.none }),
+  create: () => ({ pins: RangeSet.of<PinMarker>([]), bars: Decoration.none }),
   update: (value, { state: { doc }, changes, effects }) => {
     let next = { ...value, pins: value.pins.map(changes), bars: value.bars.map(changes) };
     for (const effect of effects) {
