@@ -74,7 +74,7 @@ const translations: Readonly<Record<string, (...args: string[]) => string | Cond
   // The task list doesn't say that a health check ended a task, so any ended task of the current image counts.
   'fellIll(X)B': (service, bound) =>
     count(
-      `docker service ps --format '{{.Image}} {{.CurrentState}}' ${service} | grep -F "$(${tasks(service, '{{.Image}}')} | head -1) "`,
+      `docker service ps --no-trunc --format '{{.Image}} {{.CurrentState}}' ${service} | grep -F "$(${tasks(service, '{{.Image}}')} | head -1) "`,
       ' (Complete|Failed)',
       bound,
     ),

@@ -112,6 +112,16 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  'health-checks': [
+    {
+      steps: ['falls-ill'],
+      matching: /^\$ docker service ps web$/,
+      reason: {
+        en: 'The history of the rolled-back release differs in one stopped task, which has the old image on the real swarm and the broken one in the emulator.',
+        ko: '롤백된 배포의 이력에서 종료된 태스크 하나가 달라요. 실제 스웜에서는 이전 이미지이고, 에뮬레이터에서는 문제가 있는 이미지예요.',
+      },
+    },
+  ],
   secrets: [
     {
       steps: ['use'],
