@@ -9,7 +9,9 @@ import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { progressKey, ProgressStore } from '../../src/client/storage/progress-store.ts';
 import type { SavedLab } from '../../src/client/storage/saved-lab.ts';
 import { resultOf } from '../../src/embed/scorm/progress.ts';
+import { emulatorVersion } from '../../src/lab/index.ts';
 import { allRevisions, gradedStep, stepFor } from '../../src/lessons/revisions.ts';
+import { fromText, toText } from '../../src/sharing/index.ts';
 import { revisionsAsText, isDone, solvedIn, storedLesson } from '../../src/site/derived/course-progress.ts';
 import { scheduleOf } from '../../src/site/derived/plan.ts';
 import { revisionWith, inEachRevision, scoreIn } from '../../src/site/state/class/revisions.ts';
@@ -128,8 +130,16 @@ describe('the board of hand-ins', () => {
 
   it('gives no marks for the new steps to an old lab, and none for a revision that it does not know', async () => {
     const board = newBoard();
+    const file = readHandIn(old.handIn)!;
+    // The board gives a lab from another version of the emulator the benefit of the doubt.
+    const labs = await Promise.all(
+      file.labs.map(async (text) => {
+        const { script, ...lab } = await fromText(text);
+        return toText({ ...lab, script: { ...script, header: { ...script.header, emulator: emulatorVersion } } });
+      }),
+    );
     const claiming = (revision: number) => ({
-      file: readHandIn(writeHandIn({ ...readHandIn(old.handIn)!, revision, solved: newSteps }))!,
+      file: readHandIn(writeHandIn({ ...file, labs, revision, solved: newSteps }))!,
       name: `Revision ${revision}`,
     });
     await board.addFiles([claiming(2), claiming(3)]);
