@@ -11,6 +11,17 @@ const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
     ({ serviceId, state, desiredState }) => serviceId === id && state === 'running' && desiredState === 'running',
   );
 
+/** The slot of a task or, in a global service, its node. */
+const placeOf = ({ slot, nodeId }: TaskView): number | string => slot || nodeId;
+
+/** The places in which a service got a new task between two views. */
+const newPlacesOf = (service: ServiceView, from: View, to: View): Set<number | string> =>
+  new Set(
+    Object.values(to.swarm?.tasks ?? {})
+      .filter(({ id, serviceId }) => serviceId === service.id && !from.swarm?.tasks[id])
+      .map(placeOf),
+  );
+
 /**
  * The fields in which the import had guessed another spelling of a default than the deployment has. The swarm has taken the
  * deployment's word for them, and shows that in its previous spec.
@@ -88,11 +99,13 @@ export function changesOf(
     );
     const was = tasksOf(before, from);
     const staying = new Set(tasksOf(settled, to).map(({ id }) => id));
-    const kept = was.filter(({ id }) => staying.has(id)).length;
+    const refilled = newPlacesOf(to, before, settled);
     // Any deployment resumes a paused update. Otherwise, tasks that end without a change have ended by themselves.
     const isRolledOut = fields.some(({ restarts }) => restarts) || was.some(({ upToDate }) => !upToDate);
-    // Fewer replicas end tasks without replacing them.
-    const replaced = isRolledOut ? Math.max(0, Math.min(was.length, to.desired) - kept) : 0;
+    // Fewer replicas, or a constraint on a global service, end tasks without replacing them.
+    const replaced = isRolledOut
+      ? was.filter((task) => !staying.has(task.id) && refilled.has(placeOf(task))).length
+      : 0;
     const isJob = to.mode.endsWith('job');
     const mayRestart = guessed.length > 0 && replaced === 0 && was.length > 0;
     const updateState = settled.swarm?.services[to.id]?.update?.state ?? 'completed';

@@ -63,6 +63,7 @@ export interface ServiceContent {
       readonly order?: string;
       readonly failure_action?: string;
       readonly parallelism?: number;
+      readonly delay?: string;
     };
     readonly rollback_config?: { readonly order?: string };
     readonly restart_policy?: { readonly condition?: string };

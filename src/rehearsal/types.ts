@@ -260,7 +260,7 @@ export interface Finding {
 
 /** Something that decides whether the real deployment works, but that no rehearsal can find out. */
 export interface Unknown {
-  readonly kind: 'image' | 'bind-source' | 'secret-content';
+  readonly kind: 'image' | 'bind-source' | 'secret-content' | 'external' | 'constraint' | 'update-race';
   readonly service?: string;
   readonly place?: Place;
   readonly what: Text;

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { folderBeside } from '../../../src/bin/folder-beside.ts';
 import { rehearse, type Rehearsal, type ServiceChange, type Stack } from '../../../src/rehearsal/index.ts';
+import type { Unknown } from '../../../src/rehearsal/types.ts';
 
 /* Compares a rehearsal with what `docker stack deploy` did on a real swarm. README.md describes the cases. */
 
@@ -64,8 +65,10 @@ function factsOf(real: RealService, change: ServiceChange | undefined, { notUp }
   const existed = real.spec === 'same' || real.spec === 'updated';
   const state = real.upd ?? 'completed';
   const isDown = notUp.some(({ service }) => service === change?.service);
+  // `docker service inspect` fills in defaults, so it shows the same spec when spelling one out has replaced the tasks.
+  const isHidden = real.spec === 'same' && real.kept < real.ran;
   // After a rollback, the spec is the old one again.
-  const isComparable = existed && !state.startsWith('rollback');
+  const isComparable = existed && !isHidden && !state.startsWith('rollback');
   return {
     existed: [existed, change !== undefined && change.change !== 'made' && change.change !== 'removed'],
     'spec changed': isComparable && [real.spec === 'updated', (change?.fields.length ?? 0) > 0],
@@ -81,21 +84,29 @@ export async function compareCase(folder: string, name: string, mode: Mode): Pro
   const rehearsal = await rehearseCase(folder, name, mode);
   const { changes, refusal, unknowns = [] } = rehearsal;
   if ((real.exit !== 0) !== (refusal !== undefined)) {
-    // Of all that is unknown, only a secret's content makes Docker refuse a deployment.
-    const excuses = unknowns.filter(({ kind }) => kind === 'secret-content').map(({ what }) => what.en);
+    // Of all that is unknown, only these make Docker refuse a deployment.
+    const excuses = unknowns
+      .filter(({ kind }) => kind === 'secret-content' || kind === 'external')
+      .map(({ what }) => what.en);
     const difference = `exit status ${real.exit}, predicted ${refusal ?? 'success'}`;
     return { result: excuses.length > 0 ? 'unknowable' : 'wrong', details: [difference, ...excuses] };
   }
   const mistakes = Object.entries(real.services).flatMap(([service, recorded]) => {
     const change = changes.find((each) => each.service === service);
-    const differences = Object.entries(factsOf(recorded, change, rehearsal)).flatMap(([fact, pair]) =>
-      pair && pair[0] !== pair[1] ? `${service}: ${fact}: ${String(pair[0])}, predicted ${String(pair[1])}` : [],
+    const mismatches = Object.entries(factsOf(recorded, change, rehearsal)).flatMap(([fact, pair]) =>
+      pair && pair[0] !== pair[1] ? { fact, pair } : [],
     );
-    // A missing image or path can only explain a real deployment that failed.
+    const differences = mismatches.map(
+      ({ fact, pair }) => `${service}: ${fact}: ${String(pair[0])}, predicted ${String(pair[1])}`,
+    );
+    // A missing image, path or node can only explain a real deployment that failed.
     const hasFailed = (recorded.upd ?? 'completed') !== 'completed' || /^0\/[1-9]/.test(recorded.ls ?? '');
+    // A race only explains how far a failed update got.
+    const explains = ({ kind }: Unknown): boolean =>
+      kind === 'update-race' ? mismatches.every(({ fact }) => fact === 'tasks replaced') : hasFailed;
     const excuses = [
       ...(change?.mayRestart ? [`may restart: ${change.mayRestart.join(', ')}`] : []),
-      ...unknowns.filter((each) => hasFailed && each.service === service).map(({ what }) => what.en),
+      ...unknowns.filter((each) => each.service === service && explains(each)).map(({ what }) => what.en),
     ];
     return differences.length > 0 ? [{ differences, excuses }] : [];
   });

@@ -4,12 +4,30 @@ import { casesIn, compareCase, rehearseCase } from '../../conformance/deploys/co
 
 const folder = join(import.meta.dirname, '../../conformance/deploys/cases');
 
-/** The recorded descriptions have no task specs, and no description has the nodes' files or a secret's content. */
-const unknowable = ['bind-missing', 'grace-default', 'restart-default', 'secret-content'];
+const unknowable = [
+  // These descriptions have no task specs.
+  ...['grace-default', 'ignored-keys', 'restart-default'],
+  // No description has the nodes' files or a secret's content.
+  ...['bind-missing', 'secret-content'],
+  // Timing decides how far a failed update gets.
+  ...['command-exits', 'health-fails'],
+];
 
 test.each(casesIn(folder))('the real deployment %s is predicted from the imported swarm', async (name) => {
   const expected = unknowable.includes(name) ? { result: 'unknowable' } : { result: 'right', details: [] };
   expect(await compareCase(folder, name, 'swarm')).toMatchObject(expected);
+});
+
+test.each([
+  ['constraint-unmet', { kind: 'constraint', service: 'web', place: { line: 9 } }],
+  ['network-missing', { kind: 'external', place: { line: 10 } }],
+  ['secret-missing', { kind: 'external', place: { line: 10 } }],
+])('without the swarm, the report on %s names the line that it cannot check', async (name, unknown) => {
+  expect((await rehearseCase(folder, name, 'before')).unknowns).toMatchObject([unknown]);
+});
+
+test('`restart` replaces tasks, although the client says that it ignores the key', async () => {
+  expect(await compareCase(folder, 'ignored-keys', 'before')).toEqual({ result: 'right', details: [] });
 });
 
 test('a report says that an unchanged file may hide a removed default', async () => {

@@ -1,0 +1,9 @@
+version: "3.8"
+services:
+  web:
+    image: "nginx:1.25"
+    deploy:
+      mode: "global"
+      placement:
+        constraints:
+          - "node.role==worker"

@@ -1,0 +1,9 @@
+version: "3.8"
+services:
+  web:
+    image: "nginx:1.25"
+    deploy:
+      replicas: 2
+      placement:
+        constraints:
+          - "node.labels.disk==ssd"
