@@ -1,3 +1,4 @@
+import { groupBy } from '../../../src/emulator/swarm/group.ts';
 import { allNodes, type DocumentNode, type LessonDocument, type StepDocument } from '../../../src/lessons/document.ts';
 import type { Action, Command, Lesson, Step } from '../../../src/lessons/index.ts';
 import { firstAttempts } from './first-attempts.ts';
@@ -38,7 +39,7 @@ function withText(step: Step, { body, afterwards }: StepDocument): Step {
     solution.splice(at++, 0, command);
   }
   // One command may build on another, so those of a host are run together.
-  const later = Map.groupBy(commandsIn(afterwards).filter(isNew), ({ host }) => host);
+  const later = groupBy(commandsIn(afterwards).filter(isNew), ({ host }) => host);
   const runs = [...later.values()].map((own) => ({ ...own[0], line: own.map(({ line }) => line).join('; ') }));
   const outputs = Object.fromEntries(runs.map((run, i) => [`afterwards${i + 1}`, { run }]));
   return { ...step, solution, outputs: { ...step.outputs, ...outputs } };
