@@ -10,15 +10,14 @@ export default {
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
         'src/site/words/from-page.ts', // put in place by src/site/words/plugin.ts
-        'src/rehearsal/worker.ts',
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing,preview,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,prove/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,missing,preview,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/site/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/publish/recordings/worker.ts', // started by recorder.ts
         'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
-        'bench/{index,page,map,class,emulator,offline,build,preview}.ts',
+        'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal}.ts',
         'tests/{fuzz,browsers}/run.ts',
         'tests/conformance/*.ts',
         'tests/conformance/deploys/run.ts',

@@ -9,7 +9,7 @@ import path from 'node:path';
 export const layers = {
   content: { may: ['lessons'] },
   publish: { may: ['embed', 'site', 'course', 'lessons', 'lab'], packages: 'any' },
-  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing'], packages: 'any' },
+  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing', 'rehearsal'], packages: 'any' },
   site: {
     may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'],
     packages: 'any',

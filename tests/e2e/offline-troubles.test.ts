@@ -194,8 +194,7 @@ test("embedded labs register nothing, and neither they nor a class server's API 
     expect({ ok: (await asked).ok(), stored: (await asked).fromServiceWorker() }).toEqual({ ok: true, stored: false });
     await startFrame();
     expect((await storedPaths(page)).filter((path) => /^\/(class|embed)\//.test(path)).sort()).toEqual([
-      '/embed/v1/prove.js',
-      '/embed/v1/rehearse.js',
+      '/embed/v1/tools.js',
     ]);
   } finally {
     classes.stop();

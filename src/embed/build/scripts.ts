@@ -73,8 +73,7 @@ export async function buildScripts(): Promise<BuiltFiles> {
   files.set('lab.js', await script(inEmbed('lab/index.ts'), { name: 'swarmboxLab', exports: 'default' }));
   files.set('player.js', await script(inEmbed('scorm/player.ts')));
   files.set('package.js', await script(inEmbed('scorm/make.ts'), { name: 'swarmboxPackage', exports: 'default' }));
-  files.set('prove.js', await script(inEmbed('prove/worker.ts')));
-  files.set('rehearse.js', await script(`${root}src/rehearsal/worker.ts`));
+  files.set('tools.js', await script(inEmbed('tools/worker.ts')));
   // The code is wrapped in a function, because a function's source can be read: a sandboxed frame makes a worker of it
   // (frame/worker.ts).
   files.set('emulator.js', `self.swarmboxEmulator=function(){${await script(`${root}src/lab/worker.ts`)}}`);

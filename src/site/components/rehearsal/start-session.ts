@@ -9,7 +9,7 @@ import { RehearsalSession, type StartWorker } from '../../state/rehearsal-sessio
 const saveDelay = 500;
 
 const startWorker: StartWorker = (task, onAnswer, onError) => {
-  const worker = new Worker(new URL('embed/v1/rehearse.js', siteRoot()));
+  const worker = new Worker(new URL('embed/v1/tools.js', siteRoot()));
   worker.onmessage = ({ data }: MessageEvent<Answer>) => onAnswer(data);
   worker.onerror = onError;
   worker.postMessage(task);

@@ -48,7 +48,7 @@ export function Proof(props: {
   const start = (): void => {
     stop();
     setState('running');
-    const started = new Worker(`${root}embed/v1/prove.js`);
+    const started = new Worker(`${root}embed/v1/tools.js`, { name: 'prove' });
     worker.current = started;
     started.onmessage = ({ data }: MessageEvent<readonly Problem[]>) => {
       setState(data);

@@ -21,7 +21,7 @@ const askBeforeLeaving = (event: Event): void => event.preventDefault();
 export default function LessonEditor({ locale }: { locale: Locale }): JSX.Element {
   const w = lessonEditorWords[locale];
   const [session] = useState(
-    () => new LessonSession(exampleIn(locale), locale, () => new Worker(`${embed()}prove.js`)),
+    () => new LessonSession(exampleIn(locale), locale, () => new Worker(`${embed()}tools.js`, { name: 'prove' })),
   );
   useEffect(() => {
     const follow = (): void => session.followStorage();
