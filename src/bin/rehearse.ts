@@ -87,6 +87,7 @@ const progress = new ProgressDisplay(process, { name, paths, isText: format === 
 
 const input: RehearsalInput = {
   name,
+  isNameStated: values.name !== undefined,
   stack,
   ...(values.before.length > 0 ? { before: readRunningStack(values.before) } : {}),
   ...(values.swarm === undefined ? {} : { swarm: readInput(values.swarm, 'swarm description') }),

@@ -2,7 +2,7 @@ import type { MountPoint, PortConfig, ServiceSpec } from '../emulator/api/index.
 import type { Micros } from '../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../lab/index.ts';
 import { servicesOf, type Stage } from './stage.ts';
-import { diagnose, notUp, tasksOf } from './standing.ts';
+import { diagnose, isBetweenCrashes, notUp, tasksOf } from './standing.ts';
 import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
 import { readyContainers } from './watch.ts';
@@ -100,9 +100,10 @@ async function problemsOn(stage: Stage, since: Micros): Promise<Problem[]> {
         : (state === 'updating' || state === 'rollback_started') && isWaiting()
           ? 'hangs'
           : undefined;
-    if (!down.has(service) && update === undefined) continue;
+    const isUp = !down.has(service) && !isBetweenCrashes(view, service);
+    if (isUp && update === undefined) continue;
     const diagnosis = await diagnose(stage.lab, (line) => stage.run(line), service);
-    problems.push({ service: name, isUp: !down.has(service), ...(update ? { update } : {}), ...diagnosis });
+    problems.push({ service: name, isUp, ...(update ? { update } : {}), ...diagnosis });
   }
   return problems;
 }

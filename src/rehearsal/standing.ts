@@ -1,5 +1,5 @@
 import { runCommand, type Lab, type ServiceView, type TaskView, type View } from '../lab/index.ts';
-import { hasTasks, tasksByService } from './stage.ts';
+import { hasTasks, steady, tasksByService } from './stage.ts';
 
 /* Tells which services of a lab are not up, and why. */
 
@@ -17,6 +17,17 @@ export const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
   Object.values(swarm?.tasks ?? {})
     .filter(({ serviceId }) => serviceId === id)
     .sort((a, b) => b.createdAt - a.createdAt);
+
+/** Whether a service keeps restarting, and only looks up because its latest attempt hasn't exited yet. */
+export function isBetweenCrashes(view: View, service: ServiceView): boolean {
+  if (service.mode.endsWith('job')) return false;
+  const tasks = tasksOf(view, service).filter(({ upToDate }) => upToDate);
+  const ended = tasks.filter(({ state }) => state === 'failed' || state === 'complete');
+  return tasks.some(
+    ({ state, since, slot }) =>
+      state === 'running' && view.clock.now - since < steady && ended.filter((each) => each.slot === slot).length > 1,
+  );
+}
 
 /** Whether waiting can't help a service, because its image doesn't exist. */
 export const hasNoImage = (view: View, service: ServiceView): boolean =>

@@ -42,6 +42,8 @@ export interface Assumptions {
 export interface RehearsalInput {
   /** The name of the stack. */
   readonly name: string;
+  /** Whether the user stated the name. Otherwise it may be a default, and the real stack may have another. */
+  readonly isNameStated?: boolean;
   readonly stack: Stack;
   /** A stack that runs already when this one is deployed. */
   readonly before?: Stack;

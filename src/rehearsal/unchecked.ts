@@ -39,13 +39,17 @@ const printedIn = (why: string): string =>
   /(?:non-zero exit \(-?\d+\).*?|unhealthy container) \((.*)\)$/s.exec(why)?.[1] ?? '';
 
 /**
- * Whether a service failed for lack of a host name, or of any name if none is given. The view lists the lookups of requests,
- * but not those that a server makes while it reads its configuration.
+ * The host names that a service may have failed to look up. The view lists the lookups of requests, but not those that a
+ * server makes while it reads its configuration, so every word of such an error counts.
  */
-export function failedToResolve({ unresolved, why }: Failure, names?: readonly string[]): boolean {
+export function unresolvedBy({ unresolved, why }: Failure): string[] {
   const logged = /host not found|resolve|no such host|bad address/i.test(why) ? printedIn(why).split(/[^\w-]+/) : [];
-  return [...unresolved, ...logged].some((name) => names?.includes(name.replace(/^tasks\./, '')) ?? true);
+  return [...unresolved, ...logged].map((name) => name.replace(/^tasks\./, ''));
 }
+
+/** Whether a service failed for lack of a host name, or of any name if none is given. */
+export const failedToResolve = (failure: Failure, names?: readonly string[]): boolean =>
+  unresolvedBy(failure).some((name) => names?.includes(name) ?? true);
 
 /** Whether a program stopped, or its health check failed, at something that is not emulated. Only its output can tell. */
 function hitsLimit({ cause, why, log }: Failure): boolean {

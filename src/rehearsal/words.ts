@@ -1,9 +1,9 @@
 import { say, type Text, type Values } from '../lessons/text.ts';
-import type { TwinLab } from '../twin/index.ts';
+import { leftOut, type TwinLab } from '../twin/index.ts';
 import type { StackNode } from './trials/losses.ts';
 import type { Scene } from './scene.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
-import { folder, repositoryOf, type Supplied } from './supply/index.ts';
+import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
 import type { Facts } from './types.ts';
 
 /* What a rehearsal assumes, and what it doesn't try. */
@@ -94,6 +94,9 @@ const texts = {
   },
 } satisfies Record<string, Text>;
 
+/** Guessed values that mean nothing, so that showing them would only confuse. */
+const placeholders = new Set([leftOut, anyPassword]);
+
 /** A sentence about some names, or none if there are no names. */
 function about(text: Text, all: readonly string[], values: Values = {}): Text[] {
   const names = [...new Set(all)];
@@ -119,14 +122,19 @@ function importedServices({ header }: TwinLab, stack: string): Text[] {
 export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
   const { twin, beforeRefusal, showValues } = scene;
   const { cpus, memory, startsIn } = scene.assumptions;
-  const suppliedAs = (wanted: Supplied['kind']): string[] =>
-    supplied
-      .filter(({ kind }) => kind === wanted)
-      .map(({ name, node }) => name.replace(`${folder}/`, './') + (node === undefined ? '' : ` (${node})`));
+  const suppliedAs = (wanted: Supplied['kind']): string[] => {
+    const all = supplied.filter(({ kind }) => kind === wanted);
+    return all.map(({ name }) => {
+      const nodes = [...new Set(all.flatMap((each) => (each.name === name ? (each.node ?? []) : [])))];
+      return name.replace(`${folder}/`, './') + (nodes.length === 0 ? '' : ` (${nodes.join(', ')})`);
+    });
+  };
   const variables = (guessed: boolean): string[] =>
     scene.assumedVariables
       .filter(({ isGuessed }) => isGuessed === guessed)
-      .map(({ name, value }) => (guessed || showValues ? `${name}=${JSON.stringify(value)}` : name));
+      .map(({ name, value }) =>
+        (guessed ? !placeholders.has(value) : showValues) ? `${name}=${JSON.stringify(value)}` : name,
+      );
   // The client iterates over a Go map, whose order is random.
   const isOrderUnknown = changes.length > 1 && changes.some(({ change }) => change === 'refused');
   return [

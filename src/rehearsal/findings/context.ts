@@ -28,6 +28,8 @@ export interface Context {
   readonly standIns?: readonly string[];
   /** A copy of the user's swarm, an invented one of the stated size, or one with more hosts because the files need them. */
   readonly swarm?: 'imported' | 'sized' | 'enlarged';
+  /** Whether the user stated the stack's name. */
+  readonly isNameStated?: boolean;
   /** Whether findings may contain free-form values. The other fields always have them. */
   readonly showValues?: boolean;
 }

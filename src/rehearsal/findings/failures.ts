@@ -89,6 +89,36 @@ const reasons: readonly Reason[] = [
     lesson: 'health-checks#add-check',
   },
   {
+    matches: ({ cause, why }) => cause === 'rejected' && why.includes('invalid mount'),
+    kind: 'not-up',
+    keys: ['volumes'],
+    what: {
+      ko: '{S}의 마운트 설정 때문에 태스크가 거부돼요: {why}.',
+      en: 'Nodes reject the tasks of {S} because of a mount: {why}.',
+    },
+    lesson: 'volumes#mount',
+  },
+  {
+    matches: ({ cause, why }) => cause === 'exited' && why.includes('Read-only file system'),
+    kind: 'not-up',
+    keys: ['read_only', 'volumes', 'image'],
+    what: {
+      ko: '{S}의 태스크가 읽기 전용 경로에 쓰려다 종료돼요: {why}. 그 경로에 볼륨이나 type: tmpfs 마운트를 연결하세요.',
+      en: 'The tasks of {S} exit, because they write to a read-only path: {why}. Mount a volume there, or one with type: tmpfs.',
+    },
+    lesson: 'self-healing#crash-loop',
+  },
+  {
+    matches: ({ cause, why }) => cause === 'exited' && why.includes('in 18+, these Docker images'),
+    kind: 'not-up',
+    keys: ['image'],
+    what: {
+      ko: '{S}의 이미지는 PostgreSQL 18 이상이라서 /var/lib/postgresql/data에 마운트가 있으면 시작하지 않아요. 데이터를 만든 메이저 버전으로 이미지를 고정하거나, 새 데이터베이스라면 /var/lib/postgresql에 마운트하세요.',
+      en: 'The image of {S} is PostgreSQL 18 or later, which refuses to start with a mount at /var/lib/postgresql/data. Pin the image to the major version that wrote your data, or mount /var/lib/postgresql for a new database.',
+    },
+    lesson: 'self-healing#crash-loop',
+  },
+  {
     matches: ({ why }) => why === 'task state: complete',
     kind: 'not-up',
     keys: ['deploy.restart_policy.condition', 'command', 'image'],

@@ -43,7 +43,7 @@ export const mountedFiles: Rule = (context) =>
   servicesIn(context).flatMap(([service, { volumes = [] }]): Draft[] => {
     const mount = volumes.find(({ type, source = '' }) => type === 'bind' && `${source}/`.startsWith(`${folder}/`));
     if (!mount) return [];
-    const path = `.${(mount.source ?? '').slice(folder.length)}`;
+    const path = `.${(mount.source ?? '').slice(folder.length) || '/'}`;
     const isFile = /\.\w+$/.test(path);
     const config = `${service}_file`;
     const lines = written({

@@ -2,7 +2,7 @@ import { say, type Text } from '../../lessons/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
-import { failedToResolve, mentions } from '../unchecked.ts';
+import { failedToResolve, mentions, unresolvedBy } from '../unchecked.ts';
 import type { AssumedVariable } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';
 import { constraintsOf, isPinned } from './services.ts';
@@ -36,6 +36,10 @@ const texts = {
   registry: {
     ko: '사내 레지스트리이거나 Swarmbox가 모르는 이미지라면 실제로는 문제없을 수 있어요.',
     en: "This may only happen here, if the image is private or Swarmbox doesn't know it.",
+  },
+  stackName: {
+    ko: '{S} 서비스를 다른 스택 이름으로 찾고 있어요. 실제로 그 이름으로 배포한다면 리허설에서도 같은 스택 이름(--name)을 쓰세요.',
+    en: "It looks up {S} under another stack name. If that's the name you deploy with, give the rehearsal the same one (--name).",
   },
   nodes: {
     ko: '리허설이 가정한 노드 구성 때문일 수 있으니 --swarm으로 실제 스웜에서 확인하세요.',
@@ -147,6 +151,16 @@ const wellEmulated =
 const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
   [entrypoint, command].flat().some((word) => /(^|\/)(ba|a)?sh$|\.sh$/.test(word));
 
+/** For a service that looks up `STACK_SERVICE`, where the stack's name isn't the one that the rehearsal assumed. */
+function guessAboutName(context: Context, problem: Problem): Text | undefined {
+  const { isNameStated, swarm, observed, facts, content } = context;
+  // If the user's swarm has services under this name, it's the right one.
+  if (isNameStated || (swarm === 'imported' && observed.before.size > 0)) return undefined;
+  const names = unresolvedBy(problem).filter((name) => !name.startsWith(`${facts.name}_`));
+  const sought = Object.keys(content.services ?? {}).find((each) => names.some((name) => name.endsWith(`_${each}`)));
+  return sought === undefined ? undefined : say(texts.stackName, { S: sought });
+}
+
 function guessForProgram(context: Context, problem: Problem): Text | undefined {
   const { service, why, log } = problem;
   const content = contentFor(context, service);
@@ -193,6 +207,6 @@ export function guessBehind(context: Context, problem: Problem): Text | undefine
   const { service, cause, why } = problem;
   if (cause === 'pending') return guessForPending(context, problem);
   if (why.includes('No such image')) return guessForImage(context, service);
-  if (cause !== 'rejected') return guessForProgram(context, problem);
+  if (cause !== 'rejected') return guessAboutName(context, problem) ?? guessForProgram(context, problem);
   return guessInMessage(context, why) ?? (/does not exist|not found/.test(why) ? texts.files : undefined);
 }

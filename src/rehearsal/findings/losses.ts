@@ -1,7 +1,17 @@
 import { say } from '../../lessons/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { Availability, Loss, Suggestion } from '../types.ts';
-import { at, contentFor, servicesIn, setting, shellWord, type Context, type Draft, type Rule } from './context.ts';
+import {
+  at,
+  contentFor,
+  joined,
+  servicesIn,
+  setting,
+  shellWord,
+  type Context,
+  type Draft,
+  type Rule,
+} from './context.ts';
 import { pinning, volumeGroup } from './data.ts';
 import { constraintsOf, downtimeSeconds, hasLocalData, isCache, isPinned, isSingle, runsOnce } from './services.ts';
 import { seemsDatabase, tcpPorts, writesToFolder } from './services.ts';
@@ -15,6 +25,11 @@ const momentOf = ({ of, node, at: end }: Loss, availability?: Availability): Non
   trial: of === 'registry' ? 'registry' : `node ${node}`,
   at: availability?.worst ?? end,
 });
+
+const labelAdvice = {
+  ko: '데이터가 있는 노드에 라벨을 붙이고, 그 라벨을 배치 제약 조건에 넣으세요.',
+  en: 'Label the node that has the data, and add a placement constraint for that label.',
+};
 
 /** Data that stays on a failed node while the service starts over elsewhere. */
 function leftData(context: Context, service: string): Draft[] {
@@ -30,12 +45,15 @@ function leftData(context: Context, service: string): Draft[] {
       ...(isUnlikely ? { severity: 'risk' } : {}),
       weight: 'serious',
       ...at(context, service, 'volumes'),
-      what: say(
-        {
-          ko: '노드에 장애가 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작하고, 데이터는 장애가 난 노드에 남아요.',
-          en: 'If its node fails, {S} starts on another one with an empty volume, and its data stays behind.',
-        },
-        { S: service },
+      what: joined(
+        say(
+          {
+            ko: '노드에 장애가 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작하고, 데이터는 장애가 난 노드에 남아요.',
+            en: 'If its node fails, {S} starts on another one with an empty volume, and its data stays behind.',
+          },
+          { S: service },
+        ),
+        !isUnlikely && advice.cure?.commands && labelAdvice,
       ),
       // In an invented swarm, the node that gets the label may not be the one that fails, so the trial would prove nothing.
       ...(context.swarm === 'imported' ? advice : advice.cure && { cure: advice.cure }),

@@ -21,6 +21,7 @@ export function findingsIn(scene: Scene, { facts, content, deployed, observed }:
     content,
     lines,
     showValues,
+    isNameStated: input.isNameStated ?? false,
     files: input.stack.files,
     ...(input.before ? { filesBefore: input.before.files } : {}),
     supplied: [...scene.suppliedBefore, ...deployed.supplied],

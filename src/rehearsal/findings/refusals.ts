@@ -114,6 +114,18 @@ function needsNewerVersion({ lines, files }: Context): boolean {
   return isOld(lines.textOf(['version']) ?? '') && files.every(({ text }) => faultsOf(raised(text)).length === 0);
 }
 
+/** A service with neither `image` nor `build`, as in a file that only overrides another. */
+function withoutImage(context: Context, message: string): Refusal | undefined {
+  const [, service] = /service (\S+): no image specified/.exec(message) ?? [];
+  const has = (key: string): boolean => context.lines.has(['services', service ?? '', key]);
+  if (service === undefined || has('build') || has('image')) return undefined;
+  const what = {
+    ko: '{S}에 image가 없어서 Docker가 이 파일을 거부해요. 다른 파일을 덮어쓰는 파일이라면 이미지가 적힌 파일도 함께 넘기세요.',
+    en: 'Docker refuses this file, because {S} has no image. If the file overrides another that names the image, pass that one too.',
+  };
+  return { kind: 'refused', ...at(context, service), what: say(what, { S: service }), lesson: 'stacks#deploy' };
+}
+
 function otherRefusal(context: Context, message: string): Refusal {
   const [, unnamed] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
@@ -136,7 +148,11 @@ function otherRefusal(context: Context, message: string): Refusal {
 export const refusal: Rule = (context) => {
   const { refusal: message } = context.facts;
   if (message === undefined) return [];
-  const found = changedFile(context, message) ?? takenPort(context, message) ?? otherRefusal(context, message);
+  const found =
+    changedFile(context, message) ??
+    takenPort(context, message) ??
+    withoutImage(context, message) ??
+    otherRefusal(context, message);
   const { file, line = 0 } = found.place ?? {};
   const source = context.files.find(({ name }) => name === file)?.text.split('\n')[line - 1];
   // Errors in the text alone are found without looking at any variable.

@@ -15,7 +15,7 @@ import {
 import type { Context, Draft, Rule } from './context.ts';
 import { healthCheckFor } from './health-check.ts';
 import { canOverlap, downtimeSeconds, hasHealthCheck, hasHostPort, hasReservations, isSingle } from './services.ts';
-import { runsOnce, seemsDatabase, tcpPorts, writesData } from './services.ts';
+import { runsOnce, seemsDatabase, seemsStateful, tcpPorts, writesData } from './services.ts';
 
 /* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
 
@@ -138,7 +138,7 @@ function downtime(context: Context, outcome: Outcome): Explanation {
   const keepsData = writesData(context, service) || seemsDatabase(context, service);
   // Going back to one task is the fix for replicas that share their data.
   const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
-  if (keepsData && !isNew) {
+  if (seemsStateful(context, service) && !isNew) {
     const what = {
       ko: '{S|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
       en: '{S} pauses during an update, because it stores data and its old task has to stop first.',

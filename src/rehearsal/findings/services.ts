@@ -108,11 +108,29 @@ export const isCache = ({ image = '' }: ServiceContent): boolean => /redis|valke
 /** Tools are often named after the database that they serve. */
 const tools = /exporter|admin|express|backup|dump|migrat|proxy|bouncer|pool|router|dashboards|client|[-_]ui\b/i;
 
+function seemsTool(context: Context, service: string): boolean {
+  const image = repositoryOf(contentFor(context, service).image ?? '');
+  return tools.test(`${service} ${image.replace(/^.*\//, '')}`);
+}
+
+/** Mounts that a program only reads, although few stack files mark them as read-only. */
+const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
+
+/**
+ * Whether a service seems to have data of its own. `writesData` and `seemsDatabase` rule out fixes, so they are true in any
+ * doubtful case, such as a mounted configuration file or a database's exporter.
+ */
+export const seemsStateful = (context: Context, service: string): boolean =>
+  (contentFor(context, service).volumes ?? []).some((mount) => isWritable(mount) && !settingsFile.test(mount.target)) ||
+  context.facts.unnamedVolumes.some((each) => each.service === service) ||
+  (seemsDatabase(context, service) && !seemsTool(context, service));
+
 /** A stricter `seemsDatabase`, without caches and tools: whether losing the service's files means losing data. */
 export function storesData(context: Context, service: string): boolean {
   const content = contentFor(context, service);
-  const name = `${service} ${repositoryOf(content.image ?? '').replace(/^.*\//, '')}`;
-  return seemsDatabase(context, service) && !isCache(content) && !runsOnce(context, service) && !tools.test(name);
+  return (
+    seemsDatabase(context, service) && !isCache(content) && !runsOnce(context, service) && !seemsTool(context, service)
+  );
 }
 
 /**

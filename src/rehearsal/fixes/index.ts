@@ -18,7 +18,9 @@ interface Candidate {
 /** The most labs that are spent on finding out which fixes work. */
 const mostAttempts = 6;
 
-const keyOf = ({ kind, service = '' }: Finding): string => `${kind} ${service}`;
+/** A service may have several ignored keys, and a fix removes only one of them. */
+const keyOf = ({ kind, service = '', what }: Finding): string =>
+  `${kind} ${service} ${kind === 'ignored-key' ? what.en : ''}`;
 
 /** Errors, and failures that would be errors if they didn't depend on the rehearsal's guesses. */
 function isFailure({ severity, kind }: Finding): boolean {

@@ -112,6 +112,8 @@ const explanations = [
   ' Database is uninitialized and superuser password is not specified',
   ' Database is uninitialized and password option is not specified',
   ' is missing a value',
+  ' host not found in upstream',
+  ' Read-only file system',
 ];
 
 const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>

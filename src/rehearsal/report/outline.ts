@@ -80,6 +80,9 @@ const signs: Readonly<Record<ServiceChange['change'], string>> = {
   left: ' ',
 };
 
+/** If a risk applies to more further services than this, they are listed without their lines. */
+const mostLocations = 2;
+
 /** Puts the parts of a rehearsal into words. */
 export class Outliner {
   readonly words: ReportWords;
@@ -181,8 +184,9 @@ export class Outliner {
     const entries = [...groups.values()].map((group): FindingEntry => {
       const [finding, ...others] = group;
       const { place, what, accepted, fix } = finding;
+      const isBrief = finding.severity === 'risk' && others.length > mostLocations;
       const services = others
-        .map((each) => `${each.service ?? ''}${each.place ? ` (${this.#location(each.place)})` : ''}`)
+        .map((each) => `${each.service ?? ''}${each.place && !isBrief ? ` (${this.#location(each.place)})` : ''}`)
         .join(', ');
       // Existing risks are only listed: their fixes are in the patch.
       const isAdvised = accepted === undefined && finding.severity !== 'risk';
@@ -219,8 +223,9 @@ export class Outliner {
 
   #whatIf({ broken, losses }: Rehearsal): Table {
     const { words: w } = this;
-    const lost = losses.flatMap(({ services }) => services.filter(({ before }) => before > 0));
-    const services = [...new Set([...broken, ...lost].map(({ service }) => service))];
+    // The trials say nothing about a service that wasn't running.
+    const tried = [...broken, ...losses.flatMap(({ services }) => services)].filter(({ before }) => before > 0);
+    const services = [...new Set(tried.map(({ service }) => service))];
     const afterUpdate = (service: string, kind: 'exits' | 'silent'): string => {
       const found = broken.find((each) => each.service === service && each.kind === kind);
       return found ? this.#say(w.left, { outcome: w.broken[found.outcome], n: found.left, all: found.before }) : '-';

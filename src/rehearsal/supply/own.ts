@@ -21,6 +21,9 @@ export function documentOf(text: string): Document | undefined {
   }
 }
 
+/** The guess for a password or token. */
+export const anyPassword = 'own';
+
 /** A placeholder for a port, which becomes a different number for each variable. */
 const anyPort = '0';
 
@@ -42,7 +45,7 @@ const byKey: readonly (readonly [key: RegExp, value: string])[] = [
 
 /** Guesses by how a variable's name ends, since its last word says what it is: `ROOT_DOMAIN`, `MINIO_ROOT_PASSWORD`. */
 const byName: readonly (readonly [name: RegExp, value: string])[] = [
-  [/(PASSWORD|PASSWD|PASS|SECRET|TOKEN|KEY)$/, 'own'],
+  [/(PASSWORD|PASSWD|PASS|SECRET|TOKEN|KEY)$/, anyPassword],
   [/CONSTRAINTS?$/, 'node.role==manager'],
   [/IMAGE(_NAME)?$/, 'own-image'],
   [

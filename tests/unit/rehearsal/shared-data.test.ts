@@ -67,6 +67,14 @@ describe('advice for a service with mounts', () => {
     expect(fixFor({ volumes: [mount] })).toMatch(/start-first.*replicas: 2/);
   });
 
+  it.each([
+    { volumes: [{ ...bind, source: '/srv/app.toml', target: '/etc/app.toml' }] },
+    { image: 'acme/postgres-exporter:1' },
+  ])("doesn't claim that %j stores data", (app) => {
+    const kinds = findingsFor(app).map(({ kind }) => kind);
+    expect(kinds.filter((kind) => /^(gap|pause-for)/.test(kind))).toEqual(['gap']);
+  });
+
   it('includes start-first for a read-only local volume', () => {
     expect(fixFor({ volumes: [{ ...volume('local'), read_only: true }] })).toContain('start-first');
   });
