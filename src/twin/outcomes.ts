@@ -17,12 +17,17 @@ function endOf({ state, error }: TaskRow): Outcome | undefined {
   return hasFailed ? { State: state, ...(error === '' ? {} : { Error: error }) } : undefined;
 }
 
+/** Whether a task ended before its program could start. */
+const neverRan = ({ state, error }: TaskRow): boolean =>
+  state === 'rejected' || error.startsWith('starting container failed');
+
 /** The outcome in one slot, with the task that shows it; undefined if no task has got far enough. */
 function evidenceIn(history: History): { readonly outcome: Outcome; readonly row: TaskRow } | undefined {
   const [latest, ...earlier] = history;
   if (latest.state === 'running') {
-    // A task in a crash loop may be caught in its few seconds of running.
-    const [last, beforeLast] = earlier.filter((row) => row.image === latest.image && endOf(row));
+    // A task in a crash loop may be caught in its few seconds of running. What kept earlier tasks from starting at all
+    // is gone, or was on another node.
+    const [last, beforeLast] = earlier.filter((row) => row.image === latest.image && endOf(row) && !neverRan(row));
     const end = last && last === earlier[0] && beforeLast?.isRecent && latest.isRecent ? endOf(last) : undefined;
     return { outcome: end ?? running, row: latest };
   }

@@ -6,7 +6,7 @@ const folder = join(import.meta.dirname, '../../conformance/deploys/cases');
 
 const unknowable = [
   // These descriptions have no task specs.
-  ...['grace-default', 'ignored-keys', 'restart-default'],
+  ...['grace-default', 'restart-default'],
   // No description has the nodes' files or a secret's content.
   ...['bind-missing', 'secret-content'],
   // Timing decides how far a failed update gets.
