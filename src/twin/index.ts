@@ -2,4 +2,4 @@ export { servicesAsImported } from './compare.ts';
 export { differencesOf } from './differences.ts';
 export { twinLine } from './line.ts';
 export { emptyFile, leftOut } from './placeholders.ts';
-export { twinOf, TwinError, type TwinFault, type TwinLab, type TwinOptions } from './twin.ts';
+export { twinOf, TwinError, type TwinFault, type TwinLab } from './twin.ts';
