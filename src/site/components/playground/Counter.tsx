@@ -17,6 +17,10 @@ export function NumberInput({ value, min, max, onChange, label }: NumberProps & 
       type="number"
       aria-label={label}
       value={value}
+      // Waiting for the blur would change the form's height under a click on its button.
+      onInput={({ currentTarget: { valueAsNumber: typed } }) => {
+        if (Number.isInteger(typed) && typed >= min && typed <= max) onChange(typed);
+      }}
       onChange={({ currentTarget: field }) => {
         const typed = Math.round(field.valueAsNumber);
         const next = Number.isNaN(typed) ? min : Math.min(max, Math.max(min, typed));
