@@ -1,6 +1,6 @@
 import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../lab/index.ts';
 import { second } from '../emulator/sim/index.ts';
-import { startImportedSwarm } from '../lab/imported.ts';
+import { startImportedSwarm } from '../twin/start.ts';
 import { twinOf } from '../twin/index.ts';
 import { fail, readOptions, secondsOf } from './options.ts';
 import { printDifferences, readTwin } from './read-twin.ts';

@@ -1,6 +1,6 @@
 import { provide, second } from '../emulator/sim/index.ts';
 import * as beginningCode from '../lab/beginning.ts';
-import { startImportedSwarm } from '../lab/imported.ts';
+import { startImportedSwarm } from '../twin/start.ts';
 import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';
 import { beginning } from '../lab/lab.ts';

@@ -1,6 +1,6 @@
 import { runCommand, type Lab, type LabHeader, type OwnImage, type OwnRegistries, type Script } from '../lab/index.ts';
 import { isStandIn } from '../lab/image-names.ts';
-import { startImportedSwarm } from '../lab/imported.ts';
+import { startImportedSwarm } from '../twin/start.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';

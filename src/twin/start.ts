@@ -1,9 +1,8 @@
-import { second } from '../emulator/sim/index.ts';
-import type { Lab } from './lab.ts';
-import { advanceTo } from './pace.ts';
+import type { Lab } from '../lab/lab.ts';
+import { advanceTo } from '../lab/pace.ts';
 
-/** The shortest and the longest time that an imported swarm is given to start. */
-const [atLeast, atMost] = [10 * second, 300 * second];
+/** The shortest and the longest time that an imported swarm is given to start, in microseconds. */
+const [atLeast, atMost] = [10_000_000, 300_000_000];
 
 /** Lets time pass until the tasks of an imported swarm have started. Does nothing in other labs. */
 export async function startImportedSwarm(lab: Lab): Promise<void> {
