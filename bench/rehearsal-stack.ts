@@ -9,8 +9,12 @@ const kinds: readonly ((n: number) => string)[] = [
   () => 'image: registry.shop.internal/worker:1\n    deploy: { replicas: 2 }',
 ];
 
-/** A stack file with this many services, on one network for every fifteen. */
-export function stackWith(services: number): string {
+/**
+ * A stack file with this many services, on one network for every fifteen.
+ *
+ * @param hasTypo whether one image in five doesn't exist, so that the stack never comes up
+ */
+export function stackWith(services: number, hasTypo = false): string {
   const numbers = Array.from({ length: services }, (_, n) => n);
   const networkOf = (n: number): string => `net${Math.floor(n / 15)}`;
   return [
@@ -21,5 +25,7 @@ export function stackWith(services: number): string {
     'volumes:',
     ...numbers.filter((n) => n % kinds.length === 3).map((n) => `  data${n}: {}`),
     '',
-  ].join('\n');
+  ]
+    .map((line) => (hasTypo ? line.replace('redis:7', 'redsi:7') : line))
+    .join('\n');
 }

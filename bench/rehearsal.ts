@@ -16,9 +16,9 @@ const reportCpu = `data:text/javascript,${encodeURIComponent(`
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-bench-'));
 
 /** Seconds of CPU time. */
-function measure(checkout: string, services: number): number {
+function measure(checkout: string, services: number, hasTypo = false): number {
   const file = join(folder, 'shop.yml');
-  writeFileSync(file, stackWith(services));
+  writeFileSync(file, stackWith(services, hasTypo));
   const command = ['--import', reportCpu, join(checkout, 'src/bin/swarmbox.ts'), 'rehearse', file];
   const { stderr, status } = spawnSync(process.execPath, command, { encoding: 'utf8', maxBuffer: 2 ** 26 });
   const usage = /^cpu (.*)$/m.exec(stderr)?.[1];
@@ -28,13 +28,18 @@ function measure(checkout: string, services: number): number {
 }
 
 const { against } = parseArgs({ options: { against: { type: 'string' } } }).values;
+
+function compare(title: string, hasTypo: boolean): number {
+  const ours = measure('.', 15, hasTypo);
+  const theirs = against === undefined ? undefined : measure(against, 15, hasTypo);
+  const ratio = theirs && `, ${(ours / theirs).toFixed(2)} times the ${theirs.toFixed(1)} s of ${against}`;
+  console.log(`${title}: ${ours.toFixed(1)} s${ratio ?? ''}`);
+  return ours;
+}
+
 try {
-  const small = measure('.', 15);
-  console.log(`15 services: ${small.toFixed(1)} s`);
-  if (against !== undefined) {
-    const theirs = measure(against, 15);
-    console.log(`  ${(small / theirs).toFixed(2)} times the ${theirs.toFixed(1)} s of ${against}`);
-  }
+  const small = compare('15 services', false);
+  compare('15 services, of which three never come up', true);
   const large = measure('.', 150);
   console.log(`150 services: ${large.toFixed(1)} s, ${(large / small).toFixed(1)} times as much`);
 } finally {
