@@ -19,6 +19,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'state/preferences.ts',
     'state/class/membership.ts',
     'components/lesson/go-to-step.ts',
+    'components/clipboard.ts',
     'derived/challenge-result.ts',
     '../client/storage/progress-store.ts',
   ],

@@ -259,7 +259,8 @@ test('a page with a lab preloads exactly the scripts that its first one imports,
     if (!known.has(first)) known.set(first, [...importsOf(first)].sort());
     const names = preloaded.map((path) => basename(path));
     const [lesson] = names.filter((name) => !known.get(first)!.includes(name));
-    expect(lesson !== undefined, file).toBe(page.querySelector('html.lesson') !== null);
+    const config = JSON.parse(page.querySelector('#lab-page')!.rawText) as object;
+    expect(lesson !== undefined, file).toBe('lesson' in config);
     const needed = new Set([...known.get(first)!, ...(lesson === undefined ? [] : [lesson, ...importsOf(lesson)])]);
     expect(names.sort(), file).toEqual([...needed].sort());
   }
