@@ -151,7 +151,7 @@ test('the browser opens the page of a published port, which counts for no goal a
 
 test('one Undo takes back a change of a link', async ({ page }) => {
   await open(page, 'en');
-  const tools = page.getByRole('button', { name: fill(en.toolsOf, { host: 'swarm-worker1' }) });
+  const tools = page.getByRole('button', { name: fill(en.moreActions, { host: 'swarm-worker1' }) });
   await tools.click();
   const link = page.getByLabel(fill(en.linkTo, { host: 'swarm-worker1', peer: 'swarm-manager' }));
   await link.selectOption('slow');

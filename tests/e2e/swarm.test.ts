@@ -100,7 +100,7 @@ test.describe('in Korean', () => {
   test('faults of disk and links, by keyboard, on the map and in the table', async ({ page }) => {
     await open(page, 'service-modes', language);
     const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
-    const menu = host.getByRole('button', { name: onHost(t.toolsOf, 'swarm-worker1') });
+    const menu = host.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') });
     await press(menu);
     await expect(menu).toHaveAttribute('aria-expanded', 'true');
     await press(host.getByRole('button', { name: t.fillDisk }));
