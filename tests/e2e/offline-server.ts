@@ -79,7 +79,7 @@ export function smallRelease(name: string): string {
     const file = join(folder, 'en', page, 'index.html');
     const named = readFileSync(file, 'utf8')
       .replace('<body', `<body data-release="${name}"`)
-      .replace('<ul class="others">', `$&<li>Menu of the ${name} release</li>`);
+      .replace(/<div class="menu"[^>]*>/, `$&<p>Menu of the ${name} release</p>`);
     writeFileSync(file, named);
   }
   writeFileSync(join(folder, `_astro/${name}.js`), `export default '${name}';`);
