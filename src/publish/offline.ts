@@ -10,7 +10,7 @@ import { manifestLinks } from './web-app-manifest.ts';
  * scripts that the playground's rehearsal and the workshop's proof run.
  */
 const notStored =
-  /^(?:oembed\/|schemas\/|sitemap-|link\.png|licenses\.txt|emulator-files\.json|service-worker\.js|embed\/(?!v1\/(?:rehearse|prove)\.js))/;
+  /^(?:oembed\/|schemas\/|sitemap-|link\.png|licenses\.txt|emulator-files\.json|service-worker\.js|embed\/(?!v1\/tools\.js))/;
 
 /** What `makeRelease` has added to a page before. */
 const added = new RegExp(`<meta name="${releaseTag}".*?(?=</head>)`);
