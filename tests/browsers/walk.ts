@@ -75,7 +75,8 @@ export async function walk(tab: Tab, address: string, told: (what: string) => vo
   // The browser saves a lab's script some time after its last input.
   await new Promise((next) => setTimeout(next, 1500));
   await tab.goTo(address);
-  await see('a prompt after a reload', prompt, 60);
+  // The first prompt appears while the replay has only begun, and before its notice covers the terminal.
+  await see('a prompt after a reload', (lines) => lines.includes('1') && prompt(lines), 60);
   await until('the terminal is free', () => tab.evaluate<boolean>(open));
   await tab.click(terminal);
   await line('clear; grep -c edited note.txt');
