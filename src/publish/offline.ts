@@ -7,7 +7,7 @@ import { manifestLinks } from './web-app-manifest.ts';
 
 /**
  * The files that the offline copy leaves out: those for other sites and tools, and embedded labs, except for the two
- * scripts that the playground's rehearsal and the workshop's proof run.
+ * worker of the rehearsal and the workshop.
  */
 const notStored =
   /^(?:oembed\/|schemas\/|sitemap-|link\.png|licenses\.txt|emulator-files\.json|service-worker\.js|embed\/(?!v1\/tools\.js))/;
