@@ -6,7 +6,7 @@ import { isHashed, isPage, releaseTag, workerFile, type Release } from '../site/
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**
- * The files that the offline copy leaves out: those for other sites and tools, and embedded labs, except for the two
+ * The files that the offline copy leaves out: those for other sites and tools, and embedded labs, except for the
  * worker of the rehearsal and the workshop.
  */
 const notStored =
