@@ -9,9 +9,9 @@ import path from 'node:path';
 export const layers = {
   content: { may: ['lessons'] },
   publish: { may: ['embed', 'site', 'course', 'lessons', 'lab'], packages: 'any' },
-  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing', 'rehearsal'], packages: 'any' },
+  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing', 'rehearsal', 'incidents'], packages: 'any' },
   site: {
-    may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'content'],
+    may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'incidents', 'content'],
     packages: 'any',
   },
   client: { may: ['lessons', 'lab', 'sharing'], packages: ['@preact/signals-core', 'idb'] },
@@ -19,10 +19,11 @@ export const layers = {
   lessons: { may: ['lab'] },
   library: { may: ['lab', 'twin', 'sim'], packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'] },
   rehearsal: { may: ['lessons', 'lab', 'twin', 'api', 'sim'], packages: ['yaml'] },
+  incidents: { may: ['lessons', 'lab', 'sharing', 'sim'], packages: ['yaml'] },
   sharing: { may: ['lab'] },
   twin: { may: ['lab'] },
   classroom: {
-    may: ['lessons', 'lab', 'sharing'],
+    may: ['incidents', 'lessons', 'lab', 'sharing'],
     packages: ['pg', 'node:crypto', 'node:http', 'node:sqlite', 'node:timers'],
   },
   bin: {
@@ -33,6 +34,7 @@ export const layers = {
       'library',
       'embed',
       'rehearsal',
+      'incidents',
       'lessons',
       'lab',
       'sharing',

@@ -38,6 +38,8 @@ export interface View {
   readonly faults: FaultsView;
   /** Requests of programs, oldest first: the latest 200 at least. */
   readonly requests: readonly RequestView[];
+  /** What became of the simulated users' requests; absent until a `traffic` input has started them. */
+  readonly traffic?: TrafficView;
   /** By terminal ID. */
   readonly terminals: Readonly<
     Record<string, { readonly host: string; readonly running: string; readonly idle: boolean }>
@@ -233,6 +235,25 @@ export interface RequestView {
   readonly containerId: string | undefined;
   /** The names of hosts, and the addresses of load balancers and of the last container, in the order of the path. */
   readonly hops: readonly string[];
+}
+
+/** How a simulated user's request failed. `error` is a status of 400 or more; `wrong page` lacks the expected text. */
+export type TrafficFailure = 'refused' | 'timed out' | 'certificate' | 'error' | 'wrong page';
+
+/** The requests that ended within five seconds. */
+export interface TrafficPeriod {
+  readonly from: Micros;
+  readonly requests: number;
+  readonly failed: number;
+}
+
+export interface TrafficView {
+  /** When the users began. */
+  readonly since: Micros;
+  /** The periods that are over, oldest first: those of the last two hours at least. */
+  readonly periods: readonly TrafficPeriod[];
+  /** The latest failure. It's updated at once after a quiet second, and at most once a second otherwise. */
+  readonly lastFailure?: { readonly at: Micros; readonly kind: TrafficFailure; readonly url: string };
 }
 
 /** A change of the view: the path from its root, and the new value there (absent: removed). */

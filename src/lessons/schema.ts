@@ -113,7 +113,7 @@ export interface Lesson {
   /** The final lesson of the course, which may take longer than the others. */
   readonly capstone?: true;
   /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTask`. */
-  readonly kind?: 'challenge' | 'guide' | 'review';
+  readonly kind?: 'challenge' | 'guide' | 'review' | 'incident';
   readonly start: StartName | Topology;
   /** Images and logins of registries, besides the public images that every lab has. */
   readonly own?: OwnRegistries;
