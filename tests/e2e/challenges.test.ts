@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { common as en } from '../../src/site/words/en.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { challengeWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';

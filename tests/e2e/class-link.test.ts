@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { classWords, planWords, sharingWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 import { readLesson } from '../content.ts';

@@ -5,7 +5,7 @@ import type { BoardNews, SentLab } from '../../src/classroom/protocol.ts';
 import { advanceTo, createLab } from '../../src/lab/index.ts';
 import { linesFromText } from '../../src/sharing/index.ts';
 import { classWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from './fixtures.ts';

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { lessons } from '../../src/course/loaders.ts';
 import { challengeWords, cheatSheetWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { test } from './fixtures.ts';
 import { languages, openLesson } from './host-terminal.ts';
 import { expectStored } from './stored-labs.ts';

@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
 import { composeWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { test } from './fixtures.ts';
 import { compose, HostTerminal, type Language } from './host-terminal.ts';
 

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { notFoundWords } from '../../src/site/words/sections.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { serveIn, type FileServer } from './file-server.ts';
 import { test as base } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { classWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';

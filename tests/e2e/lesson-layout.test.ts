@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { cheatSheetWords } from '../../src/site/words/sections.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, languages, openLesson, sharedLesson, type Language } from './host-terminal.ts';
 

@@ -1,5 +1,5 @@
 import { expect, type Locator } from '@playwright/test';
-import { common as en, timeline as w } from '../../src/site/words/en.ts';
+import { common as en, timeline as w } from '../../src/site/words/en/index.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { violations } from '../axe.ts';
 import { test } from './fixtures.ts';

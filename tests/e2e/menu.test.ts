@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { menuWords, searchWords, siteLinkWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { hold, lessons, topBar } from './hold.ts';

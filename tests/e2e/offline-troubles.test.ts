@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { menuWords, offlineWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { startClassServer } from './class-server.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { hold } from './hold.ts';

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { NotLoaded } from '../../src/emulator/sim/index.ts';
 import type { SaveDetail } from '../../src/site/offline/reload.ts';
 import { offlineWords } from '../../src/site/words/sections.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { HostTerminal } from './host-terminal.ts';
 import {
   backOnline,

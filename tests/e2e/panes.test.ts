@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { timelineWords } from '../../src/site/words/sections.ts';
 import { termNamed } from '../../src/site/words/glossary.ts';
 import { fill } from '../../src/site/words/index.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { test } from './fixtures.ts';
 import { hold, lessons } from './hold.ts';
 import { HostTerminal, type Language } from './host-terminal.ts';

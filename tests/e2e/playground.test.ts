@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { createLab, headerOf, runCommand, topologyOf } from '../../src/lab/index.ts';
 import { twinLine } from '../../src/twin/index.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { denseMapWords, playgroundWords } from '../../src/site/words/sections.ts';
 import { violations } from '../axe.ts';

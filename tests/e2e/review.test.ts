@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { review } from '../../src/site/words/en.ts';
+import { review } from '../../src/site/words/en/index.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';
 

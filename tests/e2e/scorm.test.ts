@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { storageLimit } from '../../src/embed/scorm/progress.ts';
 import { asCommand } from '../../src/lessons/index.ts';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { sharingWords } from '../../src/site/words/sections.ts';
 import { EmbeddedLab } from './embed-host.ts';
 import { test } from './fixtures.ts';

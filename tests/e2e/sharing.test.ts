@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { violations } from '../axe.ts';
-import { common as en } from '../../src/site/words/en.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { playgroundWords, sharingWords } from '../../src/site/words/sections.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal, openLesson } from './host-terminal.ts';

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { cheatSheetWords } from '../../src/site/words/sections.ts';
-import { common as ko } from '../../src/site/words/ko.ts';
+import { common as ko } from '../../src/site/words/ko/index.ts';
 import { asCommand } from '../../src/lessons/actions.ts';
 import { test } from './fixtures.ts';
 import { HostTerminal } from './host-terminal.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { test } from './fixtures.ts';
 import { hold } from './hold.ts';

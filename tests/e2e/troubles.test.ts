@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { searchWords, timelineWords } from '../../src/site/words/sections.ts';
 import { fill } from '../../src/site/words/index.ts';
 import { test, testOnDisk } from './fixtures.ts';

@@ -1,6 +1,6 @@
 import { lessons as allLessons } from '../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
-import { common as en } from '../../src/site/words/en.ts';
+import { common as en } from '../../src/site/words/en/index.ts';
 import { cheatSheetWords } from '../../src/site/words/sections.ts';
 import { progressKey } from '../../src/client/storage/progress-store.ts';
 import { readLesson } from '../content.ts';

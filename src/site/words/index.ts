@@ -1,4 +1,4 @@
-import type { common } from './en.ts';
+import type { common } from './en/common.ts';
 
 export type Messages = typeof common;
 export type Locale = 'ko' | 'en';

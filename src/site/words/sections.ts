@@ -1,8 +1,8 @@
-import * as en from './en.ts';
-import * as ko from './ko.ts';
+import * as en from './en/index.ts';
+import * as ko from './ko/index.ts';
 
 /*
- * Each section of the language files, by language: `classWords[locale].join`. Import sections by name, because the
+ * Each section of the strings, by language: `classWords[locale].join`. Import sections by name, because the
  * site's build turns each of them into a module of its own (plugin.ts).
  */
 

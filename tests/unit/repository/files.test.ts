@@ -6,9 +6,7 @@ interface Package {
   devDependencies: Record<string, string>;
 }
 
-// A language file has all strings of the interface, so that a translator needs only that file.
-const languageFiles = ['src/site/words/{en,ko}.ts'];
-const longest = globSync(['src/**/*.{ts,tsx,astro,css}', 'content/**/*.ts'], { exclude: languageFiles })
+const longest = globSync(['src/**/*.{ts,tsx,astro,css}', 'content/**/*.ts'])
   .map((file) => ({ file, lines: readFileSync(file, 'utf8').split('\n').length }))
   .sort((a, b) => b.lines - a.lines)[0]!;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { changesBetween } from '../../../src/site/derived/announced-changes.ts';
-import { common as ko } from '../../../src/site/words/ko.ts';
+import { common as ko } from '../../../src/site/words/ko/index.ts';
 import { node, service, task, viewOf } from './view.ts';
 
 const web = service('s-web', 'web', { desired: 2 });

@@ -9,7 +9,7 @@ import {
 import { atQuorumLimit, hostRows } from '../../../src/site/derived/hosts.ts';
 import { failingTasks } from '../../../src/site/derived/problems.ts';
 import { groupWaiting, withoutNode } from '../../../src/site/derived/tasks.ts';
-import { common as en } from '../../../src/site/words/en.ts';
+import { common as en } from '../../../src/site/words/en/index.ts';
 import { node, service, task, viewOf } from './view.ts';
 
 const failed = { state: 'failed', desiredState: 'shutdown' } as const;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';
 import { hostRows } from '../../../src/site/derived/hosts.ts';
 import { failingTasks, isTroubled } from '../../../src/site/derived/problems.ts';
-import { common as en } from '../../../src/site/words/en.ts';
+import { common as en } from '../../../src/site/words/en/index.ts';
 
 test('the map of many hosts finds the tasks that fail, wherever they are tried next, and lost hosts', async () => {
   const lab = createLab(headerOf(topologyOf({ nodes: 12, managers: 3, swarm: true }), 'problems'));

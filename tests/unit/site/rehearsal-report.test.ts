@@ -8,7 +8,7 @@ import { examples } from '../../../src/site/derived/rehearsal-examples.ts';
 import { changedLines, groupsOf, marksOf, splitHeadline } from '../../../src/site/derived/rehearsal-findings.ts';
 import { replayOf } from '../../../src/site/derived/rehearsal-replay.ts';
 import { lossRows, serviceRows } from '../../../src/site/derived/rehearsal-what-if.ts';
-import { rehearsal as words } from '../../../src/site/words/en.ts';
+import { rehearsal as words } from '../../../src/site/words/en/index.ts';
 
 const secret = 'hunter2';
 let rehearsal: Rehearsal;

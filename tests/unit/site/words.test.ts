@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { patterns } from '../../../src/site/words/conditions/patterns.ts';
-import * as en from '../../../src/site/words/en.ts';
+import * as en from '../../../src/site/words/en/index.ts';
 import { fill, lookUp } from '../../../src/site/words/index.ts';
-import * as ko from '../../../src/site/words/ko.ts';
+import * as ko from '../../../src/site/words/ko/index.ts';
 import * as sections from '../../../src/site/words/sections.ts';
 
 /** Sections hold strings and groups of them, nothing else. */

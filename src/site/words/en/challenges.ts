@@ -1,0 +1,21 @@
+/** The challenges, and the guide to diagnosis. */
+export const challenges = {
+  title: 'Fix a broken swarm',
+  about: 'You get one symptom and no steps. Any fix that leaves the swarm healthy counts.',
+  guide: 'Find the fault in seven steps',
+  number: 'Challenge {n}',
+  stars: 'Difficulty {n} of 3',
+  colleague: 'A colleague says',
+  rules: "Removing the service doesn't count. You're done once the swarm has stayed healthy for 15 seconds.",
+  stuck: 'Not sure where to start?',
+  solved: 'Fixed',
+  took: 'Time taken: {time}',
+  minutes: '{m} min {s} s',
+  commands: 'Commands you used: {n}',
+  noCommands: 'You fixed it without running any commands.',
+  cause: 'What was wrong',
+  ways: 'Ways to fix it',
+  practice: 'Put what you learned to the test:',
+  next: 'Next challenge',
+  all: 'All challenges',
+};

@@ -1,0 +1,41 @@
+/*
+ * The strings of the interface in English, one file for each section. ../ko has the same sections and keys.
+ *
+ * `{name}` stands for a value, and `{n|task|tasks}` for the singular or plural that fits the number n. In the section
+ * `conditions`, `{name|이/가}` is a value followed by the Korean particle that fits it.
+ */
+
+export * from './agenda.ts';
+export * from './answers.ts';
+export * from './challenges.ts';
+export * from './cheat-sheet.ts';
+export * from './checked-steps.ts';
+export * from './classroom.ts';
+export * from './common.ts';
+export * from './compose.ts';
+export * from './conditions.ts';
+export * from './dense-map.ts';
+export * from './element.ts';
+export * from './embed.ts';
+export * from './emulated.ts';
+export * from './home.ts';
+export * from './lesson-editor.ts';
+export * from './map-layers.ts';
+export * from './menu.ts';
+export * from './mistakes.ts';
+export * from './not-found.ts';
+export * from './offline.ts';
+export * from './plans.ts';
+export * from './playground.ts';
+export * from './recall.ts';
+export * from './rehearsal.ts';
+export * from './review.ts';
+export * from './revisions.ts';
+export * from './saved-work.ts';
+export * from './scorm.ts';
+export * from './search.ts';
+export * from './sharing.ts';
+export * from './site-links.ts';
+export * from './task-states.ts';
+export * from './timeline.ts';
+export * from './workshop.ts';

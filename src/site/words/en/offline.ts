@@ -1,0 +1,15 @@
+/** The offline copy, and new releases. */
+export const offline = {
+  complete: 'The whole course is available offline.',
+  downloading: 'Downloading the course for offline use.',
+  progress: 'Download progress',
+  onRequest: "Data saving is on, so the course hasn't been downloaded for offline use.",
+  download: 'Download',
+  interrupted: 'The offline download is paused. It will continue when the site can be reached again.',
+  full: "Your browser doesn't have enough storage to keep the course offline.",
+  again: 'Resume',
+  tryAgain: 'Try again',
+  newRelease: 'A new version is available. Reloading keeps your lab and your progress.',
+  reload: 'Reload',
+  later: 'Later',
+};

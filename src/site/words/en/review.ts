@@ -1,0 +1,35 @@
+/** The review page and its tasks. {when} is `tomorrow` or `inDays`. */
+export const review = {
+  title: 'Review',
+  about:
+    "Commands fade unless you use them. Each day you'll get up to three short tasks from lessons you've finished, to solve in the terminal from memory.",
+  rule: 'When you solve a task without help, the wait until its next review doubles, up to about two months. A hint halves the wait, and opening the solution brings the task back the next day.',
+  stored: "Your schedule is kept in this browser, and it's included when you save your work to a file.",
+  toExport: 'Back up or move your work',
+  noScript: 'Turn on JavaScript to see your tasks.',
+  open: "See what's due",
+  dueToday: 'You have {n} {n|task|tasks} to review today.',
+  doneToday: "You're done for today. Your next review is {when}.",
+  nothingDue: 'Nothing is due today. Your next review is {when}.',
+  nothingYet:
+    "There's nothing to review yet. Most lessons end with a task that you solve on your own, and it comes back here a day or two later.",
+  tomorrow: 'tomorrow',
+  inDays: 'in {n} days',
+  start: 'Start the next task',
+  toLessons: 'Go to the lessons',
+  today: "Today's tasks",
+  later: 'Coming up',
+  laterText: "You can practice any of these now. Solving a task before it's due won't postpone it.",
+  waiting: 'Waiting its turn',
+  neededHelp: 'Needed help last time',
+  dueLater: 'Due {when}',
+  solvedToday: '✓ Solved today · due again {when}',
+  fromMemory:
+    'Try it from memory first. The cluster is set up as it was near the end of the lesson, and nothing you do here changes your work there.',
+  reread: 'Reread the lesson',
+  result: 'Result',
+  solvedAlone: 'You solved it from memory. This task will come back {when}.',
+  solvedWithHelp: 'Solved. You needed some help, so this task will come back {when}.',
+  notStored: "Solved, but this browser's storage is blocked or full, so your next review couldn't be scheduled.",
+  back: 'Back to review',
+};

@@ -1,0 +1,34 @@
+/** The links to the parts of the site, in the top bar, the menu, the footer and on the front page. */
+export const siteLinks = {
+  groups: { learn: 'Learn', try: 'Try', teach: 'Teach', reference: 'Reference' },
+  bar: { lessons: 'Lessons', rehearse: 'Rehearse' },
+  links: {
+    lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
+    challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
+    review: { name: 'Review', about: 'Short tasks from lessons you’ve finished.' },
+    commands: { name: 'Cheat sheet', about: 'Every command in the course, on one page.' },
+    playground: {
+      name: 'Playground',
+      about: 'Experiment on a swarm of your own: run any command, break things, and rewind.',
+    },
+    rehearse: {
+      name: 'Rehearse a deployment',
+      about: 'Dry-run a stack file to see what changes and what breaks, before you deploy it.',
+    },
+    import: {
+      name: 'Import your swarm',
+      about: 'Copy a real swarm into the playground, and try a drain or an update there first.',
+    },
+    serve: { name: 'Test your tools', about: 'Connect the real Docker CLI or an SDK to an emulated swarm.' },
+    teach: { name: 'Teach a class', about: 'Use ready-made plans and slides, and watch your learners’ clusters live.' },
+    workshop: {
+      name: 'Write a lesson',
+      about: 'Write your own lesson or exercise, and export it for your site or LMS.',
+    },
+    embed: { name: 'Use it in your docs', about: 'Put a running cluster into your page with a few lines of HTML.' },
+    glossary: { name: 'Glossary', about: 'Swarm’s terms and task states, explained.' },
+    emulated: { name: 'What is emulated', about: 'The commands and flags that work here, and what differs.' },
+    real: { name: 'On your own servers', about: 'Install Docker and set up a real swarm.' },
+    manual: { name: 'Manual', about: 'For people who write, embed, teach or host with Swarmbox.' },
+  },
+};

@@ -1,0 +1,21 @@
+/** The lab's timeline. */
+export const timeline = {
+  label: 'Timeline',
+  start: 'Start',
+  now: 'Now',
+  backToNow: 'Back to the present',
+  earlier: 'Earlier labs',
+  branch: 'Branch at {time}: {what}',
+  longBranch: 'Branch at {time}: {what}, then {n} more',
+  before: 'Before: {what}',
+  latest: 'Latest: {what}',
+  step: 'Step: {what}',
+  goal: 'Goal met: {what}',
+  election: 'New leader: {what}',
+  failure: 'Failed: {what}',
+  then: 'After that: {what}',
+  next: 'Next: {what}',
+  calm: 'nothing changed',
+  past: "You're viewing an earlier moment. Press Now to return, or type to continue from here.",
+  rest: 'What you did after this point is kept under “Earlier labs”.',
+};

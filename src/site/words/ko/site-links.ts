@@ -1,0 +1,35 @@
+import type * as en from '../en/site-links.ts';
+
+export const siteLinks: typeof en.siteLinks = {
+  groups: { learn: '배우기', try: '실험하기', teach: '가르치기', reference: '참고 자료' },
+  bar: { lessons: '수업', rehearse: '리허설' },
+  links: {
+    lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
+    challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
+    review: { name: '복습', about: '마친 수업의 내용을 짧은 과제로 다시 풀어요.' },
+    commands: { name: '명령 모음', about: '수업에 나온 명령을 한 페이지에 모았어요.' },
+    playground: {
+      name: '플레이그라운드',
+      about: '나만의 스웜에서 마음껏 명령을 실행하고, 장애를 일으키고, 시간을 되돌려 보세요.',
+    },
+    rehearse: {
+      name: '배포 리허설',
+      about: '스택 파일을 배포하기 전에 무엇이 바뀌고 어디서 문제가 생길지 미리 확인하세요.',
+    },
+    import: {
+      name: '내 스웜 가져오기',
+      about: '운영 중인 스웜을 플레이그라운드에 복제해서 드레인이나 업데이트를 먼저 해 보세요.',
+    },
+    serve: { name: '내 도구 테스트하기', about: '실제 Docker CLI나 SDK를 에뮬레이터에 연결해요.' },
+    teach: {
+      name: '강의에 활용하기',
+      about: '준비된 강의 계획과 슬라이드로 가르치면서 학습자의 클러스터를 실시간으로 볼 수 있어요.',
+    },
+    workshop: { name: '수업 만들기', about: '수업이나 실습을 직접 써서 내 사이트나 LMS에 올릴 수 있어요.' },
+    embed: { name: '내 문서에 넣기', about: 'HTML 몇 줄이면 내 페이지에서도 클러스터가 실행돼요.' },
+    glossary: { name: '용어', about: '스웜의 용어와 태스크 상태를 설명해요.' },
+    emulated: { name: '에뮬레이션 범위', about: '지원하는 명령과 옵션, 실제와 다른 점을 정리했어요.' },
+    real: { name: '실제 서버에서', about: 'Docker를 설치하고 실제 스웜을 구성해요.' },
+    manual: { name: '매뉴얼', about: '수업 제작, 임베드, 강의, 호스팅 방법을 안내해요.' },
+  },
+};
