@@ -19,7 +19,7 @@ export const manualNames = [
   ...['courses', 'lessons', 'checks'],
   ...['embedding', 'exercises', 'embedding-api', 'embedding-generators'],
   ...['classroom', 'hosting', 'sharing'],
-  ...['playground', 'library', 'rehearsal', 'twin'],
+  ...['on-call', 'playground', 'library', 'rehearsal', 'twin'],
   ...['faults', 'registries', 'proxies', 'monitoring'],
 ];
 
