@@ -1,0 +1,45 @@
+import { formatIncidentId, generatorVersion, maxSeed, type Difficulty, type IncidentId } from './id.ts';
+
+/* Chooses the incident to offer next. A learner's progress only affects this choice, never what a seed contains. */
+
+/** Lists an incident's causes without generating it. */
+export type Planner = (id: IncidentId) => {
+  readonly causes: readonly { readonly lesson: string; readonly area: string }[];
+};
+
+export interface Wishes {
+  readonly difficulty: Difficulty;
+  /** The lessons that the learner has finished. Undefined allows any cause. */
+  readonly lessons: ReadonlySet<string> | undefined;
+  /** The incidents that the learner has opened, the latest first. */
+  readonly played: readonly IncidentId[];
+}
+
+/** The number of seeds to look at. A learner who knows three causes in forty can expect eight sets of all three. */
+const searchLimit = 20_000;
+/** Once a seed fits, the number of further seeds to look at for another kind of cause. */
+const varietyLimit = 2_000;
+
+/**
+ * Finds an incident that the learner hasn't played and whose causes are all explained in their lessons. If possible, its
+ * causes are of another kind than those of the last incident. Returns undefined if the lessons don't cover any.
+ *
+ * @param random a fraction in [0, 1), which decides where the search starts
+ */
+export function nextIncident(wishes: Wishes, plan: Planner, random: number): IncidentId | undefined {
+  const { difficulty, lessons, played } = wishes;
+  if (lessons?.size === 0) return undefined;
+  const seen = new Set(played.map(formatIncidentId));
+  const lastAreas = new Set(played[0] ? plan(played[0]).causes.map(({ area }) => area) : []);
+  const start = Math.floor(random * maxSeed);
+  let similar: IncidentId | undefined;
+  for (let i = 0, end = searchLimit; i < end; i++) {
+    const id = { version: generatorVersion, difficulty, seed: ((start + i) % maxSeed) + 1 };
+    if (seen.has(formatIncidentId(id))) continue;
+    const { causes } = plan(id);
+    if (lessons && !causes.every(({ lesson }) => lessons.has(lesson))) continue;
+    if (!causes.some(({ area }) => lastAreas.has(area))) return id;
+    if (!similar) [similar, end] = [id, i + varietyLimit];
+  }
+  return similar;
+}

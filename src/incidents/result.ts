@@ -1,0 +1,23 @@
+import type { CalendarDay } from './daily.ts';
+import type { IncidentId } from './id.ts';
+
+/** How an attempt at an incident ended. */
+export interface Outcome {
+  /** False if the learner gave up. */
+  readonly resolved: boolean;
+  /** Virtual microseconds from the page to the end. */
+  readonly took: number;
+  /** The number of hints that were opened. */
+  readonly hints: number;
+}
+
+/** An attempt that has ended. */
+export interface IncidentResult extends Outcome {
+  readonly id: IncidentId;
+  /** False once the learner has been able to see the review, which gives the causes away. */
+  readonly isFirstTry: boolean;
+  readonly began: CalendarDay;
+  readonly ended: CalendarDay;
+  /** When it ended, in milliseconds since the Unix epoch. */
+  readonly at: number;
+}
