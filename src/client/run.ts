@@ -22,6 +22,8 @@ interface RunEvents {
   /** An input has been applied, whether it was just sent or is replayed. */
   line: [line: ScriptLine];
   output: [terminal: string, data: string];
+  /** Any message from the emulator, after the events above. */
+  message: [message: FromLab];
   /** The replay or the preparation is over, or the lab has left the past. Queued input is sent right after this. */
   ready: [];
 }
@@ -150,6 +152,7 @@ export class LabRun {
     else if (message.type === 'clock') this.#tick(message);
     else if (message.type === 'script.line') this.#addLine(message.line);
     else if (message.type === 'terminal.output') this.#print(message.terminal, message.data);
+    this.emit('message', message);
     for (const take of this.#waiting) if (take(message)) this.#waiting.delete(take);
   }
 

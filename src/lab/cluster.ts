@@ -7,6 +7,7 @@ import {
   type Host,
   type HubLoader,
   type ImageDefinition,
+  type ShellReport,
   type TreeSource,
 } from '../emulator/host/index.ts';
 import { packageList } from '../emulator/host/packages.ts';
@@ -32,6 +33,8 @@ export interface Cluster {
   /** Adds a host with a free name and address, and switches it on. */
   readonly addHost: (spec: HostSpec) => void;
   readonly hostAdded: Signal<Machine>;
+  /** The commands of all interactive shells, those in containers included. */
+  readonly shellReports: Signal<ShellReport & { readonly host: string }>;
 }
 
 const internet = () => import('../emulator/internet/index.ts');
@@ -62,10 +65,12 @@ export function createCluster(
   const ids = new Map(Object.entries(header.twin?.ids ?? {}));
   const processors = new Processors(clock, header.topology.hosts.length);
   const hostAdded = new Signal<Machine>();
+  const shellReports: Cluster['shellReports'] = new Signal();
   let hostsFile = `127.0.0.1\tlocalhost\n\n${header.topology.hosts.map(hostsEntry).join('')}`;
   const startMachine = (spec: HostSpec): Machine => {
     const chance = new Chance(`${header.seed}/${spec.name}`, ids);
-    const host = createHost({ ...spec, clock, chance, fabric, processors });
+    const onCommand = (report: ShellReport): void => shellReports.emit({ ...report, host: spec.name });
+    const host = createHost({ ...spec, clock, chance, fabric, processors, onCommand });
     install(host.root.files, programs);
     install(host.root.files, dockerClient);
     host.root.files.writeFile('/etc/hosts', hostsFile);
@@ -90,7 +95,7 @@ export function createCluster(
     hostAdded.emit(machine);
   };
   for (const spec of header.topology.hosts) startMachine(spec);
-  return { clock, fabric, registry, machines, addHost, hostAdded };
+  return { clock, fabric, registry, machines, addHost, hostAdded, shellReports };
 }
 
 const hostsEntry = ({ name, address }: HostSpec): string => `${address}\t${name}\n`;

@@ -1,4 +1,4 @@
-import { Errno, type Host, type Process, type TerminalMaster } from '../emulator/host/index.ts';
+import { Errno, type Host, type Process, type Terminal, type TerminalMaster } from '../emulator/host/index.ts';
 import type { Link } from '../emulator/net/index.ts';
 import { load, run, type Co, type Signal } from '../emulator/sim/index.ts';
 import { addedHost } from './added-hosts.ts';
@@ -123,6 +123,7 @@ interface Session {
 /** The open terminals of a lab. */
 export class Terminals {
   #sessions = new Map<string, Session>();
+  #lastTypedIn: string | undefined;
   readonly #output: (terminal: string, data: string) => void;
 
   /** @param output called with the output of each terminal */
@@ -146,7 +147,17 @@ export class Terminals {
 
   input(name: string, data: string): void {
     const session = this.#sessions.get(name);
-    if (session?.host.powered) session.master.input(data);
+    if (!session?.host.powered) return;
+    if (/[\r\n]/.test(data)) this.#lastTypedIn = name;
+    session.master.input(data);
+  }
+
+  /**
+   * The name of the terminal that a shell's command came from. A shell behind `ssh` or `docker exec` has a
+   * pseudo-terminal of its own, so its command is taken to be the one that was entered last.
+   */
+  sourceOf(terminal: Terminal): string | undefined {
+    return [...this.#sessions].find(([, { master }]) => master.terminal === terminal)?.[0] ?? this.#lastTypedIn;
   }
 
   resize(name: string, cols: number, rows: number): void {

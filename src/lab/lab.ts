@@ -1,5 +1,6 @@
 import { Errno, type FileSystem, type HubLoader, type ImageDefinition } from '../emulator/host/index.ts';
 import { lazy, mix, run, Signal, type Hold, type Micros } from '../emulator/sim/index.ts';
+import { reportCommands } from './command-reports.ts';
 import { Commands } from './exec.ts';
 import { applyInput, Terminals } from './inputs.ts';
 import { Observer } from './observe.ts';
@@ -58,6 +59,7 @@ export class Lab {
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
     });
+    reportCommands(this.cluster, this.terminals, this.output);
     this.#observer = new Observer(this.cluster, header, () => this.terminals.view());
     this.#boot();
   }

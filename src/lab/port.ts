@@ -205,6 +205,13 @@ export type FromLab =
   | { type: 'view'; view: View }
   | { type: 'patch'; patches: readonly Patch[] }
   | { type: 'terminal.output'; terminal: string; data: string }
+  /**
+   * A shell starts to run a command line that was entered in a terminal. Behind `ssh` or `docker exec`, `host` is where
+   * that shell runs, and `container` the host name of its container. IDs count up from 0.
+   */
+  | { type: 'command'; id: number; at: Micros; terminal: string; host: string; container?: string; text: string }
+  /** The shell is done with a command line. Not sent if the shell itself ends first. */
+  | { type: 'command.done'; id: number; at: Micros; exit: number }
   | { type: 'exec.done'; id: string; stdout: string; stderr: string; exit: number }
   /** The answer to `request` after redirects: a page, or the reason why there is none. `took`: microseconds. */
   | {

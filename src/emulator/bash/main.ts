@@ -179,7 +179,11 @@ class Prompt {
       if (text.trim() === '') continue;
       sh.firstLine = line;
       line += text.split('\n').length;
+      const [terminal, { host, space }] = [this.#terminal, sh.self];
+      const container = space === host.root ? undefined : space.hostname;
+      if (terminal) host.reportCommand({ terminal, command: text, container });
       yield* this.#runCommand(text);
+      if (terminal) host.reportCommand({ terminal, exit: sh.status });
     }
   }
 

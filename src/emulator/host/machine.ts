@@ -34,6 +34,7 @@ export interface HostOptions {
   processors?: Processors;
   /** Machines for /etc/hosts. */
   peers?: readonly { name: string; address: string }[];
+  onCommand?: Host['reportCommand'];
 }
 
 const GIBIBYTE = 1_073_741_824;
@@ -59,6 +60,7 @@ export class Machine implements Host {
   bootedAt: Micros;
   readonly services = new Map<string, Service>();
   readonly sockets: Map<string, HttpHandler>;
+  readonly reportCommand: Host['reportCommand'];
   readonly #disk: Disk;
   /** Coroutines of the machine itself, such as services that are starting. */
   #routines = new Set<Routine>();
@@ -73,6 +75,7 @@ export class Machine implements Host {
     this.processors = options.processors ?? new Processors(options.clock);
     this.clock = new HostClock(options.clock);
     this.chance = options.chance;
+    this.reportCommand = options.onCommand ?? (() => undefined);
     this.plug = options.fabric.plug(options.name, options.address);
     this.bootedAt = this.clock.now;
     this.#disk = new Disk(this.clock);

@@ -119,6 +119,11 @@ export interface TerminalMaster {
   hangUp: () => void;
 }
 
+/** What an interactive shell says about a command line: that it starts to run, or its exit status. */
+export type ShellReport = { readonly terminal: Terminal } & (
+  { readonly command: string; readonly container: string | undefined } | { readonly exit: number }
+);
+
 export type FileKind = 'file' | 'directory' | 'symlink' | 'device' | 'program' | 'socket';
 
 export interface Stat {
@@ -435,6 +440,8 @@ export interface Host {
   readonly services: Map<string, Service>;
   /** Servers of Unix sockets, by path. */
   readonly sockets: Map<string, HttpHandler>;
+  /** Tells whoever watches the machine what runs at a prompt. It takes no time and has no effect on the machine. */
+  readonly reportCommand: (report: ShellReport) => void;
   /** Creates the namespaces of a container. */
   createSpace: (options: {
     id: string;
