@@ -44,19 +44,21 @@ export class Events {
   ): void {
     const now = this.#clock.now;
     const all = type === 'image' ? { ...this.imageLabels(id), ...attributes } : attributes;
-    const sorted = Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1)));
-    const event: Event = {
-      // Events of these two kinds also have the fields of older API versions (models moby daemon/events Log).
-      ...(type === 'container' || type === 'image' ? { status: action, id } : {}),
-      ...(type === 'container' && attributes['image'] ? { from: attributes['image'] } : {}),
+    const names = Object.keys(all).sort();
+    // Events of these two kinds also have the fields of older API versions (models moby daemon/events Log).
+    const legacy: Pick<Event, 'status' | 'id' | 'from'> =
+      type === 'container' || type === 'image' ? { status: action, id } : {};
+    const from = type === 'container' && attributes['image'];
+    // An object literal that starts with a spread is much slower to build.
+    const event: Event = Object.assign(legacy, from ? { from } : {}, {
       Type: type,
       Action: action,
-      Actor: { ID: id, Attributes: sorted },
+      Actor: { ID: id, Attributes: Object.fromEntries(names.map((name) => [name, all[name] as string])) },
       scope,
       time: Math.floor(now / 1_000_000),
       timeNano: now * 1_000,
-    };
-    this.#past = [...this.#past.slice(1 - limit), event];
+    });
+    if (this.#past.push(event) > limit) this.#past.shift();
     this.#signal.emit(event);
   }
 }

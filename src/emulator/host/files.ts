@@ -42,8 +42,14 @@ export class Files implements FileSystem {
     return this.#mounts;
   }
 
-  /** Resolves a path. Throws like `walk`. */
+  /** Resolves a path. Throws like `walk`, and ENOENT for a missing directory. */
   spot(path: string, followLast = true): ResolvedPath {
+    const spot = this.#walk(path, followLast);
+    if (!spot) throw new Errno('ENOENT');
+    return spot;
+  }
+
+  #walk(path: string, followLast: boolean): ResolvedPath | undefined {
     this.disk.spend();
     return walk(path, followLast, this.#mounts[0] as MountEntry, this.#covers);
   }
@@ -78,7 +84,7 @@ export class Files implements FileSystem {
 
   #find(path: string): Inode | undefined {
     try {
-      return this.spot(path).node;
+      return this.#walk(path, true)?.node;
     } catch (error) {
       if (error instanceof Errno) return undefined;
       throw error;
@@ -180,7 +186,7 @@ export class Files implements FileSystem {
       this.create(path, body(), mode);
       return;
     }
-    if (this.exists(path) && this.node(path).kind === 'directory') return;
+    if (this.#find(path)?.kind === 'directory') return;
     let made = '';
     for (const part of path.split('/').filter(Boolean)) {
       made += `/${part}`;
@@ -279,16 +285,10 @@ export class Files implements FileSystem {
     return node.handler;
   }
 
-  /**
-   * The location for a new file: its directory is created, and an existing file is removed. A lab's start calls this
-   * for every program.
-   */
+  /** The location for a new file: its directory is created, and an existing file is removed. */
   #replacing(path: string): ResolvedPath {
-    let spot: ResolvedPath;
-    try {
-      spot = this.spot(path, false);
-    } catch (error) {
-      if (!(error instanceof Errno) || error.code !== 'ENOENT') throw error;
+    let spot = this.#walk(path, false);
+    if (!spot) {
       this.mkdir(path.slice(0, path.lastIndexOf('/')) || '/', { parents: true });
       spot = this.spot(path, false);
     }
@@ -336,16 +336,31 @@ export function contentOf(node: Inode): string {
 type Source = Parameters<Host['makeTree']>[0];
 type Entry = Source[string];
 
-const ranks = (entry: Entry): number =>
+const rankOf = (entry: Entry): 0 | 1 | 2 =>
   typeof entry === 'object' ? ('directory' in entry ? 0 : 'link' in entry ? 1 : 2) : 2;
 
 /** Creates a tree from a list. Directories come first, then links, so that paths of files may lead through either. */
 export function createTree(disk: Disk, source: Source): DiskTree {
   const tree = treeOf(disk.directory());
   const files = new Files(disk, { target: '/', source: '', type: '', readOnly: false, tree });
-  const entries = Object.entries(source).sort(([, a], [, b]) => ranks(a) - ranks(b));
-  for (const [path, entry] of entries) {
-    if (typeof entry === 'function') files.writeProgram(path, entry);
+  const byRank: [string[], string[], string[]] = [[], [], []];
+  for (const path of Object.keys(source)) byRank[rankOf(source[path] as Entry)].push(path);
+  // Every container has hundreds of programs in a few folders, so each folder is resolved only once.
+  const folders = new Map<string, Directory | undefined>();
+  const addProgram = (path: string, program: Program): void => {
+    const slash = path.lastIndexOf('/');
+    const folder = path.slice(0, slash);
+    const name = path.slice(slash + 1);
+    const entries = folders.get(folder)?.entries;
+    if (entries && !entries.has(name)) entries.set(name, disk.make({ kind: 'program', program }));
+    else {
+      files.writeProgram(path, program);
+      folders.set(folder, files.spot(path).directory);
+    }
+  };
+  for (const path of [...byRank[0], ...byRank[1], ...byRank[2]]) {
+    const entry = source[path] as Entry;
+    if (typeof entry === 'function') addProgram(path, entry);
     else if (typeof entry === 'string') files.writeFile(path, entry, { parents: true });
     else if ('directory' in entry) {
       files.mkdir(path, { parents: true });

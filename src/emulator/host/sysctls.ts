@@ -20,9 +20,9 @@ function defaultIn(table: SysctlTable, name: string): string | undefined {
   const pattern = folder.replace(/\.conf\.(.*)/, (_, device: string) =>
     interfaces.includes(device) ? '.conf.*' : '.conf',
   );
-  const entries = Object.hasOwn(table, pattern) ? (table[pattern] ?? '').split(/\s+/) : [];
-  const entry = entries.find((each) => each === last || each.startsWith(`${last}=`));
-  return entry === last ? '0' : entry?.slice(last.length + 1).replaceAll(';', '\t');
+  if (!Object.hasOwn(table, pattern) || !/^[\w-]+$/.test(last)) return undefined;
+  const entry = new RegExp(`(?<!\\S)${last}(?:=(\\S*))?(?!\\S)`).exec(table[pattern] ?? '');
+  return entry ? (entry[1]?.replaceAll(';', '\t') ?? '0') : undefined;
 }
 
 const namesIn = (table: SysctlTable): string[] =>

@@ -47,15 +47,16 @@ function straight(path: string, root: MountEntry, covers: ReadonlyMap<Inode, Mou
 }
 
 /**
- * Resolves an absolute path through mounts and links. `covers` maps inodes to what is mounted on them. Throws ENOENT for a
- * missing directory, ENOTDIR, ELOOP and ENAMETOOLONG.
+ * Resolves an absolute path through mounts and links. `covers` maps inodes to what is mounted on them. Returns
+ * undefined if a directory on the way is missing, which is too common for an exception. Throws ENOTDIR, ELOOP and
+ * ENAMETOOLONG.
  */
 export function walk(
   path: string,
   followLast: boolean,
   root: MountEntry,
   covers: ReadonlyMap<Inode, MountEntry>,
-): ResolvedPath {
+): ResolvedPath | undefined {
   if (path.length >= MAX_PATH) throw new Errno('ENAMETOOLONG');
   const found = path.startsWith('/') ? straight(path, root, covers) : undefined;
   if (found) return found;
@@ -80,7 +81,7 @@ export function walk(
     if (name.length > MAX_NAME) throw new Errno('ENAMETOOLONG');
     const child = top.node.entries.get(name);
     if (!child) {
-      if (todo.length > 0) throw new Errno('ENOENT');
+      if (todo.length > 0) return undefined;
       return { node: undefined, directory: top.node, name, mount: top.mount, path: pathTo(name) };
     }
     if (child.kind === 'symlink' && (followLast || todo.length > 0)) {

@@ -55,6 +55,7 @@ export function image(
   const command = config.Cmd
     ? `CMD [${config.Cmd.map((word) => JSON.stringify(word)).join(' ')}]`
     : 'COPY / / # buildkit';
+  let baseFiles: TreeSource | undefined;
   return {
     repository,
     tags,
@@ -65,11 +66,11 @@ export function image(
     ),
     config: { ...config, Env: /^PATH/.test(Env[0] ?? '') ? Env : [path, ...Env] },
     files: (use) => {
-      const tree = {
+      baseFiles ??= {
         ...(base === 'debian' ? startFiles : {}),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
-        ...withHelp(config, typeof files === 'function' ? files(use) : files),
       };
+      const tree = { ...baseFiles, ...withHelp(config, typeof files === 'function' ? files(use) : files) };
       const add = ([name, id]: NonNullable<ImageOptions['user']>): void => {
         const line = (path: string, text: string): void => {
           tree[path] = `${(tree[path] as string | undefined) ?? ''}${name}:x:${id}:${text}\n`;

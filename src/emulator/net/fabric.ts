@@ -43,7 +43,9 @@ export class Fabric {
   #guests: Namespace[] = [];
   #outside: Netns | undefined;
   #segments = new Map<string, Segment>();
-  #lanes = new Map<string, Lane>();
+  readonly #lanes: Lane[] = [];
+  /** The same lanes by sender and receiver, since every packet looks some up. */
+  readonly #lanesFrom = new Map<string, Map<string, Lane>>();
   #faults: readonly Lane[] = [];
   #distance: (from: string, to: string) => Micros = () => 0;
   readonly #chance: Chance;
@@ -124,7 +126,7 @@ export class Fabric {
   /** Sets how long packets travel between machines that stand apart; 0 for neighbours. It is no fault of their links. */
   spread(distance: (from: string, to: string) => Micros): void {
     this.#distance = distance;
-    for (const lane of this.#lanes.values()) lane.latency = this.#usual(lane);
+    for (const lane of this.#lanes) lane.latency = this.#usual(lane);
   }
 
   #usual(lane: Pick<Lane, 'from' | 'to'>): Micros {
@@ -139,9 +141,7 @@ export class Fabric {
       else if (mtu !== undefined) lane.mtu = mtu;
       if (latency !== undefined) lane.latency = latency || this.#usual(lane);
     }
-    this.#faults = [...this.#lanes.values()].filter(
-      (lane) => lane.cut || lane.loss > 0 || lane.latency !== this.#usual(lane),
-    );
+    this.#faults = this.#lanes.filter((lane) => lane.cut || lane.loss > 0 || lane.latency !== this.#usual(lane));
     this.announceChange();
   }
 
@@ -182,11 +182,13 @@ export class Fabric {
 
   /** One direction of a link, by host names. */
   lane(from: string, to: string): Lane {
-    const key = `${from} ${to}`;
-    let lane = this.#lanes.get(key);
+    let lanes = this.#lanesFrom.get(from);
+    if (!lanes) this.#lanesFrom.set(from, (lanes = new Map<string, Lane>()));
+    let lane = lanes.get(to);
     if (!lane) {
       lane = { from, to, cut: false, latency: this.#usual({ from, to }), loss: 0 };
-      this.#lanes.set(key, lane);
+      lanes.set(to, lane);
+      this.#lanes.push(lane);
     }
     return lane;
   }

@@ -189,16 +189,19 @@ export class Path {
 
   /** The namespace that the hop starts from. */
   #before(n: number): PathNode {
-    return (this.#hops[n - 1]?.to ?? this.#from) as PathNode;
+    // Reading an array at -1 is very slow in V8.
+    return n === 0 ? this.#from : ((this.#hops[n - 1] as Hop).to as PathNode);
   }
 
   #lane(n: number, back = false): Lane {
-    const [here, there] = [this.#before(n).machine, (this.#hops[n] as Hop).to.machine];
+    const here = this.#before(n).machine;
+    const there = (this.#hops[n] as Hop).to.machine;
     return back ? this.#from.fabric.lane(there, here) : this.#from.fabric.lane(here, there);
   }
 
   #open(n: number, back: boolean): boolean {
-    const [here, there] = [this.#before(n), (this.#hops[n] as Hop).to];
+    const here = this.#before(n);
+    const there = (this.#hops[n] as Hop).to;
     if (!here.powered || !there.powered || this.#lane(n, back).cut) return false;
     // What goes to a container on another machine is wrapped into datagrams for that machine, and so are the answers.
     if (here.machine === there.machine || there.name === there.machine) return true;

@@ -87,9 +87,12 @@ export class Chance {
 
 /** `count` words; after the first four, more are hashed from those before. */
 function words(from: Uint32Array, count: number): number[] {
-  const all = [...from];
-  for (let last = from; all.length < count; all.push(...last)) last = mix(last.join(), all.length);
-  return all.slice(0, count);
+  const all: number[] = [];
+  for (let last = from; all.length < count;) {
+    if (all.length > 0 && all.length % 4 === 0) last = mix(all.slice(-4).join(), all.length);
+    all.push(last[all.length % 4] as number);
+  }
+  return all;
 }
 
 const digitsOf36 = '0123456789abcdefghijklmnopqrstuvwxyz';

@@ -91,7 +91,10 @@ export class Clock {
     this.#steps++;
     if (this.#readyHead < this.#ready.length) {
       const work = this.#ready[this.#readyHead++] as () => void;
-      if (this.#readyHead === this.#ready.length) [this.#ready, this.#readyHead] = [[], 0];
+      if (this.#readyHead === this.#ready.length) {
+        this.#ready = [];
+        this.#readyHead = 0;
+      }
       work();
       return true;
     }

@@ -12,9 +12,13 @@ import { diskDevice } from './mounts.ts';
 /** The files that Docker mounts into every container. */
 export const etcFiles: readonly string[] = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
 
-/** The files of a new container: the image's, with empty files for those of Docker's three that the image lacks. */
-export function filesOfImage(image: Image, use: ImageUse): TreeSource {
-  return { ...Object.fromEntries(etcFiles.map((path) => [path, ''])), ...image.remote.definition.files(use) };
+/**
+ * The files of a new container: the image's, with empty files for those of Docker's three that the image lacks.
+ *
+ * @param added files that replace or add to the image's
+ */
+export function filesOfImage(image: Image, use: ImageUse, added?: TreeSource): TreeSource {
+  return { ...Object.fromEntries(etcFiles.map((path) => [path, ''])), ...image.remote.definition.files(use), ...added };
 }
 
 const hostsHead =

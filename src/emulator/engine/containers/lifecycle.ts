@@ -69,7 +69,7 @@ export function createContainer(
     mounts: resolveMounts(daemon, body, image.remote.definition.config.Volumes ?? [], read),
     log: new Log(daemon.host, limitsOf(LogConfig)),
     task,
-    root: daemon.host.makeTree({ ...filesOfImage(image, useOf(config, body.HostConfig, task)), ...task?.programs }),
+    root: daemon.host.makeTree(filesOfImage(image, useOf(config, body.HostConfig, task), task?.programs)),
   });
   planEndpoints(daemon, container, body);
   createFolder(daemon, container);

@@ -1,7 +1,8 @@
 import type { Daemon } from '../daemon.ts';
 
 const bytesOf = ({ images }: Daemon): number => {
-  const layers = new Map(images.all.flatMap(({ remote }) => remote.layers.map(({ id, size }) => [id, size] as const)));
+  const layers = new Map<string, number>();
+  for (const { remote } of images.all) for (const { id, size } of remote.layers) layers.set(id, size);
   return [...layers.values()].reduce((sum, size) => sum + size, 0);
 };
 

@@ -33,6 +33,7 @@ export class ImageStore {
 
   get #images(): Map<string, Image> {
     const unread = this.#unread;
+    if (unread.length === 0) return this.#stored;
     this.#unread = [];
     for (const remote of unread)
       for (const tag of remote.definition.tags)
@@ -82,6 +83,8 @@ export class ImageStore {
 
   /** Finds an image by name, name@digest, ID or unique beginning of an ID. */
   find(text: string): Image | undefined {
+    const byId = this.#images.get(text);
+    if (byId) return byId;
     const ref = parseReference(text);
     if (ref) {
       const wanted = ref.digest ? `${ref.name}@${ref.digest}` : familiar(ref);
