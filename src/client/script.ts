@@ -3,11 +3,12 @@ import type { Input, LabHeader, Script, ScriptLine } from '../lab/index.ts';
 /* Questions about a lab's script. */
 
 /**
- * Whether an input is of a kind that learners make. The page itself runs set-up commands, writes marks, opens terminals
+ * Whether an input is of a kind that learners make. The page itself runs set-up commands, starts traffic, writes marks, opens terminals
  * and previews published ports.
  */
 export const isByLearner = ({ input }: { readonly input: Input }): boolean =>
-  !/^(exec|mark|terminal\.(open|resize|close))$/.test(input.type) && !(input.type === 'request' && input.preview);
+  !/^(exec|mark|traffic|terminal\.(open|resize|close))$/.test(input.type) &&
+  !(input.type === 'request' && input.preview);
 
 /** The ID of the step that a mark names. A `step` mark begins the step, and a `goal` mark says that it was solved. */
 export const markedStep = (input: Input, kind: 'step' | 'goal'): string | undefined =>

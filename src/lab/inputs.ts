@@ -5,6 +5,7 @@ import { addedHost } from './added-hosts.ts';
 import type { Cluster, Machine } from './cluster.ts';
 import type { Commands } from './exec.ts';
 import type { FromLab, Input } from './port.ts';
+import type { Traffic } from './traffic.ts';
 
 /** What inputs change of a lab. */
 interface Changed {
@@ -12,6 +13,7 @@ interface Changed {
   readonly terminals: Terminals;
   readonly commands: Commands;
   readonly output: Signal<FromLab>;
+  traffic: Traffic | undefined;
   /** Sends what has changed in the view since the last time. */
   publish: () => void;
 }
@@ -85,6 +87,7 @@ const effects: Effects = {
     Object.assign(cluster.registry, { reachable, slowness });
   },
   request: (lab, request) => run(lab.cluster.clock, ask(lab, request), () => undefined),
+  traffic: (lab, site) => run(lab.cluster.clock, startTraffic(lab, site), () => undefined),
   mark: () => undefined,
 };
 
@@ -95,6 +98,13 @@ const browser = () => import('./browse.ts');
 function* ask(lab: Changed, request: Request): Co<void> {
   const { browse } = yield* load(browser);
   browse(lab.cluster, lab.output, request);
+}
+
+const traffic = () => import('./traffic.ts');
+
+function* startTraffic(lab: Changed, site: Extract<Input, { type: 'traffic' }>): Co<void> {
+  const { Traffic } = yield* load(traffic);
+  lab.traffic ??= new Traffic(lab.cluster, site);
 }
 
 /** Applies an input at the present instant. */

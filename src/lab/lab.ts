@@ -7,6 +7,7 @@ import { Observer } from './observe.ts';
 import type { FromLab, Input, LabHeader, Script, ScriptLine } from './port.ts';
 import { formSwarm } from './swarm.ts';
 import { createCluster, type Cluster } from './cluster.ts';
+import type { Traffic } from './traffic.ts';
 import { isInput, isLine } from './valid.ts';
 import type { View } from './view.ts';
 
@@ -43,6 +44,8 @@ export class Lab {
   readonly terminals: Terminals;
   readonly commands = new Commands();
   readonly output = new Signal<FromLab>();
+  /** The simulated users, once an input has started them. */
+  traffic: Traffic | undefined;
   readonly #options: LabOptions;
   readonly #observer: Observer;
   /** Inputs that wait for the current event or a hold to end, with the digest of a recorded one. */
@@ -60,7 +63,10 @@ export class Lab {
       this.output.emit({ type: 'terminal.output', terminal, data });
     });
     reportCommands(this.cluster, this.terminals, this.output);
-    this.#observer = new Observer(this.cluster, header, () => this.terminals.view());
+    this.#observer = new Observer(this.cluster, header, {
+      terminals: () => this.terminals.view(),
+      traffic: () => this.traffic?.view,
+    });
     this.#boot();
   }
 

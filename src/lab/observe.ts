@@ -17,6 +17,12 @@ import type { Machine, Cluster } from './cluster.ts';
 type ContainerFacts = ReturnType<Machine['engine']['containers']>[number];
 type SwarmObjects = Parameters<typeof present.swarm>[0];
 
+/** Reads the parts of the view that are outside the cluster. */
+interface Outside {
+  readonly terminals: () => View['terminals'];
+  readonly traffic: () => View['traffic'];
+}
+
 const follower = () => import('./follower.ts');
 
 /** With more containers than these, comparing whole views costs more than following what changes. */
@@ -29,7 +35,7 @@ const few = 50;
 export class Observer {
   readonly #cluster: Cluster;
   readonly #header: LabHeader;
-  readonly #terminals: () => View['terminals'];
+  readonly #outside: Outside;
   readonly #hosts: ((cuts: Cluster['fabric']['cuts']) => HostView)[];
   readonly #hostsByName = new Cached((hosts: readonly HostView[]) =>
     Object.fromEntries(hosts.map((host) => [host.name, host])),
@@ -57,14 +63,14 @@ export class Observer {
     withoutLeader(known as SwarmView, hosts as HostView[]),
   );
 
-  constructor(cluster: Cluster, header: LabHeader, terminals: () => View['terminals']) {
+  constructor(cluster: Cluster, header: LabHeader, outside: Outside) {
     const machines = [...cluster.machines.values()];
     this.#cluster = cluster;
     cluster.fabric.changed.subscribe(() => {
       this.#cuts = undefined;
     });
     this.#header = header;
-    this.#terminals = terminals;
+    this.#outside = outside;
     this.#hosts = machines.map(hostOf);
     this.#containersOf = machines.map(containersOf);
     cluster.hostAdded.subscribe((machine) => {
@@ -92,6 +98,7 @@ export class Observer {
   around(hosts: readonly HostView[], swarm: SwarmView | undefined, containers: View['containers']): View {
     const { clock, machines } = this.#cluster;
     const otherSwarms = this.#others([...machines.values()], swarm);
+    const traffic = this.#outside.traffic();
     return {
       version: 1,
       clock: { now: clock.now, start: this.#header.start },
@@ -101,7 +108,8 @@ export class Observer {
       containers,
       faults: this.#faults(),
       requests: this.#requests(),
-      terminals: this.#terminals(),
+      ...(traffic ? { traffic } : {}),
+      terminals: this.#outside.terminals(),
     };
   }
 

@@ -39,6 +39,15 @@ const image = exactly({
   startsIn: seconds,
   exit: optional(exactly({ status: whole(0, 255), after: seconds })),
   tags: optional(like((value) => isList(value, (each) => typeof each === 'string'), 'a list of tags')),
+  webApp: optional(
+    exactly({
+      title: text(),
+      table: optional(matching(/^\w+$/, 'the name of a table')),
+      requires: optional(like((value) => isList(value, (each) => typeof each === 'string'), 'a list of variables')),
+      megabytes: optional(whole(0, 64)),
+      bug: optional(text()),
+    }),
+  ),
 });
 
 /** Entries whose keys are like a pattern. */

@@ -4,7 +4,7 @@ import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { Patch, View } from './view.ts';
 
-export type { OwnAnswer, OwnImage, OwnRegistries } from '../emulator/host/index.ts';
+export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';
 
 /*
  * The messages to and from a lab, all plain data. They are the same for a Worker, an iframe's MessagePort and a test.
@@ -120,6 +120,11 @@ export type Input =
    * view does not list the request.
    */
   | { type: 'request'; id: string; url: string; form?: string; preview?: boolean }
+  /**
+   * Starts simulated users, who request `/` on a port of each host in turn, twice a second, and expect a text in the page.
+   * The view's `traffic` counts their requests. Only the first of these inputs has an effect.
+   */
+  | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string }
   /** A label in the script, without an effect: a step was begun, solved or reset. */
   | { type: 'mark'; name: string };
 

@@ -252,7 +252,7 @@ export interface TrafficView {
   readonly since: Micros;
   /** The periods that are over, oldest first: those of the last two hours at least. */
   readonly periods: readonly TrafficPeriod[];
-  /** The latest failure. It's updated at once after a quiet second, and at most once a second otherwise. */
+  /** The latest request that failed. */
   readonly lastFailure?: { readonly at: Micros; readonly kind: TrafficFailure; readonly url: string };
 }
 

@@ -88,6 +88,22 @@ export interface OwnImage {
   readonly exit?: { readonly status: number; readonly after?: number };
   /** All tags that exist; any when absent. */
   readonly tags?: readonly string[];
+  /** Makes it a release of the built-in web application instead of a stand-in. Only `tags` and `startsIn` apply then. */
+  readonly webApp?: WebApp;
+}
+
+/** A release of the web application that on-call incidents use (`images/hub/web-app.ts`). */
+export interface WebApp {
+  /** Its name on its page and in its log. */
+  readonly title: string;
+  /** The table whose `name` column its page lists; `items` by default. */
+  readonly table?: string;
+  /** Variables without which it doesn't start. */
+  readonly requires?: readonly string[];
+  /** The memory that it needs to start, up to 64. */
+  readonly megabytes?: number;
+  /** The error with which every request for its page fails. */
+  readonly bug?: string;
 }
 
 /** The lab maker's own images and registries, in addition to the public ones. */

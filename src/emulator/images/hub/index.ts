@@ -13,6 +13,7 @@ import type { Repository } from './repository.ts';
 import { samples } from './samples.ts';
 import { servers } from './servers.ts';
 import { taggedAs, tagsOf, type Release, type Tagged } from './tags.ts';
+import { webAppImage } from './web-app-image.ts';
 
 const repositories = new Map<string, Repository>(
   [...known, ...bases, ...servers, ...monitoring, ...samples].map((each) => [each.name, each]),
@@ -68,6 +69,7 @@ export const hub: ImageHub = {
     }
     if (own) {
       if (own.tags && !own.tags.includes(tag)) return undefined;
+      if (own.webApp) return webAppImage(name, tag, own.webApp, own);
       const version = tag === 'latest' ? '' : tag;
       const options = imageOf(name, namesake(name), { version, variant: '' }, own);
       return image(name, { ...options, tags: [tag], created: '2026-06-15T00:00:00Z' });
