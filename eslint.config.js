@@ -54,7 +54,7 @@ export default defineConfig(
   },
   // Below the site no code may use real time, random numbers or the browser.
   {
-    files: ['{src/{emulator,lab,lessons},content}/**/*.ts'],
+    files: ['{src/{emulator,lab,lessons,incidents},content}/**/*.ts'],
     ignores: ['src/lab/{keeper,pace,worker,worker-lab,open}.ts'],
     rules: {
       'project/error-stack': 'error',
