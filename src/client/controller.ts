@@ -239,6 +239,11 @@ export class LabController {
     if (this.isReady) this.#transport.post({ type: 'step' });
   }
 
+  /** Runs a live lab up to a time as fast as possible, even while it is paused. */
+  advanceTo(until: Micros): void {
+    if (this.#phase.peek().is === 'live') this.#transport.post({ type: 'advance', until });
+  }
+
   /** Saves the lab now. The promise resolves when storage has taken it, or has refused. */
   save(): Promise<void> {
     clearTimeout(this.#saveTimer);

@@ -267,6 +267,8 @@ export class LessonRunner {
     attempt.isSolved = true;
     if (this.progress.isSolved(id)) return;
     this.progress.recordStep(id, 'solved');
+    // There is no end to incidents, and no hand-in contains their solutions.
+    if (this.lesson.kind === 'incident') return;
     autosave.saveAs(solutionKey(this.lesson.id, id), { header, lines: [...run.lines], now: run.now + clockDelay });
   }
 

@@ -19,6 +19,8 @@ const maxSamples = 5000;
 
 /** A lab's history: what happened when, and the ways back to it by the slider, by undo and through earlier labs. */
 export class Timeline {
+  /** The time from which the clock and the timeline count: the lab's start, or the moment of an incident's report. */
+  origin: Micros;
   readonly #lab: LabController;
   /** The samples of the current run, in order. */
   #samples: Sample[] = [];
@@ -27,6 +29,7 @@ export class Timeline {
 
   constructor(lab: LabController) {
     this.#lab = lab;
+    this.origin = lab.header.start;
     lab.eachRun((run) => this.#follow(run));
   }
 

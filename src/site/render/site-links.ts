@@ -23,6 +23,7 @@ type LinkName = keyof typeof siteLinkWords.en.links;
 const addresses: Readonly<Record<LinkName, string>> = {
   lessons: '#course',
   challenges: 'challenges/',
+  onCall: 'on-call/',
   review: 'review/',
   commands: 'commands/',
   playground: 'lab/',
@@ -39,7 +40,7 @@ const addresses: Readonly<Record<LinkName, string>> = {
 };
 
 const groups = {
-  learn: ['lessons', 'challenges', 'review', 'commands'],
+  learn: ['lessons', 'challenges', 'onCall', 'review', 'commands'],
   try: ['playground', 'rehearse', 'import', 'serve'],
   teach: ['teach', 'workshop', 'embed'],
   reference: ['glossary', 'emulated', 'real', 'manual'],

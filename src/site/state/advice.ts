@@ -69,7 +69,8 @@ export class Advice {
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
     const found = rules.diagnose(command, run?.view);
-    if (found && lesson?.lesson.kind === 'challenge' && rules.tellsCause(found)) this.#give(command.host, undefined);
+    const isCauseHidden = lesson?.lesson.kind === 'challenge' || lesson?.lesson.kind === 'incident';
+    if (found && isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
     else this.#give(command.host, found?.message ?? editor.adviceOn(command));
   }
 

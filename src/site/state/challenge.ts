@@ -2,9 +2,10 @@ import { effect, signal, untracked } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { markedStep } from '../../client/script.ts';
-import type { SwarmView, View } from '../../lab/index.ts';
+import type { View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
 import { readResult, resultKey, type ChallengeResult } from '../derived/challenge-result.ts';
+import { withoutTaskErrors } from '../derived/hidden-causes.ts';
 import type { Transcript } from './transcript.ts';
 import { inCourse } from './course-storage.ts';
 
@@ -43,8 +44,7 @@ export class ChallengeAttempt {
   /** Hides what the learner has to find out in the terminal: the state of links, and why tasks wait or have ended. */
   hideCauses(view: View): View {
     return {
-      ...view,
-      swarm: view.swarm && { ...view.swarm, tasks: withoutErrors(view.swarm.tasks) },
+      ...withoutTaskErrors(view),
       faults: { ...view.faults, links: view.faults.links.filter(({ from, to }) => this.isLinkKnown(from, to)) },
     };
   }
@@ -63,6 +63,3 @@ export class ChallengeAttempt {
 }
 
 const linkKey = (one: string, other: string): string => [one, other].sort().join(' ');
-
-const withoutErrors = (tasks: SwarmView['tasks']): SwarmView['tasks'] =>
-  Object.fromEntries(Object.entries(tasks).map(([id, task]) => [id, { ...task, error: '' }]));

@@ -9,6 +9,7 @@ import type { HostSpec, Input, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import type { Walkthrough } from '../../lessons/walkthrough.ts';
+import { withoutHostFaults, withoutTaskErrors } from '../derived/hidden-causes.ts';
 import type { Locale, Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
 import { Advice } from './advice.ts';
@@ -31,6 +32,8 @@ export interface LabPageOptions extends LabOptions {
   readonly lesson?: { readonly content: Lesson; readonly first: FirstStep; readonly challenge?: Challenge } | undefined;
   /** Inputs that each new lab gets first, before the set-up of a lesson. */
   readonly setup?: readonly Input[] | undefined;
+  /** Where the lesson's progress is kept, if not with the labs. */
+  readonly progress?: ProgressStore | undefined;
 }
 
 /**
@@ -62,7 +65,7 @@ export class LabPage {
   readonly #setup: readonly Input[];
   #isOpen = false;
 
-  constructor({ locale, lesson, setup = [], ...options }: LabPageOptions) {
+  constructor({ locale, lesson, setup = [], progress, ...options }: LabPageOptions) {
     const lab = (this.lab = new LabController(options));
     const t = (): Messages => this.t;
     this.locale = locale;
@@ -71,7 +74,8 @@ export class LabPage {
     this.drawn = new DrawnView(lab);
     this.terminals = new Terminals(lab);
     this.timeline = new Timeline(lab);
-    this.lesson = lesson && new LessonRunner(lab, lesson.content, new ProgressStore(this.store.values), lesson.first);
+    this.lesson =
+      lesson && new LessonRunner(lab, lesson.content, progress ?? new ProgressStore(this.store.values), lesson.first);
     this.announcer = new Announcer(lab, this.lesson, t);
     this.fastForward = new FastForward(lab, (settled) => this.announcer.say(settled ? t().settled : t().notSettled));
     this.transcript = new Transcript(lab, this.terminals);
@@ -100,6 +104,11 @@ export class LabPage {
     return this.#isOpen;
   }
 
+  /** An incident is investigated from the terminals. It has no undo, and its map has no fault tools. */
+  get isIncident(): boolean {
+    return this.lesson?.lesson.kind === 'incident';
+  }
+
   /** Opens the lab as the learner left it, or a new one. */
   open({ isFirstVisit = false } = {}): Promise<void> {
     this.#isOpen = true;
@@ -111,8 +120,9 @@ export class LabPage {
     });
   }
 
-  /** A view as the learner may see it. A challenge hides the causes of its faults. */
+  /** A view as the learner may see it. Challenges and incidents hide the causes of their faults. */
   asShown(view: View): View {
+    if (this.isIncident) return withoutHostFaults(withoutTaskErrors(view));
     return this.challenge?.hideCauses(view) ?? view;
   }
 

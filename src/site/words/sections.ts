@@ -29,6 +29,7 @@ export const answerWords = { en: en.answers, ko: ko.answers };
 export const recallWords = { en: en.recall, ko: ko.recall };
 export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
+export const incidentWords = { en: en.incident, ko: ko.incident };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
 export const offlineWords = { en: en.offline, ko: ko.offline };
 export const agendaWords = { en: en.agenda, ko: ko.agenda };

@@ -105,8 +105,8 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
 
 /** The lab's time. It is a component of its own because it is redrawn ten times a second. */
 function Elapsed(): JSX.Element {
-  const { clock, header } = useLab().lab;
-  return <>{elapsed((clock.value?.now ?? header.start) - header.start)}</>;
+  const { lab, timeline } = useLab();
+  return <>{elapsed(Math.max(0, (lab.clock.value?.now ?? 0) - timeline.origin))}</>;
 }
 
 function SpeedChoice({ t }: { t: Messages }): JSX.Element {

@@ -48,7 +48,6 @@ const [markWidth, usualWidth] = [14, 200];
 export default function Timeline({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
   const { lab, timeline, locale } = page;
-  const { header } = lab;
   const w = timelineWords[locale];
   const rail = useRef<HTMLDivElement>(null);
   /** The moment under the pointer. */
@@ -129,7 +128,9 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
         aria-valuemax={Math.round((end - start) / second)}
         aria-valuenow={Math.round((present - start) / second)}
         aria-valuetext={
-          isPast || focused ? `${elapsed(present - header.start)}. ${Object.values(around(present)).join('. ')}` : w.now
+          isPast || focused
+            ? `${elapsed(present - timeline.origin)}. ${Object.values(around(present)).join('. ')}`
+            : w.now
         }
         onKeyDown={onKeyDown}
         onFocus={() => setFocused(true)}
@@ -156,7 +157,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
         </div>
         {tip && (
           <div class="tip" style={{ '--at': scale.place(shown!) }}>
-            <b class="num">{elapsed(shown! - header.start)}</b> <span>{tip.mark}</span>
+            <b class="num">{elapsed(shown! - timeline.origin)}</b> <span>{tip.mark}</span>
             <p>{tip.then}</p>
             {isPast && pointed === undefined && (
               <p class="mute">

@@ -104,7 +104,7 @@ function earlierInWords(page: LabPage, { lab: { lines } }: EarlierLab): string {
     const w = timelineWords[page.locale];
     const what = momentInWords(page, branch.first);
     return fill(branch.more > 0 ? w.longBranch : w.branch, {
-      time: elapsed(branch.at - page.lab.header.start),
+      time: elapsed(branch.at - page.timeline.origin),
       what: what.length > longestCommand ? `${what.slice(0, longestCommand - 1)}…` : what,
       n: branch.more,
     });

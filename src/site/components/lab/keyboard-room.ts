@@ -46,7 +46,7 @@ const takesText = (element: Element | null): boolean =>
   element !== null && element.matches('input, textarea, [contenteditable=true]');
 
 /** Keeps a lesson's page above the keyboard, and marks it with the class `typing` while one is open. */
-export function keepAboveKeyboard(): void {
+export function keepAboveKeyboard(until: AddEventListenerOptions = {}): void {
   const seen = window.visualViewport;
   if (!seen || !matchMedia('(pointer: coarse)').matches) return;
   const { classList, style } = document.documentElement;
@@ -59,9 +59,10 @@ export function keepAboveKeyboard(): void {
     if (room) style.setProperty('--room', `${room.height}px`);
     else style.removeProperty('--room');
   };
-  seen.addEventListener('resize', fit);
-  seen.addEventListener('scroll', fit);
-  document.addEventListener('focusin', fit);
+  seen.addEventListener('resize', fit, until);
+  seen.addEventListener('scroll', fit, until);
+  document.addEventListener('focusin', fit, until);
   // The keyboard closes later, with a `resize`. If the page moved at once, the tap that took the focus would miss its button.
-  document.addEventListener('focusout', () => setTimeout(fit, 500));
+  document.addEventListener('focusout', () => setTimeout(fit, 500), until);
+  until.signal?.addEventListener('abort', () => classList.remove('typing'));
 }

@@ -1,4 +1,4 @@
-import type { Input } from '../../../lab/index.ts';
+import type { Input, LabPort } from '../../../lab/index.ts';
 import { openLab } from '../../../lab/open.ts';
 import { browserStore } from '../../state/browser-store.ts';
 import { readFragment } from '../../state/class/link.ts';
@@ -19,6 +19,23 @@ declare global {
   var startedWorker: Worker | undefined;
 }
 
+/** Connects to the emulator, in the worker that has already been started if there is one. */
+export function connectWorker(): LabPort {
+  const worker = globalThis.startedWorker;
+  globalThis.startedWorker = undefined;
+  return openLab(worker);
+}
+
+/** Sets `data-prompt` once the lab is ready. Other downloads, such as that for offline use, wait for this attribute. */
+export function markPrompt({ lab }: LabPage): void {
+  const stop = lab.eachRun((run) =>
+    run.on('ready', () => {
+      stop();
+      requestAnimationFrame(() => setTimeout(() => document.documentElement.toggleAttribute('data-prompt', true)));
+    }),
+  );
+}
+
 /** Creates a lab that is saved in the browser. A class link in the address adds its files, and limits its steps. */
 export function createSitePage(options: SiteLab): LabPage {
   const { files = [], steps } = readFragment(location.hash) ?? {};
@@ -28,11 +45,7 @@ export function createSitePage(options: SiteLab): LabPage {
     setup: [...files.map((file): Input => ({ type: 'file.write', host, ...file })), ...(options.setup ?? [])],
     store: options.store ?? browserStore(),
     tabs: options.store ? undefined : new BroadcastChannel(inCourse('swarmbox:labs')),
-    connect: () => {
-      const worker = globalThis.startedWorker;
-      globalThis.startedWorker = undefined;
-      return openLab(worker);
-    },
+    connect: connectWorker,
   });
   if (page.lesson) page.lesson.openSteps.value = steps;
   return page;
@@ -43,13 +56,7 @@ export function startSitePage(page: LabPage): void {
   void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
   connectPage(page);
   publishPage(page);
-  // Other downloads, such as that for offline use, wait for this attribute.
-  const stop = page.lab.eachRun((run) =>
-    run.on('ready', () => {
-      stop();
-      requestAnimationFrame(() => setTimeout(() => document.documentElement.toggleAttribute('data-prompt', true)));
-    }),
-  );
+  markPrompt(page);
   // A class's board would take a review for the learner's progress in the lesson.
   if (page.lesson?.lesson.kind === 'review') return;
   const [member, hints = []] = [membership(), readFragment(location.hash)?.hints];

@@ -14,7 +14,7 @@ const atOnce = '[data-copy],[data-edit]';
  * Listens to all Run, power, Copy and Edit buttons of the page. A script of the document (EarlyClicks.astro) marks a
  * tapped button as busy. Run and power take effect as soon as the lab is ready, the others at once.
  */
-export function startCommandButtons(page: LabPage): void {
+export function startCommandButtons(page: LabPage, until: AddEventListenerOptions): void {
   const { lab, editor, announcer } = page;
   const lastRun = new WeakMap<HTMLElement, number>();
   // A command may name a token or a node, which only a lab that is ready can fill in.
@@ -27,7 +27,7 @@ export function startCommandButtons(page: LabPage): void {
     }
   };
   lab.eachRun((run) => run.on('ready', () => queueMicrotask(runWaiting)));
-  document.addEventListener('click', (event) => {
+  const onClick = (event: MouseEvent): void => {
     const at = event.target instanceof Element ? event.target : undefined;
     const button = at?.closest<HTMLElement>('[data-run],[data-power],[data-copy],[data-edit]');
     if (!button) return;
@@ -39,7 +39,8 @@ export function startCommandButtons(page: LabPage): void {
       button.removeAttribute('aria-busy');
     else if (lab.isReady) runWaiting();
     else announcer.say(page.t.runWaits);
-  });
+  };
+  document.addEventListener('click', onClick, until);
   for (const button of document.querySelectorAll<HTMLElement>(`:is(${atOnce})[aria-busy]`)) button.click();
 }
 

@@ -1,7 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { sampleAppIn } from '../../derived/sample-apps.ts';
-import type { LabPage } from '../../state/lab-page.ts';
 import type { AddressProblem, PlaygroundLab } from '../../state/playground-address.ts';
 import type { Locale } from '../../words/index.ts';
 import { playgroundWords } from '../../words/sections.ts';
@@ -11,6 +10,7 @@ import { LiveRegion } from '../lab/LiveRegion.tsx';
 import { PhoneBar } from '../lab/PhoneBar.tsx';
 import { Shortcuts } from '../lab/Shortcuts.tsx';
 import { createSitePage, startSitePage } from '../lab/site-page.ts';
+import { handleSkipLinks } from '../lab/skip-links.ts';
 import { Splitter } from '../lab/Splitter.tsx';
 import { PhoneInput } from '../lab/terminal/PhoneInput.tsx';
 import { TerminalFoot, Terminals } from '../lab/terminal/Terminals.tsx';
@@ -81,20 +81,4 @@ export function Workbench({ locale, lab, problem, rehearsalPage }: Props): JSX.E
       </div>
     </LabContext.Provider>
   );
-}
-
-const skipTargets = [
-  ['#text', 'text', '#text'],
-  ['#screens', 'terminal', '.screen:not([hidden])'],
-  ['#map', 'map', '#map'],
-] as const;
-
-/** Makes the skip links move the focus without changing the address, whose fragment may hold the lab. */
-function handleSkipLinks({ layout }: LabPage): void {
-  for (const [href, view, target] of skipTargets)
-    document.querySelector(`.skip a[href="${href}"]`)?.addEventListener('click', (event) => {
-      event.preventDefault();
-      layout.showView(view);
-      document.querySelector<HTMLElement>(target)?.focus();
-    });
 }

@@ -5,6 +5,7 @@ export const menu = {
   steps: 'Steps in this lesson',
   ownLab: 'Playground',
   challenges: 'Challenges',
+  onCall: 'On call',
   lessons: 'Lessons',
   real: 'On your own servers',
   wholeManual: 'Manual: all topics',

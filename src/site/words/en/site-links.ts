@@ -5,6 +5,7 @@ export const siteLinks = {
   links: {
     lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
+    onCall: { name: 'On call', about: 'Get paged for a new outage every day, find the cause, and fix it.' },
     review: { name: 'Review', about: 'Short tasks from lessons you’ve finished.' },
     commands: { name: 'Cheat sheet', about: 'Every command in the course, on one page.' },
     playground: {

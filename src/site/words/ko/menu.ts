@@ -6,6 +6,7 @@ export const menu: typeof en.menu = {
   steps: '이 수업의 단계',
   ownLab: '플레이그라운드',
   challenges: '챌린지',
+  onCall: '온콜',
   lessons: '수업',
   real: '실제 서버에서',
   wholeManual: '매뉴얼 목차',

@@ -6,6 +6,7 @@ export const siteLinks: typeof en.siteLinks = {
   links: {
     lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
     challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
+    onCall: { name: '온콜', about: '매일 새로운 장애를 맡아 원인을 찾고 복구해 보세요.' },
     review: { name: '복습', about: '마친 수업의 내용을 짧은 과제로 다시 풀어요.' },
     commands: { name: '명령 모음', about: '수업에 나온 명령을 한 페이지에 모았어요.' },
     playground: {

@@ -26,7 +26,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (!trouble || trouble.text === closed) return null;
-  const last = trouble.offersUndo ? lastMoment(page.timeline.moments()) : undefined;
+  const last = trouble.offersUndo && !page.isIncident ? lastMoment(page.timeline.moments()) : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
     <div class="stopped" role="alert">

@@ -34,7 +34,7 @@ export function Unanswered({ host, t }: { host: string; t: Messages }): JSX.Elem
           action: t.switchOn,
           act: () => faults.setPower(off, true),
         }
-      : stopped && typed
+      : stopped && typed && lab.time.isPaused
         ? { icon: 'pause', text: t.timeStopped, action: t.resume, act: () => lab.time.setPaused(false) }
         : undefined;
   const text = reason?.text;

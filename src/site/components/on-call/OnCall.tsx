@@ -1,0 +1,88 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { LabStore } from '../../../client/storage/lab-store.ts';
+import { difficulties, formatIncidentId, generatorVersion } from '../../../incidents/id.ts';
+import { browserStore } from '../../state/browser-store.ts';
+import { incidentIn, type BadIncidentLink } from '../../state/incident-address.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords, incidentWords } from '../../words/sections.ts';
+import { lazy } from '../lazy.tsx';
+import { richText } from '../RichText.tsx';
+import { OnCallPage, useFocusOnChange } from './OnCallPage.tsx';
+
+const IncidentScreen = lazy(() => import('./IncidentScreen.tsx'));
+
+interface Props {
+  locale: Locale;
+  keywords: string | undefined;
+  /** The address of the front page in the page's language, which is also the folder of the lessons. */
+  siteRoot: string;
+}
+
+/** The on-call page. The address's fragment decides what it shows. */
+export default function OnCall({ locale, keywords, siteRoot }: Props): JSX.Element {
+  const w = incidentWords[locale];
+  // Neither exists while the site is built.
+  const [browser, setBrowser] = useState<{ hash: string; store: LabStore }>();
+  useLayoutEffect(() => {
+    const store = browserStore();
+    const follow = (): void => setBrowser({ hash: location.hash, store });
+    follow();
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
+  if (browser) return <Screen {...{ ...browser, locale, siteRoot }} />;
+  return (
+    <OnCallPage keywords={keywords}>
+      <div class="on-call-notice">
+        <h1 id="_top">{w.title}</h1>
+        <p>{w.intro}</p>
+        <noscript>{w.noScript}</noscript>
+      </div>
+    </OnCallPage>
+  );
+}
+
+function Screen(props: { hash: string; store: LabStore; locale: Locale; siteRoot: string }): JSX.Element {
+  const { hash, store, locale, siteRoot } = props;
+  const t = commonWords[locale];
+  const id = incidentIn(hash);
+  useFocusOnChange(hash);
+  if (id && 'problem' in id) return <BadLink locale={locale} link={id} />;
+  if (id) return <IncidentScreen key={formatIncidentId(id)} {...{ id, store, locale, siteRoot, t }} />;
+  const w = incidentWords[locale];
+  return (
+    <OnCallPage>
+      <div class="on-call-notice">
+        <h1 id="_top">{w.title}</h1>
+        <p>{w.intro}</p>
+        <p class="row">
+          {difficulties.map((difficulty) => (
+            <a
+              key={difficulty}
+              class="btn"
+              href={`#incident=${formatIncidentId({ version: generatorVersion, difficulty, seed: 1 })}`}
+            >
+              {w.difficulties[difficulty]}
+            </a>
+          ))}
+        </p>
+      </div>
+    </OnCallPage>
+  );
+}
+
+function BadLink({ locale, link: { problem, text } }: { locale: Locale; link: BadIncidentLink }): JSX.Element {
+  const w = incidentWords[locale].badLink;
+  return (
+    <OnCallPage>
+      <div class="on-call-notice">
+        <h1 id="_top">{w.title}</h1>
+        <p>{richText(fill(w[problem], { id: text }))}</p>
+        <a class="btn primary" href={location.pathname}>
+          {w.other}
+        </a>
+      </div>
+    </OnCallPage>
+  );
+}
