@@ -14,6 +14,8 @@ export interface App {
   readonly users: Text;
   /** The port that users connect to, on every node. */
   readonly port: number;
+  /** If users connect over HTTPS: the file in its folder with the certificate authority that they and the hosts trust. */
+  readonly caFile?: string;
   /** The keys of its services in the stack file. */
   readonly services: { readonly web: string; readonly db: string } & Readonly<Partial<Record<Role, string>>>;
   /** How many tasks each service usually runs, by its key. */

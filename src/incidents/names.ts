@@ -13,13 +13,15 @@ const addresses: Readonly<Record<Worker, string>> = {
 export type Names = Readonly<Record<string, string>>;
 
 /** @param dbHost the worker that runs the database */
-export function namesOf({ name, port, services, image }: App, dbHost: Worker): Names {
+export function namesOf({ name, port, caFile, services, image }: App, dbHost: Worker): Names {
   const worker = dbHost === workers[0] ? workers[1] : workers[0];
   const folder = `/root/${name}`;
+  const [scheme, defaultPort] = caFile === undefined ? ['http', 80] : ['https', 443];
   return {
     stack: name,
     port: String(port),
-    url: `http://192.168.99.101${port === 80 ? '' : `:${port}`}`,
+    url: `${scheme}://192.168.99.101${port === defaultPort ? '' : `:${port}`}`,
+    scheme,
     folder,
     file: `${folder}/stack.yml`,
     deploy: `docker stack deploy -d -c ${folder}/stack.yml ${name}`,

@@ -41,6 +41,17 @@ function insertRows({ items, image }: App): Line {
   };
 }
 
+/** Makes every host trust the application's certificate authority, so that `curl` needs no options. */
+function trustAuthority({ caFile }: App): Line[] {
+  if (caFile === undefined) return [];
+  const installed = '/usr/local/share/ca-certificates/company.crt';
+  const onWorker = `ssh $host 'mkdir -p $(dirname ${installed}) && cat > ${installed} && update-ca-certificates' < ${installed}`;
+  return [
+    `mkdir -p $(dirname ${installed}) && cp {folder}/${caFile} ${installed} && update-ca-certificates`,
+    `for host in ${workers.join(' ')}; do ${onWorker}; done`,
+  ];
+}
+
 export function actionsFor(
   app: App,
   causes: readonly CauseDetails[],
@@ -60,18 +71,20 @@ export function actionsFor(
   };
 
   const before = causes.map((cause) => cause.before);
+  const tls = app.caFile === undefined ? {} : { caFile: `${names['folder']}/${app.caFile}` };
   const deploy: Action[] = [
     ...write(before),
     ...run([
       `docker node update --label-add db=true {dbHost} && printf ${dbPassword} | docker secret create db_password -`,
       ...(app.setup ?? []).map((line) => `cd {folder} && ${line}`),
+      ...trustAuthority(app),
       ...oddities.flatMap(({ commands }) => commands),
       ...commandsOf(before),
       '{deploy}',
       insertRows(app),
       `until curl -sm 2 {url} | grep -q '${app.items[0]}'; do sleep 5; done; sleep 10`,
     ]),
-    { type: 'traffic', hosts: [manager, ...workers], port: app.port, expect: app.items[0] },
+    { type: 'traffic', hosts: [manager, ...workers], port: app.port, expect: app.items[0], ...tls },
     ...run([`sleep ${calmSeconds}`]),
   ];
 

@@ -1,4 +1,5 @@
 import type { App } from './app.ts';
+import { clinic } from './apps/clinic.ts';
 import { news } from './apps/news.ts';
 import { shop } from './apps/shop.ts';
 import { tickets } from './apps/tickets.ts';
@@ -20,7 +21,7 @@ export interface Catalogue {
  * `generatorVersion`. Texts and repairs may be corrected at any time.
  */
 const versions: Readonly<Record<number, Catalogue>> = {
-  1: { apps: [shop, tickets, news], causes, oddities },
+  1: { apps: [shop, tickets, news, clinic], causes, oddities },
 };
 
 /** @throws RangeError if there is no such version */

@@ -123,8 +123,9 @@ export type Input =
   /**
    * Starts simulated users, who request `/` on a port of each host in turn, twice a second, and expect a text in the page.
    * The view's `traffic` counts their requests. Only the first of these inputs has an effect.
+   * `caFile`: the users speak HTTPS, and trust the certificate authorities that this file on the first host lists now.
    */
-  | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string }
+  | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string; caFile?: string }
   /** A label in the script, without an effect: a step was begun, solved or reset. */
   | { type: 'mark'; name: string };
 

@@ -1,5 +1,6 @@
-import { exchange, NetError, type HttpResponse } from '../emulator/net/index.ts';
+import { exchange, HELLO, NetError, type Connection, type HttpResponse } from '../emulator/net/index.ts';
 import { run, second, sleep, within, type Co, type Micros } from '../emulator/sim/index.ts';
+import { doubtAbout, nameFor, readCertificates, type Certificate } from '../emulator/text/certificate.ts';
 import { browserOf } from './browse.ts';
 import type { Cluster } from './cluster.ts';
 import type { Input } from './port.ts';
@@ -21,6 +22,10 @@ const keptPeriods = { least: 1440, most: 2160 };
 export class Traffic {
   readonly #cluster: Cluster;
   readonly #site: TrafficInput;
+  /** The certificate authorities that the users trust; undefined if they speak plain HTTP. */
+  readonly #authorities: readonly Certificate[] | undefined;
+  /** The certificates that a server last presented, and their text. Parsing them for each request would be slow. */
+  #presented = { text: '', chain: [] as readonly Certificate[] };
   #view: TrafficView;
   #period: TrafficPeriod;
 
@@ -28,6 +33,7 @@ export class Traffic {
     const { clock } = cluster;
     this.#cluster = cluster;
     this.#site = site;
+    this.#authorities = authoritiesOf(cluster, site);
     this.#view = { since: clock.now, periods: [] };
     this.#period = { from: clock.now, requests: 0, failed: 0 };
     run(clock, this.#keepRequesting(), rethrow);
@@ -62,24 +68,48 @@ export class Traffic {
     const { from, requests, failed } = this.#period;
     this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
     if (!kind) return;
-    this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url: `http://${address}:${this.#site.port}/` } };
+    const url = `${this.#authorities ? 'https' : 'http'}://${address}:${this.#site.port}/`;
+    this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
   }
 
   /** Returns how the request failed; undefined if it didn't. */
   *#request(address: string): Co<TrafficFailure | undefined> {
     const { port, expect } = this.#site;
-    const headers = { host: port === 80 ? address : `${address}:${port}`, 'user-agent': 'Mozilla/5.0', accept: '*/*' };
+    const host = port === (this.#authorities ? 443 : 80) ? address : `${address}:${port}`;
+    const request = { method: 'GET', target: '/', headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' } };
+    const { clock } = this.#cluster;
     try {
       const connection = yield* browserOf(this.#cluster).dial(address, port);
-      return failureOf(
-        yield* exchange(this.#cluster.clock, connection, { method: 'GET', target: '/', headers }),
-        expect,
-      );
+      if (!this.#authorities) return failureOf(yield* exchange(clock, connection, request), expect);
+      if (yield* this.#handshake(connection, address, this.#authorities))
+        return failureOf(yield* exchange(clock, connection, { ...request, tls: address }), expect);
+      connection.close();
+      return 'certificate';
     } catch (error) {
       if (!(error instanceof NetError)) throw error;
       return /refused|reset/.test(error.fault) ? 'refused' : 'timed out';
     }
   }
+
+  /** Returns whether a browser would accept the server's certificate. Unlike curl, browsers ignore its common name. */
+  *#handshake(connection: Connection, address: string, authorities: readonly Certificate[]): Co<boolean> {
+    const { clock } = this.#cluster;
+    const hello = { method: HELLO, target: '', headers: {}, tls: address };
+    const { certificate: text = '' } = yield* exchange(clock, connection, hello, true);
+    if (text !== this.#presented.text) this.#presented = { text, chain: readCertificates(text) };
+    const { chain } = this.#presented;
+    const [own] = chain;
+    return own !== undefined && nameFor(own, address) !== undefined && !doubtAbout(chain, authorities, clock.now);
+  }
+}
+
+function authoritiesOf(
+  { machines }: Cluster,
+  { hosts: [first = ''], caFile }: TrafficInput,
+): Certificate[] | undefined {
+  if (caFile === undefined) return undefined;
+  const files = machines.get(first)?.host.root.files;
+  return files?.exists(caFile) && files.stat(caFile).kind === 'file' ? readCertificates(files.readFile(caFile)) : [];
 }
 
 function failureOf({ status, body, stream }: HttpResponse, expect: string): TrafficFailure | undefined {

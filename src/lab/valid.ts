@@ -40,7 +40,12 @@ const fields: { readonly [K in Input['type']]: Readonly<Record<string, Check>> }
   clock: { host: isText, skew: isWhole(-decade, decade) },
   registry: { reachable: isTruth, slowness: isNumber(1, 1_000) },
   request: { id: isText, url: isText, form: ifGiven(isText), preview: ifGiven(isTruth) },
-  traffic: { hosts: (value) => Array.isArray(value) && value.every(isText), port: isWhole(1, 65_535), expect: isText },
+  traffic: {
+    hosts: (value) => Array.isArray(value) && value.every(isText),
+    port: isWhole(1, 65_535),
+    expect: isText,
+    caFile: ifGiven(isText),
+  },
   mark: { name: isText },
 };
 
