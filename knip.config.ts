@@ -18,7 +18,7 @@ export default {
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
         'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal}.ts',
-        'tests/{fuzz,browsers}/run.ts',
+        'tests/{fuzz,browsers,incidents}/run.ts',
         'tests/conformance/*.ts',
         'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Folders } from './folders.ts';
 import { prepareImages } from './image-set.ts';
+import type { Image } from './image.ts';
 import { realImages } from './real-images/index.ts';
 import { withRun } from './run.ts';
 import { runInSandbox } from './sandbox.ts';
@@ -8,10 +9,13 @@ import type { Scenario } from './scenario.ts';
 import { standIns } from './stand-ins.ts';
 import type { RecordedTranscript } from './transcript.ts';
 
-/** Runs a scenario on fresh hosts with a real engine, and removes the hosts again. */
-export function record(scenario: Scenario, folders: Folders): Promise<RecordedTranscript> {
+/**
+ * Runs a scenario on fresh hosts with a real engine, and removes the hosts again.
+ * @param ownImages replace the set that the scenario names
+ */
+export function record(scenario: Scenario, folders: Folders, ownImages?: readonly Image[]): Promise<RecordedTranscript> {
   return withRun(folders.runs, async (run) => {
-    const images = await prepareImages(run, folders, scenario.images === 'real' ? realImages() : standIns);
+    const images = await prepareImages(run, folders, ownImages ?? (scenario.images === 'real' ? realImages() : standIns));
     const uml = scenario.mesh && !hasIpvs();
     console.log(`Recording ${scenario.name}${uml ? ' in User-mode Linux, because this kernel has no IPVS' : ''}`);
     const { transcript, error } = await runInSandbox(run, { engine: folders.engine, images, task: { scenario }, uml });
@@ -21,4 +25,4 @@ export function record(scenario: Scenario, folders: Folders): Promise<RecordedTr
 }
 
 /** Virtual IPs and the routing mesh are built on the kernel's load balancer, IPVS. */
-const hasIpvs = (): boolean => existsSync('/proc/net/ip_vs');
+export const hasIpvs = (): boolean => existsSync('/proc/net/ip_vs');

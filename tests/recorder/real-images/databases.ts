@@ -65,7 +65,11 @@ function postgres(programs: Programs): Image[] {
     '  fi',
     '  echo "$POSTGRES_PASSWORD" > /tmp/password',
     `  chown postgres ${data}`,
-    `  su postgres -c '${home}/bin/initdb --no-sync --pwfile=/tmp/password ${data}' || exit 1`,
+    '  user=${POSTGRES_USER:-postgres}; name=${POSTGRES_DB:-$user}',
+    `  su postgres -c "${home}/bin/initdb --no-sync -U $user --pwfile=/tmp/password ${data}" || exit 1`,
+    `  sql() { su postgres -c "${home}/bin/postgres --single -F -D ${data} $1"; }`,
+    '  [ "$name" = postgres ] || echo "CREATE DATABASE $name" | sql postgres',
+    '  for file in /docker-entrypoint-initdb.d/*.sql; do [ ! -f "$file" ] || sql "$name" < "$file"; done',
     `  echo 'host all all all scram-sha-256' >> ${data}/pg_hba.conf`,
     'fi',
     `exec su postgres -c 'exec ${home}/bin/postgres -D ${data} -h 0.0.0.0'`,
@@ -81,7 +85,7 @@ function postgres(programs: Programs): Image[] {
     { path: '/etc/passwd', content: 'root:x:0:0::/root:/bin/sh\npostgres:x:70:65534::/tmp:/bin/sh\n' },
     entrypoint,
   ];
-  return ['15-alpine', '16'].map((tag) => {
+  return ['15-alpine', '16', '16-alpine'].map((tag) => {
     const image = database(`postgres:${tag}`, files, 'postgres', '5432/tcp', data);
     return { ...image, config: { ...image.config, StopSignal: 'SIGINT' } };
   });

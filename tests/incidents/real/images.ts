@@ -1,0 +1,24 @@
+import type { OwnImage, WebApp } from '../../../src/lab/index.ts';
+import type { Image } from '../../recorder/image.ts';
+import { realImages } from '../../recorder/real-images/index.ts';
+import { Programs } from '../../recorder/real-images/programs.ts';
+import { webAppImages } from '../../recorder/real-images/web-app.ts';
+import type { Subject } from './scenario.ts';
+
+const publicImages = /^(nginx:1\.2[57]|redis:7|alpine:latest|postgres:16-alpine)$/;
+
+/** The public images that incidents use, and every release of their applications. */
+export function imagesFor(subjects: readonly Subject[]): Image[] {
+  const releases = new Map<string, OwnImage & { webApp: WebApp }>();
+  for (const [name, own] of subjects.flatMap(({ incident }) => Object.entries(incident.lesson.own?.images ?? {}))) {
+    const { webApp, tags = [] } = own;
+    const references = name.includes(':') ? [name] : tags.map((tag) => `${name}:${tag}`);
+    if (webApp) for (const reference of references) releases.set(reference, { ...own, webApp });
+  }
+  return [
+    ...realImages()
+      .filter(({ name }) => publicImages.test(name))
+      .map((image) => ({ ...image, preloaded: true })),
+    ...webAppImages(new Programs(), releases),
+  ];
+}
