@@ -34,23 +34,35 @@ function withMark(hunks: string): string {
   return hunks.replace(/^[ -]/m, '$&\ufeff').replace(/^[ +]\ufeff?/m, (start) => `${start.slice(0, 1)}\ufeff`);
 }
 
+/** Lines that name the fixes that a patch lacks. */
+function missingFrom({ notInPatch = [] }: Fix): string[] {
+  if (notInPatch.length === 0) return [];
+  return [
+    'The patch leaves out these fixes, because it would show hidden values or comments. Add --show-values to include them:',
+    ...notInPatch.map(({ en }) => `- ${en}`),
+  ];
+}
+
 /**
- * Writes the rehearsed fixes as a patch, which is empty if there are none. Returns a line that says what to do next.
+ * Writes the rehearsed fixes as a patch, which is empty if there are none. Returns lines that say what to do next.
  *
  * @param paths the stack files on disk, by their names in the rehearsal
  */
-export function writePatch(target: string, fix: Fix | undefined, paths: ReadonlyMap<string, string>): string {
-  const save = (patch: string, hint: string): string => {
+export function writePatch(target: string, fix: Fix | undefined, paths: ReadonlyMap<string, string>): string[] {
+  const save = (patch: string, ...hints: string[]): string[] => {
     try {
       writeFileSync(target, patch);
     } catch (error) {
       fail(terminalText(`${target}: ${(error as Error).message}`));
     }
-    return hint;
+    return hints;
   };
   if (!fix) return save('', `There are no fixes, so ${target} is empty.`);
   if (fix.patch === '')
-    return save('', `${target} is empty, because the patch would show hidden values. Add --show-values to get it.`);
+    return save(
+      '',
+      `${target} is empty, because the patch would show hidden values or comments. Add --show-values to get it.`,
+    );
   const diffs = fix.patch.split(/^(?=--- a\/.*\n\+\+\+ b\/)/m).map((diff) => {
     const [header = '', name = ''] = /^--- a\/(.*?)\t?\n.*\n/.exec(diff) ?? [];
     const file = paths.get(name) ?? name;
@@ -65,9 +77,10 @@ export function writePatch(target: string, fix: Fix | undefined, paths: Readonly
     const label = path.includes(' ') ? `${path}\t` : path;
     return `--- a/${label}\n+++ b/${label}\n${mark === '' ? hunks : withMark(hunks)}`;
   });
+  const apply = fix.needsUnidiffZero ? 'apply --unidiff-zero' : 'apply';
   const command =
     folder === process.cwd()
-      ? `git apply ${shellWord(target)}`
-      : `git -C ${shellWord(folder)} apply ${shellWord(resolve(target))}`;
-  return save(patch.join(''), `To apply the rehearsed fixes, run: ${command}`);
+      ? `git ${apply} ${shellWord(target)}`
+      : `git -C ${shellWord(folder)} ${apply} ${shellWord(resolve(target))}`;
+  return save(patch.join(''), `To apply the rehearsed fixes, run: ${command}`, ...missingFrom(fix));
 }

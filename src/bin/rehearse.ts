@@ -120,7 +120,7 @@ progress.clear();
 
 const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
 const hints: string[] = [];
-if (values.patch !== undefined) hints.push(writePatch(values.patch, rehearsal.fix, given));
+if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal.fix, given));
 else if (rehearsal.fix) hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
 if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
 
@@ -133,7 +133,7 @@ const reports: Record<typeof format, () => string> = {
 process.stdout.write(reports[format]());
 // Only the text report has the hints.
 if (values.patch !== undefined && (format === 'markdown' || format === 'json'))
-  process.stderr.write(`${terminalText(hints.join(' '))}\n`);
+  process.stderr.write(hints.map((hint) => `${terminalText(hint)}\n`).join(''));
 const { GITHUB_STEP_SUMMARY: summary } = process.env;
 if (format === 'github' && summary) appendFileSync(summary, reports.markdown());
 if (hasFailed) process.exitCode = 1;

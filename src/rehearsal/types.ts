@@ -220,8 +220,12 @@ export interface Fix {
   readonly summary: Text;
   /** The edited files, whole. They hold the user's own text, so a report that hides values must leave them out. */
   readonly files: readonly StackFile[];
-  /** The same edit as a unified diff. Empty if the diff would have to contain a hidden value or a comment. */
+  /** The same edit as a unified diff. Empty if every fix in it changes a line that has a hidden value or a comment. */
   readonly patch: string;
+  /** Whether `git apply` needs `--unidiff-zero`, because the line after a change is hidden. */
+  readonly needsUnidiffZero?: boolean;
+  /** For several fixes together: the summaries of those that `files` has, but `patch` can't show. */
+  readonly notInPatch?: readonly Text[];
 }
 
 /**

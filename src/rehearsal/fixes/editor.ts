@@ -3,24 +3,12 @@ import { isPublicValue, publicLines } from '../hiding/source-lines.ts';
 import type { ReadFiles } from '../lines.ts';
 import type { Fix, StackFile, Text } from '../types.ts';
 import { applied, type Edit, type Proposal } from './edit.ts';
-import { Lines } from './unified-diff.ts';
+import { Lines, type Diff } from './unified-diff.ts';
 import { NotEditable, spliced, YamlFile, type Splice } from './yaml-edit.ts';
 
 /** A fix whose JSON has no `files`. A worker's message still has them, because it doesn't go through `toJSON`. */
-class FixWithHiddenValues implements Fix {
-  readonly summary: Text;
-  readonly files: readonly StackFile[];
-  readonly patch: string;
-
-  constructor({ summary, files, patch }: Fix) {
-    this.summary = summary;
-    this.files = files;
-    this.patch = patch;
-  }
-
-  toJSON(): Omit<Fix, 'files'> {
-    return { summary: this.summary, patch: this.patch };
-  }
+function withHiddenFiles(fix: Fix): Fix {
+  return Object.defineProperty({ ...fix }, 'toJSON', { value: () => ({ ...fix, files: undefined }) });
 }
 
 /** Whether a splice copies a hidden value. A whole new health check is always the fix's own text. */
@@ -49,16 +37,32 @@ export class Editor {
     try {
       const edited = this.#files.flatMap((file) => this.#edit(file, edits) ?? []);
       if (edited.length === 0) return undefined;
-      const patch = edited.every(({ diff }) => diff !== undefined) ? edited.map(({ diff }) => diff).join('') : '';
-      const fix = { summary, files: edited.map(({ file }) => file), patch };
-      return this.#showValues ? fix : new FixWithHiddenValues(fix);
+      const diffs = edited.every(({ diff }) => diff) ? edited.flatMap(({ diff }) => diff ?? []) : [];
+      const fix = {
+        summary,
+        files: edited.map(({ file }) => file),
+        patch: diffs.map(({ patch }) => patch).join(''),
+        ...(diffs.some(({ needsUnidiffZero }) => needsUnidiffZero) ? { needsUnidiffZero: true } : {}),
+      };
+      return this.#showValues ? fix : withHiddenFiles(fix);
     } catch (error) {
       if (error instanceof NotEditable) return undefined;
       throw error;
     }
   }
 
-  #edit(file: StackFile, edits: readonly Edit[]): { file: StackFile; diff: string | undefined } | undefined {
+  /** Several proposals as one fix. Its patch leaves out those that would reveal a hidden value. */
+  combined(summary: Text, proposals: readonly Proposal[]): Fix | undefined {
+    const fixOf = (some: readonly Proposal[]) => this.fixFor({ summary, edits: some.flatMap(({ edits }) => edits) });
+    const whole = fixOf(proposals);
+    if (whole?.patch !== '') return whole;
+    const shown = proposals.filter((proposal) => this.fixFor(proposal)?.patch);
+    const part = fixOf(shown);
+    const missing = part?.patch ? proposals.filter((proposal) => !shown.includes(proposal)) : proposals;
+    return withHiddenFiles({ ...whole, ...part, files: whole.files, notInPatch: missing.map((each) => each.summary) });
+  }
+
+  #edit(file: StackFile, edits: readonly Edit[]): { file: StackFile; diff: Diff | undefined } | undefined {
     const own = edits.filter(
       ({ path, file: name = this.#positions.lineOf(path)?.file, isForAllFiles }) =>
         isForAllFiles === true || (name ?? this.#files[0]?.name) === file.name,
@@ -76,7 +80,7 @@ export class Editor {
     let opened = this.#opened.get(file);
     if (!opened) {
       const lines = new Lines(file.text, this.#showValues ? () => true : publicLines(file.text));
-      opened = { lines, yaml: new YamlFile(file.text, (offset) => lines.canInsertAt(offset)) };
+      opened = { lines, yaml: new YamlFile(file.text, (offset) => lines.hasContextAt(offset)) };
       this.#opened.set(file, opened);
     }
     return opened;

@@ -53,8 +53,8 @@ class FixRehearsal {
 
   together(candidates: readonly Candidate[]): Fix | undefined {
     if (candidates.length < 2) return candidates[0]?.fix;
-    const edits = candidates.flatMap(({ proposal }) => proposal.edits);
-    return this.#editor.fixFor({ summary: say(allFixes, { n: candidates.length }), edits });
+    const proposals = candidates.map(({ proposal }) => proposal);
+    return this.#editor.combined(say(allFixes, { n: candidates.length }), proposals);
   }
 
   /** The candidates that work together, and those that were seen to fail. */

@@ -12,6 +12,12 @@ interface Change {
   readonly added: readonly string[];
 }
 
+export interface Diff {
+  readonly patch: string;
+  /** Whether a hunk has no context after it. Without `--unidiff-zero`, git looks for such a hunk at the end of the file. */
+  readonly needsUnidiffZero: boolean;
+}
+
 /** The lines of a text with their line endings. */
 const split = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 
@@ -39,8 +45,8 @@ export class Lines {
     return this.#text.endsWith('\n') ? index : Math.min(index, this.#lines.length - 1);
   }
 
-  /** Whether a diff can insert lines at an offset. `git apply` needs the following line as context, unless the file ends. */
-  canInsertAt(offset: number): boolean {
+  /** Whether lines inserted at an offset would be followed by context, or by the end of the file. */
+  hasContextAt(offset: number): boolean {
     return offset === this.#text.length || this.#mayShow(this.#indexAt(offset) + 1);
   }
 
@@ -65,8 +71,8 @@ export class Lines {
     return true;
   }
 
-  /** The diff for a file; undefined if `git apply` would need a line that must not be shown. */
-  diff(name: string, splices: readonly Splice[]): string | undefined {
+  /** The diff for a file; undefined if it changes a line that must not be shown. */
+  diff(name: string, splices: readonly Splice[]): Diff | undefined {
     const hunks: [Change, ...Change[]][] = [];
     for (const change of this.#changes(splices)) {
       if (!this.#isShown(change.first, change.end)) return undefined;
@@ -77,25 +83,26 @@ export class Lines {
     // A tab ends a file name that has spaces.
     const label = name.includes(' ') ? `${name}\t` : name;
     let [patch, shift] = [`--- a/${label}\n+++ b/${label}\n`, 0];
+    let needsUnidiffZero = false;
     for (const changes of hunks) {
       const last = changes.at(-1)?.end ?? 0;
       let [from, to] = [changes[0].first, last];
       // The first line is left out, because the file on disk may start with a byte-order mark.
       while (from > 1 && changes[0].first - from < context && this.#mayShow(from)) from--;
       while (to < this.#lines.length && to - last < context && this.#mayShow(to + 1)) to++;
-      if (to === last && to < this.#lines.length) return undefined;
+      if (to === last && to < this.#lines.length) needsUnidiffZero = true;
       let [body, at, growth] = ['', from, 0];
       for (const { first, end, added } of changes) {
         body += marked(' ', this.#lines.slice(at, first)) + marked('-', this.#lines.slice(first, end));
         body += marked('+', added);
         [at, growth] = [end, growth + added.length - (end - first)];
       }
-      // Without any context, git would put the lines at the end of the file, which is where they belong then.
+      // An empty range is written as the line before it.
       const range = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`;
       patch += `@@ -${range(from, to - from)} +${range(from + shift, to - from + growth)} @@\n`;
       patch += body + marked(' ', this.#lines.slice(at, to));
       shift += growth;
     }
-    return patch;
+    return { patch, needsUnidiffZero };
   }
 }

@@ -95,7 +95,8 @@ export class YamlFile {
     const hasCommentAbove = (at: number): boolean => /^\s*#/.test(this.text.slice(this.#lineStart(at - 1), at));
     const others = entries.map((offset) => this.#lineStart(offset)).filter((at) => at > 0 && !hasCommentAbove(at));
     const isOpen = (at: number): boolean => at === this.text.length && !this.text.endsWith('\n');
-    const at = [last, ...others.reverse()].find((each) => !isOpen(each) && this.#isGoodPlace(each)) ?? last;
+    const places = [last, ...others.reverse()].filter((each) => !isOpen(each));
+    const at = places.find(this.#isGoodPlace) ?? places[0] ?? last;
     return { from: at, to: at, text: isOpen(at) ? this.#newline + lines.trimEnd() : lines };
   }
 
@@ -128,7 +129,10 @@ export class YamlFile {
     const [first = 0] = spans[0] ?? [];
     if (node.flow) return [...splices, { from: first, to: first, text: `${inline(added).slice(2, -2)}, `, written }];
     const lines = this.#block(added, this.#column(first));
-    const starts = spans.map(([from]) => from);
+    // The first key of a list item shares its line with the dash.
+    const starts = spans
+      .map(([from]) => from)
+      .filter((from) => !this.text.slice(this.#lineStart(from), from).includes('-'));
     return [...splices, { ...this.#insert(lines, endOf(node), starts), written }];
   }
 

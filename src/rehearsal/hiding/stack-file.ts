@@ -10,7 +10,7 @@ import { ellipsis } from './messages.ts';
 /* The parts of a stack file that a report may contain. `src/twin/public-swarm.ts` must keep the same parts of a service's spec. */
 
 const service: AllowList = {
-  ...keep(`image ports volumes configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
+  ...keep(`image ports volumes tmpfs configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
     cap_add cap_drop ulimits isolation oom_score_adj`),
   deploy: {
     ...keep('mode replicas endpoint_mode update_config rollback_config restart_policy resources placement'),

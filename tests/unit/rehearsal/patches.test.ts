@@ -15,7 +15,8 @@ function fixOf(files: readonly StackFile[], edits: readonly Edit[], showValues =
   const fix = new Editor(files, readFiles(files), showValues).fixFor({ summary: { ko: '', en: '' }, edits });
   if (!fix?.patch) return fix;
   for (const { name, text } of files) writeFileSync(join(folder, name), text);
-  execFileSync('git', ['apply', '--whitespace=nowarn'], { cwd: folder, input: fix.patch });
+  const flags = fix.needsUnidiffZero ? ['--unidiff-zero'] : [];
+  execFileSync('git', ['apply', '--whitespace=nowarn', ...flags], { cwd: folder, input: fix.patch });
   for (const { name, text } of fix.files) expect(readFileSync(join(folder, name), 'utf8')).toBe(text);
   return fix;
 }
@@ -118,11 +119,45 @@ describe('a patch that hides values', () => {
     expect(fix?.patch).toContain('+        order: stop-first');
     expect(JSON.stringify(fix)).not.toContain('zq9');
     expect(structuredClone(fix)?.files[0]?.text).toContain('PW: zq9');
+    expect(fix?.needsUnidiffZero).toBeUndefined();
+  });
+
+  it.each([
+    ['a value', 'services:\n  web:\n    deploy: { update_config: { order: start-first } }\n    user: zq9\n'],
+    ['a comment', 'services:\n  web:\n    deploy:\n      update_config:\n        order: start-first\n  # zq9\n'],
+    ['all lines', 'services:\n  web: # zq9\n    user: zq9\n  # zq9\n  api: {}\n'],
+    ['a last line without a line break', 'services:\n  web:\n    user: zq9'],
+  ])('does without context to hide %s', (_, text) => {
+    const json = JSON.stringify(hidden(text));
+    expect(JSON.parse(json)).toMatchObject({ patch: expect.stringContaining('stop-first'), needsUnidiffZero: true });
+    expect(json).not.toContain('zq9');
+  });
+
+  it("doesn't put a key before the list item that it belongs to", () => {
+    const text = 'services:\n  web:\n    ports:\n      - target: 80\n        published: 80 # zq9\n    user: zq9\n';
+    const update = (old: unknown) => (old as object[]).map((port) => ({ ...port, mode: 'host' }));
+    expect(hidden(text, [{ path: ['services', 'web', 'ports'], update }])?.files[0]?.text).toContain(
+      '# zq9\n        mode: host\n',
+    );
+  });
+
+  it('combines the fixes that it can show, and names the others', () => {
+    const files = [{ name: 'shop.yml', text: 'services:\n  api: { command: zq9 }\n  web:\n    image: a\n' }];
+    const proposals = ['api', 'web'].map((name) => ({
+      summary: { ko: name, en: name },
+      edits: merging({ services: { [name]: { init: true } } }),
+    }));
+    const fix = new Editor(files, readFiles(files), false).combined({ ko: 'all', en: 'all' }, proposals);
+    expect(fix?.files[0]?.text.match(/init: true/g)).toHaveLength(2);
+    expect(JSON.parse(JSON.stringify(fix))).toEqual({
+      summary: { ko: 'all', en: 'all' },
+      patch: '--- a/shop.yml\n+++ b/shop.yml\n@@ -3,2 +3,3 @@\n   web:\n     image: a\n+    init: true\n',
+      notInPatch: [{ ko: 'api', en: 'api' }],
+    });
   });
 
   it.each([
     ['changes', 'services:\n  web: { command: zq9 }\n'],
-    ['is followed by', 'services:\n  web:\n    deploy: { update_config: { order: start-first } }\n    user: zq9\n'],
     ['copies', 'x-s: &s { deploy: { labels: [a=zq9] } }\nservices:\n  web:\n    <<: *s\n'],
   ])('is empty if it %s a hidden value', (_, text) => {
     expect(hidden(text)).toMatchObject({ patch: '', files: [{ text: expect.stringContaining('stop-first') }] });
