@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { properties, tally } from './properties.ts';
+import { runScenario } from './swarm/run-scenario.ts';
 
 /** Every run tries the same cases. `node tests/fuzz/run.ts` tries new ones. */
 const SEED = 20261124;
@@ -14,4 +15,25 @@ describe('with random input', () => {
   afterAll(() => {
     expect(tally.operations).toBeGreaterThanOrEqual(20_000);
   });
+});
+
+it('accepts old tasks of a global service while a start-first update waits for room on their node', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, Placement: { MaxReplicas: 2 } },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+    UpdateConfig: { Parallelism: 0, MaxFailureRatio: 0, Order: 'start-first' },
+  } as const;
+  const operations = [
+    { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+    { do: 'wait', milliseconds: 5000 },
+    { do: 'force', which: 0, via: 0 },
+    { do: 'force', which: 0, via: 0 },
+  ] as const;
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+    operations: [...operations],
+  });
+  expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
 });

@@ -85,8 +85,13 @@ function replicated(ledger: Ledger, service: Service): string[] {
 
 function global(ledger: Ledger, service: Service): string[] {
   const tasks = ledger.tasksOf(service.id).filter(wanted);
+  // A start-first update stops a node's old tasks only once the new one runs, and waits for that without a time limit
+  // (orchestrator/update updateTask). `stuck` checks that the new task has a reason to wait.
+  const isBlocked = isUpdating(service) && tasks.some(({ status }) => ['new', 'pending'].includes(status.state));
   return ledger.nodes.flatMap((node) => {
-    const { length } = tasks.filter((task) => task.nodeId === node.id);
+    const here = tasks.filter((task) => task.nodeId === node.id);
+    const current = here.filter((task) => !isOutdated(service, task, node));
+    const length = isBlocked && here.length > 1 ? Math.max(1, current.length) : here.length;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its tasks. One that got a certificate but never reported has a task that waits for it.
