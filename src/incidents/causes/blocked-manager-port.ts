@@ -1,0 +1,61 @@
+import type { Cause } from '../cause.ts';
+
+export const blockedManagerPort: Cause = {
+  id: 'blocked-manager-port',
+  level: 3,
+  lesson: 'network-faults',
+  area: 'swarm',
+  excludes: ['node', 'network', 'entry', 'database'],
+  details: () => ({
+    inject: {
+      commands: [
+        'for port in 22/tcp {port}/tcp 7946 4789/udp; do ufw allow $port; done; ufw --force enable',
+        { host: '{dbHost}', line: 'systemctl restart docker' },
+      ],
+    },
+    symptom: { failure: 'error', extent: 'all' },
+    remark: { en: 'The security team made some changes earlier.', ko: '아까 보안팀에서 설정을 몇 가지 바꿨대요.' },
+    title: { en: "The manager's firewall locked a worker out", ko: '매니저의 방화벽이 워커의 재접속을 막았어요' },
+    event: {
+      en: 'ufw is enabled on {manager} without a rule for TCP port 2377. Then Docker restarts on {dbHost}.',
+      ko: '{manager}에서 TCP 2377번 포트를 허용하지 않은 채 ufw를 켜요. 그 뒤 {dbHost}의 Docker가 재시작돼요.',
+    },
+    explanation: {
+      en: "Workers connect to TCP port 2377 on a manager to send heartbeats and receive tasks. ufw lets established connections continue, so enabling it seemed harmless. But once Docker restarted on {dbHost}, that node couldn't connect again, and the database that's pinned to it had nowhere to run.",
+      ko: '워커는 매니저의 TCP 2377번 포트에 접속해서 하트비트를 보내고 태스크를 받아요. ufw는 이미 맺어진 연결은 끊지 않기 때문에, 켠 직후에는 아무 문제가 없어 보였어요. 그런데 Docker가 재시작된 {dbHost|은/는} 다시 접속하지 못했고, 그 노드에 고정된 데이터베이스도 실행될 곳이 없어졌어요.',
+    },
+    prevention: {
+      en: 'Allow 2377/tcp, 7946/tcp, 7946/udp and 4789/udp before you enable a firewall. Test it with a new connection, such as `nc -z`, because existing ones prove nothing.',
+      ko: '방화벽을 켜기 전에 2377/tcp, 7946/tcp, 7946/udp, 4789/udp를 허용하세요. 기존 연결은 그대로 유지되니, `nc -z`처럼 새 연결로 확인해야 해요.',
+    },
+    hints: [
+      {
+        en: 'A node is `Down`, although Docker is running on it. What does it need to reach?',
+        ko: 'Docker가 실행 중인데도 `Down`인 노드가 있어요. 그 노드는 어디에 접속해야 할까요?',
+      },
+      {
+        en: "{dbHost} can't connect to port 2377 on {manager}. Check the manager's firewall.",
+        ko: '{dbHost|이/가} {manager}의 2377번 포트에 접속하지 못해요. 매니저의 방화벽을 확인하세요.',
+      },
+    ],
+    diagnosis: [
+      { run: 'docker node ls', purpose: { en: 'Find the node that is down.', ko: '다운된 노드를 찾아요.' } },
+      {
+        run: { host: '{dbHost}', line: 'nc -zv -w 2 {manager} 2377' },
+        purpose: { en: 'Test whether it can reach the manager.', ko: '그 노드에서 매니저에 접속되는지 확인해요.' },
+      },
+      {
+        run: 'ufw status',
+        purpose: { en: 'See which ports the manager allows.', ko: '매니저가 어떤 포트를 허용하는지 봐요.' },
+      },
+    ],
+    evidence: '^Status: active|2377.*timed out',
+    repairs: [
+      {
+        name: { en: 'Allow port 2377 on the manager.', ko: '매니저에서 2377번 포트를 허용하세요.' },
+        commands: ['ufw allow 2377/tcp'],
+      },
+    ],
+    workarounds: [['ufw disable'], ['ufw allow from 192.168.99.0/24']],
+  }),
+};
