@@ -94,11 +94,11 @@ class Server {
     const { env, space } = this.#self;
     const instance = env.get('INSTANCE') ?? space.hostname;
     try {
+      if (this.#app.bug !== undefined) throw new AppError(this.#app.bug);
       yield* this.#writeSession();
       yield* this.#use('cache', 'CACHE_HOST', (host) => this.#countVisit(host));
       const items = yield* this.#use('database', 'DB_HOST', (host) => this.#readItems(host));
       yield* this.#use('payments', 'PAYMENTS_URL', (url) => this.#call(url));
-      if (this.#app.bug !== undefined) throw new AppError(this.#app.bug);
       return text(200, `${this.#app.title} ${this.#version}: ${items ?? 'ok'} (${instance})`);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
