@@ -12,6 +12,20 @@ import { databaseOnAnotherNetwork } from './database-on-another-network.ts';
 import { wrongProxyUpstream } from './wrong-proxy-upstream.ts';
 import { proxySyntaxError } from './proxy-syntax-error.ts';
 import { containerHoldsHostPort } from './container-holds-host-port.ts';
+import { cachePassword } from './cache-password.ts';
+import { emptyDatabase } from './empty-database.ts';
+import { lowMemoryLimit } from './low-memory-limit.ts';
+import { missingBindSource } from './missing-bind-source.ts';
+import { missingImageTag } from './missing-image-tag.ts';
+import { missingVariable } from './missing-variable.ts';
+import { mistypedCommand } from './mistyped-command.ts';
+import { overwrittenRollback } from './overwritten-rollback.ts';
+import { pausedUpdate } from './paused-update.ts';
+import { readOnlyRoot } from './read-only-root.ts';
+import { renamedSecret } from './renamed-secret.ts';
+import { rotatedPassword } from './rotated-password.ts';
+import { slowStarter } from './slow-starter.ts';
+import { wrongHealthCheck } from './wrong-health-check.ts';
 
 export const causes: readonly Cause[] = [
   blockedOverlayPort,
@@ -27,4 +41,18 @@ export const causes: readonly Cause[] = [
   wrongProxyUpstream,
   proxySyntaxError,
   containerHoldsHostPort,
+  cachePassword,
+  emptyDatabase,
+  lowMemoryLimit,
+  missingBindSource,
+  missingImageTag,
+  missingVariable,
+  mistypedCommand,
+  overwrittenRollback,
+  pausedUpdate,
+  readOnlyRoot,
+  renamedSecret,
+  rotatedPassword,
+  slowStarter,
+  wrongHealthCheck,
 ];
