@@ -306,7 +306,9 @@ export class LinuxProcess implements Process, Owner {
       if (routine) this.#threads.delete(routine);
       routine?.kill();
     };
-    routine = run(this.clock, co, end);
+    const { stopped } = this.#routine;
+    routine = run(this.clock, stopped ? afterWait(this.clock, co) : co, end);
+    if (stopped) routine.stop();
     if (!routine.done) this.#threads.add(routine);
     return end;
   }
@@ -338,7 +340,7 @@ export class LinuxProcess implements Process, Owner {
       else this.#stop(signal);
       return;
     }
-    if (signal === 'SIGCONT') this.#routine.continue();
+    if (signal === 'SIGCONT') for (const routine of [this.#routine, ...this.#threads]) routine.continue();
     const how = this.#dispositions.get(signal) ?? 'default';
     if (typeof how === 'function') how();
     else if (how === 'throw') this.#routine.interrupt(new Interrupted(signal));
@@ -409,7 +411,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   #stop(signal: Signal): void {
-    this.#routine.stop();
+    for (const routine of [this.#routine, ...this.#threads]) routine.stop();
     for (const watcher of [...this.#watchers])
       if (watcher.untraced) {
         this.#watchers.delete(watcher);
@@ -433,4 +435,10 @@ export class LinuxProcess implements Process, Owner {
       resolve: (path) => this.resolve(path),
     };
   }
+}
+
+/** Begins with a wait, because a coroutine can only be stopped at one. */
+function* afterWait(clock: Clock, co: Co<void>): Co<void> {
+  yield* sleep(clock, 0);
+  yield* co;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Errno, Interrupted } from '../../../../src/emulator/host/index.ts';
 import { type Program } from '../../../../src/emulator/host/index.ts';
-import { millisecond, second, wait } from '../../../../src/emulator/sim/index.ts';
+import { millisecond, second, wait, type Co } from '../../../../src/emulator/sim/index.ts';
 import { startProgram, testHost } from './test-host.ts';
 
 function* forever(): ReturnType<Program> {
@@ -131,6 +131,31 @@ describe('signals', () => {
     ran.process.signal('SIGCONT');
     clock.advance(clock.now + second);
     expect(steps).toBeGreaterThan(stopped + 90);
+  });
+
+  it('stop the threads of a process too, including those that start while it is stopped', () => {
+    const { host, clock } = testHost();
+    const steps = { early: 0, late: 0 };
+    let startLate = (): void => undefined;
+    const ran = startProgram(host, function* (self) {
+      function* count(name: keyof typeof steps): Co<void> {
+        for (; ; yield* self.sleep(10 * millisecond)) steps[name]++;
+      }
+      self.thread(count('early'));
+      // A server starts a thread for each request that arrives.
+      startLate = () => void self.thread(count('late'));
+      return yield* forever();
+    });
+    clock.advance(clock.now + second);
+    ran.process.signal('SIGSTOP');
+    const stopped = { ...steps };
+    startLate();
+    clock.advance(clock.now + second);
+    expect(steps).toEqual(stopped);
+    ran.process.signal('SIGCONT');
+    clock.advance(clock.now + second);
+    expect(steps.early).toBeGreaterThan(stopped.early + 90);
+    expect(steps.late).toBeGreaterThan(90);
   });
 
   it('stop a child by SIGTSTP only if its parent waits for that', () => {
