@@ -1,6 +1,20 @@
 import type { Cause } from '../cause.ts';
 import { blockedOverlayPort } from './blocked-overlay-port.ts';
+import { brokenDaemonJson } from './broken-daemon-json.ts';
+import { diskFullOfLogs } from './disk-full-of-logs.ts';
 import { forgottenDrain } from './forgotten-drain.ts';
+import { lockedManager } from './locked-manager.ts';
+import { lostQuorum } from './lost-quorum.ts';
+import { missingRegistryLogin } from './missing-registry-login.ts';
+import { mistypedConstraint } from './mistyped-constraint.ts';
+import { noRestartAfterExit } from './no-restart-after-exit.ts';
+import { oversizedReservation } from './oversized-reservation.ts';
+import { pausedContainer } from './paused-container.ts';
+import { rejoinedWithoutLabel } from './rejoined-without-label.ts';
+import { removedNodeLabel } from './removed-node-label.ts';
+import { scaledToZero } from './scaled-to-zero.ts';
+import { stoppedEngine } from './stopped-engine.ts';
+import { workerLeftSwarm } from './worker-left-swarm.ts';
 import { wrongDatabaseHost } from './wrong-database-host.ts';
 import { expiredCertificate } from './expired-certificate.ts';
 import { blockedManagerPort } from './blocked-manager-port.ts';
@@ -29,7 +43,21 @@ import { wrongHealthCheck } from './wrong-health-check.ts';
 
 export const causes: readonly Cause[] = [
   blockedOverlayPort,
+  brokenDaemonJson,
+  diskFullOfLogs,
   forgottenDrain,
+  lockedManager,
+  lostQuorum,
+  missingRegistryLogin,
+  mistypedConstraint,
+  noRestartAfterExit,
+  oversizedReservation,
+  pausedContainer,
+  rejoinedWithoutLabel,
+  removedNodeLabel,
+  scaledToZero,
+  stoppedEngine,
+  workerLeftSwarm,
   wrongDatabaseHost,
   expiredCertificate,
   blockedManagerPort,
