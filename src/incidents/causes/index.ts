@@ -40,6 +40,10 @@ import { renamedSecret } from './renamed-secret.ts';
 import { rotatedPassword } from './rotated-password.ts';
 import { slowStarter } from './slow-starter.ts';
 import { wrongHealthCheck } from './wrong-health-check.ts';
+import { blockedGossipPort } from './blocked-gossip-port.ts';
+import { exhaustedSubnet } from './exhausted-subnet.ts';
+import { duplicateServiceAlias } from './duplicate-service-alias.ts';
+import { staleHostsEntry } from './stale-hosts-entry.ts';
 
 export const causes: readonly Cause[] = [
   blockedOverlayPort,
@@ -83,4 +87,8 @@ export const causes: readonly Cause[] = [
   rotatedPassword,
   slowStarter,
   wrongHealthCheck,
+  blockedGossipPort,
+  exhaustedSubnet,
+  duplicateServiceAlias,
+  staleHostsEntry,
 ];

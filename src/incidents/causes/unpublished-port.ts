@@ -45,7 +45,7 @@ export const unpublishedPort: Cause = {
           purpose: { en: 'See that the PORTS column is empty.', ko: 'PORTS 열이 비어 있는 것을 확인해요.' },
         },
       ],
-      evidence: `${service} +replicated +\\S+ +\\S+:\\S+\\s*$|^ +expose:|options: expose`,
+      evidence: `${service} +replicated +\\S+ +\\S+:\\S+\\s*$|^ +expose:|^expose: Exposing`,
       repairs: [
         {
           name: {

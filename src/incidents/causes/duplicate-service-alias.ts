@@ -1,0 +1,77 @@
+import type { Cause } from '../cause.ts';
+
+const stagingStack = `services:
+  {webKey}:
+    image: {image}:{tag}
+
+networks:
+  default:
+    name: {stack}_frontend
+    external: true
+`;
+
+export const duplicateServiceAlias: Cause = {
+  id: 'duplicate-service-alias',
+  level: 3,
+  lesson: 'service-discovery',
+  area: 'web',
+  // nginx looks the name up again and again. The application would keep its open connections.
+  fits: ({ services }) => services.proxy !== undefined,
+  details: () => ({
+    inject: {
+      commands: [
+        `mkdir /root/staging && printf '${stagingStack.replaceAll('\n', '\\n')}' > /root/staging/stack.yml`,
+        'docker stack deploy -d -c /root/staging/stack.yml staging',
+      ],
+    },
+    symptom: { failure: 'wrong page', extent: 'some' },
+    remark: { en: 'The developers have been testing something today.', ko: '오늘 개발팀에서 뭔가 테스트하고 있대요.' },
+    title: { en: 'Two services answered to the same name', ko: '두 서비스가 같은 이름에 응답했어요' },
+    event: {
+      en: 'The `staging` stack joins `{stack}_frontend`, with a service that is also called `{webKey}`.',
+      ko: '`{webKey}` 서비스가 똑같이 들어 있는 `staging` 스택이 `{stack}_frontend` 네트워크에 연결돼요.',
+    },
+    explanation: {
+      en: "A service's key in its stack file becomes an alias on each of its networks, and aliases don't have to be unique. `{webKey}` resolved to both `{web}` and `staging_{webKey}`, so the proxy sent some users to the staging copy, which has no data.",
+      ko: '스택 파일에 적은 서비스 키는 그 서비스가 연결된 모든 네트워크에서 별칭이 되고, 별칭은 겹쳐도 오류가 나지 않아요. `{webKey}` 이름이 `{web}` 서비스와 `staging_{webKey}` 서비스 양쪽으로 조회돼서, 프록시가 일부 사용자를 데이터가 없는 스테이징으로 보냈어요.',
+    },
+    prevention: {
+      en: "On a network that several stacks share, use full service names such as `{web}`. Keep staging off production's networks.",
+      ko: '여러 스택이 함께 쓰는 네트워크에서는 `{web}`처럼 전체 서비스 이름을 쓰세요. 스테이징은 운영 네트워크에 연결하지 마세요.',
+    },
+    hints: [
+      {
+        en: "Send several requests, and compare the answers. Do they all come from your service's tasks?",
+        ko: '요청을 여러 번 보내서 응답을 비교해 보세요. 모두 우리 서비스의 태스크가 보낸 게 맞을까요?',
+      },
+      {
+        en: 'The name `{webKey}` has two addresses on `{stack}_frontend`. Find the other service that uses it.',
+        ko: '`{stack}_frontend` 네트워크에서 `{webKey}` 이름의 주소가 두 개예요. 이 이름을 쓰는 다른 서비스를 찾아보세요.',
+      },
+    ],
+    diagnosis: [
+      {
+        run: 'for i in $(seq 6); do curl -sm 2 {url}; done',
+        purpose: {
+          en: 'See that some answers come from an unknown container.',
+          ko: '일부 응답이 모르는 컨테이너에서 오는 것을 확인해요.',
+        },
+      },
+      {
+        run: "docker service inspect -f '{{.Spec.Name}} {{json .Spec.TaskTemplate.Networks}}' $(docker service ls -q)",
+        purpose: { en: "List each service's networks and aliases.", ko: '서비스마다 네트워크와 별칭을 확인해요.' },
+      },
+    ],
+    evidence: 'staging_{webKey}.*Aliases|"staging_{webKey}": |name: {stack}_frontend\\s*$',
+    repairs: [
+      {
+        name: { en: 'Take the staging service off the network.', ko: '스테이징 서비스를 네트워크에서 빼세요.' },
+        commands: ['docker service update -d --network-rm {stack}_frontend staging_{webKey}'],
+      },
+    ],
+    workarounds: [
+      ['docker stack rm staging'],
+      ["sed -i 's/{webKey}:8080/{web}:8080/' {folder}/site.conf", "sed -i 's/_site_v1/_site_v2/' {file}", '{deploy}'],
+    ],
+  }),
+};
