@@ -3,12 +3,14 @@ import type { Input, LabHeader, Script, ScriptLine } from '../lab/index.ts';
 /* Questions about a lab's script. */
 
 /**
- * Whether an input is of a kind that learners make. The page itself runs set-up commands, starts traffic, writes marks, opens terminals
- * and previews published ports.
+ * Whether an input is of a kind that learners make. The page itself runs set-up commands, starts traffic, opens
+ * terminals, previews published ports, and writes marks, except those for an incident's hints and for giving up.
  */
-export const isByLearner = ({ input }: { readonly input: Input }): boolean =>
-  !/^(exec|mark|traffic|terminal\.(open|resize|close))$/.test(input.type) &&
-  !(input.type === 'request' && input.preview);
+export function isByLearner({ input }: { readonly input: Input }): boolean {
+  if (input.type === 'mark') return /^(hint |gave up$)/.test(input.name);
+  if (input.type === 'request') return !input.preview;
+  return !/^(exec|traffic|terminal\.(open|resize|close))$/.test(input.type);
+}
 
 /** The ID of the step that a mark names. A `step` mark begins the step, and a `goal` mark says that it was solved. */
 export const markedStep = (input: Input, kind: 'step' | 'goal'): string | undefined =>

@@ -73,7 +73,12 @@ test('the top bar leads to the tools and the reference, whose code can be copied
   await page.goto('/en/nope/');
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   const nav = page.getByRole('navigation', { name: en.mainNav });
-  await expect(nav.getByRole('link')).toHaveText([links.playground.name, bar.rehearse, groups.teach]);
+  await expect(nav.getByRole('link')).toHaveText([
+    links.onCall.name,
+    links.playground.name,
+    bar.rehearse,
+    groups.teach,
+  ]);
   await nav.getByRole('button', { name: groups.reference }).click();
   const menu = page.getByRole('dialog', { name: groups.reference });
   await expect(menu.getByRole('link', { name: links.glossary.name })).toBeVisible();

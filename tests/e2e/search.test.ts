@@ -35,6 +35,7 @@ const first: Record<string, Record<string, string>> = {
     '로그 보기': 'operations/#logs',
     쿠버네티스: 'swarm-vs-kubernetes/',
     플레이그라운드: 'lab/',
+    온콜: 'on-call/',
     샌드박스: 'lab/',
     실습장: 'lab/',
     '내 스웜 가져오기': 'lab/',

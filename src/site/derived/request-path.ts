@@ -93,8 +93,10 @@ export class RequestFilter {
 
   accepts(view: View, { from, to, port, outcome, hops }: RequestView): boolean {
     if (hops.length < 2) return false;
-    if (from === 'browser' || from in view.hosts || Object.values(view.terminals).some(({ idle }) => !idle))
-      return true;
+    if (from === 'browser' || from in view.hosts) return true;
+    // Simulated users keep the containers busy, whatever the learner does.
+    if (view.traffic) return false;
+    if (Object.values(view.terminals).some(({ idle }) => !idle)) return true;
     const key = `${to}:${port} ${outcome}`;
     if (this.#seen?.has(key) !== false) return false;
     this.#seen.add(key);

@@ -93,4 +93,6 @@ test("an app's own polling is drawn once after each action, and the learner's re
   expect([...twice('browser'), ...twice('m')]).not.toContain(false);
   const terminals = { 'tab:m': { host: 'm', running: 'docker exec', idle: false } };
   expect(twice('container', { ...view, terminals })).toEqual([true, true]);
+  const inUse = { ...view, terminals, traffic: { since: 0, periods: [] } };
+  expect([...twice('container', inUse), ...twice('m', inUse)]).toEqual([false, false, true, true]);
 });

@@ -21,9 +21,13 @@ const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
   ['help', '?'],
 ];
 
+/** An incident has a simpler time bar, without these. */
+const ofTimeBar: readonly string[] = ['pause', 'step', 'timeline'];
+
 /** The dialog with the keyboard shortcuts. */
 export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
-  const { layout } = useLab();
+  const { layout, isIncident } = useLab();
+  const shown = shortcuts.filter(([name]) => !isIncident || !ofTimeBar.includes(name));
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -38,7 +42,7 @@ export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
         <button class="btn">{t.close}</button>
       </form>
       <dl>
-        {shortcuts.map(([name, keys]) => (
+        {shown.map(([name, keys]) => (
           <div key={name}>
             <dt>
               {keys.split(' · ').map((chord) => (

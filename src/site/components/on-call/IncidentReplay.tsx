@@ -22,11 +22,13 @@ interface Props {
 }
 
 /** A copy of an attempt's lab, with the full time bar. It's kept in memory, so nothing done here is recorded. */
-export function IncidentReplay({ locale, ended: { incident, lab }, at, onBack }: Props): JSX.Element {
+export function IncidentReplay({ locale, ended: { incident, lab, took }, at, onBack }: Props): JSX.Element {
   const [store] = useState(() => new LabStore(new MemoryBackend()));
-  // A lab that opens at the very end of its script would keep running.
-  const startAt = Math.min(at, lab.now - 1);
+  const pagedAt = lab.now - took;
+  // The learner's part begins with the report, and a lab that opens at the very end of its script would keep running.
+  const startAt = Math.max(pagedAt, Math.min(at, lab.now - 1));
   const { page, attempt } = useIncidentLab(incident, { locale, name: 'replay', store, start: lab, startAt });
+  page.timeline.origin = pagedAt;
   const w = incidentWords[locale];
   const time = (): Micros => attempt.sinceReport;
   const back = (

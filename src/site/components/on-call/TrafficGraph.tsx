@@ -36,7 +36,7 @@ const glyphs: Readonly<Record<MarkerKind, JSX.Element>> = {
 
 export function MarkerGlyph({ kind, size = 12 }: { kind: MarkerKind; size?: number }): JSX.Element {
   return (
-    <svg class={`marker-glyph ${kind}`} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
+    <svg class="marker-glyph" data-kind={kind} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
       {glyphs[kind]}
     </svg>
   );

@@ -1,4 +1,3 @@
-import { effect } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
 import { ProgressStore } from '../../../client/storage/progress-store.ts';
@@ -37,7 +36,7 @@ export function useIncidentLab(incident: Incident, options: Options): { page: La
   useLayoutEffect(() => {
     const mounted = new AbortController();
     const until = { signal: mounted.signal };
-    const { lab, layout, terminals, timeline } = page;
+    const { lab, layout, terminals } = page;
     layout.showView('text');
     void page.open();
     connectPage(page, until);
@@ -45,15 +44,13 @@ export function useIncidentLab(incident: Incident, options: Options): { page: La
     markPrompt(page);
     handleSkipLinks(page, until);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard(until);
-    const stop = effect(() => void (timeline.origin = attempt.record.pagedAt ?? timeline.origin));
     return () => {
       mounted.abort();
-      stop();
       lab.close();
       tabs?.close();
       for (const host of terminals.opened) terminals.screenOf(host)?.dispose();
       if (document.labPage === page) delete document.labPage;
     };
-  }, [page, attempt, tabs]);
+  }, [page, tabs]);
   return { page, attempt };
 }

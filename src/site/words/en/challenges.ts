@@ -18,6 +18,4 @@ export const challenges = {
   practice: 'Put what you learned to the test:',
   next: 'Next challenge',
   all: 'All challenges',
-  more: 'A challenge can surprise you only once.',
-  onCall: 'Go on call for a new incident every day',
 };

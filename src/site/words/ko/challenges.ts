@@ -19,6 +19,4 @@ export const challenges: typeof en.challenges = {
   practice: '배운 내용으로 챌린지를 풀어 보세요:',
   next: '다음 챌린지',
   all: '모든 챌린지',
-  more: '챌린지는 한 번 풀면 답을 알게 되죠.',
-  onCall: '온콜에서 매일 새로운 장애 맡기',
 };

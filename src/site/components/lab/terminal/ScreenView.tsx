@@ -20,7 +20,8 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
   const [screen, setScreen] = useState<Screen>();
   useEffect(() => {
     // xterm cannot be imported while the site is built. In the browser, the page's entry has already loaded it.
-    if (page.isOpen) void import('./screens.ts').then(({ showScreen }) => setScreen(showScreen(page, frame.current!)));
+    if (!page.isOpen) return;
+    void import('./screens.ts').then(({ showScreen }) => frame.current && setScreen(showScreen(page, frame.current)));
   }, [page]);
   useEffect(() => screen && startScrolling(frame.current!, screen.terminal), [screen]);
   return (
