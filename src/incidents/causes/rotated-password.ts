@@ -35,8 +35,8 @@ export const rotatedPassword: Cause = {
     },
     hints: [
       {
-        en: "Every task is running. Read the application's log, then check what was created recently.",
-        ko: '태스크는 모두 실행 중이에요. 애플리케이션 로그를 읽고, 최근에 새로 만든 것이 있는지 확인해 보세요.',
+        en: "Every task is running. Read the application's log, then check where that setting comes from.",
+        ko: '태스크는 모두 실행 중이에요. 애플리케이션 로그를 읽고, 문제가 된 설정이 어디에서 오는지 따라가 보세요.',
       },
       {
         en: 'The secret has a new password, but the database still has the old one. In its container on {dbHost}, `psql -U {stack}` needs no password, and `ALTER USER` sets one.',
