@@ -68,11 +68,11 @@ sub answer {
   return 404, 'Not Found' if $path ne '/';
   my $instance = $ENV{INSTANCE} // $ENV{HOSTNAME};
   my $page = eval {
+    die "$ENV{APP_BUG}\n" if $ENV{APP_BUG};
     !$ENV{SESSION_DIR} or open my $file, '>', "$ENV{SESSION_DIR}/session" or die "cannot write $ENV{SESSION_DIR}/session: $!\n";
     use_dependency 'cache', 'CACHE_HOST', \&count_visit;
     my $items = use_dependency 'database', 'DB_HOST', \&read_items;
     use_dependency 'payments', 'PAYMENTS_URL', \&call;
-    die "$ENV{APP_BUG}\n" if $ENV{APP_BUG};
     "$ENV{APP_TITLE}: " . ($items // 'ok') . " ($instance)";
   };
   return 200, $page if $page;
