@@ -35,8 +35,8 @@ export const rejoinedWithoutLabel: Cause = {
         ko: '실행 중인 태스크가 없는 서비스가 있어요. 어떤 노드가 필요한지 알아본 다음 노드 목록을 꼼꼼히 보세요.',
       },
       {
-        en: '{dbHost} is listed twice. Inspect both entries by ID, and compare their labels.',
-        ko: '{dbHost|이/가} 목록에 두 번 나와요. 두 항목을 ID로 조회해서 라벨을 비교해 보세요.',
+        en: '{dbHost} is listed twice. Inspect both entries by ID, and give the new one the label that it lacks. If the task still stays `Pending`, run `docker service update --force {db}`.',
+        ko: '{dbHost|이/가} 목록에 두 번 나와요. 두 항목을 ID로 조회해서 새 항목에 빠진 라벨을 붙이세요. 그래도 태스크가 `Pending`에 머물면 `docker service update --force {db}` 명령을 실행하세요.',
       },
     ],
     diagnosis: [
@@ -53,10 +53,15 @@ export const rejoinedWithoutLabel: Cause = {
     repairs: [
       {
         name: {
-          en: 'Remove the old entry, and label the new node.',
-          ko: '예전 항목을 삭제하고 새 노드에 라벨을 붙이세요.',
+          en: 'Remove the old entry, label the new node, and restart the service.',
+          ko: '예전 항목을 삭제하고 새 노드에 라벨을 붙인 다음, 서비스를 재시작하세요.',
         },
-        commands: [`docker node rm ${entry('Down')}`, 'docker node update --label-add db=true {dbHost}'],
+        commands: [
+          `docker node rm ${entry('Down')}`,
+          'docker node update --label-add db=true {dbHost}',
+          // Swarm stops retrying a pending task once its service has been deployed again.
+          'docker service update -d --force {db}',
+        ],
       },
     ],
     workarounds: [

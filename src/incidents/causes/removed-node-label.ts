@@ -28,8 +28,8 @@ export const removedNodeLabel: Cause = {
         ko: '실행 중인 태스크가 없는 서비스가 있어요. 마지막 태스크가 어디서 실행됐고 어떻게 끝났는지 읽어 보세요.',
       },
       {
-        en: '`{db}` needs a node with the label `db=true`, and there is none. Its data is on {dbHost}.',
-        ko: '`{db}` 서비스에는 `db=true` 라벨이 붙은 노드가 필요한데, 그런 노드가 없어요. 데이터는 {dbHost}에 있어요.',
+        en: '`{db}` needs a node with the label `db=true`, and there is none. Label {dbHost}, which has the data. If the task still stays `Pending`, run `docker service update --force {db}`.',
+        ko: '`{db}` 서비스에는 `db=true` 라벨이 붙은 노드가 필요한데, 그런 노드가 없어요. 데이터가 있는 {dbHost}에 라벨을 붙이세요. 그래도 태스크가 `Pending`에 머물면 `docker service update --force {db}` 명령을 실행하세요.',
       },
     ],
     diagnosis: [
@@ -45,13 +45,18 @@ export const removedNodeLabel: Cause = {
     repairs: [
       {
         name: {
-          en: 'Put the label back on the node that has the data.',
-          ko: '데이터가 있는 노드에 라벨을 다시 붙이세요.',
+          en: 'Put the label back on the node that has the data, and restart the service.',
+          ko: '데이터가 있는 노드에 라벨을 다시 붙이고 서비스를 재시작하세요.',
         },
-        commands: ['docker node update --label-add db=true {dbHost}'],
+        commands: [
+          'docker node update --label-add db=true {dbHost}',
+          // Swarm stops retrying a pending task once its service has been deployed again.
+          'docker service update -d --force {db}',
+        ],
       },
     ],
     workarounds: [
+      ['docker node update --label-add db=true {dbHost}'],
       [
         "docker service update -d --constraint-rm 'node.labels.db == true' --constraint-add node.hostname=={dbHost} {db}",
       ],
