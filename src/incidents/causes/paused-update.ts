@@ -9,6 +9,8 @@ export const pausedUpdate: Cause = {
   level: 2,
   lesson: 'failed-updates',
   area: 'web',
+  // Its update delay would hold up the restart that the other cause depends on.
+  excludes: ['blocked-gossip-port'],
   details: ({ image }) => ({
     own: { images: { '{image}:{nextTag}': { webApp: { ...image.webApp, bug } } } },
     before: { edits: [addToDeploy('web', '      update_config:\n        delay: 20s\n        monitor: 30s\n')] },
