@@ -8,6 +8,7 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
   serve: { is: "Expose a lab's engines to a real docker client", run: () => import('./serve.ts') },
   lab: { is: 'Run commands in a fresh lab', run: () => import('./lab.ts') },
   class: { is: "Host a class and watch every learner's cluster live", run: () => import('./class.ts') },
+  grade: { is: 'Grade the hand-in files of on-call shifts', run: () => import('./grade.ts') },
   new: { is: 'Create your own course', run: () => import('./new.ts') },
   dev: { is: 'Preview your course as you write it', run: () => import('./dev.ts') },
   build: { is: 'Build your course as a static site', run: () => import('./build.ts') },

@@ -1,3 +1,4 @@
+import type { Ending } from '../incidents/shift/attempt.ts';
 import type { Input, LabHeader } from '../lab/index.ts';
 import type { Discussion, Who } from '../lessons/plan.ts';
 import type { Text } from '../lessons/text.ts';
@@ -68,7 +69,28 @@ export interface LearnerProgress {
   readonly guesses?: Readonly<Record<string, string>>;
   /** The teacher has paused the class, but this lab's time runs. */
   readonly runs?: boolean;
+  /** The incident of a shift that the learner is working on, counted from 0, and about how long it has taken so far. */
+  readonly shift?: { readonly id: string; readonly index: number; readonly seconds: number };
 }
+
+/** How an incident of a shift ended, according to the learner's page. */
+export interface HandInClaim extends Ending {
+  readonly shift: string;
+  /** The incident's position in the shift, from 0. */
+  readonly index: number;
+}
+
+/** The whole script of an attempt. Its lines are written by `linesToText`, from the lab's start. */
+export interface HandedInLab {
+  readonly header: LabHeader;
+  readonly lines: string;
+}
+
+/** What a learner's page sends when an incident of the class's shift has ended. Only the first one for each incident counts. */
+export type IncidentHandIn = HandInClaim & HandedInLab;
+
+/** The `lesson` of a hand-in's record. No lesson has a slash in its name. */
+export const handInName = (shift: string, index: number): string => `shift/${shift}/${index}`;
 
 /** The most characters of a condition's name and of other texts in `LearnerProgress`, and the most hints. */
 export const progressLimits = { name: 500, text: 1000, hints: 1000 } as const;
@@ -81,6 +103,8 @@ export interface LessonRecord {
   /** As in `LearnerProgress`. Both are left out while they are empty. */
   readonly shown?: readonly string[];
   readonly guesses?: Readonly<Record<string, string>>;
+  /** Set in the record of an incident that was handed in. */
+  readonly handIn?: HandInClaim;
 }
 
 /**
@@ -118,6 +142,8 @@ export type TeacherAction =
   /** The class goes on with the lesson or challenge in this folder of the site. */
   | { readonly type: 'lesson'; readonly lesson: string; readonly title?: Text }
   | ({ readonly type: 'agenda' } & Agenda)
+  /** Starts the shift with this ID for everyone; null ends it. */
+  | { readonly type: 'shift'; readonly shift: string | null }
   /** Lowers raised hands, as a hint does too. */
   | { readonly type: 'lower' }
   | { readonly type: 'hint' | 'message'; readonly text: string }
@@ -221,6 +247,8 @@ export type Refusal =
   | 'no such learner'
   | 'door closed'
   | 'class full'
+  /** The hand-in is for another shift than the one that the class is on. */
+  | 'shift over'
   | 'not allowed'
   /** A proxy in front names another host than the page's address does. */
   | 'other host'

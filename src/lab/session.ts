@@ -114,6 +114,11 @@ export class LabSession {
     }
   }
 
+  /** Stops the lab for good, even in the middle of a replay. */
+  close(): void {
+    this.#run?.pace.dispose();
+  }
+
   /** Creates a lab ahead of time. The next `create` or `replay` uses it if it has the same header. */
   anticipate(header: LabHeader): void {
     this.#anticipated = this.create(header);

@@ -18,7 +18,7 @@ import { revisionWith, inEachRevision, scoreIn } from '../../src/site/state/clas
 import { HandIns, rowsByLesson, stepStatesOf } from '../../src/site/state/class/handed-in.ts';
 import { readLesson } from '../content.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
-import { openPort } from '../unit/classroom/open-port.ts';
+import { openLocalLab } from '../../src/lab/local-port.ts';
 import { memoryStorage } from '../unit/site/memory-storage.ts';
 /** What the site stored and handed in for someone who finished the first revision, the last step with its solution. */
 import old from './first-swarm-revision-1.json' with { type: 'json' };
@@ -107,14 +107,14 @@ describe('a saved lab', () => {
     await eventually(() => expect(page.runner.progress.isSolved('first-service')).toBe(true));
     const { lines, now } = page.lab.run!;
     const script = { header: page.lab.header, lines: [...lines] };
-    const { solved } = await checkScript(lesson, { script, until: now + 1_000_000 }, openPort());
+    const { solved } = await checkScript(lesson, { script, until: now + 1_000_000 }, openLocalLab());
     expect(solved).toEqual(expect.arrayContaining(['join-two', 'rotate', 'first-service']));
   });
 });
 
 describe('the board of hand-ins', () => {
   const outlines = inEachRevision(choice);
-  const newBoard = () => new HandIns({ openLab: openPort, loadLesson: () => Promise.resolve(lesson) });
+  const newBoard = () => new HandIns({ openLab: openLocalLab, loadLesson: () => Promise.resolve(lesson) });
   /** For each row the revision of its table, its state, and how its steps are shown. */
   const tables = ({ rows }: HandIns) =>
     rowsByLesson(rows.value, outlines).flatMap(([table, own]) =>

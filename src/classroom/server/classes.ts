@@ -6,6 +6,8 @@ import type {
   Batch,
   BoardNews,
   ClassSettings,
+  HandedInLab,
+  IncidentHandIn,
   TeacherAction,
   JoinAnswer,
   LearnerRow,
@@ -14,9 +16,11 @@ import type {
   LearnerProgress,
   LessonRecord,
 } from '../protocol.ts';
+import { handInName } from '../protocol.ts';
 import { condition, statement, type Change, type Database, type Statement } from './database.ts';
 import { codeFrom } from '../class-code.ts';
 import { cleanName } from '../clean-name.ts';
+import { handedInLab, handInStatements } from './hand-ins.ts';
 import { animalFor, freeName, newCode } from './names.ts';
 import { recordsIn, recordStatements } from './records.ts';
 import { Refused } from './refused.ts';
@@ -81,7 +85,7 @@ const rowsOf = (code: string): Change => ({ code, what: 'rows' });
 const actionsOf = (code: string): Change => ({ code, what: 'actions' });
 
 /** Actions that hold until the next one of their type; learners who join later get the last of each. */
-const lasting = new Set<TeacherAction['type']>(['open', 'pause', 'lesson', 'look', 'agenda']);
+const lasting = new Set<TeacherAction['type']>(['open', 'pause', 'lesson', 'look', 'agenda', 'shift']);
 
 export class Classes {
   readonly #database: Database;
@@ -272,6 +276,23 @@ export class Classes {
       );
     }
     return statements;
+  }
+
+  /** Stores an incident of the class's shift that a learner has finished. A second attempt at it changes nothing. */
+  async handIn(token: string, handIn: IncidentHandIn): Promise<void> {
+    const { id, class: code, record } = await this.#caller(token, handInName(handIn.shift, handIn.index));
+    if (record !== null) return;
+    const current = (await this.#lasting(code)).find(({ deed }) => deed.type === 'shift')?.deed;
+    if (current?.type !== 'shift' || current.shift !== handIn.shift) throw new Refused('shift over');
+    await this.#database.write(handInStatements(id, handIn, this.#now()), [rowsOf(code)]);
+  }
+
+  /** The lab that a learner has handed in under a name, for the teacher. */
+  async handedIn(code: string, key: string, learner: string, name: string): Promise<HandedInLab> {
+    await this.checkTeacher(code, key);
+    const lab = await handedInLab(this.#database, code, learner, name);
+    if (!lab) throw new Refused('no such learner');
+    return lab;
   }
 
   /** The actions for the whole class that are still in effect. */

@@ -2,13 +2,15 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plain } from '../../lab/checks.ts';
 import { count, text, truth, type Fields, type ReadFields } from '../../lab/schema.ts';
-import { classPath, keyCookie, protocolVersion, type ServerInfo } from '../protocol.ts';
+import { classPath, handInName, keyCookie, protocolVersion, type ServerInfo } from '../protocol.ts';
 import type { Classes } from './classes.ts';
 import { Refused } from './refused.ts';
 import {
   action,
   batch,
   fieldsOf,
+  handIn,
+  incident,
   joining,
   learner,
   maxBatchBody,
@@ -84,6 +86,10 @@ export function createClassServer({
     save: reading({ ...learner, ...batch, heard: count }, ({ token, heard, ...sent }) =>
       classes.save(token, sent, heard),
     ),
+    'hand-in': reading({ ...learner, ...handIn }, ({ token, ...sent }) => classes.handIn(token, sent)),
+    'handed-in': reading({ ...teacher, ...incident, learner: text(200) }, ({ code, key, learner: id, shift, index }) =>
+      classes.handedIn(code, key, id, handInName(shift, index)),
+    ),
     shown: reading({ ...learner, ...part }, ({ token, from, lab }) => classes.labShown(token, from, lab)),
     act: reading({ ...teacher, ...action }, ({ code, key, deed, to }) => classes.act(code, key, deed, to)),
     door: reading({ ...teacher, open: truth }, ({ code, key, open }) => classes.setDoor(code, key, open)),
@@ -138,7 +144,7 @@ export function createClassServer({
     if (request.method !== 'POST' || !action || !Object.hasOwn(post, name))
       return send(response, 404, { error: 'not understood' });
     checkOrigin(request);
-    const body = await readBody(request, name === 'save' ? maxBatchBody : undefined);
+    const body = await readBody(request, name === 'save' || name === 'hand-in' ? maxBatchBody : undefined);
     send(response, 200, (await action(body, request)) ?? {});
   };
 

@@ -13,8 +13,8 @@ interface StoredRecord {
 const maxGuesses = 200;
 
 const read = (body: string): Omit<LessonRecord, 'lesson'> => {
-  const { solved, hints, shown, guesses } = JSON.parse(body) as LessonRecord;
-  return { solved, hints, ...(shown && { shown }), ...(guesses && { guesses }) };
+  const { solved, hints, shown, guesses, handIn } = JSON.parse(body) as LessonRecord;
+  return { solved, hints, ...(shown && { shown }), ...(guesses && { guesses }), ...(handIn && { handIn }) };
 };
 
 /**

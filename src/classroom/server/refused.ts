@@ -5,6 +5,7 @@ const statuses: Readonly<Record<Refusal, number>> = {
   'no such learner': 410,
   'door closed': 403,
   'class full': 403,
+  'shift over': 409,
   'not allowed': 403,
   'other host': 403,
   'not understood': 400,

@@ -1,4 +1,6 @@
 import type { IncomingMessage } from 'node:http';
+import { outcomes } from '../../incidents/shift/attempt.ts';
+import { formatShiftId, parseShiftId, shiftLengths } from '../../incidents/shift/id.ts';
 import { isPlain, type Plain } from '../../lab/checks.ts';
 import type { Input, LabHeader } from '../../lab/index.ts';
 import {
@@ -88,6 +90,13 @@ export const joining = {
 /** From which line on a lab is wanted, and which lab is known. */
 export const part = { from: count, lab: optional(count) };
 
+const shiftId = like<string>((value) => {
+  const id = typeof value === 'string' && value.length < 40 ? parseShiftId(value) : 'malformed';
+  return typeof id === 'object' && formatShiftId(id) === value;
+}, 'the ID of a shift');
+/** An incident of a shift. */
+export const incident = { shift: shiftId, index: whole(0, shiftLengths.max - 1) };
+
 const sentence = text(progressLimits.text);
 const paragraph = record({ ko: sentence, en: sentence });
 const standing = record({
@@ -101,20 +110,26 @@ const standing = record({
   commandId: optional(count),
   guesses: optional(entries(text(60))),
   runs: optional(truth),
+  shift: optional(record({ id: shiftId, index: incident.index, seconds: count })),
 });
 
 /** Pages of earlier releases go on sending past the most lines that a board shows, and must not be refused for it. */
 const lines = whole(0, 1_000_000_000);
 
+const header = like<LabHeader>(isHeader, "a lab's header");
+const encodedLines = matching(/^[\w-]*$/, 'lines as text');
+
+export const handIn = { ...incident, outcome: oneOf(...outcomes), seconds: count, header, lines: encodedLines };
+
 export const batch = {
   batch: count,
   lab: count,
-  header: optional(like<LabHeader>(isHeader, "a lab's header")),
+  header: optional(header),
   first: lines,
   count: lines,
   since: count,
   now: count,
-  lines: matching(/^[\w-]*$/, 'lines as text'),
+  lines: encodedLines,
   tooLarge: optional(truth),
   standing: optional(standing),
   hand: truth,
@@ -141,6 +156,7 @@ const teacherAction = variants({
   pause: { paused: truth },
   lesson: { lesson: folder, title: optional(title) },
   agenda: { items: list(agendaItem, agendaLimits.items), at: whole(0, agendaLimits.items), since: optional(count) },
+  shift: { shift: orNull(shiftId) },
   lower: {},
   hint: { text: text(2000) },
   message: { text: text(2000) },

@@ -16,7 +16,7 @@ describe('swarmbox', () => {
     expect(swarmbox('--version')).toMatchObject({ status: 0, stdout: `${version}\n`, stderr: '' });
     const { status, stdout } = swarmbox('--help');
     expect(status).toBe(0);
-    for (const word of ['--port', '--host', '--open', 'serve', 'lab', 'prove', 'scorm', 'rehearse', 'replay'])
+    for (const word of ['--port', '--host', '--open', 'serve', 'lab', 'grade', 'prove', 'scorm', 'rehearse', 'replay'])
       expect(stdout).toContain(word);
   });
 
@@ -47,6 +47,7 @@ describe('swarmbox', () => {
     [['rehearse', '--swarm', 'package.json', 'README.md'], 'package.json: This text describes no swarm.'],
     [['rehearse', 'docs'], 'docs: This is a folder.'],
     [['rehearse', '--before', 'README.md', 'package.json'], "This isn't valid YAML"],
+    [['grade', '--shift', '4127', 'a.txt'], "--shift must be a shift's ID"],
     [['replay'], 'usage: replay'],
     [['replay', 'no-such-file.json'], "no-such-file.json doesn't exist"],
     [['replay', 'package.json'], "package.json isn't a swarm recording: it has no scenario"],

@@ -4,7 +4,7 @@ import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index
 import { asCommand } from '../../../src/lessons/actions.ts';
 import type { Lesson, Step } from '../../../src/lessons/schema.ts';
 import { startOf } from '../../../src/lessons/starts.ts';
-import { openPort } from './open-port.ts';
+import { openLocalLab } from '../../../src/lab/local-port.ts';
 import { readLesson } from '../../content.ts';
 
 const jobs = await readLesson('jobs');
@@ -37,7 +37,7 @@ test('finds the steps that the learner solved, and what is missing in the presen
   await solve(lab, modes, first);
   lab.input({ type: 'mark', name: `step ${second.id}` });
   await advanceTo(lab, lab.now + 10_000_000);
-  const checked = await checkScript(modes, shared(lab), openPort());
+  const checked = await checkScript(modes, shared(lab), openLocalLab());
   expect(checked).toMatchObject({ solved: [first.id], step: second.id, diverged: false });
   expect(checked.unmet?.text.ko).toMatch(/요\.$/);
   expect(checked.unmet?.text.en).toMatch(/\.$/);
@@ -46,7 +46,7 @@ test('finds the steps that the learner solved, and what is missing in the presen
 test('says that a short script of another emulator version may have been replayed differently', async () => {
   const { script, until } = shared(await open(modes));
   const older = { ...script, header: { ...script.header, emulator: '0.1.0' } };
-  expect((await checkScript(modes, { script: older, until }, openPort())).diverged).toBe(true);
+  expect((await checkScript(modes, { script: older, until }, openLocalLab())).diverged).toBe(true);
 });
 
 test('does not count what the page solved for a learner who skipped a step', async () => {
@@ -60,6 +60,6 @@ test('does not count what the page solved for a learner who skipped a step', asy
   }
   lab.input({ type: 'mark', name: `step ${second.id}` });
   await advanceTo(lab, lab.now + 1_000_000);
-  const checked = await checkScript(jobs, shared(lab), openPort());
+  const checked = await checkScript(jobs, shared(lab), openLocalLab());
   expect(checked).toMatchObject({ solved: [], step: second.id });
 });

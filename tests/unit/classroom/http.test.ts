@@ -96,6 +96,50 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
     if (other !== server) await other.stop();
   });
 
+  test('keeps the first hand-in for each incident of the class’s shift, apart from the live lab', async () => {
+    const teacher = await server.post<{ code: string; key: string }>('create', {});
+    const shift = '1-easy-2-7';
+    await expect(server.post('act', { ...teacher, deed: { type: 'shift', shift: '7' } })).rejects.toThrow('400');
+    await server.post('act', { ...teacher, deed: { type: 'shift', shift } });
+    const { id, token, actions } = await server.post<JoinAnswer>('join', { code: teacher.code, name: 'Ada' });
+    expect(actions).toMatchObject([{ deed: { type: 'shift', shift } }]);
+
+    const claim = { shift, index: 0, outcome: 'gaveUp', seconds: 12 };
+    const handIn = (more: object) => server.post('hand-in', { token, ...claim, header, lines: 'first', ...more });
+    await handIn({});
+    await handIn({ outcome: 'resolved', lines: 'again' });
+    await expect(handIn({ shift: '1-easy-2-8' })).rejects.toThrow('409 shift over');
+    const standing = {
+      lesson: 'incident',
+      step: 'resolve',
+      solved: [],
+      hints: 0,
+      shift: { id: shift, index: 1, seconds: 10 },
+    };
+    const lab = { batch: 1, lab: 1, header, first: 0, count: 1, since: 0, now: 5, lines: 'live' };
+    await server.post('save', { token, heard: 1, ...lab, standing, hand: false, agreed: false });
+    await handIn({ index: 1, lines: 'second' });
+
+    const [row] = (await other.post<BoardNews>('board', teacher)).rows;
+    expect(row).toMatchObject({ standing, lab: 1 });
+    expect(row!.records.flatMap((record) => record.handIn ?? [])).toEqual([claim, { ...claim, index: 1 }]);
+    const fetchLab = (index: number, as = teacher) => other.post('handed-in', { ...as, learner: id, shift, index });
+    expect([await fetchLab(0), await fetchLab(1)]).toEqual([
+      { header, lines: 'first' },
+      { header, lines: 'second' },
+    ]);
+    expect(await server.post('lab', { ...teacher, learner: id, from: 0 })).toMatchObject({
+      parts: [{ lines: 'live' }],
+    });
+    await expect(fetchLab(0, { ...teacher, key: token })).rejects.toThrow('403');
+    await expect(fetchLab(0, await server.post('create', {}))).rejects.toThrow('410');
+
+    // A page that repeats a hand-in after the end of the shift learns that it has arrived.
+    await server.post('act', { ...teacher, deed: { type: 'shift', shift: null } });
+    await handIn({});
+    await expect(handIn({ index: 2 })).rejects.toThrow('409 shift over');
+  });
+
   test('sends news of learners to the board, and the teacher’s actions to learners, also through another server', async () => {
     const { code, key } = await server.post<{ code: string; key: string }>('create', { lesson: 'jobs' });
     const board = other.stream(`board?code=${code}&key=${key}`);

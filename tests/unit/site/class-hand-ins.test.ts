@@ -6,7 +6,7 @@ import { startOf } from '../../../src/lessons/starts.ts';
 import { toText, type SharedLab } from '../../../src/sharing/index.ts';
 import { csvOf, HandIns, resultOf, sameWorkAs, stepStatesOf } from '../../../src/site/state/class/handed-in.ts';
 import { classWords } from '../../../src/site/words/sections.ts';
-import { openPort } from '../classroom/open-port.ts';
+import { openLocalLab } from '../../../src/lab/local-port.ts';
 import { memoryStorage } from './memory-storage.ts';
 import { readLesson } from '../../content.ts';
 
@@ -40,7 +40,7 @@ const solved = await solveFirstStep();
 const intact = await toText(solved);
 
 const newBoard = (options: Partial<ConstructorParameters<typeof HandIns>[0]> = {}): HandIns =>
-  new HandIns({ openLab: openPort, loadLesson: () => Promise.resolve(jobs), ...options });
+  new HandIns({ openLab: openLocalLab, loadLesson: () => Promise.resolve(jobs), ...options });
 
 /** A file that claims all steps. */
 const fileWith = (...labs: string[]): string => writeHandIn({ name: 'Ann', lesson: jobs.id, solved: steps, labs });
@@ -148,7 +148,7 @@ test('a replay that does not end counts as too large, and the next file is check
 test('a replay that differs from the recording does not count against the learner', async () => {
   const board = newBoard({
     openLab: () => {
-      const port = openPort();
+      const port = openLocalLab();
       return {
         ...port,
         listen: (listener) => {

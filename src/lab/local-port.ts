@@ -1,9 +1,9 @@
-import { catalogue, hub } from '../../../src/emulator/images/index.ts';
-import type { FromLab, LabPort } from '../../../src/lab/index.ts';
-import { LabSession } from '../../../src/lab/session.ts';
+import { catalogue, hub } from '../emulator/images/index.ts';
+import type { FromLab, LabPort } from './port.ts';
+import { LabSession } from './session.ts';
 
-/** A port to a lab in this thread. */
-export function openPort(): LabPort {
+/** Returns the port to a lab in this thread, for tools that share code with pages. A page uses `openLab` instead. */
+export function openLocalLab(): LabPort {
   const listeners = new Set<(message: FromLab) => void>();
   const session = new LabSession({ images: catalogue(), hub }, (message) => {
     for (const listener of [...listeners]) listener(message);
@@ -14,6 +14,6 @@ export function openPort(): LabPort {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    close: () => session.receive({ type: 'rate', rate: 0 }),
+    close: () => session.close(),
   };
 }
