@@ -34,8 +34,8 @@ export const blockedManagerPort: Cause = {
         ko: 'Docker가 실행 중인데도 `Down`인 노드가 있어요. 그 노드는 어디에 접속해야 할까요?',
       },
       {
-        en: "{dbHost} can't connect to port 2377 on {manager}. Check the manager's firewall.",
-        ko: '{dbHost|이/가} {manager}의 2377번 포트에 접속하지 못해요. 매니저의 방화벽을 확인하세요.',
+        en: "{dbHost} can't connect to port 2377 on {manager}. Check the manager's firewall. If the database stays `Pending` once the node is back, run `docker service update --force {db}`.",
+        ko: '{dbHost|이/가} {manager}의 2377번 포트에 접속하지 못해요. 매니저의 방화벽을 확인하세요. 노드가 돌아온 뒤에도 데이터베이스가 `Pending`에 머물면 `docker service update --force {db}` 명령을 실행하세요.',
       },
     ],
     diagnosis: [
@@ -52,10 +52,18 @@ export const blockedManagerPort: Cause = {
     evidence: '^Status: active|2377.*timed out',
     repairs: [
       {
-        name: { en: 'Allow port 2377 on the manager.', ko: '매니저에서 2377번 포트를 허용하세요.' },
-        commands: ['ufw allow 2377/tcp'],
+        name: {
+          en: 'Allow port 2377 on the manager, and restart the database once its node is back.',
+          ko: '매니저에서 2377번 포트를 허용하고, 노드가 돌아오면 데이터베이스를 재시작하세요.',
+        },
+        commands: [
+          'ufw allow 2377/tcp',
+          "until docker node ls | grep -q '{dbHost} .*Ready'; do sleep 2; done",
+          // Swarm stops retrying a pending task once its service has been deployed again.
+          'docker service update -d --force {db}',
+        ],
       },
     ],
-    workarounds: [['ufw disable'], ['ufw allow from 192.168.99.0/24']],
+    workarounds: [['ufw allow 2377/tcp'], ['ufw disable'], ['ufw allow from 192.168.99.0/24']],
   }),
 };

@@ -6,6 +6,8 @@ export const unpublishedPort: Cause = {
   level: 1,
   lesson: 'ingress',
   area: 'entry',
+  // The tasks that a paused update leaves running would keep the old port.
+  excludes: ['paused-update'],
   fits: (app) => !entryOf(app).usesHostMode,
   details: (app) => {
     const { role, service } = entryOf(app);

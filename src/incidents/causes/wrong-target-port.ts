@@ -6,6 +6,8 @@ export const wrongTargetPort: Cause = {
   level: 1,
   lesson: 'ingress',
   area: 'entry',
+  // The tasks that a paused update leaves running would keep the old port.
+  excludes: ['paused-update'],
   details: (app) => {
     const { role, service, usesHostMode } = entryOf(app);
     const [from, to] = usesHostMode ? ['target: {port}', 'target: 3000'] : ['{port}:{port}', '{port}:3000'];
