@@ -15,10 +15,10 @@ export interface Wishes {
   readonly played: readonly IncidentId[];
 }
 
-/** The number of seeds to look at. A learner who knows three causes in forty can expect eight sets of all three. */
-const searchLimit = 20_000;
+/** The number of seeds to look at, which limits how long a search without a result blocks the page. */
+const searchLimit = 3_000;
 /** Once a seed fits, the number of further seeds to look at for another kind of cause. */
-const varietyLimit = 2_000;
+const varietyLimit = 300;
 
 /**
  * Finds an incident that the learner hasn't played and whose causes are all explained in their lessons. If possible, its

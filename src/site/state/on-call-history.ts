@@ -21,9 +21,11 @@ const begunFields = { attempt: count, began: day, at: time };
 const begun = record(begunFields);
 const ended = record({ ...begunFields, ended: day, resolved: truth, took: number(0, Infinity), hints: count });
 
+export const dayLength = 24 * 60 * 60 * 1000;
+
 /** Counted in UTC, where daylight saving time doesn't change the length of a day. */
 export const calendarDay = (date: Date): CalendarDay =>
-  Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / (24 * 60 * 60 * 1000);
+  Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / dayLength;
 
 export interface UnfinishedIncident {
   readonly id: IncidentId;

@@ -31,6 +31,7 @@ export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
 export const incidentWords = { en: en.incident, ko: ko.incident };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
+export const onCallStartWords = { en: en.onCallStart, ko: ko.onCallStart };
 export const offlineWords = { en: en.offline, ko: ko.offline };
 export const agendaWords = { en: en.agenda, ko: ko.agenda };
 export const planWords = { en: en.plans, ko: ko.plans };

@@ -1,14 +1,16 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
-import { difficulties, formatIncidentId, generatorVersion } from '../../../incidents/id.ts';
+import { formatIncidentId } from '../../../incidents/id.ts';
 import { browserStore } from '../../state/browser-store.ts';
 import { incidentIn, type BadIncidentLink } from '../../state/incident-address.ts';
+import type { LessonSteps } from '../../state/next-incident.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { commonWords, incidentWords } from '../../words/sections.ts';
 import { lazy } from '../lazy.tsx';
 import { richText } from '../RichText.tsx';
 import { OnCallPage, useFocusOnChange } from './OnCallPage.tsx';
+import { Start } from './Start.tsx';
 
 const IncidentScreen = lazy(() => import('./IncidentScreen.tsx'));
 
@@ -17,10 +19,11 @@ interface Props {
   keywords: string | undefined;
   /** The address of the front page in the page's language, which is also the folder of the lessons. */
   siteRoot: string;
+  lessons: LessonSteps;
 }
 
 /** The on-call page. The address's fragment decides what it shows. */
-export default function OnCall({ locale, keywords, siteRoot }: Props): JSX.Element {
+export default function OnCall({ locale, keywords, siteRoot, lessons }: Props): JSX.Element {
   const w = incidentWords[locale];
   // Neither exists while the site is built.
   const [browser, setBrowser] = useState<{ hash: string; store: LabStore }>();
@@ -31,7 +34,7 @@ export default function OnCall({ locale, keywords, siteRoot }: Props): JSX.Eleme
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
-  if (browser) return <Screen {...{ ...browser, locale, siteRoot }} />;
+  if (browser) return <Screen {...{ ...browser, locale, siteRoot, lessons }} />;
   return (
     <OnCallPage keywords={keywords}>
       <div class="on-call-notice">
@@ -43,31 +46,16 @@ export default function OnCall({ locale, keywords, siteRoot }: Props): JSX.Eleme
   );
 }
 
-function Screen(props: { hash: string; store: LabStore; locale: Locale; siteRoot: string }): JSX.Element {
-  const { hash, store, locale, siteRoot } = props;
+function Screen(props: Omit<Props, 'keywords'> & { hash: string; store: LabStore }): JSX.Element {
+  const { hash, store, locale, siteRoot, lessons } = props;
   const t = commonWords[locale];
   const id = incidentIn(hash);
   useFocusOnChange(hash);
   if (id && 'problem' in id) return <BadLink locale={locale} link={id} />;
   if (id) return <IncidentScreen key={formatIncidentId(id)} {...{ id, store, locale, siteRoot, t }} />;
-  const w = incidentWords[locale];
   return (
     <OnCallPage>
-      <div class="on-call-notice">
-        <h1 id="_top">{w.title}</h1>
-        <p>{w.intro}</p>
-        <p class="row">
-          {difficulties.map((difficulty) => (
-            <a
-              key={difficulty}
-              class="btn"
-              href={`#incident=${formatIncidentId({ version: generatorVersion, difficulty, seed: 1 })}`}
-            >
-              {w.difficulties[difficulty]}
-            </a>
-          ))}
-        </p>
-      </div>
+      <Start {...{ locale, lessons }} workHref={`${siteRoot}#work`} />
     </OnCallPage>
   );
 }

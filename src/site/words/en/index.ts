@@ -26,6 +26,7 @@ export * from './menu.ts';
 export * from './mistakes.ts';
 export * from './not-found.ts';
 export * from './offline.ts';
+export * from './on-call-start.ts';
 export * from './plans.ts';
 export * from './playground.ts';
 export * from './recall.ts';
