@@ -124,7 +124,12 @@ const closings: readonly Text[] = [
  */
 export function reportedSymptom(causes: readonly CauseDetails[]): Symptom | undefined {
   const [first, ...others] = causes.map(({ symptom }) => symptom);
-  if (others.length === 0 || first?.extent === 'all') return first;
+  if (others.length === 0) return first;
+  if (first?.extent === 'all') {
+    // A fault in the network or the swarm only shows as an error page if some server accepts the connection.
+    const refusal = others.find(({ failure, extent }) => failure === 'refused' && extent === 'all');
+    return (first.failure === 'error' && refusal) || first;
+  }
   return others.find(({ extent }) => extent === 'all' && others.every(({ failure }) => failure === first?.failure));
 }
 

@@ -10,8 +10,7 @@ export const blockedGossipPort: Cause = {
   level: 3,
   lesson: 'network-faults',
   area: 'network',
-  // The causes named here refuse all connections, which would hide the errors that the colleague reports.
-  excludes: ['node', 'wrong-target-port', 'unpublished-port', 'proxy-syntax-error'],
+  excludes: ['node'],
   // Without a cache on another node, the symptom would depend on where the tasks happen to run.
   fits: ({ services }) => services.cache !== undefined,
   details: () => ({

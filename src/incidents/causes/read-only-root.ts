@@ -10,8 +10,6 @@ export const readOnlyRoot: Cause = {
   level: 2,
   lesson: 'volumes',
   area: 'entry',
-  // Refused connections would hide the errors that the colleague reports for the other cause.
-  excludes: ['blocked-gossip-port'],
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
     before: { edits: [updateAllAtOnce('proxy')] },
