@@ -1,5 +1,6 @@
 export { maxLines } from './line-bytes.ts';
 export { linesFromText, linesToText } from './lines.ts';
+export { maxPosterTasks, type Poster } from './poster.ts';
 export type { SharedLab } from './script-bytes.ts';
 export { fromText, toText } from './shared-lab.ts';
 export { isStackName, maxStackBytes, stackFragment, stackIn, type LinkedStack } from './stack-link.ts';

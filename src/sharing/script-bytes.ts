@@ -1,8 +1,20 @@
 import type { LabHeader, Script } from '../lab/index.ts';
-import { count, like, matching, optional, record, text, type Mistake, type Read } from '../lab/schema.ts';
+import {
+  anything,
+  count,
+  like,
+  matching,
+  optional,
+  read,
+  record,
+  text,
+  type Mistake,
+  type Read,
+} from '../lab/schema.ts';
 import { isHeader } from '../lab/valid-header.ts';
 import { DamagedError, Reader, Writer } from './bytes.ts';
 import { jsonFrom, readLines, writeLines } from './line-bytes.ts';
+import { poster as posterSchema, type Poster } from './poster.ts';
 
 /** What a link or a file holds: a lab as it was at some instant. */
 export interface SharedLab {
@@ -15,6 +27,8 @@ export interface SharedLab {
   readonly lesson?: string;
   /** The exercise that it was made in, as JSON text. */
   readonly exercise?: string;
+  /** What the cluster looked like when it was shared. */
+  readonly poster?: Poster;
 }
 
 const head = record({
@@ -24,10 +38,12 @@ const head = record({
   name: optional(text()),
   lesson: optional(matching(/^[a-z\d-]{1,60}$/, 'the name of a lesson')),
   exercise: optional(text()),
+  /** It's read separately, so that a lab opens even if its poster can't be shown. */
+  poster: optional(anything),
 });
 
 /** Encodes a lab as bytes: docs/sharing.md describes the format. */
-export function scriptToBytes({ script, until, name, lesson, exercise }: SharedLab): Uint8Array<ArrayBuffer> {
+export function scriptToBytes({ script, until, name, lesson, exercise, poster }: SharedLab): Uint8Array<ArrayBuffer> {
   const { header, lines } = script;
   const out = new Writer();
   const first: Read<typeof head> = {
@@ -36,6 +52,7 @@ export function scriptToBytes({ script, until, name, lesson, exercise }: SharedL
     ...(name === undefined ? {} : { name }),
     ...(lesson === undefined ? {} : { lesson }),
     ...(exercise === undefined ? {} : { exercise }),
+    ...(poster === undefined ? {} : { poster }),
   };
   out.text(JSON.stringify(first));
   writeLines(out, lines, header.start);
@@ -45,13 +62,15 @@ export function scriptToBytes({ script, until, name, lesson, exercise }: SharedL
 /** @throws DamagedError if the bytes are not a lab, SharingError if it has more than `maxLines` inputs */
 export function scriptFromBytes(bytes: Uint8Array, maxLines: number): SharedLab {
   const from = new Reader(bytes);
-  const { lab, until, ...madeIn } = headFrom(from);
+  const { lab, until, poster: given, ...madeIn } = headFrom(from);
+  const poster = read(posterSchema, given);
   const lines = readLines(from, lab.start, 0, maxLines);
   if (from.remaining > 0) throw new DamagedError('Something follows its end.');
   return {
     script: { header: lab, lines },
     until: Math.max(lines.at(-1)?.at ?? 0, lab.start + until),
     ...madeIn,
+    ...(poster ? { poster } : {}),
   };
 }
 

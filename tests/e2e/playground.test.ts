@@ -152,6 +152,13 @@ test('with thirty hosts, every failing task is in view, and one key leads to eac
   await page.keyboard.press('n');
   await expect(problems.nth(1)).toBeFocused();
 
+  const stateOnly = page.getByRole('button', { name: denseMapWords.en.stateOnly });
+  await stateOnly.click();
+  await expect(page.locator('.tile .task .st-running').first()).toBeVisible();
+  await expect(page.locator('.tile .hexg')).toHaveCount(0);
+  await expect(problems).toHaveCount(6);
+  await stateOnly.click();
+
   await manager.run('docker network create -d overlay back');
   await manager.run('docker service create -d --name proxy --network back -p 8080:80 nginx:1.25');
   await page.getByRole('button', { name: en.layers.networks }).click();

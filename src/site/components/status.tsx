@@ -63,6 +63,8 @@ const glyphs = {
 
 export type GlyphName = keyof typeof glyphs;
 
+export const isGlyphName = (name: string): name is GlyphName => Object.hasOwn(glyphs, name);
+
 export function Glyph({ name }: { name: GlyphName }): JSX.Element {
   return (
     <svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">

@@ -4,8 +4,8 @@ import { isByLearner } from '../../client/script.ts';
 import type { RequestView } from '../../lab/index.ts';
 import { RequestFilter } from '../derived/request-path.ts';
 
-/** Milliseconds of real time: for a hop at 1×, and for the complete path. */
-const [hopTime, shownFor] = [420, 8000];
+/** Milliseconds of real time: for a hop at 1×, for the complete path, and for its fading (see request-path.css). */
+const [hopTime, shownFor, fadeTime] = [420, 8000, 1000];
 /** Above this speed the whole path is drawn at once. */
 const animatedUpTo = 10;
 
@@ -14,6 +14,8 @@ export class RequestTrace {
   readonly request = signal<RequestView | undefined>(undefined);
   /** The number of the path's stops that are drawn so far. */
   readonly hopsShown = signal(0);
+  /** Whether the path is about to disappear. */
+  readonly isFading = signal(false);
   /** The number of a request that stays drawn. */
   readonly pinned = signal<number | undefined>(undefined);
   readonly #lab: LabController;
@@ -47,6 +49,7 @@ export class RequestTrace {
   pin(request?: RequestView): void {
     clearTimeout(this.#timer);
     this.#timer = this.#next = undefined;
+    this.isFading.value = false;
     this.pinned.value = request?.id;
     this.request.value = request;
     this.hopsShown.value = request?.hops.length ?? 0;
@@ -62,6 +65,7 @@ export class RequestTrace {
   #draw(request: RequestView): void {
     const isStill = this.#lab.time.speed > animatedUpTo || matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.#next = undefined;
+    this.isFading.value = false;
     this.request.value = request;
     this.hopsShown.value = isStill ? request.hops.length : 1;
     this.#wait(!isStill);
@@ -72,7 +76,12 @@ export class RequestTrace {
       this.hopsShown.value++;
       this.#wait(this.#hopsLeft() > 0 || this.#next !== undefined);
     } else if (this.#next) this.#draw(this.#next);
-    else this.pin();
+    else this.#fade();
+  }
+
+  #fade(): void {
+    this.isFading.value = true;
+    this.#timer = setTimeout(() => this.pin(), fadeTime);
   }
 
   #wait(isMoving: boolean): void {

@@ -8,6 +8,7 @@ import type { LinkContent, PlaygroundLab } from '../../state/playground-address.
 import { fill, lookUp, type Locale } from '../../words/index.ts';
 import { commonWords, playgroundWords, sharingWords } from '../../words/sections.ts';
 import { labTitle } from './lab-title.ts';
+import { LabPoster } from './LabPoster.tsx';
 
 /** The most commands and actions that the preview lists. */
 const maxMoments = 12;
@@ -57,7 +58,8 @@ function StackPreview({ stack: { name, file } }: { stack: LinkedStack }): JSX.El
   );
 }
 
-function LabPreview({ locale, lab: { script, until, lesson } }: { locale: Locale; lab: SharedLab }): JSX.Element {
+function LabPreview({ locale, lab }: { locale: Locale; lab: SharedLab }): JSX.Element {
+  const { script, until, lesson, poster } = lab;
   const s = sharingWords[locale];
   const { header, lines } = script;
   const hosts = hostsAfter(header.topology.hosts, lines);
@@ -74,13 +76,17 @@ function LabPreview({ locale, lab: { script, until, lesson } }: { locale: Locale
         <li>{fill(s.inputs, { n: done.length })}</li>
         <li>{fill(s.minutes, { n: minutes })}</li>
       </ul>
-      <ul class="host-cards">
-        {hosts.map(({ name, address }) => (
-          <li key={name} class="mono">
-            <b>{name}</b> <small>{address}</small>
-          </li>
-        ))}
-      </ul>
+      {poster ? (
+        <LabPoster poster={poster} locale={locale} />
+      ) : (
+        <ul class="host-cards">
+          {hosts.map(({ name, address }) => (
+            <li key={name} class="mono">
+              <b>{name}</b> <small>{address}</small>
+            </li>
+          ))}
+        </ul>
+      )}
       {listed.length > 0 && <pre>{listed.join('\n')}</pre>}
       {lesson && (
         <p>

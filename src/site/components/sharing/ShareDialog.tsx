@@ -6,6 +6,7 @@ import { sharingWords } from '../../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/moment-words.ts';
 import { copyText } from '../clipboard.ts';
+import { posterOf } from '../../derived/poster.ts';
 import { transcriptText } from '../../derived/transcript-text.ts';
 import { HandIn } from '../class/HandIn.tsx';
 import { saveFile } from '../save-file.ts';
@@ -40,6 +41,8 @@ export default function ShareDialog(props: {
     const all = lab.lines;
     const count = upTo === '' ? all.length : moments[Number(upTo)]!.lineCount;
     const until = upTo === '' ? timeline.end : (all[count]?.at ?? header.start);
+    // The page only has a view of the moment that it shows.
+    const view = upTo === '' && lab.phase.is === 'live' ? lab.run?.view : undefined;
     setCopied(false);
     let isLatest = true;
     void toText({
@@ -47,6 +50,7 @@ export default function ShareDialog(props: {
       until,
       ...(name ? { name } : {}),
       ...(lesson ? { lesson } : {}),
+      ...(view ? { poster: posterOf(page.asShown(view), t) } : {}),
     })
       .then(
         (text) => `${sharedLabPage()}#${text}`,
@@ -58,7 +62,7 @@ export default function ShareDialog(props: {
         setTooLarge(made === '');
       });
     return () => (isLatest = false);
-  }, [upTo, moments, lab, timeline, header, name, lesson]);
+  }, [upTo, moments, lab, timeline, header, name, lesson, page, t]);
   const size = (link.length / 1024).toFixed(1);
   const isLong = link.length > longestLink;
   const save = (

@@ -25,6 +25,7 @@ export const sharing = {
   package: 'Save the course package (SCORM 1.2)',
   makingPackage: 'Creating the package',
   found: 'Shared lab',
+  poster: 'The cluster when it was shared',
   hosts: '{n} {n|host|hosts}',
   inputs: '{n} {n|command or action|commands and actions}',
   minutes: '{n} {n|minute|minutes} long',

@@ -26,6 +26,7 @@ export const sharing: typeof en.sharing = {
   package: '코스 패키지 저장(SCORM 1.2)',
   makingPackage: '패키지를 만들고 있어요',
   found: '공유받은 실습',
+  poster: '공유한 시점의 클러스터',
   hosts: '호스트 {n}대',
   inputs: '명령과 조작 {n}회',
   minutes: '{n}분 분량',

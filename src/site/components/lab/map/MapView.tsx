@@ -66,6 +66,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
     // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions
     <div
       class={isDense ? 'map many' : 'map'}
+      data-path-fading={trace.isFading.value || undefined}
       style={{ '--n': count, '--per-row': count > 3 ? Math.ceil(count / 2) : count }}
       ref={map}
       onKeyDown={targets.onKeyDown}

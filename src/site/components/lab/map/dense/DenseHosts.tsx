@@ -42,6 +42,7 @@ export default function DenseHosts(props: Props): JSX.Element {
   const tiles = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<{ host: string; taskId?: string | undefined }>();
   const [wanted, setFilter] = useState<MapFilter>({ text: '', serviceId: undefined, onlyProblems: false });
+  const [isStateOnly, setStateOnly] = useState(false);
   const row = rows.find(({ name }) => name === chosen?.host) ?? rows[0]!;
   const task = row.tasks.find(({ id }) => id === chosen?.taskId);
   const failing = failingTasks(rows);
@@ -89,6 +90,15 @@ export default function DenseHosts(props: Props): JSX.Element {
             <button
               type="button"
               class="btn s"
+              title={w.stateOnlyHelp}
+              aria-pressed={isStateOnly}
+              onClick={() => setStateOnly(!isStateOnly)}
+            >
+              {w.stateOnly}
+            </button>
+            <button
+              type="button"
+              class="btn s"
               aria-pressed={filter.onlyProblems}
               onClick={() => setFilter({ ...filter, onlyProblems: !filter.onlyProblems })}
             >
@@ -128,7 +138,7 @@ export default function DenseHosts(props: Props): JSX.Element {
           {shown.hosts.map((each) => (
             <Tile
               key={each.name}
-              {...{ row: each, errors, matching: shown.tasks, palette, targets, t, marks }}
+              {...{ row: each, errors, matching: shown.tasks, palette, targets, t, marks, isStateOnly }}
               label={w.tasks}
               isChosen={each === row}
               onChoose={(taskId) => setChosen({ host: each.name, taskId })}

@@ -22,6 +22,8 @@ interface Props {
   /** The host's name for screen readers, with `{host}` and the number of tasks `{n}`. */
   label: string;
   isChosen: boolean;
+  /** Whether tasks are drawn as their states, instead of in their services' colours. */
+  isStateOnly: boolean;
   /** Called when the host or one of its tasks gets the focus. */
   onChoose: (taskId?: string) => void;
   /** Called when the host's name is pressed. */
@@ -30,7 +32,7 @@ interface Props {
 
 /** A host among many: its name, a hexagon for each task, and a word for each unusual state. */
 export function Tile(props: Props): JSX.Element {
-  const { row, errors, matching, palette, targets, t, marks, label, isChosen, onChoose, onOpen } = props;
+  const { row, errors, matching, palette, targets, t, marks, label, isChosen, isStateOnly, onChoose, onOpen } = props;
   const { name, status, availability, manager, trouble } = row;
   const tasks = presentTasks([row]);
   const troubled = isTroubled(row);
@@ -77,7 +79,15 @@ export function Tile(props: Props): JSX.Element {
               {...choose(task.id, task.id)}
               onClick={() => onChoose(task.id)}
             >
-              {fails ? <Glyph name="failed" /> : <Hex colour={palette.of(task.serviceId)} look={task.look} />}
+              {fails ? (
+                <Glyph name="failed" />
+              ) : isStateOnly ? (
+                <span class={`st st-${task.glyph}`}>
+                  <Glyph name={task.glyph} />
+                </span>
+              ) : (
+                <Hex colour={palette.of(task.serviceId)} look={task.look} />
+              )}
             </button>
           );
         })}
