@@ -2,14 +2,13 @@ import type { ServiceView, TaskView, View } from '../lab/index.ts';
 import { defaultedFields, isRespelled, spelledLike, type ServiceSpec } from '../lab/spec-defaults.ts';
 import { compareSpecs, keyOfField } from './fields.ts';
 import type { Scene } from './scene.ts';
-import { servicesOf, type Output } from './stage.ts';
+import { servicesOf, tasksByService } from './stack-view.ts';
+import type { Output } from './stage.ts';
 import type { FieldChange, ServiceChange } from './types.ts';
 
 /** The tasks of a service that run, and are meant to. */
-const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
-  Object.values(swarm?.tasks ?? {}).filter(
-    ({ serviceId, state, desiredState }) => serviceId === id && state === 'running' && desiredState === 'running',
-  );
+const runningTasks = (view: View, { id }: ServiceView): TaskView[] =>
+  tasksByService(view)(id).filter(({ state, desiredState }) => state === 'running' && desiredState === 'running');
 
 /** The slot of a task or, in a global service, its node. */
 const placeOf = ({ slot, nodeId }: TaskView): number | string => slot || nodeId;
@@ -80,7 +79,7 @@ export function changesOf(
   });
   const changeOf = (service: string): ServiceChange => {
     const [from, to] = [old.get(service), current.get(service)];
-    const unchanged = { service, fields: [], replaced: 0, ran: from ? tasksOf(before, from).length : 0 };
+    const unchanged = { service, fields: [], replaced: 0, ran: from ? runningTasks(before, from).length : 0 };
     if (service === refused) return { ...unchanged, change: 'refused' };
     // Without names, the client has refused the files.
     if (names.length > 0 && !names.includes(service)) return { ...unchanged, change: to ? 'left' : 'removed' };
@@ -97,8 +96,8 @@ export function changesOf(
         return { ...difference, ...(place ? { place } : {}) };
       },
     );
-    const was = tasksOf(before, from);
-    const staying = new Set(tasksOf(settled, to).map(({ id }) => id));
+    const was = runningTasks(before, from);
+    const staying = new Set(runningTasks(settled, to).map(({ id }) => id));
     const refilled = newPlacesOf(to, before, settled);
     // Any deployment resumes a paused update. Otherwise, tasks that end without a change have ended by themselves.
     const isRolledOut = fields.some(({ restarts }) => restarts) || was.some(({ upToDate }) => !upToDate);

@@ -5,7 +5,8 @@ import { observeDeployment, type Observations } from './observations.ts';
 import { answeringPorts, follow, portsOf } from './release.ts';
 import type { Deployed, Scene } from './scene.ts';
 import { contentOf } from './stack-content.ts';
-import { isUnnamed, limit, mountsOf, servicesOf, unsettledIn, type Stage } from './stage.ts';
+import { isUnnamed, mountsOf, servicesOf, unsettledIn } from './stack-view.ts';
+import { limit, type Stage } from './stage.ts';
 import { folder } from './supply/index.ts';
 import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
 import type { Start } from './trials/trial.ts';
@@ -37,11 +38,11 @@ export async function nextRelease(
   const published = portsOf(stage.lab, stage.name);
   const ports = answering.filter((port) => services.some((service) => published.get(service)?.includes(port)));
   const down = unsettledIn(stage.lab.view(), stage.name);
-  const { result, courses } = await follow(stage, ports, async (ask) => {
+  const { result, availability } = await follow(stage, ports, async (ask) => {
     for (const name of names) await stage.run(`docker service update -d --force ${name}`);
     return await stage.settle(limit, visitEvery, ask, down);
   });
-  return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: courses };
+  return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: availability };
 }
 
 /** A deployment that has been watched until it settled. */
@@ -62,7 +63,7 @@ export async function deploy(scene: Scene): Promise<Deployment> {
   const before = lab.view();
   const ran = servicesOf(before, name).size > 0;
   const { answering } = await answeringPorts(stage);
-  const { result, courses } = await follow(stage, answering, async (ask) => {
+  const { result, availability } = await follow(stage, answering, async (ask) => {
     const deployed = await scene.deploy(stage);
     const after = lab.view();
     const took = deployed.refusal === undefined ? await stage.settle(limit, visitEvery, ask) : undefined;
@@ -89,7 +90,11 @@ export async function deploy(scene: Scene): Promise<Deployment> {
   const failures = observed.problems.filter(({ isUp }) => !isUp);
   const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name, scene.ownImages);
   const ports = await answeringPorts(stage);
-  const release: Release = { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: courses };
+  const release: Release = {
+    isNext: false,
+    ...(took === undefined ? {} : { took: seconds(took) }),
+    services: availability,
+  };
   const at = took === undefined ? lastProgressOf(settled, after.clock.now) : settled.clock.now;
   return {
     facts: {

@@ -1,11 +1,11 @@
 import type { MountPoint, PortConfig, ServiceSpec } from '../emulator/api/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../lab/index.ts';
-import { servicesOf, type Stage } from './stage.ts';
-import { diagnose, isBetweenCrashes, notUp, tasksOf } from './standing.ts';
+import { readyContainers, servicesOf, tasksByService } from './stack-view.ts';
+import type { Stage } from './stage.ts';
+import { diagnose, isBetweenCrashes, notUp } from './standing.ts';
 import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
-import { readyContainers } from './watch.ts';
 
 /* What findings need to know about the release beyond the report's `Facts`. It has hidden values, so no report includes it. */
 
@@ -87,12 +87,12 @@ function loadOf(view: View): Map<string, number> {
  */
 async function problemsOn(stage: Stage, since: Micros): Promise<Problem[]> {
   const view = stage.lab.view();
+  const tasksOf = tasksByService(view);
   const down = new Set(notUp(view));
   const problems: Problem[] = [];
   for (const [name, service] of servicesOf(view, stage.name)) {
     const state = (service.update?.startedAt ?? 0) > since ? (service.update?.state ?? '') : '';
-    const isWaiting = (): boolean =>
-      tasksOf(view, service).some((task) => task.state === 'pending' && task.error !== '');
+    const isWaiting = (): boolean => tasksOf(service.id).some((task) => task.state === 'pending' && task.error !== '');
     const update = state.endsWith('paused')
       ? 'paused'
       : state === 'rollback_completed'

@@ -1,7 +1,8 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
 import type { Lab } from '../lab/index.ts';
-import { servicesOf, type Stage } from './stage.ts';
-import type { Course } from './types.ts';
+import { servicesOf } from './stack-view.ts';
+import type { Stage } from './stage.ts';
+import type { Availability } from './types.ts';
 import { visitEvery, Visitors } from './visitors.ts';
 import { Watch } from './watch.ts';
 
@@ -32,7 +33,7 @@ export async function follow<T>(
   stage: Stage,
   ports: readonly number[],
   during: (ask: () => void, isFailing: (service: string) => boolean) => Promise<T>,
-): Promise<{ readonly result: T; readonly courses: readonly Course[] }> {
+): Promise<{ readonly result: T; readonly availability: readonly Availability[] }> {
   const { lab, name } = stage;
   const services = servicesOf(lab.view(), name);
   const published = portsOf(lab, name);
@@ -51,7 +52,7 @@ export async function follow<T>(
   const kept = portsOf(lab, name);
   // A swarm without a leader may show no services at all.
   const isPruned = (service: string): boolean => remaining.size > 0 && !remaining.has(service);
-  const courses = [...services].flatMap(([service, { id, mode }]): Course[] => {
+  const availability = [...services].flatMap(([service, { id, mode }]): Availability[] => {
     const ready = readiness.get(id);
     // The tasks of jobs end by themselves, and those of pruned services are meant to.
     if (!ready || mode.endsWith('job') || isPruned(service)) return [];
@@ -67,7 +68,7 @@ export async function follow<T>(
       },
     ];
   });
-  return { result, courses };
+  return { result, availability };
 }
 
 interface TriedPorts {

@@ -1,15 +1,7 @@
 import { parse } from 'yaml';
 import { mix, second, type Micros } from '../emulator/sim/index.ts';
-import {
-  advanceTo,
-  createLab,
-  runCommand,
-  type Lab,
-  type LabHeader,
-  type ServiceView,
-  type TaskView,
-  type View,
-} from '../lab/index.ts';
+import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../lab/index.ts';
+import { lastUpdateOf, unsettledIn } from './stack-view.ts';
 import {
   besideOf,
   folder,
@@ -22,9 +14,6 @@ import {
   type Supplied,
 } from './supply/index.ts';
 import type { Stack } from './types.ts';
-
-/** The label of a stack's objects. */
-const stackLabel = 'com.docker.stack.namespace';
 
 /** Virtual time for which all services must be up before a swarm counts as settled. */
 export const steady: Micros = 10 * second;
@@ -62,74 +51,6 @@ interface Brought {
   readonly refusal?: string;
   readonly printed: string;
   readonly supplied: readonly Supplied[];
-}
-
-/** Services of a stack in the view, by their names in the stack file. */
-export function servicesOf({ swarm }: View, stack: string) {
-  return new Map(
-    Object.values(swarm?.services ?? {})
-      .filter(({ spec }) => spec.Labels[stackLabel] === stack)
-      .map((service) => [service.name.slice(stack.length + 1), service]),
-  );
-}
-
-/** What the running containers of a service mount, on one host or on all. */
-export const mountsOf = ({ containers, swarm }: View, serviceId: string, host?: string) =>
-  Object.values(containers).flatMap((container) =>
-    (host === undefined || container.host === host) &&
-    container.state === 'running' &&
-    swarm?.tasks[container.taskId ?? '']?.serviceId === serviceId
-      ? container.mounts
-      : [],
-  );
-
-/** Whether Docker has made up the name of a volume, because the container asked for none. */
-export const isUnnamed = (volume: string): boolean => /^[\da-f]{64}$/.test(volume);
-
-/** Returns a function that gives the tasks of a service by its ID. */
-export function tasksByService({ swarm }: View): (serviceId: string) => readonly TaskView[] {
-  const tasks = new Map<string, TaskView[]>();
-  for (const task of Object.values(swarm?.tasks ?? {})) {
-    const others = tasks.get(task.serviceId);
-    if (others) others.push(task);
-    else tasks.set(task.serviceId, [task]);
-  }
-  return (serviceId) => tasks.get(serviceId) ?? [];
-}
-
-const isUpdating = ({ update }: ServiceView): boolean => /^(updating|rollback_started)$/.test(update?.state ?? '');
-
-/** Until when the running updates of a stack count as making progress: their last step, and the delay after it. */
-export function lastUpdateOf(view: View, stack: string): Micros {
-  const tasksOf = tasksByService(view);
-  let last = -Infinity;
-  for (const { id, spec } of [...servicesOf(view, stack).values()].filter(isUpdating)) {
-    const waits = [spec.UpdateConfig, spec.RollbackConfig].map((each) => (each?.Delay ?? 0) + (each?.Monitor ?? 0));
-    for (const { state, since } of tasksOf(id)) {
-      // A health check decides about a starting task sooner or later. Docker counts the waits in nanoseconds.
-      last = Math.max(last, state === 'starting' ? view.clock.now : since + Math.max(...waits) / 1000);
-    }
-  }
-  return last;
-}
-
-/** Whether a service has its wanted tasks, or these have done their work and are not restarted. */
-export function hasTasks({ mode, running, desired, completed }: ServiceView, tasks: readonly TaskView[]): boolean {
-  if (mode.endsWith('job')) return running + completed >= desired;
-  if (mode === 'replicated' && running >= desired) return true;
-  // A global service does not count a task that waits for its restart as a wanted one.
-  if (tasks.some(({ desiredState }) => desiredState === 'ready')) return false;
-  const current = tasks.filter(({ upToDate }) => upToDate);
-  const isDone = current.every(({ state, desiredState }) => state === 'complete' && desiredState === 'shutdown');
-  return running >= desired || (current.length > 0 && isDone);
-}
-
-/** The services of a stack that lack tasks or are being updated, by their names in the stack file. */
-export function unsettledIn(view: View, stack: string): string[] {
-  const tasksOf = tasksByService(view);
-  return [...servicesOf(view, stack)]
-    .filter(([, service]) => isUpdating(service) || !hasTasks(service, tasksOf(service.id)))
-    .map(([name]) => name);
 }
 
 /** A lab on which one thing is tried, as a person at a manager would do it. */

@@ -1,5 +1,6 @@
-import { runCommand, type Lab, type ServiceView, type TaskView, type View } from '../lab/index.ts';
-import { hasTasks, steady, tasksByService } from './stage.ts';
+import { runCommand, type Lab, type ServiceView, type View } from '../lab/index.ts';
+import { hasTasks, tasksByService } from './stack-view.ts';
+import { steady } from './stage.ts';
 
 /* Tells which services of a lab are not up, and why. */
 
@@ -12,16 +13,10 @@ export function notUp(view: View): ServiceView[] {
   return Object.values(view.swarm?.services ?? {}).filter((service) => !hasTasks(service, tasks(service.id)));
 }
 
-/** A service's tasks, the newest first. */
-export const tasksOf = ({ swarm }: View, { id }: ServiceView): TaskView[] =>
-  Object.values(swarm?.tasks ?? {})
-    .filter(({ serviceId }) => serviceId === id)
-    .sort((a, b) => b.createdAt - a.createdAt);
-
 /** Whether a service keeps restarting, and only looks up because its latest attempt hasn't exited yet. */
 export function isBetweenCrashes(view: View, service: ServiceView): boolean {
   if (service.mode.endsWith('job')) return false;
-  const tasks = tasksOf(view, service).filter(({ upToDate }) => upToDate);
+  const tasks = tasksByService(view)(service.id).filter(({ upToDate }) => upToDate);
   const ended = tasks.filter(({ state }) => state === 'failed' || state === 'complete');
   return tasks.some(
     ({ state, since, slot }) =>
@@ -31,13 +26,15 @@ export function isBetweenCrashes(view: View, service: ServiceView): boolean {
 
 /** Whether waiting can't help a service, because its image doesn't exist. */
 export const hasNoImage = (view: View, service: ServiceView): boolean =>
-  tasksOf(view, service).some(({ error }) => error.startsWith('No such image'));
+  tasksByService(view)(service.id).some(({ error }) => error.startsWith('No such image'));
 
 /** Why a service's tasks don't run. */
 export interface Diagnosis {
   readonly cause: 'pending' | 'rejected' | 'exited' | 'unhealthy' | 'other';
   /** The newest error, as `docker service ps` shows it, with what the program or its health check printed. */
   readonly why: string;
+  /** The part of `why` that the program or its health check printed; absent if the task failed before either ran. */
+  readonly printed?: string | undefined;
   readonly exitCode?: number | undefined;
   /** The end of the service's log, if its program ran. */
   readonly log: string;
@@ -61,7 +58,7 @@ function reasonIn(log: string): string | undefined {
 
 export async function diagnose(lab: Lab, run: Run, service: ServiceView): Promise<Diagnosis> {
   const view = lab.view();
-  const tasks = tasksOf(view, service);
+  const tasks = tasksByService(view)(service.id).toSorted((a, b) => b.createdAt - a.createdAt);
   const failed = tasks.find(({ error }) => error !== '');
   const quoted = `"${failed?.error ?? ''}"`;
   if (failed?.state === 'pending' || failed?.state === 'rejected')
@@ -74,8 +71,8 @@ export async function diagnose(lab: Lab, run: Run, service: ServiceView): Promis
   const unhealthy = containers.find(({ health }) => health === 'unhealthy');
   // A server that exits cleanly when it is stopped, as nginx does, leaves no error on its task.
   if (!failed && unhealthy) {
-    const why = `unhealthy container (${await checkOutput(lab, unhealthy.host, unhealthy.id)})`;
-    return { cause: 'unhealthy', why, log, unresolved };
+    const printed = await checkOutput(lab, unhealthy.host, unhealthy.id);
+    return { cause: 'unhealthy', why: `unhealthy container (${printed})`, printed, log, unresolved };
   }
   if (!failed) {
     const { state } = tasks.find(({ desiredState }) => desiredState === 'shutdown') ?? tasks[0] ?? {};
@@ -88,6 +85,7 @@ export async function diagnose(lab: Lab, run: Run, service: ServiceView): Promis
   return {
     cause,
     why: reason === undefined ? quoted : `${quoted} (${reason})`,
+    printed: reason,
     exitCode: failed.exitCode,
     log,
     unresolved,

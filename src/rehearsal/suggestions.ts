@@ -23,8 +23,10 @@ function merge(into: Content, from: Content): void {
 /** The suggestions of several findings as one: an override file, and commands. */
 export function combinedSuggestion(findings: readonly Finding[]): Suggestion {
   const content: Content = {};
-  for (const { cure } of findings) if (cure?.lines !== undefined) merge(content, parse(cure.lines) as Content);
-  const commands = [...new Set(findings.flatMap(({ cure }) => cure?.commands ?? []))];
+  // Reports that an earlier release has saved only have the former name.
+  const suggestions = findings.flatMap(({ suggestion, cure }) => suggestion ?? cure ?? []);
+  for (const { lines } of suggestions) if (lines !== undefined) merge(content, parse(lines) as Content);
+  const commands = [...new Set(suggestions.flatMap((suggestion) => suggestion.commands ?? []))];
   return {
     ...(Object.keys(content).length > 0 ? { lines: stringify(content, { lineWidth: 0 }).trimEnd() } : {}),
     ...(commands.length > 0 ? { commands } : {}),

@@ -256,6 +256,9 @@ export interface Finding {
   /** The line at `place`, as far as the report may show it. */
   readonly excerpt?: string;
   readonly what: Text;
+  /** Advice that may not have been rehearsed. */
+  readonly suggestion?: Suggestion;
+  /** The former name of `suggestion`. */
   readonly cure?: Suggestion;
   readonly fix?: Fix;
   /** The lesson that treats it: the name of its folder in `content/`. */

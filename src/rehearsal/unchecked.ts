@@ -34,16 +34,12 @@ export function guessesIn(
   return variables.filter(({ value, isGuessed }) => isGuessed && value !== '' && text.includes(value));
 }
 
-/** What the program or its health check printed last; empty if the task failed before either ran. */
-const printedIn = (why: string): string =>
-  /(?:non-zero exit \(-?\d+\).*?|unhealthy container) \((.*)\)$/s.exec(why)?.[1] ?? '';
-
 /**
  * The host names that a service may have failed to look up. The view lists the lookups of requests, but not those that a
  * server makes while it reads its configuration, so every word of such an error counts.
  */
-export function unresolvedBy({ unresolved, why }: Failure): string[] {
-  const logged = /host not found|resolve|no such host|bad address/i.test(why) ? printedIn(why).split(/[^\w-]+/) : [];
+export function unresolvedBy({ unresolved, why, printed = '' }: Failure): string[] {
+  const logged = /host not found|resolve|no such host|bad address/i.test(why) ? printed.split(/[^\w-]+/) : [];
   return [...unresolved, ...logged].map((name) => name.replace(/^tasks\./, ''));
 }
 
@@ -69,8 +65,8 @@ export function splitFailures(
   stack: string,
   ownImages: readonly string[],
 ): { readonly notUp: NotUp[]; readonly unchecked: NotUp[] } {
-  const rejectsGuess = ({ service, why }: Failure): boolean =>
-    guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printedIn(why), value));
+  const rejectsGuess = ({ service, printed = '' }: Failure): boolean =>
+    guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printed, value));
   // A shell exits with 127 if it can't find a program. The real image may well have one that its stand-in lacks.
   const lacksProgram = ({ service, exitCode }: Failure): boolean =>
     exitCode === 127 && ownImages.includes(repositoryOf(services[service]?.image ?? ''));

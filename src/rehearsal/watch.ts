@@ -1,6 +1,7 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
-import type { ContainerView, Lab, Patch, View } from '../lab/index.ts';
+import type { ContainerView, Lab, Patch } from '../lab/index.ts';
 import { apply } from '../lab/patch.ts';
+import { isReady, readyContainers } from './stack-view.ts';
 
 /** How many containers of a service were ready for work over a time. */
 export interface Readiness {
@@ -17,30 +18,8 @@ export interface Readiness {
   readonly counts: readonly (readonly [seconds: number, ready: number])[];
 }
 
-const isReady = ({ state, health = 'healthy', taskId }: ContainerView): boolean =>
-  taskId !== undefined && state === 'running' && health === 'healthy';
-
 /** A task's container is called SERVICE.SLOT.TASK, and a service's name has no dots. */
 const serviceNameOf = ({ name }: ContainerView): string => name.split('.', 1)[0] ?? '';
-
-/**
- * Containers that work, by service: they run on a host that is on, and are healthy if they have a check. The swarm's own
- * count would include the tasks of a dead node until the leader notices.
- *
- * @param which counts only these
- */
-export function readyContainers(
-  { containers, swarm }: View,
-  which: (container: ContainerView) => boolean = () => true,
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const container of Object.values(containers)) {
-    const service = swarm?.tasks[container.taskId ?? '']?.serviceId;
-    if (service !== undefined && isReady(container) && which(container))
-      counts.set(service, (counts.get(service) ?? 0) + 1);
-  }
-  return counts;
-}
 
 /** A service's ready containers, and what has happened to their number so far. */
 interface Tally {

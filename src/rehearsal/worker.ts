@@ -1,9 +1,8 @@
 import { TwinError, type TwinFault } from '../twin/index.ts';
-import { combinedSuggestion } from './suggestions.ts';
 import { rehearse } from './rehearse.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
-import type { Assumptions, Cure, Progress, Rehearsal, ServiceChange, StackFile } from './types.ts';
+import type { Assumptions, Progress, Rehearsal, ServiceChange, StackFile } from './types.ts';
 
 /* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. Further copies of it run
  * the trials of large swarms. */
@@ -19,18 +18,12 @@ export interface Task {
   readonly assumptions?: Partial<Assumptions>;
 }
 
-/** A rehearsal, and the cures of all its findings as one. */
-export interface Result {
-  readonly rehearsal: Rehearsal;
-  readonly cure: Cure;
-}
-
 /** The worker sends the changes, each trial when it begins, and then a result, or why it can't read the swarm. */
 export type Answer =
   | { readonly changes: readonly ServiceChange[]; readonly refusal?: string }
   | Progress
   | { readonly fault: TwinFault }
-  | Result;
+  | { readonly rehearsal: Rehearsal };
 
 const answer = (message: Answer): void => postMessage(message);
 
@@ -47,7 +40,7 @@ addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial
     },
     webThreads(location.href),
   ).then(
-    (rehearsal) => answer({ rehearsal, cure: combinedSuggestion(rehearsal.findings) }),
+    (rehearsal) => answer({ rehearsal }),
     (error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });
       // The page gets it as an error of the worker.

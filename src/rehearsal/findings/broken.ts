@@ -61,7 +61,7 @@ function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
     ko: '{S}에 헬스 체크를 넣고, 업데이트가 실패하면 자동으로 롤백해요.',
     en: 'Give {S} a health check, and roll back failed updates automatically.',
   };
-  const { cure, proposal } = setting(
+  const { suggestion, proposal } = setting(
     service,
     { healthcheck, ...rollback(context, service) },
     joined(say(summary, values), caveat),
@@ -78,7 +78,7 @@ function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
         },
         values,
       ),
-      cure,
+      suggestion,
       ...(isUsable ? { proposal } : {}),
       lesson: 'health-checks#safe-release',
       moment,

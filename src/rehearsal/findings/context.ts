@@ -35,7 +35,7 @@ export interface Context {
 }
 
 /** A finding as a rule returns it. */
-export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'accepted' | 'fix'> {
+export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'accepted' | 'fix' | 'cure'> {
   readonly kind: Kind;
   /** Absent: a warning if this deployment brings it about, and otherwise a risk. */
   readonly severity?: Severity;
@@ -65,8 +65,8 @@ export const linesFor = (service: string, settings: object): Suggestion => ({
 });
 
 /** Suggests part of a stack file, and proposes merging it in as the fix. */
-export const adding = (part: object, summary: Text): { cure: Suggestion; proposal: Proposal } => ({
-  cure: { lines: written(part) },
+export const adding = (part: object, summary: Text): { suggestion: Suggestion; proposal: Proposal } => ({
+  suggestion: { lines: written(part) },
   proposal: { summary, edits: merging(part) },
 });
 

@@ -1,7 +1,7 @@
 import { say, type Text } from '../../lessons/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { isUnnamed } from '../stage.ts';
+import { isUnnamed } from '../stack-view.ts';
 import { adding, at, contentFor, hasChanged, isRestarted, joined, servicesIn } from './context.ts';
 import { setting, shellWord, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { stoppingFirst } from './failures.ts';
@@ -27,7 +27,11 @@ const isReleased = (context: Context, service: string): boolean =>
 /**
  * Advice that keeps services on the node that has their data. Only in the user's own swarm can it name that node.
  */
-export function pinning(context: Context, services: readonly string[], node: string): Pick<Draft, 'cure' | 'proposal'> {
+export function pinning(
+  context: Context,
+  services: readonly string[],
+  node: string,
+): Pick<Draft, 'suggestion' | 'proposal'> {
   const [label = ''] = services;
   const orders = services.map((service) => oneTaskPerNode(contentFor(context, service)));
   if (orders.includes(undefined)) return {};
@@ -49,9 +53,9 @@ export function pinning(context: Context, services: readonly string[], node: str
     ko: '{S|을/를} 노드 라벨로 고정해요. 배포하기 전에 데이터가 있는 노드에 {label}=true 라벨을 붙이세요.',
     en: 'Pin {S} with a node label. Before you deploy, add the label {label}=true to the node that has the data.',
   };
-  const { cure, proposal } = adding(part(`node.labels.${label} == true`), say(summary, values));
+  const { suggestion, proposal } = adding(part(`node.labels.${label} == true`), say(summary, values));
   return {
-    cure: { ...cure, commands: [`docker node update --label-add ${shellWord(`${label}=true`)} NODE`] },
+    suggestion: { ...suggestion, commands: [`docker node update --label-add ${shellWord(`${label}=true`)} NODE`] },
     proposal,
   };
 }
@@ -374,7 +378,7 @@ export const unnamedData: Rule = (context) => {
         values,
       ),
       // A new volume can't save the data that this update drops.
-      ...(advice && isDropped ? { cure: advice.cure } : advice),
+      ...(advice && isDropped ? { suggestion: advice.suggestion } : advice),
       lesson: 'volumes#mount',
       ...whenDeployed(context),
     };

@@ -207,7 +207,9 @@ function failure(context: Context, problem: Problem): Draft[] {
       ...at(context, service, ...reason.keys),
       what: joined(say(reason.what, { S: service, why: quote(context, why) }), update && outcomes[update]),
       ...(reason === tooLarge
-        ? { cure: linesFor(service, { deploy: { resources: { reservations: { cpus: '0.5', memory: '256M' } } } }) }
+        ? {
+            suggestion: linesFor(service, { deploy: { resources: { reservations: { cpus: '0.5', memory: '256M' } } } }),
+          }
         : {}),
       lesson: reason.lesson,
       ...whenDeployed(context),

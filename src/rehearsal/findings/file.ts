@@ -56,7 +56,7 @@ export const mountedFiles: Rule = (context) =>
         weight: 'note',
         ...at(context, service, ['volumes', `${path}:`], 'volumes'),
         what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
-        ...(isFile ? { cure: { lines } } : {}),
+        ...(isFile ? { suggestion: { lines } } : {}),
         lesson: 'volumes#bind',
       },
     ];

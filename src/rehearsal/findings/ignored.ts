@@ -49,16 +49,16 @@ const keys = ['depends_on', 'tmpfs', ...Object.keys(deprecated), ...unsupported]
 const harmless = new Set(['depends_on', 'container_name', 'links', 'build']);
 
 /** Turns the `tmpfs` key into mounts, which Swarm does apply. */
-function tmpfsMounts(context: Context, service: string): Pick<Draft, 'cure' | 'proposal'> {
+function tmpfsMounts(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
   const { tmpfs = [] } = contentFor(context, service);
   const volumes = tmpfs.map((entry) => ({ type: 'tmpfs', target: entry.replace(/:.*/, '') }));
-  const cure = linesFor(service, { volumes });
+  const suggestion = linesFor(service, { volumes });
   // Options such as `size` and `mode` would get lost.
-  if (tmpfs.some((entry) => entry.includes(':'))) return { cure };
+  if (tmpfs.some((entry) => entry.includes(':'))) return { suggestion };
   const summary = { ko: '{S}의 tmpfs를 volumes로 옮겨요.', en: 'Move the tmpfs mounts of {S} to volumes.' };
   const removal = { path: ['services', service, 'tmpfs'], update: () => undefined };
   const edits = [...merging({ services: { [service]: { volumes } } }), removal];
-  return { cure, proposal: { summary: say(summary, { S: service }), edits } };
+  return { suggestion, proposal: { summary: say(summary, { S: service }), edits } };
 }
 
 export const ignoredKeys: Rule = (context) => {
@@ -79,7 +79,7 @@ export const ignoredKeys: Rule = (context) => {
         ...at(context, service, path),
         what: say(explanations[key] ?? other, { S: service, key, image: imageFor(context, service) }),
         ...(key === 'build'
-          ? { cure: buildFor(context, service) }
+          ? { suggestion: buildFor(context, service) }
           : key === 'tmpfs'
             ? tmpfsMounts(context, service)
             : {}),

@@ -53,10 +53,10 @@ function leftData(context: Context, service: string): Draft[] {
           },
           { S: service },
         ),
-        !isUnlikely && advice.cure?.commands && labelAdvice,
+        !isUnlikely && advice.suggestion?.commands && labelAdvice,
       ),
       // In an invented swarm, the node that gets the label may not be the one that fails, so the trial would prove nothing.
-      ...(context.swarm === 'imported' ? advice : advice.cure && { cure: advice.cure }),
+      ...(context.swarm === 'imported' ? advice : advice.suggestion && { suggestion: advice.suggestion }),
       lesson: 'volumes#pin',
       moment: momentOf(loss),
     },
@@ -105,7 +105,7 @@ function withoutPlace(context: Context, service: string): Draft[] {
     const hasData = localVolumes(context.content, content).length > 0;
     const [isConstrained, isLimited] = [why.includes('constraints'), why.includes('max replicas')];
     const state = hasData && isConstrained ? 'pinned' : availability.isDown ? 'down' : 'short';
-    const cure = !hasData && isConstrained ? spareNode(context, service) : undefined;
+    const suggestion = !hasData && isConstrained ? spareNode(context, service) : undefined;
     // Constraints and limits per node are deliberate, and in an invented swarm the rehearsal chose the nodes that match them.
     const isExpected = state === 'short' || isPinned(content) || (isConstrained && context.swarm !== 'imported');
     return [
@@ -122,7 +122,7 @@ function withoutPlace(context: Context, service: string): Draft[] {
           'deploy',
         ),
         what: say(withoutNode[state], { S: service, why }),
-        ...(cure ? { cure } : {}),
+        ...(suggestion ? { suggestion } : {}),
         lesson: isLimited ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
         moment: momentOf(loss),
       },
@@ -226,7 +226,9 @@ export const leader: Rule = (context) => {
         },
         { node: loss.node },
       ),
-      ...(others.length > 0 ? { cure: { commands: [`docker node promote ${others.slice(0, 2).join(' ')}`] } } : {}),
+      ...(others.length > 0
+        ? { suggestion: { commands: [`docker node promote ${others.slice(0, 2).join(' ')}`] } }
+        : {}),
       lesson: 'quorum#two-are-worse',
       moment: momentOf(loss),
     },
@@ -258,7 +260,7 @@ export const registry: Rule = (context) => {
         },
         { names: names.join(', '), node: loss.node },
       ),
-      cure: { commands: [...images].map((image) => `docker pull ${shellWord(image)}    # on every node`) },
+      suggestion: { commands: [...images].map((image) => `docker pull ${shellWord(image)}    # on every node`) },
       lesson: 'delivery',
       moment: momentOf(loss),
     },

@@ -73,7 +73,7 @@ function takenPort(context: Context, message: string): Refusal | undefined {
           },
       { port, owner },
     ),
-    cure: isLeft
+    suggestion: isLeft
       ? { commands: [`docker stack deploy --prune ${options} ${shellWord(stack)}`] }
       : linesFor(service, { ports: [`${freePort(context, Number(port))}:${target}`] }),
     lesson: 'ingress#busy-port',
@@ -129,7 +129,7 @@ function withoutImage(context: Context, message: string): Refusal | undefined {
 function otherRefusal(context: Context, message: string): Refusal {
   const [, unnamed] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
-  const cure = unnamed === undefined ? created : buildFor(context, unnamed);
+  const suggestion = unnamed === undefined ? created : buildFor(context, unnamed);
   const fault = faultIn(context);
   const place = fault ?? mentionedIn(context, message);
   return {
@@ -139,7 +139,7 @@ function otherRefusal(context: Context, message: string): Refusal {
       { ko: 'Docker가 이 파일을 거부해요: {message}', en: 'Docker refuses this file: {message}' },
       { message: (quote(context, message).split('\n').at(-1) ?? '').trim() },
     ),
-    ...(cure ? { cure } : {}),
+    ...(suggestion ? { suggestion } : {}),
     ...(fault && needsNewerVersion(context) ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
     lesson: created ? 'stack-data#networks' : 'stacks#deploy',
   };

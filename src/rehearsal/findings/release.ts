@@ -66,7 +66,10 @@ const avoidable: Text = {
 const usualSeverity = ({ running, lost }: Outcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
 
 /** Restores the running version's way of updating. */
-function restoring(context: Context, { service, running }: Outcome): Pick<Draft, 'cure' | 'proposal'> | undefined {
+function restoring(
+  context: Context,
+  { service, running }: Outcome,
+): Pick<Draft, 'suggestion' | 'proposal'> | undefined {
   const { Parallelism: parallelism = 1, Order: order = 'stop-first' } = running?.spec.UpdateConfig ?? {};
   const now = contentFor(context, service).deploy?.update_config ?? {};
   const settings = {
@@ -85,7 +88,7 @@ function restoring(context: Context, { service, running }: Outcome): Pick<Draft,
 }
 
 /** Starts the new task first, and lets Swarm wait until it is healthy. */
-function overlapping(context: Context, service: string): Pick<Draft, 'cure' | 'proposal'> {
+function overlapping(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
   const content = contentFor(context, service);
   if (!canOverlap(context, service)) return {};
   const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
@@ -107,7 +110,7 @@ function overlapping(context: Context, service: string): Pick<Draft, 'cure' | 'p
     deploy: { update_config: { parallelism: 1, order: 'start-first' } },
   };
   // Only a rehearsal can tell whether reservations leave room for one more task.
-  return hasReservations(content) ? { proposal } : { cure: linesFor(service, settings), proposal };
+  return hasReservations(content) ? { proposal } : { suggestion: linesFor(service, settings), proposal };
 }
 
 /** A time without any ready task. */
@@ -227,7 +230,7 @@ function failedRequests(context: Context, outcome: Outcome): Explanation {
   const [test = 'NONE'] = running?.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? [];
   const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
   const summary = say({ ko: '{S}에 헬스 체크를 넣어요.', en: 'Give {S} a health check.' }, { S: service });
-  const { cure, proposal } = setting(service, { healthcheck }, joined(summary, caveat));
+  const { suggestion, proposal } = setting(service, { healthcheck }, joined(summary, caveat));
   const what = told({
     ko: '{S}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
     en: "{S} has no health check, so in an update its new tasks get requests before they're ready.",
@@ -241,7 +244,7 @@ function failedRequests(context: Context, outcome: Outcome): Explanation {
       what,
       test !== 'NONE' && { ko: '지금 실행 중인 버전에는 헬스 체크가 있어요.', en: 'The running version has one.' },
     ),
-    cure,
+    suggestion,
     ...(isUsable ? { proposal } : {}),
     lesson,
   };

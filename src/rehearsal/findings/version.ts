@@ -22,10 +22,10 @@ export const isOld = (version: string): boolean => /^3\.[0-7]$/.test(version);
 export function withVersion({ lines, files }: Context, findings: readonly Draft[]): Draft[] {
   const own = lines.textOf(['version']);
   if (own === undefined || !/^\d+(\.\d+)?$/.test(own)) return [...findings];
-  const needsNewer = ({ cure }: Draft): boolean =>
+  const needsNewer = ({ suggestion }: Draft): boolean =>
     isOld(own) &&
-    cure?.lines !== undefined &&
-    faultsOf(inVersion(own, cure.lines)).length > faultsOf(cure.lines).length;
+    suggestion?.lines !== undefined &&
+    faultsOf(inVersion(own, suggestion.lines)).length > faultsOf(suggestion.lines).length;
   const tooNew = new Set(findings.filter(needsNewer));
   // With a suffix for the old file, -i works in the sed of macOS too.
   const raising = files.flatMap(({ name, text }) => {
@@ -35,13 +35,13 @@ export function withVersion({ lines, files }: Context, findings: readonly Draft[
       : [];
   });
   return findings.map((finding): Draft => {
-    const { cure, proposal } = finding;
-    if (cure?.lines === undefined) return finding;
-    const commands = [...(tooNew.size > 0 ? raising : []), ...(cure.commands ?? [])];
-    const versioned = inVersion(tooNew.size > 0 ? sufficient : own, cure.lines);
+    const { suggestion, proposal } = finding;
+    if (suggestion?.lines === undefined) return finding;
+    const commands = [...(tooNew.size > 0 ? raising : []), ...(suggestion.commands ?? [])];
+    const versioned = inVersion(tooNew.size > 0 ? sufficient : own, suggestion.lines);
     return {
       ...finding,
-      cure: { lines: versioned, ...(commands.length > 0 ? { commands } : {}) },
+      suggestion: { lines: versioned, ...(commands.length > 0 ? { commands } : {}) },
       ...(proposal && tooNew.has(finding)
         ? { proposal: { summary: joined(proposal.summary, raisedVersion), edits: [...proposal.edits, raiseVersion] } }
         : {}),

@@ -124,10 +124,14 @@ export async function withFixes(
   const candidates = scene.input.skipFixes ? [] : assessed.flatMap((each) => rehearsal.candidateFor(each) ?? []);
   const { working, failed } = await rehearsal.sort(candidates);
   const findings = assessed.map((each): Finding => {
-    const { proposal: _, cure, ...finding } = each;
+    const { proposal: _, suggestion, ...finding } = each;
     const fix = working.find((candidate) => candidate.finding === each)?.fix;
     const isRefuted = failed.some((candidate) => candidate.finding === each);
-    return { ...finding, ...(cure && !isRefuted ? { cure } : {}), ...(fix ? { fix } : {}) };
+    return {
+      ...finding,
+      ...(suggestion && !isRefuted ? { suggestion, cure: suggestion } : {}),
+      ...(fix ? { fix } : {}),
+    };
   });
   const fix = rehearsal.together(working);
   return { findings, ...(fix ? { fix } : {}) };

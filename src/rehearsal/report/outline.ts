@@ -199,7 +199,7 @@ export class Outliner {
           ...(accepted === undefined ? [] : [this.#say(w.reason, { reason: accepted })]),
           ...(isAdvised && fix ? [this.#say(w.fix, { summary: fix.summary })] : []),
         ],
-        commands: isAdvised ? [...new Set(group.flatMap(({ cure }) => cure?.commands ?? []))] : [],
+        commands: isAdvised ? [...new Set(group.flatMap(({ suggestion }) => suggestion?.commands ?? []))] : [],
       };
     });
     return { title: `${title} (${findings.length})`, entries };
@@ -252,11 +252,11 @@ export class Outliner {
   #worst(service: string, losses: readonly Loss[]): string {
     const { words: w } = this;
     const isOwn = (each: { readonly service: string }): boolean => each.service === service;
-    const courses = losses.flatMap(({ services }) => services.filter(isOwn));
-    if (courses.length === 0) return '-';
-    if (courses.some(({ isDown }) => isDown)) return w.staysDown;
+    const availability = losses.flatMap(({ services }) => services.filter(isOwn));
+    if (availability.length === 0) return '-';
+    if (availability.some(({ isDown }) => isDown)) return w.staysDown;
     const n = Math.round(
-      Math.max(...courses.flatMap(({ without, ports }) => [without, ...ports.map((p) => p.silent)])),
+      Math.max(...availability.flatMap(({ without, ports }) => [without, ...ports.map((p) => p.silent)])),
     );
     return [
       n > 0 ? this.#say(w.downFor, { n }) : w.staysUp,

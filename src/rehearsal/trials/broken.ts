@@ -1,8 +1,8 @@
 import { second } from '../../emulator/sim/index.ts';
 import type { ServiceView, View } from '../../lab/index.ts';
-import { lastUpdateOf, limit, longest, servicesOf, type Stage } from '../stage.ts';
+import { lastUpdateOf, readyContainers, servicesOf } from '../stack-view.ts';
+import { limit, longest, type Stage } from '../stage.ts';
 import type { BrokenRelease } from '../types.ts';
-import { readyContainers } from '../watch.ts';
 
 /*
  * Updates the services of a stack to an image that does not work: one that ends at once, and one that runs without ever

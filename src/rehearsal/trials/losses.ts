@@ -1,10 +1,10 @@
 import { second, type Micros } from '../../emulator/sim/index.ts';
 import type { View } from '../../lab/index.ts';
 import { follow } from '../release.ts';
-import { isUnnamed, limit, lookEvery, mountsOf, servicesOf, steady, tasksByService, type Stage } from '../stage.ts';
+import { isUnnamed, mountsOf, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
+import { limit, lookEvery, steady, type Stage } from '../stage.ts';
 import type { Loss } from '../types.ts';
 import { visitEvery } from '../visitors.ts';
-import { readyContainers } from '../watch.ts';
 
 /** How long a swarm that doesn't calm down is watched after a loss. It notices a dead node after 15 s or so. */
 const watched: Micros = 90 * second;
@@ -103,7 +103,7 @@ export async function lose(
   const before = lab.view();
   const ready = readyContainers(before);
   const leader = nodesOf(before, name).find((each) => each.name === node)?.leader ?? false;
-  const { courses, result: at } = await follow(stage, ports, async (ask, isFailing) => {
+  const { availability, result: at } = await follow(stage, ports, async (ask, isFailing) => {
     if (registry) lab.input({ type: 'registry', reachable: false, slowness: 1 });
     lab.input({ type: 'power', host: node, on: false });
     const cut = lab.now;
@@ -130,7 +130,7 @@ export async function lose(
     leader,
     at,
     isLed: lab.view().swarm?.leader !== undefined,
-    services: courses,
+    services: availability,
     leftData,
     waiting: waitingIn(stage),
   };

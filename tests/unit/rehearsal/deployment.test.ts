@@ -100,7 +100,9 @@ networks: { proxy: { external: true } }
         .replace(/ {2}status.*\n/, ''),
     );
     expect(rehearsal.changes[0]).toMatchObject({ service: 'web', replaced: 3, ran: 3 });
-    expect(findingIn(rehearsal, 'port-taken').cure).toEqual({
+    const { suggestion, cure } = findingIn(rehearsal, 'port-taken');
+    expect(cure).toBe(suggestion);
+    expect(suggestion).toEqual({
       commands: ['docker stack deploy --prune -c shop.yml shop'],
     });
     expect(rehearsal.assumptions.map(({ en }) => en).join()).toContain('in no fixed order');

@@ -111,7 +111,7 @@ describe('advice for a service with mounts', () => {
   backup: { image: "redis:7", volumes: ["db-data:/data"] }
 volumes: { db-data: {} }
 `);
-    expect(findingIn(rehearsal, 'unnamed-volume').cure?.lines).toContain('db-data2:/data');
+    expect(findingIn(rehearsal, 'unnamed-volume').suggestion?.lines).toContain('db-data2:/data');
   });
 
   it('reads writable and read-only bind mounts in both syntaxes', async () => {
@@ -127,7 +127,7 @@ volumes: { db-data: {} }
       stack: stackOf(file(2)),
       onlyChanges: true,
     });
-    const overlapping = findings.filter(({ cure }) => cure?.lines?.includes('start-first'));
+    const overlapping = findings.filter(({ suggestion }) => suggestion?.lines?.includes('start-first'));
     expect(overlapping.map(({ service }) => service).sort()).toEqual(['long-ro', 'short-ro']);
   });
 });

@@ -17,7 +17,7 @@ function opened() {
     workers.push(worker);
     return () => (worker.isStopped = true);
   });
-  const finish = (): void => workers.at(-1)!.answer({ rehearsal, cure: {} });
+  const finish = (): void => workers.at(-1)!.answer({ rehearsal });
   session.open();
   finish();
   return { session, workers, finish };

@@ -131,7 +131,7 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
             {w.fix.apply}
           </button>
         ) : (
-          finding.cure &&
+          finding.suggestion &&
           !isSelected && (
             <button type="button" class="btn s" onClick={() => session.showFinding(index)}>
               {w.fix.show}
@@ -152,10 +152,10 @@ function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly 
 }
 
 /** The rehearsed fix as a diff. Without one, the lines that the visitor has to complete. Then any commands to run. */
-function Remedy({ fix, cure }: Finding): JSX.Element | null {
+function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
   const { locale, w } = useRehearsal();
-  const { lines, commands = [] } = cure ?? {};
-  if (!fix && !cure) return null;
+  const { lines, commands = [] } = suggestion ?? {};
+  if (!fix && !suggestion) return null;
   return (
     <div class="remedy">
       {fix && (

@@ -61,7 +61,7 @@ function full(text: string): Rehearsal {
       { service: 'old', change: 'removed', fields: [], replaced: 0, ran: 1 },
     ],
     findings: [
-      finding('web', 3, text, { kind: 'gap', severity: 'error', fix, cure: { commands: [`docker ${text}`] } }),
+      finding('web', 3, text, { kind: 'gap', severity: 'error', fix, suggestion: { commands: [`docker ${text}`] } }),
       finding('web', 4, text, { fix }),
       finding('web', 5, text, { severity: 'warning', accepted: text }),
     ],
