@@ -57,8 +57,11 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
   const where = `task ${task.id} of ${service.spec.Name} stays ${state}`;
   if (state === 'new') return portsTaken(ledger, service) ? undefined : where;
   if (state !== 'pending') return where;
-  // The scheduler gives up on a task of an earlier spec (recording 74).
-  if (task.nodeId === '' && task.specVersion < service.specVersion) return undefined;
+  // The scheduler gives up on a task of an earlier spec (recording 74). An automatic rollback makes that spec the current
+  // one again, but doesn't touch the task.
+  const { state: update = '', startedAt = 0 } = service.updateStatus ?? {};
+  const wasOutdated = update.startsWith('rollback') && task.meta.createdAt <= startedAt;
+  if (task.nodeId === '' && (task.specVersion < service.specVersion || wasOutdated)) return undefined;
   const nodes = ledger.nodes.filter(({ id }) => task.nodeId === '' || task.nodeId === id);
   const free = nodes.find((node) => couldTake(ledger, node, task));
   return free && `${where}, although node ${free.id} could run it: ${task.status.err}`;
