@@ -187,7 +187,8 @@ export type ToLab =
   | { type: 'input'; input: Input }
   /**
    * Virtual microseconds per real microsecond, 0 to pause. `stopAfterExec`: when a command of an `exec` is done, time
-   * stops until the next input or rate, so that no lab time passes while the answer is on its way.
+   * stops until the next input or rate, so that no lab time passes while the answer is on its way. Marks, files and
+   * traffic don't restart it.
    */
   | { type: 'rate'; rate: number; stopAfterExec?: boolean }
   /** Runs one event while paused. */

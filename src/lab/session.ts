@@ -4,6 +4,9 @@ import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from './port.ts';
 import { Run } from './run.ts';
 
+/** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
+const timeless: ReadonlySet<string> = new Set(['mark', 'file.write', 'traffic']);
+
 /** Keeps labs at earlier moments, so that going back there takes less time: see keeper.ts. */
 export interface LabKeeper {
   /** There was an input to the lab that the user sees. */
@@ -74,7 +77,7 @@ export class LabSession {
         return;
       case 'input':
         this.#run?.lab.input(message.input);
-        this.#run?.pace.wake();
+        if (!this.#stopsAfterExec || !timeless.has(message.input.type)) this.#run?.pace.wake();
         this.#flush();
         if (this.#run) this.keeper?.follow(this.#run);
         return;

@@ -41,6 +41,11 @@ it('stops time after a command if requested, with all its results in the view', 
   const stoppedAt = now;
   await vi.advanceTimersByTimeAsync(500);
   expect(now).toBe(stoppedAt);
+  // These take no time, and the page's next message may be late.
+  session.receive({ type: 'input', input: { type: 'file.write', host: hosts[0]!.name, path: '/root/a', content: '' } });
+  session.receive({ type: 'input', input: { type: 'mark', name: 'step one' } });
+  await vi.advanceTimersByTimeAsync(500);
+  expect(now).toBe(stoppedAt);
   session.receive({ type: 'rate', rate: 1 });
   await vi.advanceTimersByTimeAsync(500);
   expect(now).toBeGreaterThan(stoppedAt);
