@@ -10,7 +10,6 @@ import { StartByNumber } from './StartByNumber.tsx';
 import { StartNew } from './StartNew.tsx';
 import { RecentResults, Unfinished } from './StartPlayed.tsx';
 import { StartToday } from './StartToday.tsx';
-import '../../styles/on-call-start.css';
 
 interface Props {
   locale: Locale;
