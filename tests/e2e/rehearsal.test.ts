@@ -1,5 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
+import type { TrialResult } from '../../src/rehearsal/index.ts';
+import type { Answer, Task } from '../../src/rehearsal/worker.ts';
 import { commonWords, rehearsalWords } from '../../src/site/words/sections.ts';
 import { violations } from '../axe.ts';
 import { test } from './fixtures.ts';
@@ -55,6 +57,45 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   await expect(editor).toContainText('# mine');
   await expect(page.getByText(w.outdated.file)).toBeVisible();
   await expect(watch).toBeDisabled();
+});
+
+test('the trials of a large stack run in workers of their own', async ({ page }) => {
+  // The rehearsal's own page would spend most of this test on its example.
+  await page.goto('/en/glossary/');
+  const starting = page.waitForEvent('worker');
+  const handle = await page.evaluateHandle(() => new Worker('/embed/v1/tools.js'));
+  // A rehearsal repeats the trials of a worker that fails, so its report alone would prove nothing.
+  const answered = await (
+    await starting
+  ).evaluateHandle(() => {
+    const names: string[] = [];
+    Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
+    self.Worker = class extends Worker {
+      constructor(address: string | URL) {
+        super(address);
+        this.addEventListener('message', ({ data }: MessageEvent<TrialResult>) => names.push(data.name));
+      }
+    };
+    return names;
+  });
+  const text = 'services:\n  web:\n    image: nginx\n    deploy: { replicas: 30, update_config: { parallelism: 0 } }\n';
+  const task: Task = { name: 'shop', files: [{ name: 'shop.yml', text }], assumptions: { hosts: 1, managers: 1 } };
+  const broken = await handle.evaluate(
+    (worker, given) =>
+      new Promise((resolve, reject) => {
+        worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+          if ('rehearsal' in data) resolve(data.rehearsal.broken);
+        };
+        worker.onerror = ({ message }) => reject(new Error(message));
+        worker.postMessage(given);
+      }),
+    task,
+  );
+  expect(broken).toMatchObject([
+    { kind: 'exits', before: 30 },
+    { kind: 'silent', before: 30 },
+  ]);
+  expect((await answered.jsonValue()).sort()).toEqual(['exits', 'node swarm-manager', 'registry', 'silent']);
 });
 
 test('on a phone, a refused file gets one error, which leads to its line', async ({ page }) => {
