@@ -6,7 +6,7 @@ import { defineConfig } from 'vitest/config';
  */
 const native = process.argv.includes('--coverage')
   ? {}
-  : { server: { deps: { external: [/\/src\/(emulator|lab|lessons)\//] } } };
+  : { server: { deps: { external: [/\/src\/(emulator|lab|lessons|incidents)\//] } } };
 
 export default defineConfig({
   test: {
@@ -24,7 +24,7 @@ export default defineConfig({
     projects: [
       { extends: true, test: { name: 'unit', include: ['tests/unit/**/*.test.ts'] } },
       { extends: true, test: { ...native, name: 'fuzz', testTimeout: 300_000, include: ['tests/fuzz/**/*.test.ts'] } },
-      { extends: true, test: { ...native, name: 'lessons', include: ['tests/lessons/**/*.test.ts'] } },
+      { extends: true, test: { ...native, name: 'lessons', include: ['tests/{lessons,incidents}/**/*.test.ts'] } },
       { extends: true, test: { ...native, name: 'simulation', include: ['tests/simulation/*.test.ts'] } },
       {
         extends: true,

@@ -45,6 +45,7 @@ export const stages = {
   example: ['node src/bin/swarmbox.ts prove examples', 'the example course can be solved, and its tests pass'],
   git: ['vitest run --project git', 'a new clone starts, and the package installs from a git address'],
   client: ['node src/bin/differential.ts', 'our client says what Docker’s says, asked now where there is one'],
+  incidents: ['node tests/incidents/run.ts', 'every cause and 2,000 generated incidents are fair'],
   seeds: ['node tests/conformance/seeds.ts', 'recordings of a real swarm, on other seeds'],
   faults: ['node tests/conformance/faults.ts', 'each broken rule of the emulator makes a recorded step differ'],
   'every-page': ['playwright test --config tests/every-page', 'axe on every page of the built site, at all widths'],

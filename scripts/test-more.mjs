@@ -5,7 +5,7 @@ import { lacking } from './lacking.ts';
 import { close, run } from './run-stages.mjs';
 
 const names =
-  'coverage coming-back simulation skipping solving example git client seeds faults class half-day offline every-page generators fuzz';
+  'coverage coming-back simulation skipping solving example git client seeds incidents faults class half-day offline every-page generators fuzz';
 process.env.KILLS = '50';
 process.env.WAYS = 'all';
 process.env.LESSONS = 'all';

@@ -13,9 +13,17 @@ import type { RecordedTranscript } from './transcript.ts';
  * Runs a scenario on fresh hosts with a real engine, and removes the hosts again.
  * @param ownImages replace the set that the scenario names
  */
-export function record(scenario: Scenario, folders: Folders, ownImages?: readonly Image[]): Promise<RecordedTranscript> {
+export function record(
+  scenario: Scenario,
+  folders: Folders,
+  ownImages?: readonly Image[],
+): Promise<RecordedTranscript> {
   return withRun(folders.runs, async (run) => {
-    const images = await prepareImages(run, folders, ownImages ?? (scenario.images === 'real' ? realImages() : standIns));
+    const images = await prepareImages(
+      run,
+      folders,
+      ownImages ?? (scenario.images === 'real' ? realImages() : standIns),
+    );
     const uml = scenario.mesh && !hasIpvs();
     console.log(`Recording ${scenario.name}${uml ? ' in User-mode Linux, because this kernel has no IPVS' : ''}`);
     const { transcript, error } = await runInSandbox(run, { engine: folders.engine, images, task: { scenario }, uml });

@@ -30,7 +30,9 @@ const problem = machineProblem() ?? engineProblem(folders.engine) ?? clientProbl
 if (problem) fail(problem);
 
 const subjects = catalogue.causes.map(subjectOf);
-const chosen = positionals.map((id) => subjects.find(({ cause }) => cause.id === id) ?? fail(`There is no cause ${id}.`));
+const chosen = positionals.map(
+  (id) => subjects.find(({ cause }) => cause.id === id) ?? fail(`There is no cause ${id}.`),
+);
 // Images and the hosts' disks must not depend on the caller's umask.
 process.umask(0o022);
 for (const subject of chosen) {

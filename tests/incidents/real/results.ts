@@ -17,7 +17,8 @@ export interface Result {
 
 const file = new URL('results.json', import.meta.url);
 
-export const readResults = (): Record<string, Result> => JSON.parse(readFileSync(file, 'utf8')) as Record<string, Result>;
+export const readResults = (): Record<string, Result> =>
+  JSON.parse(readFileSync(file, 'utf8')) as Record<string, Result>;
 
 export function saveResult(cause: string, result: Result): void {
   const all = Object.entries({ ...readResults(), [cause]: result }).sort(([a], [b]) => a.localeCompare(b));
