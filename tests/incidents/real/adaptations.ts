@@ -10,9 +10,44 @@ interface Adaptation {
   readonly prepare?: readonly Command[];
   /** Changes each command and file. */
   readonly rewrite?: (text: string) => string;
+  /** The evidence, where a rewritten diagnosis prints it in other words. */
+  readonly evidence?: RegExp;
 }
 
-export const adaptations: Readonly<Record<string, Adaptation>> = {};
+export const adaptations: Readonly<Record<string, Adaptation>> = {
+  // The hosts share the machine's disk, so this one gets a small file system for Docker.
+  'disk-full-of-logs': {
+    app: 'tickets',
+    prepare: [
+      {
+        host: 'swarm-worker1',
+        line: 'systemctl stop docker docker.socket && mv /var/lib/docker /var/lib/docker.old && mkdir /var/lib/docker && mount -t tmpfs -o size=700m disk /var/lib/docker && cp -a /var/lib/docker.old/. /var/lib/docker && systemctl start docker',
+      },
+      { line: 'sleep 20' },
+    ],
+    rewrite: (text) =>
+      text.replace('df -h /;', 'df -h /var/lib/docker;').replace(
+        '-e MEGABYTES=1000 demo/chatty:1',
+        `alpine sh -c 'while :; do yes $(printf %010000d 0) | head -n 2000; sleep 1; done'`,
+      ),
+  },
+  // The only registry is the stand-in for Docker Hub.
+  'missing-registry-login': {
+    rewrite: (text) => text.replaceAll('registry.corp.internal/', 'private/').replaceAll(' registry.corp.internal', ''),
+    evidence: /pull access denied/,
+  },
+  // The hosts have no ufw, so they get the rules that it would write.
+  'blocked-manager-port': {
+    rewrite: (text) =>
+      text
+        .replace(/^for port in 22.*/, 'iptables -A INPUT -i lo -j ACCEPT && iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && for port in tcp:22 tcp:80 tcp:7946 udp:7946 udp:4789; do iptables -A INPUT -p ${port%:*} --dport ${port#*:} -j ACCEPT; done && iptables -P INPUT DROP')
+        .replace('ufw status', 'iptables -S INPUT')
+        .replace('ufw allow 2377/tcp', 'iptables -A INPUT -p tcp --dport 2377 -j ACCEPT'),
+    evidence: /-P INPUT DROP/,
+  },
+  'host-mode-without-task': { mesh: true },
+  'port-taken-by-another-stack': { mesh: true },
+};
 
 /** The causes that have no recording, with the reason. */
 export const unrecorded: Readonly<Record<string, string>> = {};

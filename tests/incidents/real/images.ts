@@ -3,6 +3,7 @@ import type { Image } from '../../recorder/image.ts';
 import { realImages } from '../../recorder/real-images/index.ts';
 import { Programs } from '../../recorder/real-images/programs.ts';
 import { webAppImages } from '../../recorder/real-images/web-app.ts';
+import { adaptations } from './adaptations.ts';
 import type { Subject } from './scenario.ts';
 
 const publicImages = /^(nginx:1\.2[57]|redis:7|alpine:latest|postgres:16-alpine)$/;
@@ -10,11 +11,15 @@ const publicImages = /^(nginx:1\.2[57]|redis:7|alpine:latest|postgres:16-alpine)
 /** The public images that incidents use, and every release of their applications. */
 export function imagesFor(subjects: readonly Subject[]): Image[] {
   const releases = new Map<string, OwnImage & { webApp: WebApp }>();
-  for (const [name, own] of subjects.flatMap(({ incident }) => Object.entries(incident.lesson.own?.images ?? {}))) {
-    const { webApp, tags = [] } = own;
-    const references = name.includes(':') ? [name] : tags.map((tag) => `${name}:${tag}`);
-    if (webApp) for (const reference of references) releases.set(reference, { ...own, webApp });
-  }
+  for (const { cause, incident } of subjects)
+    for (const [described, own] of Object.entries(incident.lesson.own?.images ?? {})) {
+      const { webApp, tags = [] } = own;
+      const name = adaptations[cause.id]?.rewrite?.(described) ?? described;
+      const references = name.includes(':') ? [name] : tags.map((tag) => `${name}:${tag}`);
+      // Where a cause redefines a release to need more, the other causes can run that release too.
+      for (const reference of references)
+        if (webApp && (name.includes(':') || !releases.has(reference))) releases.set(reference, { ...own, webApp });
+    }
   return [
     ...realImages()
       .filter(({ name }) => publicImages.test(name))

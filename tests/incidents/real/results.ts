@@ -26,7 +26,7 @@ export function saveResult(cause: string, result: Result): void {
   writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-export function resultOf({ app, incident }: Subject, { engine, mesh, steps }: RecordedTranscript): Result {
+export function resultOf({ app, evidence }: Subject, { engine, mesh, steps }: RecordedTranscript): Result {
   const linesAt = (mark: string): string[] => {
     const { stdout = '', stderr = '' } = steps.find(({ cmd }) => cmd?.endsWith(mark)) ?? {};
     return (stdout + stderr).split('\n').filter((line) => line !== '');
@@ -41,19 +41,19 @@ export function resultOf({ app, incident }: Subject, { engine, mesh, steps }: Re
     mesh: mesh === true,
     before: outcomesAt(marks.before),
     broken: outcomesAt(marks.broken),
-    evidence: linesAt(marks.evidence).find((line) => incident.faults[0].evidence.test(line)) ?? null,
+    evidence: linesAt(marks.evidence).find((line) => evidence.test(line)) ?? null,
     repaired: outcomesAt(marks.repaired),
   };
 }
 
 /** How a result differs from what the cause says; undefined if it doesn't. */
-export function differenceOf({ cause, app, incident }: Subject, result: Result): string | undefined {
+export function differenceOf({ cause, app, evidence: revealing }: Subject, result: Result): string | undefined {
   const { failure, extent } = cause.details(app).symptom;
   const { before, broken, evidence, repaired } = result;
   const allSucceed = (outcomes: Result['before']): boolean => Object.keys(outcomes).join() === 'ok';
   if (!allSucceed(before)) return `requests failed before the fault: ${JSON.stringify(before)}`;
   if (!(failure in broken) || (extent === 'all') === 'ok' in broken)
     return `expected "${failure}" for ${extent} requests, but got ${JSON.stringify(broken)}`;
-  if (evidence === null || !incident.faults[0].evidence.test(evidence)) return 'the diagnosis showed no evidence';
+  if (evidence === null || !revealing.test(evidence)) return 'the diagnosis showed no evidence';
   return allSucceed(repaired) ? undefined : `requests failed after the repair: ${JSON.stringify(repaired)}`;
 }

@@ -17,6 +17,7 @@ export interface Subject {
   readonly app: App;
   readonly incident: Incident;
   readonly url: string;
+  readonly evidence: RegExp;
 }
 
 export function subjectOf(cause: Cause): Subject {
@@ -26,7 +27,9 @@ export function subjectOf(cause: Cause): Subject {
   // All recordings share one registry, so each cause's next release gets a tag of its own.
   const app = { ...chosen, image: { ...chosen.image, nextTag: `${chosen.image.nextTag}-${cause.id}` } };
   const { id, plan } = chosenCase([cause], app);
-  return { cause, app, incident: incidentFrom(id, plan), url: namesOf(app, plan.dbHost)['url']! };
+  const incident = incidentFrom(id, plan);
+  const evidence = adaptations[cause.id]?.evidence ?? incident.faults[0].evidence;
+  return { cause, app, incident, url: namesOf(app, plan.dbHost)['url']!, evidence };
 }
 
 /**

@@ -9,7 +9,7 @@ import { system } from './system.ts';
 
 /*
  * The lab's Docker Hub: a real registry, behind a proxy that grants access as Docker Hub does. Anybody may pull what
- * exists. Any password logs a user in, who may then push to USER/….
+ * exists, except under private/. Any password logs a user in, who may then push to USER/….
  */
 
 export const hubNames = ['registry-1.docker.io', 'auth.docker.io', 'index.docker.io'];
@@ -97,6 +97,6 @@ export function challengeFor(
   const pulls = method === 'GET' || method === 'HEAD';
   const scoped = `${challenge},scope="repository:${repository}:${pulls ? 'pull' : 'pull,push'}"`;
   if (user === undefined) return scoped;
-  const allowed = repository.startsWith(`${user}/`) || (pulls && exists(repository));
+  const allowed = repository.startsWith(`${user}/`) || (pulls && exists(repository) && (user !== '' || !repository.startsWith('private/')));
   return allowed ? undefined : `${scoped},error="insufficient_scope"`;
 }

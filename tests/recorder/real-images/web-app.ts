@@ -40,6 +40,11 @@ sub use_dependency {
   return $result;
 }
 
+sub write_session {
+  my $file;
+  open $file, '>', "$_[0]/session-$$" and syswrite $file, "visitor\n" or die "cannot write $_[0]/session: $!\n";
+}
+
 sub count_visit {
   my $socket = dial $_[0], 6379;
   my @commands = ($ENV{CACHE_PASSWORD} ? "AUTH $ENV{CACHE_PASSWORD}" : (), 'INCR visits');
@@ -69,7 +74,7 @@ sub answer {
   my $instance = $ENV{INSTANCE} // $ENV{HOSTNAME};
   my $page = eval {
     die "$ENV{APP_BUG}\n" if $ENV{APP_BUG};
-    !$ENV{SESSION_DIR} or open my $file, '>', "$ENV{SESSION_DIR}/session" or die "cannot write $ENV{SESSION_DIR}/session: $!\n";
+    write_session $ENV{SESSION_DIR} if $ENV{SESSION_DIR};
     use_dependency 'cache', 'CACHE_HOST', \&count_visit;
     my $items = use_dependency 'database', 'DB_HOST', \&read_items;
     use_dependency 'payments', 'PAYMENTS_URL', \&call;
