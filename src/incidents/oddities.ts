@@ -72,7 +72,7 @@ export const oddities: readonly Oddity[] = [
     commands: ['docker node update --label-add maintenance=planned {worker}'],
     note: {
       en: '{worker} has the label `maintenance=planned`, but no constraint refers to it.',
-      ko: '{worker}에 `maintenance=planned` 레이블이 있지만, 이를 참조하는 제약 조건은 없어요.',
+      ko: '{worker}에 `maintenance=planned` 라벨이 있지만, 이를 참조하는 제약 조건은 없어요.',
     },
   },
 ];

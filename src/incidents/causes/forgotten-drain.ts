@@ -29,8 +29,8 @@ export const forgottenDrain: Cause = {
         ko: '실행 중인 태스크가 없는 서비스가 있어요. 왜 배치하지 못하는지 확인해 보세요.',
       },
       {
-        en: "`{db}` can run only on {dbHost}, and that node isn't accepting tasks.",
-        ko: '`{db}` 서비스는 {dbHost}에서만 실행할 수 있는데, 그 노드가 태스크를 받지 않아요.',
+        en: "`{db}` can run only on {dbHost}, and that node isn't accepting tasks. If the task stays `Pending` after you've changed that, run `docker service update --force {db}`.",
+        ko: '`{db}` 서비스는 {dbHost}에서만 실행할 수 있는데, 그 노드가 태스크를 받지 않아요. 노드를 되돌려도 태스크가 `Pending`에 머물면 `docker service update --force {db}` 명령을 실행하세요.',
       },
     ],
     diagnosis: [
@@ -46,8 +46,15 @@ export const forgottenDrain: Cause = {
     evidence: '{dbHost} .*Drain|Availability"?:\\s+"?[Dd]rain',
     repairs: [
       {
-        name: { en: 'Make the node active again.', ko: '노드를 다시 active로 바꾸세요.' },
-        commands: ['docker node update --availability active {dbHost}'],
+        name: {
+          en: 'Make the node active again, and restart the service.',
+          ko: '노드를 다시 active로 바꾸고 서비스를 재시작하세요.',
+        },
+        commands: [
+          'docker node update --availability active {dbHost}',
+          // Swarm stops retrying a pending task once its service has been deployed again.
+          'docker service update -d --force {db}',
+        ],
       },
     ],
     workarounds: [['for node in $(docker node ls -q); do docker node update --availability active $node; done']],

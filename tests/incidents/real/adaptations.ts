@@ -26,10 +26,12 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
       { line: 'sleep 20' },
     ],
     rewrite: (text) =>
-      text.replace('df -h /;', 'df -h /var/lib/docker;').replace(
-        '-e MEGABYTES=1000 demo/chatty:1',
-        `alpine sh -c 'while :; do yes $(printf %010000d 0) | head -n 2000; sleep 1; done'`,
-      ),
+      text
+        .replace('df -h /;', 'df -h /var/lib/docker;')
+        .replace(
+          '-e MEGABYTES=1000 demo/chatty:1',
+          `alpine sh -c 'while :; do yes $(printf %010000d 0) | head -n 2000; sleep 1; done'`,
+        ),
   },
   // The only registry is the stand-in for Docker Hub.
   'missing-registry-login': {
@@ -40,10 +42,23 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
   'blocked-manager-port': {
     rewrite: (text) =>
       text
-        .replace(/^for port in 22.*/, 'iptables -A INPUT -i lo -j ACCEPT && iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && for port in tcp:22 tcp:80 tcp:7946 udp:7946 udp:4789; do iptables -A INPUT -p ${port%:*} --dport ${port#*:} -j ACCEPT; done && iptables -P INPUT DROP')
+        .replace(
+          /^for port in 22.*/,
+          'iptables -A INPUT -i lo -j ACCEPT && iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT && for port in tcp:22 tcp:80 tcp:7946 udp:7946 udp:4789; do iptables -A INPUT -p ${port%:*} --dport ${port#*:} -j ACCEPT; done && iptables -P INPUT DROP',
+        )
         .replace('ufw status', 'iptables -S INPUT')
         .replace('ufw allow 2377/tcp', 'iptables -A INPUT -p tcp --dport 2377 -j ACCEPT'),
     evidence: /-P INPUT DROP/,
+  },
+  // Without the routing mesh, the stack's two services don't take virtual IPs from the subnet.
+  'exhausted-subnet': { rewrite: (text) => text.replace('--replicas 20', '--replicas 22') },
+  // Rebuilding the list of authorities would drop that of the stand-in for Docker Hub.
+  'expired-certificate': {
+    rewrite: (text) =>
+      text.replace(
+        'update-ca-certificates',
+        'cat /usr/local/share/ca-certificates/*.crt >> /etc/ssl/certs/ca-certificates.crt',
+      ),
   },
   'host-mode-without-task': { mesh: true },
   'port-taken-by-another-stack': { mesh: true },
