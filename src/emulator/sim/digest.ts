@@ -35,12 +35,15 @@ function primes(count: number): number[] {
   return found;
 }
 
+const roundConstants: readonly number[] = primes(64).map((p) => rootBits(p, 3));
+const initialHash: readonly number[] = primes(8).map((p) => rootBits(p, 2));
+
 const rotr = (x: number, n: number): number => (x >>> n) | (x << (32 - n));
 
 /** SHA-256 (FIPS 180-4), as hexadecimal digits. */
 export function sha256(message: Uint8Array): string {
-  const k = primes(64).map((p) => rootBits(p, 3));
-  const h = primes(8).map((p) => rootBits(p, 2));
+  const k = roundConstants;
+  const h = [...initialHash];
   const view = padded(message, false);
   const w = new Int32Array(64);
   for (let at = 0; at < view.byteLength; at += 64) {
