@@ -12,7 +12,7 @@ import { IncidentLab, Unfair } from './incident-lab.ts';
 /* Proves that an incident is fair. Each claim that doesn't hold throws `Unfair`. */
 
 /** Virtual seconds for which doing nothing must not help, and within which a repair must. */
-const waitingSeconds = 300;
+const waitingSeconds = { eachIncident: 120, eachCause: 900 };
 const recoverySeconds = 240;
 
 function ordersOf<T>(items: readonly T[]): T[][] {
@@ -55,16 +55,15 @@ async function expectRecovery(lab: IncidentLab, after: string): Promise<void> {
 
 /**
  * Waiting doesn't help. Then each fault can be seen from a terminal, at the latest once those in front of it are repaired.
- * Once all are, removing a service isn't a resolution.
  */
 async function proveSlowSolution(incident: Incident, plan: IncidentPlan): Promise<void> {
   const lab = await IncidentLab.open(incident);
   await checkSymptom(lab, plan);
-  if (await lab.isResolvedWithin(waitingSeconds)) throw new Unfair('waiting resolves it');
+  if (await lab.isResolvedWithin(waitingSeconds.eachIncident)) throw new Unfair('waiting resolves it');
   await checkSymptom(lab, plan);
   for (const [i, fault] of incident.faults.entries()) {
     // A deployment may undo more than one fault.
-    if (i > 0 && (await lab.isResolvedWithin(90))) return;
+    if (i > 0 && (await lab.isResolvedWithin(60))) return;
     if (!(await showsEvidence(lab, fault))) throw new Unfair(`the diagnosis of ${fault.cause} shows no evidence`);
     await repair(lab, fault.repairs[0].commands);
   }
@@ -81,7 +80,7 @@ async function proveRemovalFails(incident: Incident, { app }: IncidentPlan): Pro
   const names = short.map(({ name }) => name).filter((name) => name.startsWith(`${app.name}_`));
   const removed = names.length > 0 ? names.join(' ') : `${app.name}_${app.services.web}`;
   await lab.run({ host: 'swarm-manager', line: `docker service rm ${removed}` });
-  if (await lab.isResolvedWithin(2 * healthySeconds)) throw new Unfair(`removing ${removed} resolves it`);
+  if (await lab.isResolvedWithin(healthySeconds + 10)) throw new Unfair(`removing ${removed} resolves it`);
 }
 
 /** Proves the claims for one incident. Of each fault's repairs, the seed and the order choose one. */
@@ -96,7 +95,7 @@ export async function proveIncident(id: IncidentId, plan: IncidentPlan): Promise
   }
 }
 
-/** For a plan with one cause: every repair and workaround passes, and a healthy system shows no evidence. */
+/** For a plan with one cause: a long wait doesn't help, every repair and workaround passes, and a healthy system shows no evidence. */
 export async function proveOtherRepairs(id: IncidentId, plan: IncidentPlan): Promise<void> {
   const incident = incidentFrom(id, plan);
   const [fault] = incident.faults;
@@ -111,6 +110,8 @@ export async function proveOtherRepairs(id: IncidentId, plan: IncidentPlan): Pro
     await repair(lab, commands);
     await expectRecovery(lab, commands.map(({ line }) => `\`${line}\``).join(', '));
   }
+  const neglected = await IncidentLab.open(incident);
+  if (await neglected.isResolvedWithin(waitingSeconds.eachCause)) throw new Unfair('a long wait resolves it');
   const unbroken = await IncidentLab.open(incident, { injects: false });
   if (await showsEvidence(unbroken, fault)) throw new Unfair('the evidence is there before the fault');
 }

@@ -60,6 +60,10 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
         'cat /usr/local/share/ca-certificates/*.crt >> /etc/ssl/certs/ca-certificates.crt',
       ),
   },
+  // Each host reports all of the machine's memory.
+  'oversized-reservation': { rewrite: (text) => text.replace('memory: 8G', 'memory: 8000G') },
+  // The stand-in for Docker Hub has no tags of minor releases.
+  'missing-image-tag': { rewrite: (text) => text.replace('postgres:16.4-', 'postgres:16-') },
   'host-mode-without-task': { mesh: true },
   'port-taken-by-another-stack': { mesh: true },
 };
