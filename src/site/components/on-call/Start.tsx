@@ -54,19 +54,20 @@ interface Learner {
   readonly finished: ReadonlySet<string>;
 }
 
+const readLearner = (lessons: LessonSteps): Learner => ({
+  today: calendarDay(new Date()),
+  played: browserHistory().read(),
+  finished: finishedLessons(lessons),
+});
+
 /** Milliseconds between checks for midnight. A single long timer would be late after the computer has slept. */
 const dateCheckInterval = 30_000;
 
 /** The date and the learner's stored work, updated overnight and when another tab changes something. */
 function useLearner(lessons: LessonSteps): Learner {
-  const read = (): Learner => ({
-    today: calendarDay(new Date()),
-    played: browserHistory().read(),
-    finished: finishedLessons(lessons),
-  });
-  const [learner, setLearner] = useState(read);
+  const [learner, setLearner] = useState(() => readLearner(lessons));
   useEffect(() => {
-    const update = (): void => setLearner(read());
+    const update = (): void => setLearner(readLearner(lessons));
     const gone = new AbortController();
     for (const type of ['storage', 'pageshow', 'visibilitychange'])
       addEventListener(type, update, { signal: gone.signal });
