@@ -17,6 +17,8 @@ export class ActivityLog {
   readonly #hints: OpenedHint[] = [];
   /** The activity's index for each ID of a command (a number) or a request (a string). */
   readonly #indexes = new Map<number | string, number>();
+  /** What was typed while a command was running, by the index of its activity. */
+  readonly #keys = new Map<number, string>();
   #pagedAt: Micros | undefined;
   #end: ActivityRecord['end'];
   #now: Micros = 0;
@@ -35,7 +37,7 @@ export class ActivityLog {
       end: this.#end,
       activities: [...this.#activities],
       hints: [...this.#hints],
-      sightings: this.#searches.map((search) => search.first(commands)),
+      sightings: this.#searches.map((search) => search.first(commands, this.#keys)),
     });
   }
 
@@ -98,7 +100,8 @@ export class ActivityLog {
 
   #input(input: Input): void {
     const change = { at: this.#now, effect: 'changed' } as const;
-    if (input.type === 'request' && !input.preview)
+    if (input.type === 'terminal.input') this.#typeAhead(input.terminal, input.data);
+    else if (input.type === 'request' && !input.preview)
       this.#add({ kind: 'page', at: this.#now, effect: 'looked', url: input.url }, input.id);
     else if (input.type === 'file.write') this.#add({ kind: 'file', ...change, host: input.host, path: input.path });
     else if (input.type === 'power') this.#add({ kind: 'power', ...change, host: input.host, on: input.on });
@@ -109,6 +112,13 @@ export class ActivityLog {
       const isSame = last?.kind === 'cable' && last.host === host && last.on === on && this.#now - last.at < second;
       if (!isSame) this.#add({ kind: 'cable', ...change, host, on });
     }
+  }
+
+  #typeAhead(terminal: string, data: string): void {
+    const index = this.#indexes.get(this.#readerOf(terminal).running ?? -1);
+    if (index === undefined) return;
+    this.#keys.set(index, (this.#keys.get(index) ?? '') + data);
+    this.#record = undefined;
   }
 
   #add(activity: Activity, id?: number | string): void {

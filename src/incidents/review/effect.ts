@@ -26,6 +26,7 @@ const changesWith: Readonly<Record<string, RegExp>> = {
   iptables: /(^| )(-[ADFINPRX]|--(append|delete|delete-chain|flush|insert|new-chain|policy|replace))( |$)/,
   journalctl: /--vacuum/,
   mount: /(^| )[^-]/,
+  'mariadb mysql psql': /\b(alter|create|delete|drop|grant|insert|truncate|update) /i,
   nginx: /(^| )-s /,
   openssl: /(^| )-(key)?out /,
   'redis-cli': /(^| )(set|del|flushall|flushdb|shutdown)( |$)/i,

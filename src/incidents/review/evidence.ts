@@ -26,18 +26,24 @@ export class EvidenceSearch {
   }
 
   /**
-   * The first line that isn't the learner's own text. That comes back from `echo` and `history`, in the heading of
-   * `watch`, and when a command is typed while another one is running.
+   * The first line that isn't the learner's own text. That comes back from `echo`, `history` and `ps`, in the heading of
+   * `watch`, and as the echo of keys that are typed while a command is running.
    * @param commands the text of each activity that is a command
+   * @param keys what was typed while an activity was running, by its index
    */
-  first(commands: readonly (string | undefined)[]): Sighting | undefined {
+  first(commands: readonly (string | undefined)[], keys: ReadonlyMap<number, string>): Sighting | undefined {
     const typed = commands.flatMap((text) => text?.split('\n') ?? []).map((line) => line.trim());
-    const revealing = typed.filter((line) => this.#pattern.test(line));
+    // A single word, such as a mistyped name, is also part of real output.
+    const revealing = typed.filter((line) => line.includes(' ') && this.#pattern.test(line));
     return [...this.#candidates.values()].find(({ activity, line }) => {
-      const own = commands[activity] ?? '';
-      if (/^\s*history\b/.test(own) || line.startsWith('Every ') || revealing.some((text) => line.includes(text)))
-        return false;
-      return !(/\b(echo|printf)\b/.test(own) && own.includes(line.trim()));
+      const command = commands[activity] ?? '';
+      const isOwn =
+        /^history\b/.test(command) ||
+        (/\bwatch\b/.test(command) && line.startsWith('Every ')) ||
+        (/\b(echo|printf)\b/.test(command) && command.includes(line.trim())) ||
+        revealing.some((text) => line.includes(text)) ||
+        keys.get(activity)?.includes(this.#pattern.exec(line)![0].trim());
+      return !isOwn;
     });
   }
 }

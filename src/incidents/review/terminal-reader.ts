@@ -25,6 +25,11 @@ export class TerminalReader {
     this.#onLine = onLine;
   }
 
+  /** The command that would receive keys now; undefined at a prompt. */
+  get running(): number | undefined {
+    return this.#state === 'prompt' ? undefined : this.#command;
+  }
+
   /** A shell has started to run a command. */
   announce(command: number): void {
     this.#announced.push(command);

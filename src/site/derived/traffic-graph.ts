@@ -5,7 +5,7 @@ import type { TrafficPeriod } from '../../lab/index.ts';
 /* The graph of an incident's failed requests. Positions are shares of its width, from 0 to 1. */
 
 /** Of several markers above one bar, the first in this list is drawn. */
-export const markerKinds = ['revealed', 'report', 'hint', 'changed', 'looked'] as const;
+export const markerKinds = ['revealed', 'broke', 'resolved', 'gaveUp', 'report', 'hint', 'changed', 'looked'] as const;
 export type MarkerKind = (typeof markerKinds)[number];
 
 export interface TrafficMarker {

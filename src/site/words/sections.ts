@@ -30,6 +30,7 @@ export const recallWords = { en: en.recall, ko: ko.recall };
 export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
 export const incidentWords = { en: en.incident, ko: ko.incident };
+export const incidentReviewWords = { en: en.incidentReview, ko: ko.incidentReview };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
 export const onCallStartWords = { en: en.onCallStart, ko: ko.onCallStart };
 export const offlineWords = { en: en.offline, ko: ko.offline };

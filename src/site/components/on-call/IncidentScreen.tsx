@@ -7,32 +7,37 @@ import { generateIncident } from '../../../incidents/generate.ts';
 import type { IncidentId } from '../../../incidents/id.ts';
 import { forgetIncidentLab, pruneIncidentLabs } from '../../state/incident-labs.ts';
 import type { EndedIncident, IncidentAttempt } from '../../state/incident.ts';
+import type { LessonSteps } from '../../state/next-incident.ts';
 import { OnCallHistory } from '../../state/on-call-history.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { incidentWords } from '../../words/sections.ts';
-import { richText } from '../RichText.tsx';
 import { IncidentReplay } from './IncidentReplay.tsx';
 import { IncidentWorkbench } from './IncidentWorkbench.tsx';
-import { OnCallPage, useFocusOnChange } from './OnCallPage.tsx';
+import { useFocusOnChange } from './OnCallPage.tsx';
+import { PathWalk } from './review/PathWalk.tsx';
+import { ReviewScreen } from './review/ReviewScreen.tsx';
 
 interface Props {
   t: Messages;
   locale: Locale;
   id: IncidentId;
   store: LabStore;
-  siteRoot: string;
+  lessons: LessonSteps;
+  lessonTitles: Readonly<Record<string, string>>;
 }
 
 /** Where the learner is within an incident. It's kept in the browser's history, so it survives a reload. */
 interface Place {
   readonly isReview?: boolean;
   readonly replayAt?: Micros;
+  /** The shortest path is being run. */
+  readonly isWatching?: boolean;
 }
 
 const currentPlace = (): Place => (history.state as Place | null) ?? {};
 
 /** One incident: its workbench, then its review and the replays that start from there. */
-export default function IncidentScreen({ locale, id, store }: Props): JSX.Element {
+export default function IncidentScreen({ locale, id, store, lessons, lessonTitles }: Props): JSX.Element {
   const [incident] = useState(() => generateIncident(id));
   const [ended, setEnded] = useState<EndedIncident>();
   const [place, setPlace] = useState(currentPlace);
@@ -69,17 +74,16 @@ export default function IncidentScreen({ locale, id, store }: Props): JSX.Elemen
       />
     );
 
+  if (reviewed && place.isWatching) return <PathWalk locale={locale} ended={reviewed} onBack={() => history.back()} />;
+
   if (reviewed) {
     const onReplay = (at: Micros): void => go({ isReview: true, replayAt: at }, 'pushState');
     const onRetry = (): void =>
       void forgetIncidentLab(store, name)
         .catch(() => undefined)
         .then(() => go({}));
-    return (
-      <OnCallPage>
-        <Causes {...{ locale, onReplay, onRetry }} ended={reviewed} />
-      </OnCallPage>
-    );
+    const onWatch = (): void => go({ isReview: true, isWatching: true }, 'pushState');
+    return <ReviewScreen {...{ locale, played, lessons, lessonTitles, onReplay, onWatch, onRetry }} ended={reviewed} />;
   }
 
   const follow = (attempt: IncidentAttempt): (() => void) =>
@@ -100,31 +104,5 @@ export default function IncidentScreen({ locale, id, store }: Props): JSX.Elemen
       onResult={record}
       onEnd={() => go({ isReview: true })}
     />
-  );
-}
-
-function Causes(props: {
-  locale: Locale;
-  ended: EndedIncident;
-  onReplay: (at: Micros) => void;
-  onRetry: () => void;
-}): JSX.Element {
-  const { locale, ended, onReplay, onRetry } = props;
-  const w = incidentWords[locale];
-  return (
-    <div class="on-call-notice">
-      <h1 id="_top">{ended.incident.title[locale]}</h1>
-      {ended.incident.faults.map(({ cause, explanation }) => (
-        <p key={cause}>{richText(explanation[locale])}</p>
-      ))}
-      <p class="row">
-        <button type="button" class="btn" onClick={() => onReplay(ended.lab.now - ended.took)}>
-          {w.replay.title}
-        </button>
-        <button type="button" class="btn" onClick={onRetry}>
-          {w.goal.startOver}
-        </button>
-      </p>
-    </div>
   );
 }

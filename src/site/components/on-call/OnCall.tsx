@@ -20,10 +20,12 @@ interface Props {
   /** The address of the front page in the page's language, which is also the folder of the lessons. */
   siteRoot: string;
   lessons: LessonSteps;
+  /** By the lesson's ID. */
+  lessonTitles: Readonly<Record<string, string>>;
 }
 
 /** The on-call page. The address's fragment decides what it shows. */
-export default function OnCall({ locale, keywords, siteRoot, lessons }: Props): JSX.Element {
+export default function OnCall({ locale, keywords, siteRoot, lessons, lessonTitles }: Props): JSX.Element {
   const w = incidentWords[locale];
   // Neither exists while the site is built.
   const [browser, setBrowser] = useState<{ hash: string; store: LabStore }>();
@@ -34,7 +36,7 @@ export default function OnCall({ locale, keywords, siteRoot, lessons }: Props): 
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
-  if (browser) return <Screen {...{ ...browser, locale, siteRoot, lessons }} />;
+  if (browser) return <Screen {...{ ...browser, locale, siteRoot, lessons, lessonTitles }} />;
   return (
     <OnCallPage keywords={keywords}>
       <div class="on-call-notice">
@@ -47,12 +49,12 @@ export default function OnCall({ locale, keywords, siteRoot, lessons }: Props): 
 }
 
 function Screen(props: Omit<Props, 'keywords'> & { hash: string; store: LabStore }): JSX.Element {
-  const { hash, store, locale, siteRoot, lessons } = props;
+  const { hash, store, locale, siteRoot, lessons, lessonTitles } = props;
   const t = commonWords[locale];
   const id = incidentIn(hash);
   useFocusOnChange(hash);
   if (id && 'problem' in id) return <BadLink locale={locale} link={id} />;
-  if (id) return <IncidentScreen key={formatIncidentId(id)} {...{ id, store, locale, siteRoot, t }} />;
+  if (id) return <IncidentScreen key={formatIncidentId(id)} {...{ id, store, locale, lessons, lessonTitles, t }} />;
   return (
     <OnCallPage>
       <Start {...{ locale, lessons }} workHref={`${siteRoot}#work`} />

@@ -28,6 +28,9 @@ interface Props {
 
 const glyphs: Readonly<Record<MarkerKind, JSX.Element>> = {
   report: <path d="M2.5 3h11v8h-6L4.5 13.5V11h-2z" />,
+  broke: <path d="m4 4 8 8M12 4l-8 8" stroke-width="2" />,
+  resolved: <path d="m3 8.4 3.2 3.2L13 4.6" stroke-width="2" />,
+  gaveUp: <path d="M4 14V2.5h7.5L9.8 5.6l1.7 3.1H4" />,
   looked: <circle cx="8" cy="8" r="4" />,
   changed: <rect x="4" y="4" width="8" height="8" fill="currentColor" />,
   revealed: <path d="M8 2.5 13.5 8 8 13.5 2.5 8z" fill="currentColor" />,

@@ -33,6 +33,9 @@ export const incident = {
       changed: 'You changed something',
       revealed: 'Showed the cause',
       hint: 'Hint',
+      broke: 'What broke',
+      resolved: 'Resolved',
+      gaveUp: 'You gave up',
     },
   },
   hints: {

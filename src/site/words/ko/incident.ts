@@ -27,7 +27,16 @@ export const incident: typeof en.incident = {
     summary: '그래프: {from}부터 {to}까지 요청의 {all}%가 실패했어요. 가장 높았을 때는 {at}의 {peak}%예요.',
     failing: '요청의 {n}%가 실패하고 있어요',
     recovered: '요청이 더는 실패하지 않아요',
-    markers: { report: '제보', looked: '조회', changed: '변경', revealed: '원인이 드러난 명령', hint: '힌트' },
+    markers: {
+      report: '제보',
+      looked: '조회',
+      changed: '변경',
+      revealed: '원인이 드러난 명령',
+      hint: '힌트',
+      broke: '장애 발생',
+      resolved: '해결',
+      gaveUp: '포기',
+    },
   },
   hints: {
     title: '힌트',

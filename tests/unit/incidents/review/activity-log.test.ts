@@ -92,6 +92,7 @@ describe('evidence', () => {
     const { log, type } = await onCall();
     await type('one', 'echo "port 1 is closed"\r', 'history\r', '"port 2 is closed"\r');
     await type('one', 'sleep 5\r', 'true port 3 is closed\r', '\r');
+    await type('one', 'sleep 100\r', 'is port 4 is closed', '\x03');
     expect(log.record.sightings).toEqual([undefined]);
   });
 });

@@ -43,6 +43,7 @@ test.each([
   'echo x | tee -a /etc/hosts',
   'ls\nufw allow 4789/udp',
   'sh deploy.sh',
+  'docker exec db psql -c "ALTER USER shop NOLOGIN"',
   './deploy',
 ])('%j changes something', (command) => {
   expect(effectOf(command)).toBe('changed');
