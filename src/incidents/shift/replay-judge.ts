@@ -16,8 +16,8 @@ const maxEvents = 5_000_000;
  * Follows the replay of an attempt that claims to have resolved its incident, and decides whether it did.
  *
  * The judge runs the incident's set-up alongside the replay, and requires the script to have the same inputs in the same
- * order, each after the previous command has finished. Their exact times are the script's, because a busy page may let the
- * clock run between a saved file and the next input, and that can change the IDs that the learner has typed.
+ * order, each after the previous command has finished. Their exact times are the script's, because a delay can change the
+ * IDs that the learner has typed, and no fault heals by waiting.
  */
 export class ReplayJudge {
   readonly #lesson: Lesson;

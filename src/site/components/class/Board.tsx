@@ -14,16 +14,18 @@ export default function Board({
   locale,
   lessons,
   plans,
+  hasShifts,
 }: {
   locale: Locale;
   lessons: readonly LessonChoice[];
   plans: readonly PlanChoice[];
+  hasShifts: boolean;
 }): JSX.Element {
   const [teacher, setTeacher] = useState<Teacher | undefined | 'unknown'>('unknown');
   useEffect(() => setTeacher(classFromAddress()), []);
   if (teacher === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
   return teacher ? (
-    <LiveBoard {...{ locale, lessons, plans, teacher }} t={commonWords[locale]} />
+    <LiveBoard {...{ locale, lessons, plans, teacher, hasShifts }} t={commonWords[locale]} />
   ) : (
     <HandInBoard {...{ locale, lessons }} />
   );

@@ -1,14 +1,23 @@
 import { useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
+import { shiftPath } from '../../../incidents/shift/id.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { classWords } from '../../words/sections.ts';
+import { classShiftWords, classWords } from '../../words/sections.ts';
 import type { Learner } from '../../state/class/learner.ts';
 import { pageAddress } from '../../state/class/membership.ts';
+import type { ShiftHandIns } from '../../state/class/shift-hand-ins.ts';
 import { MirrorView } from './MirrorView.tsx';
 import { TeacherText } from './TeacherText.tsx';
 
+interface Props {
+  locale: Locale;
+  learner: Learner;
+  /** The shift that the page is showing. */
+  openShift?: { readonly id: string; readonly handIns: ShiftHandIns } | undefined;
+}
+
 /** The learner's bar about their class, below the top bar of every page with a lab. */
-export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner }): JSX.Element {
+export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
   const { notes, isHandRaised, isPausedByTeacher, isAskedToType, allowsTyping, isWatching, isLate, hasEnded } = learner;
   const { code, name } = learner.member;
   const w = classWords[locale];
@@ -37,6 +46,7 @@ export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner
       <div class="notes" role="status">
         {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
+        <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (
           <Asked
             text={w.asks}
@@ -87,6 +97,22 @@ export function ClassBar({ locale, learner }: { locale: Locale; learner: Learner
       )}
     </section>
   );
+}
+
+/** Leads to the class's shift, or says how much of it the teacher has. */
+function ShiftNotes({ locale, learner, openShift }: Props): JSX.Element {
+  const w = classShiftWords[locale];
+  const assigned = learner.shift.value?.id;
+  const { received = 0, isSending, wasRefused } = openShift?.handIns ?? {};
+  if (assigned !== undefined && assigned !== openShift?.id)
+    return (
+      <p class="note">
+        {w.started} <a href={pageAddress(shiftPath(assigned))}>{w.goThere}</a>
+      </p>
+    );
+  if (wasRefused) return <p class="warn">{w.refused}</p>;
+  if (isSending && assigned !== undefined) return <p>{w.sending}</p>;
+  return <>{received > 0 && <p>{fill(w.received, { n: received })}</p>}</>;
 }
 
 function Asked(props: {

@@ -2,9 +2,10 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toCsv } from '../../../classroom/csv.ts';
 import type { LearnerRow, LessonRecord } from '../../../classroom/protocol.ts';
+import { scoreOf, type ShiftMarks } from '../../../classroom/shift/marks.ts';
 import { scoreIn } from '../../state/class/revisions.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/sections.ts';
+import { classShiftWords, classWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import type { LessonChoice } from './LessonOptions.tsx';
 
@@ -13,16 +14,18 @@ interface Props {
   readonly code: string;
   readonly learners: readonly LearnerRow[];
   readonly lessons: readonly LessonChoice[];
+  readonly shifts: readonly ShiftMarks[];
 }
 
 const recordOf = ({ records }: LearnerRow, { id }: LessonChoice): LessonRecord | undefined =>
   records.find(({ lesson }) => lesson === id);
 
-/** A line for each learner and lesson, for a spreadsheet. */
-function csvOf(learners: readonly LearnerRow[], lessons: readonly LessonChoice[], w: ClassWords): string {
+/** A line for each learner and lesson, and for each learner and shift, whose incidents count as steps. */
+function csvOf({ locale, learners, lessons, shifts }: Props): string {
+  const w = classWords[locale];
   return toCsv([
     [w.learner, w.lesson, w.solvedCount, w.stepCount, w.hintsUsed, w.shownCount],
-    ...learners.flatMap((row) => {
+    ...byName(learners, locale).flatMap((row) => {
       const lines = lessons.flatMap((lesson) => {
         const record = recordOf(row, lesson);
         return record
@@ -38,6 +41,11 @@ function csvOf(learners: readonly LearnerRow[], lessons: readonly LessonChoice[]
           : [];
       });
       return lines.length > 0 ? lines : [[row.name, w.freeLab, 0, 0, 0, 0] as const];
+    }),
+    ...shifts.map((marks) => {
+      const { name, shift, file, grades } = marks;
+      const title = fill(classShiftWords[locale].caption, { id: shift }) + (file === undefined ? '' : ` (${file})`);
+      return [name, title, grades.includes(null) ? '' : scoreOf(marks), grades.length, 0, 0];
     }),
   ]);
 }
@@ -131,9 +139,9 @@ function RecordTable(props: {
 }
 
 /** Saves or prints the record. */
-export function RecordButtons({ locale, code, learners, lessons }: Props): JSX.Element {
-  const w = classWords[locale];
-  const save = (): void => saveFile(`${code}.csv`, csvOf(byName(learners, locale), lessons, w), 'text/csv');
+export function RecordButtons(props: Props): JSX.Element {
+  const w = classWords[props.locale];
+  const save = (): void => saveFile(`${props.code}.csv`, csvOf(props), 'text/csv');
   return (
     <div class="row">
       <button type="button" class="btn s" onClick={save}>

@@ -6,12 +6,17 @@ import { openLab } from '../../../lab/open.ts';
 import { EncodingError } from '../../../lab/text-file.ts';
 import { inEachRevision } from '../../state/class/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../../state/class/handed-in.ts';
+import { ShiftGrading } from '../../state/class/shift-grading.ts';
+import { inCourse } from '../../state/course-storage.ts';
+import { loadGrader } from '../../state/load-grader.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
 import { LessonTable } from './LessonTable.tsx';
 import { loadLesson } from '../../state/load-lesson.ts';
+import { takeShiftFiles } from './shift-files.ts';
+import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './StepCells.tsx';
 import type { LessonChoice } from './LessonOptions.tsx';
 
@@ -41,13 +46,21 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
+  const [shifts] = useState(
+    () => new ShiftGrading({ loadGrader, storage: () => localStorage, storageKey: inCourse('swarmbox:shift-marks') }),
+  );
   const rows = handIns.rows.value;
   const revisions = lessons.flatMap(inEachRevision);
 
   const take = async (files: Iterable<File>): Promise<void> => {
-    const read = await readFiles(files, lessons, w);
-    setProblems(read.problems);
+    const taken = await takeShiftFiles(files, shifts, locale);
+    const read = await readFiles(taken.others, lessons, w);
+    setProblems([...taken.problems, ...read.problems]);
     await handIns.addFiles(read.found);
+  };
+  const clear = (): void => {
+    handIns.clear();
+    shifts.clearFiles();
   };
   const takeChat = (): void => {
     handIns.addCodes(chat, (number) => revisions.filter((lesson) => lesson.number === number));
@@ -80,18 +93,18 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           {w.codes}
         </button>
         {rows.length > 0 && (
-          <>
-            <button
-              type="button"
-              class="btn"
-              onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, revisions, w), 'text/csv')}
-            >
-              {w.csv}
-            </button>
-            <button type="button" class="btn quiet" onClick={() => handIns.clear()}>
-              {w.clear}
-            </button>
-          </>
+          <button
+            type="button"
+            class="btn"
+            onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, revisions, w), 'text/csv')}
+          >
+            {w.csv}
+          </button>
+        )}
+        {rows.length + shifts.files.length > 0 && (
+          <button type="button" class="btn quiet" onClick={clear}>
+            {w.clear}
+          </button>
         )}
       </div>
       <div role="alert">
@@ -113,6 +126,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           ))}
         </LessonTable>
       ))}
+      <ShiftTables locale={locale} rows={shifts.files} />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../../classroom/server-connection.ts';
 import { codeFrom } from '../../../classroom/class-code.ts';
 import type { JoinAnswer } from '../../../classroom/protocol.ts';
+import { shiftPath } from '../../../incidents/shift/id.ts';
 import { knownIn, remember, siteRoot } from '../../state/class/membership.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
 import { classWords } from '../../words/sections.ts';
@@ -33,7 +34,8 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
       // The class may have gone on since it began.
       const next = joined.actions.findLast(({ deed }) => deed.type === 'lesson')?.deed;
       const folder = next?.type === 'lesson' ? next.lesson : joined.settings.lesson;
-      location.href = `../${folder ?? 'lab'}/`;
+      const exam = joined.actions.findLast(({ deed }) => deed.type === 'shift')?.deed;
+      location.href = `../${exam?.type === 'shift' && exam.shift ? shiftPath(exam.shift) : `${folder ?? 'lab'}/`}`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
       setProblem(lookUp(w.refused, reason) ?? w.refused.other);

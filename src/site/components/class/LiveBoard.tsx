@@ -9,7 +9,7 @@ import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
 import { revisionWith, inEachRevision } from '../../state/class/revisions.ts';
 import { commonest } from '../../state/class/tally.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
-import { classWords, type ClassWords } from '../../words/sections.ts';
+import { classShiftWords, classWords, type ClassWords } from '../../words/sections.ts';
 import { Icon } from '../icons.tsx';
 import { richText } from '../RichText.tsx';
 import { AgendaBar } from './AgendaBar.tsx';
@@ -21,6 +21,8 @@ import { Invitation } from './Invitation.tsx';
 import { LearnerPanel } from './LearnerPanel.tsx';
 import { LessonTable } from './LessonTable.tsx';
 import { Projector } from './Projector.tsx';
+import { ShiftPanel } from './ShiftPanel.tsx';
+import { useClassShifts } from './use-class-shifts.ts';
 import { StepCells, type StepState } from './StepCells.tsx';
 import type { LessonChoice } from './LessonOptions.tsx';
 
@@ -33,10 +35,12 @@ interface Props {
   readonly plans: readonly PlanChoice[];
   readonly teacher: Teacher;
   readonly t: Messages;
+  /** Whether the site has the on-call page, without which there are no shifts. */
+  readonly hasShifts: boolean;
 }
 
 /** The board of a live class: each learner's step, who is stuck on which condition, and one learner's cluster. */
-export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.Element {
+export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Props): JSX.Element {
   const w = classWords[locale];
   const [chosen, setChosen] = useState('');
   const [ending, setEnding] = useState(false);
@@ -44,6 +48,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.El
   const board = useMemo(() => new BoardState(teacher, connectToClass(siteRoot())), [teacher]);
   useEffect(() => board.follow(), [board]);
   useEffect(() => hideKey(teacher, big), [teacher, big]);
+  const shifts = useClassShifts(board);
   if (board.hasEnded.value) return <p role="status">{w.ended}</p>;
   const now = board.serverTime.value;
   const learners = inBoardOrder(board.rows.value, now);
@@ -60,6 +65,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.El
       revisions.filter(({ id }) => id === standing?.lesson),
       standing?.step,
     );
+  const isOnShift = Boolean(board.lastingAction('shift')?.shift);
   const taught = [...new Set(learners.map(lessonOf))];
   return (
     <div class="live-board">
@@ -84,7 +90,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.El
         <div class="box" role="alertdialog" aria-label={w.end}>
           <div class="in">
             <p>{w.endSure}</p>
-            <RecordButtons {...{ locale, lessons, learners }} code={teacher.code} />
+            <RecordButtons {...{ locale, lessons, learners }} shifts={shifts.rows} code={teacher.code} />
             <div class="row">
               <button type="button" class="btn danger" onClick={() => void board.endClass()}>
                 {w.endNow}
@@ -105,11 +111,18 @@ export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.El
         </p>
       )}
       <Invitation w={w} code={teacher.code} empty={learners.length === 0} />
+      {hasShifts && <ShiftPanel {...{ locale, board, ...shifts }} />}
       {current && <Guesses {...{ locale, lessons, learners }} lesson={current} />}
       <div class={`lessons ${panel ? 'with-panel' : ''}`}>
         <div>
           {taught.map((lesson) => (
-            <LessonTable key={`${lesson?.id} ${lesson?.revision}`} w={w} lesson={lesson} last={w.heldBy}>
+            <LessonTable
+              key={`${lesson?.id} ${lesson?.revision}`}
+              w={w}
+              lesson={lesson}
+              caption={!lesson && isOnShift ? classShiftWords[locale].activity : undefined}
+              last={w.heldBy}
+            >
               {learners
                 .filter((row) => lessonOf(row) === lesson)
                 .map((row) => (
@@ -135,7 +148,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t }: Props): JSX.El
           />
         )}
       </div>
-      <ClassRecord {...{ locale, lessons }} code={teacher.code} learners={learners} />
+      <ClassRecord {...{ locale, lessons }} code={teacher.code} learners={learners} shifts={shifts.rows} />
     </div>
   );
 }

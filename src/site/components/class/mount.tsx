@@ -1,23 +1,67 @@
+import { effect, untracked, type ReadonlySignal } from '@preact/signals';
 import { render, type JSX } from 'preact';
-import { Learner } from '../../state/class/learner.ts';
-import type { Membership } from '../../state/class/membership.ts';
+import { connectToClass } from '../../../classroom/server-connection.ts';
+import { formatShiftId } from '../../../incidents/shift/id.ts';
+import { Learner, type OpenIncident } from '../../state/class/learner.ts';
+import { siteRoot, type Membership } from '../../state/class/membership.ts';
+import { ShiftHandIns } from '../../state/class/shift-hand-ins.ts';
 import type { LabPage } from '../../state/lab-page.ts';
+import type { ShiftProgress } from '../../state/shift-progress.ts';
+import type { Locale } from '../../words/index.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
 
-/** Shows a bar between the top bar and the page. */
-function showBar(bar: JSX.Element): void {
+/** Shows a bar between the top bar and the page. Returns a function that removes it. */
+function showBar(bar: JSX.Element): () => void {
   const place = document.createElement('div');
   document.querySelector('.stage')!.before(place);
   render(bar, place);
+  return () => {
+    render(null, place);
+    place.remove();
+  };
 }
 
 /** Joins the live class that the learner is a member of, and shows the hints of a class link. */
 export function showClassBars(page: LabPage, member: Membership | undefined, hints: readonly string[]): void {
   if (member) {
-    const learner = new Learner(page, member);
+    const learner = new Learner(page.locale, member);
+    learner.attach(page);
     learner.start();
     showBar(<ClassBar locale={page.locale} learner={learner} />);
   }
   if (hints.length > 0) showBar(<LinkBar locale={page.locale} hints={hints} />);
+}
+
+/** Joins the live class from a shift, and hands its incidents in if it's the class's shift. Returns how to disconnect. */
+export function showShiftBar(
+  locale: Locale,
+  member: Membership,
+  progress: ShiftProgress,
+  open: ReadonlySignal<OpenIncident | undefined>,
+): () => void {
+  const id = formatShiftId(progress.shift);
+  const learner = new Learner(locale, member);
+  const handIns = new ShiftHandIns(progress, connectToClass(siteRoot()).post, member.token);
+  const stopAttaching = effect(() => {
+    if (!open.value) return;
+    const { index, attempt, page } = open.value;
+    // Each change of the time costs a request, so it's rounded down to ten seconds.
+    return untracked(() =>
+      learner.attach(page, () => ({ id, index, seconds: 10 * Math.floor(attempt.elapsed / 10e6) })),
+    );
+  });
+  let wasAssigned = false;
+  const timer = setInterval(() => {
+    wasAssigned ||= learner.shift.value?.id === id;
+    if (wasAssigned) void handIns.send();
+  }, 1_000);
+  learner.start();
+  const hide = showBar(<ClassBar {...{ locale, learner }} openShift={{ id, handIns }} />);
+  return () => {
+    clearInterval(timer);
+    stopAttaching();
+    learner.stop();
+    hide();
+  };
 }

@@ -1,18 +1,22 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
-import { formatIncidentId } from '../../../incidents/id.ts';
+import { formatIncidentId, type IncidentIdProblem } from '../../../incidents/id.ts';
+import { formatShiftId } from '../../../incidents/shift/id.ts';
 import { browserStore } from '../../state/browser-store.ts';
 import { incidentIn, type BadIncidentLink } from '../../state/incident-address.ts';
 import type { LessonSteps } from '../../state/next-incident.ts';
+import { shiftIn } from '../../state/shift-address.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { commonWords, incidentWords } from '../../words/sections.ts';
+import { commonWords, incidentWords, shiftWords } from '../../words/sections.ts';
 import { lazy } from '../lazy.tsx';
 import { richText } from '../RichText.tsx';
 import { OnCallPage, useFocusOnChange } from './OnCallPage.tsx';
+import { ShiftOffer } from './shift/ShiftOffer.tsx';
 import { Start } from './Start.tsx';
 
 const IncidentScreen = lazy(() => import('./IncidentScreen.tsx'));
+const ShiftScreen = lazy(() => import('./shift/ShiftScreen.tsx'));
 
 interface Props {
   locale: Locale;
@@ -55,9 +59,14 @@ function Screen(props: Omit<Props, 'keywords'> & { hash: string; store: LabStore
   useFocusOnChange(hash);
   if (id && 'problem' in id) return <BadLink locale={locale} link={id} />;
   if (id) return <IncidentScreen key={formatIncidentId(id)} {...{ id, store, locale, lessons, lessonTitles, t }} />;
+  const shift = shiftIn(hash);
+  if (typeof shift === 'string') return <BadShiftLink locale={locale} problem={shift} />;
+  if (shift) return <ShiftScreen key={formatShiftId(shift)} {...{ shift, store, locale, lessonTitles, t }} />;
   return (
     <OnCallPage>
-      <Start {...{ locale, lessons }} workHref={`${siteRoot}#work`} />
+      <Start {...{ locale, lessons }} workHref={`${siteRoot}#work`}>
+        <ShiftOffer locale={locale} values={store.values} />
+      </Start>
     </OnCallPage>
   );
 }
@@ -71,6 +80,21 @@ function BadLink({ locale, link: { problem, text } }: { locale: Locale; link: Ba
         <p>{richText(fill(w[problem], { id: text }))}</p>
         <a class="btn primary" href={location.pathname}>
           {w.other}
+        </a>
+      </div>
+    </OnCallPage>
+  );
+}
+
+function BadShiftLink({ locale, problem }: { locale: Locale; problem: IncidentIdProblem }): JSX.Element {
+  const w = shiftWords[locale];
+  return (
+    <OnCallPage>
+      <div class="on-call-notice">
+        <h1 id="_top">{w.badLink}</h1>
+        <p>{w[problem]}</p>
+        <a class="btn primary" href={location.pathname}>
+          {w.toOnCall}
         </a>
       </div>
     </OnCallPage>

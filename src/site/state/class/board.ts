@@ -5,6 +5,8 @@ import {
   type Agenda,
   type AgendaItem,
   type BoardNews,
+  type HandedInLab,
+  type HandInClaim,
   type TeacherAction,
   type LearnerRow,
   type SentLab,
@@ -168,6 +170,11 @@ export class BoardState {
 
   labOf(learner: string, from: number, lab?: number): Promise<SentLab> {
     return this.#connection.post('lab', { ...this.teacher, learner, from, ...(lab === undefined ? {} : { lab }) });
+  }
+
+  /** Fetches an incident of a shift that a learner has handed in. */
+  handedIn(learner: string, { shift, index }: HandInClaim): Promise<HandedInLab> {
+    return this.#connection.post('handed-in', { ...this.teacher, learner, shift, index });
   }
 
   /** Adds the teacher's own lab to the class, which can be shown to all learners. */

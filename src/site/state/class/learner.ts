@@ -10,14 +10,27 @@ import type {
 } from '../../../classroom/protocol.ts';
 import { Sender, type LearnerState } from '../../../classroom/sender.ts';
 import { connectToClass } from '../../../classroom/server-connection.ts';
+import { headerOf, topologyOf } from '../../../lab/header.ts';
+import type { IncidentAttempt } from '../incident.ts';
 import type { LabPage } from '../lab-page.ts';
 import { redirectWayOn } from '../way-on.ts';
+import type { Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
 import { forget, leave, pageAddress, remember, siteRoot, type Membership, type TeacherMessage } from './membership.ts';
 import { keepEmulator } from './offline.ts';
 
 /** Milliseconds between two batches, and after which the page mentions a batch that the server has not acknowledged. */
 const [sendEvery, lateAfter] = [1_000, 10_000];
+
+/** What the server gets while the page has no lab, as between two incidents of a shift. */
+const emptyLab = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'none');
+
+/** The incident of a shift that a page is showing. */
+export interface OpenIncident {
+  readonly index: number;
+  readonly attempt: IncidentAttempt;
+  readonly page: LabPage;
+}
 
 /** The learner's side of a class: sends the learner's inputs, and carries out the teacher's actions. */
 export class Learner {
@@ -33,7 +46,11 @@ export class Learner {
   /** The server does not have the latest inputs yet, because the connection is lost. */
   readonly isLate = signal(false);
   readonly hasEnded = signal(false);
-  readonly #page: LabPage;
+  /** The shift that the teacher has started, and the number of that action. */
+  readonly shift = signal<{ readonly id: string; readonly n: number } | undefined>(undefined);
+  readonly #locale: Locale;
+  #page: LabPage | undefined;
+  #placeInShift: (() => LearnerProgress['shift']) | undefined;
   readonly #connection = connectToClass(siteRoot());
   readonly #sender: Sender;
   /** The number of the teacher's last action that has been carried out. */
@@ -42,14 +59,13 @@ export class Learner {
   #stopFollowing: (() => void) | undefined;
   #stopSending: (() => void) | undefined;
 
-  constructor(page: LabPage, member: Membership) {
-    this.#page = page;
+  constructor(locale: Locale, member: Membership) {
+    this.#locale = locale;
     this.member = member;
     // The server sends the note about the class's lesson again.
     this.notes = signal<readonly TeacherMessage[]>((member.notes ?? []).filter(({ type }) => type !== 'lesson'));
     this.isHandRaised = signal(member.hand ?? false);
     this.#heard = signal(member.heard);
-    page.lab.eachRun(() => this.#runNumber++);
     this.#sender = new Sender({
       token: member.token,
       heard: member.heard,
@@ -61,6 +77,20 @@ export class Learner {
       },
       onEnded: () => this.#end(),
     });
+  }
+
+  /**
+   * Sends a page's lab to the class, until the returned function is called.
+   * @param placeInShift reads where the learner is, if the lab is an incident of a shift
+   */
+  attach(page: LabPage, placeInShift?: () => LearnerProgress['shift']): () => void {
+    this.#page = page;
+    this.#placeInShift = placeInShift;
+    const stop = page.lab.eachRun(() => this.#runNumber++);
+    return () => {
+      stop();
+      this.#page = this.#placeInShift = undefined;
+    };
   }
 
   /** Joins the class. The server first sends the teacher's actions that are still in effect. */
@@ -76,17 +106,25 @@ export class Learner {
       waitingSince = sender.isUpToDate ? undefined : (waitingSince ?? performance.now());
       this.isLate.value = waitingSince !== undefined && performance.now() - waitingSince > lateAfter;
     }, sendEvery);
+    const follow = (): void => this.#follow();
+    document.addEventListener('visibilitychange', follow);
     this.#stopSending = () => {
       clearInterval(timer);
       stopRemembering();
+      document.removeEventListener('visibilitychange', follow);
     };
-    document.addEventListener('visibilitychange', () => this.#follow());
     this.#follow();
     void keepEmulator();
     void this.#connection.post<JoinAnswer>('rejoin', { token: member.token }).then(
       ({ actions }) => actions.forEach(({ deed, n }) => n <= sender.heard && this.#carryOut(deed, n)),
       () => undefined,
     );
+  }
+
+  /** Disconnects from the server. The learner stays a member of the class. */
+  stop(): void {
+    this.#stopSending?.();
+    this.#stopFollowing?.();
   }
 
   /** Leaves the class in this browser. The teacher keeps what was sent until the class is deleted. */
@@ -118,25 +156,29 @@ export class Learner {
 
   #end(): void {
     this.hasEnded.value = true;
-    this.#stopSending?.();
-    this.#stopFollowing?.();
+    this.stop();
+    this.shift.value = undefined;
     this.isPausedByTeacher.value = this.isWatching.value = false;
-    if (this.#page.lesson) this.#page.lesson.openSteps.value = undefined;
+    if (this.#page?.lesson) this.#page.lesson.openSteps.value = undefined;
     forget();
   }
 
   #carryOut(action: TeacherAction, n: number): void {
-    const { lab, lesson: runner } = this.#page;
+    const { lab, lesson: runner } = this.#page ?? {};
     switch (action.type) {
       case 'open':
         if (runner) runner.openSteps.value = action.steps ?? undefined;
         return;
       case 'pause':
         this.isPausedByTeacher.value = action.paused;
-        return lab.time.setPaused(action.paused);
+        return lab?.time.setPaused(action.paused);
+      case 'shift':
+        return this.#noteShift(action.shift, n);
       case 'lesson':
+        // The class has gone on from this lesson to a shift.
+        if (n < (this.shift.value?.n ?? 0)) return;
         if (action.lesson.split('/').at(-1) !== runner?.lesson.id)
-          return this.#addNote({ n, type: 'lesson', text: action.lesson, title: action.title?.[this.#page.locale] });
+          return this.#addNote({ n, type: 'lesson', text: action.lesson, title: action.title?.[this.#locale] });
         this.notes.value = this.notes.value.filter(({ type }) => type !== 'lesson');
         return;
       case 'agenda':
@@ -153,19 +195,25 @@ export class Learner {
         this.isWatching.value = action.learner !== null;
         return;
       case 'ask':
-        this.isAskedToType.value = !this.allowsTyping.value;
+        this.isAskedToType.value = !this.allowsTyping.value && !this.#placeInShift;
         return;
       case 'fault':
       case 'input':
-        if (action.type === 'fault' || this.allowsTyping.value) lab.send(action.input);
+        // A shift is graded on the learner's own inputs, and the grader would reject most faults.
+        if (!this.#placeInShift && (action.type === 'fault' || this.allowsTyping.value)) lab?.send(action.input);
     }
+  }
+
+  #noteShift(id: string | null, n: number): void {
+    this.shift.value = id === null ? undefined : { id, n };
+    if (id !== null) this.notes.value = this.notes.value.filter((note) => note.type !== 'lesson' || note.n > n);
   }
 
   /** Makes "Next lesson" lead to what the plan has next. */
   #followAgenda(agenda: Agenda): void {
-    const { lesson: runner, locale } = this.#page;
+    const [runner, locale] = [this.#page?.lesson, this.#locale];
     // Slides have their own way of following the plan.
-    if (!runner || new URLSearchParams(location.search).has('slides')) return;
+    if (!runner || this.#placeInShift || new URLSearchParams(location.search).has('slides')) return;
     const { id, kind } = runner.lesson;
     const next = itemAfter(agenda, kind === 'challenge' ? `challenges/${id}` : id);
     if (next) redirectWayOn(pageAddress(`${next.folder}/`), commonWords[locale].nextLesson, next.title[locale]);
@@ -173,20 +221,21 @@ export class Learner {
 
   #addNote(note: TeacherMessage): void {
     this.notes.value = [...this.notes.value.filter(({ type }) => type !== 'lesson' || note.type !== 'lesson'), note];
-    if (note.type !== 'lesson') this.#page.announcer.say(note.text);
+    if (note.type !== 'lesson') this.#page?.announcer.say(note.text);
   }
 
   /** Undefined during a replay, when the run has only the beginning of the script. */
   #state(): LearnerState | undefined {
+    const [hand, agreed] = [this.isHandRaised.value, this.allowsTyping.value];
+    if (!this.#page)
+      return { lab: 0, header: emptyLab, lines: [], now: emptyLab.start, standing: undefined, hand, agreed };
     const { run } = this.#page.lab;
     if (!run || run.recording) return undefined;
     const { header, lines, now } = run;
-    const [hand, agreed] = [this.isHandRaised.value, this.allowsTyping.value];
-    return { lab: this.#runNumber, header, lines, now, standing: this.#progress(), hand, agreed };
+    return { lab: this.#runNumber, header, lines, now, standing: this.#progress(this.#page), hand, agreed };
   }
 
-  #progress(): LearnerProgress | undefined {
-    const { lab, lesson: runner, transcript } = this.#page;
+  #progress({ lab, lesson: runner, transcript }: LabPage): LearnerProgress | undefined {
     const step = runner?.lesson.steps[runner.indexOf(runner.labStep)];
     if (!runner || !step) return undefined;
     const { lesson, progress, results } = runner;
@@ -194,11 +243,13 @@ export class Learner {
     const text = results?.verdicts[missing]?.message;
     const last = transcript.commands.value.at(-1);
     const shown = lesson.steps.map(({ id }) => id).filter((id) => progress.current.steps[id] === 'shown');
+    const shift = this.#placeInShift?.();
     return {
       lesson: lesson.id,
       step: step.id,
       solved: lesson.steps.map(({ id }) => id).filter((id) => progress.isSolved(id)),
-      ...(text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
+      // An incident's conditions stay unmet until the end, which doesn't mean that the learner is stuck.
+      ...(shift ? { shift } : text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
       hints: Object.values(progress.current.hints).reduce((sum, count) => sum + count, 0),
       ...(shown.length > 0 && { shown }),
       ...(last && { command: last.command.slice(0, 200), commandId: last.id }),

@@ -33,6 +33,7 @@ export * from './saved-work.ts';
 export * from './scorm.ts';
 export * from './search.ts';
 export * from './sharing.ts';
+export * from './shift.ts';
 export * from './site-links.ts';
 export * from './task-states.ts';
 export * from './timeline.ts';
