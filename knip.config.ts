@@ -10,7 +10,7 @@ export default {
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
         'src/site/words/from-page.ts', // put in place by src/site/words/plugin.ts
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing,preview,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,incident-poster,missing,preview,recorded}.ts,incident/index.tsx,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/site/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/publish/recordings/worker.ts', // started by recorder.ts

@@ -66,7 +66,7 @@ test('a page loads at most 15 KB for a lab that nobody has started, 4 of them fo
   expect(sizeOf('embed.js')).toBeLessThan(4_000);
   for (const page of globSync('{ko,en}/**/index.html', { cwd: 'dist/embed/v1' })) {
     const html = readFileSync(`dist/embed/v1/${page}`, 'utf8');
-    const own = [...html.matchAll(/(?:src|href)="[./]*\/embed\/v1\/([\w.]+)\?/g)].map(([, file]) => file!);
+    const own = [...html.matchAll(/(?:src|href)="[./]*\/embed\/v1\/([\w.-]+)\?/g)].map(([, file]) => file!);
     expect(own, page).toEqual(expect.arrayContaining(['frame.js', 'frame.css']));
     const all = ['embed.js', page, ...own].reduce((sum, file) => sum + sizeOf(file), 0);
     expect(all, page).toBeLessThan(15_000);

@@ -23,5 +23,6 @@ export function frameFiles(files: BuiltFiles, site: string): FrameFiles {
       size([...both, ...parts.map((name) => readFileSync(join(site, name)))]),
       size([...both, files.get('emulator.js')!]),
     ],
+    incidentSize: size([files.get('incident.js')!, files.get('incident.css')!]),
   };
 }

@@ -24,6 +24,8 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     plugins: [coursePlugin()],
     cwd: root,
     platform: 'browser',
+    // Frames get the styles of the site's components from the sheets in styles/.
+    moduleTypes: { '.css': 'empty' },
     // The Markdown parser's build for browsers needs a document, which a worker lacks.
     resolve: { conditionNames: [...(input.endsWith('worker.ts') ? ['worker'] : []), 'browser', 'import', 'default'] },
     transform: {
@@ -59,6 +61,19 @@ async function styles(name: string): Promise<(readonly [string, string | Uint8Ar
 const lessonParts = /\/src\/lessons\/(index|checks\/library)\.ts$/;
 const globalOf = (path: string): string => (path.endsWith('library.ts') ? 'swarmboxChecks' : 'swarmboxLessons');
 
+/** The modules that the script of incidents takes from the lab's script, by their names in lab/shared.ts. */
+const sharedModules = {
+  preact: /^preact$/,
+  hooks: /^preact\/hooks$/,
+  jsx: /^preact\/jsx-runtime$/,
+  signals: /^@preact\/signals(-core)?$/,
+  context: /\/src\/site\/components\/lab\/context\.tsx$/,
+  richText: /\/src\/site\/components\/RichText\.tsx$/,
+  layout: /\/src\/embed\/lab\/FrameLayout\.tsx$/,
+};
+const sharedGlobalOf = (path: string): string =>
+  `swarmboxShared.${Object.entries(sharedModules).find(([, pattern]) => pattern.test(path))![0]}`;
+
 export async function buildScripts(): Promise<BuiltFiles> {
   const files = new Map<string, string | Uint8Array>();
   files.set('embed.js', await script(inEmbed('element/index.ts')));
@@ -71,6 +86,12 @@ export async function buildScripts(): Promise<BuiltFiles> {
   files.set('missing.js', await script(inEmbed('frame/missing.ts')));
   files.set('preview.js', await script(inEmbed('frame/preview.ts')));
   files.set('lab.js', await script(inEmbed('lab/index.ts'), { name: 'swarmboxLab', exports: 'default' }));
+  files.set(
+    'incident-poster.js',
+    await script(inEmbed('frame/incident-poster.ts'), { name: 'swarmboxIncidentPoster', exports: 'default' }),
+  );
+  const asIncident = { name: 'swarmboxIncident', exports: 'default', globals: sharedGlobalOf } as const;
+  files.set('incident.js', await script(inEmbed('incident/index.tsx'), asIncident, Object.values(sharedModules)));
   files.set('player.js', await script(inEmbed('scorm/player.ts')));
   files.set('package.js', await script(inEmbed('scorm/make.ts'), { name: 'swarmboxPackage', exports: 'default' }));
   files.set('tools.js', await script(inEmbed('tools/worker.ts')));
@@ -80,7 +101,7 @@ export async function buildScripts(): Promise<BuiltFiles> {
   const asLesson = { name: 'swarmboxLesson', exports: 'default', globals: globalOf } as const;
   for (const id of contentFolder.outline().lessons)
     files.set(`lessons/${id}.js`, await script(moduleName('lesson', id), asLesson, [lessonParts]));
-  for (const name of ['frame', 'lab', 'fonts'])
+  for (const name of ['frame', 'lab', 'incident', 'fonts'])
     for (const [file, content] of await styles(name)) files.set(file, content);
   return files;
 }

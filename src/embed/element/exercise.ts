@@ -1,10 +1,10 @@
 /**
  * The page's own exercise as JSON text: from an attribute, from inside the element, from a file, or made of the
- * attributes `hosts`, `files` and `run`. Undefined where the lab shows a lesson.
+ * attributes `hosts`, `files` and `run`. Undefined where the lab shows a lesson or an incident.
  */
 export async function ownExercise(element: HTMLElement): Promise<string | undefined> {
   const read = (name: string): string => element.getAttribute(name) ?? '';
-  if (read('lesson')) return undefined;
+  if (read('lesson') || read('incident')) return undefined;
   const inside = element.querySelector('script[type="application/json"]');
   const exercise = read('exercise') || inside?.textContent;
   if (exercise) return exercise;

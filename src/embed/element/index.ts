@@ -1,5 +1,6 @@
 import type { Locale } from '../../site/words/index.ts';
 import { elementWords } from '../../site/words/sections.ts';
+import { incidentFolder } from '../frame/page.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../messages.ts';
 import { addProperties, attributes, setAttribute, takeEarlierProperties } from './attributes.ts';
 import { Channel } from './channel.ts';
@@ -115,9 +116,9 @@ class SwarmLab extends HTMLElement {
 
   #draw(): void {
     this.#isOutdated = false;
-    const lesson = this.getAttribute('lesson');
+    const lesson = this.getAttribute('incident') ? incidentFolder : this.getAttribute('lesson');
     const query: Record<string, string> = {};
-    for (const name of ['step', 'text', 'view', 'controls']) {
+    for (const name of ['incident', 'step', 'text', 'view', 'controls']) {
       const value = this.getAttribute(name);
       if (value) query[name] = value;
     }

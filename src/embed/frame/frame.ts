@@ -2,12 +2,13 @@ import { packedIn, windowNameOf } from '../fragment.ts';
 import type { Lesson } from '../../lessons/schema.ts';
 import { fill } from '../../site/words/index.ts';
 import type { LessonText } from '../lab/lesson-text.ts';
-import type { RunningLab, StartLab, ViewName } from '../lab/options.ts';
+import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../lab/options.ts';
 import { textLimit } from '../messages.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
+import type showIncident from './incident-poster.ts';
 import { loadScript, loadStyles } from './load.ts';
-import { framePageId, type FramePage } from './page.ts';
+import { framePageId, incidentFolder, type FramePage } from './page.ts';
 import type exerciseOf from './recorded.ts';
 import { followTheme } from './theme.ts';
 import { openToWordPress } from './wordpress.ts';
@@ -23,6 +24,9 @@ const framePage = JSON.parse(document.getElementById(framePageId)!.textContent) 
 const { locale, words: w, lesson, files } = framePage;
 /** Only where the frame shows no lesson. */
 const { swarmboxExercise } = self as unknown as { swarmboxExercise?: typeof ExerciseScript };
+/** Only where the frame shows an incident. */
+const { swarmboxIncidentPoster } = self as unknown as { swarmboxIncidentPoster?: typeof showIncident };
+const isIncident = lesson === incidentFolder;
 const query = new URLSearchParams(location.search);
 const showTheme = followTheme(query.get('theme') ?? 'auto');
 
@@ -36,6 +40,8 @@ let giveExercise = (): void => undefined;
 /** Whether the address contains the exercise. */
 const inAddress = lesson === undefined && location.hash.startsWith('#exercise=');
 const given = query.has('own') || inAddress ? new Promise<void>((resolve) => (giveExercise = resolve)) : undefined;
+/** Why the incident in the address can't be opened. */
+let badIncident: string | undefined;
 let running: Promise<RunningLab | undefined> | undefined;
 let begin: (lab: RunningLab) => void;
 const begun = new Promise<RunningLab>((resolve) => (begin = resolve));
@@ -47,6 +53,7 @@ const lessonPage = lesson && files.worker ? new URL(`../../${framePage.language}
 
 /** Starts the lab for the embedding page. Anyone can write a script into an address: only the reader may start it. */
 function runForPage(): Promise<RunningLab | undefined> {
+  if (badIncident !== undefined) throw new Error(badIncident);
   if (script !== undefined && !running) throw new Error('run: a recorded lab waits for the reader to press the button');
   void run();
   return running!;
@@ -193,14 +200,16 @@ async function load(): Promise<RunningLab | undefined> {
     // Sandboxed frames cannot load fonts, which need CORS headers: they use the system's.
     isApart() || loadStyles(address('fonts.css')),
     loadScript(address('lab.js')),
-    lesson && loadScript(address(`lessons/${lesson}.js`)),
-    lesson && query.get('text') === 'full' && loadScript(address(`texts/${lesson}.js`)),
+    isIncident && loadStyles(address('incident.css')),
+    lesson && loadScript(address(isIncident ? 'incident.js' : `lessons/${lesson}.js`)),
+    lesson && !isIncident && query.get('text') === 'full' && loadScript(address(`texts/${lesson}.js`)),
     script === undefined && given,
   ]);
-  const { swarmboxLab, swarmboxLesson, swarmboxText } = self as unknown as {
+  const { swarmboxLab, swarmboxLesson, swarmboxText, swarmboxIncident } = self as unknown as {
     swarmboxLab: StartLab;
     swarmboxLesson?: Lesson;
     swarmboxText?: LessonText;
+    swarmboxIncident?: EmbeddedIncident;
   };
   const view = query.get('view') ?? '';
   const started = await swarmboxLab({
@@ -208,6 +217,7 @@ async function load(): Promise<RunningLab | undefined> {
     view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
     controls: query.get('controls') !== '0',
     lesson: swarmboxLesson,
+    incident: swarmboxIncident,
     text: swarmboxText,
     lessonPage,
     exercise,
@@ -228,15 +238,18 @@ async function load(): Promise<RunningLab | undefined> {
 document.addEventListener('DOMContentLoaded', () => {
   if (query.has('missing')) return void loadScript(address('missing.js'));
   if (query.has('preview')) return void loadScript(address('preview.js'));
+  badIncident = swarmboxIncidentPoster?.(locale);
+  if (badIncident !== undefined) return tell({ type: 'error', message: badIncident });
   showFirstStep();
   showOrigin();
   const [own, whole] = files.sizes;
-  find('#cost')!.textContent = fill(w.cost, { n: isApart() ? whole : own });
+  find('#cost')!.textContent = fill(w.cost, { n: (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0) });
   find('#run')!.addEventListener('click', ({ detail }) => void run(detail > 0));
   const full = find('#full') as HTMLAnchorElement;
   // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, nor has a lesson in a course
   // package: there the frame itself opens in a window.
-  if (lessonPage && script === undefined) full.href = `${lessonPage}#${step ?? ''}`;
+  const fragment = isIncident ? `incident=${encodeURIComponent(query.get('incident')!)}` : (step ?? '');
+  if (lessonPage && script === undefined) full.href = `${lessonPage}#${fragment}`;
   else if (parent !== self && (lesson !== undefined || inAddress)) full.href = location.href;
   else full.hidden = true;
   if (inAddress)

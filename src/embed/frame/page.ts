@@ -23,7 +23,7 @@ export interface FramePage {
   /** The folder of the site that has the lesson's page. */
   language: string;
   words: FrameWords;
-  /** Absent where the frame shows an exercise of the embedding page. */
+  /** The page's folder: a lesson's ID or `incidentFolder`. Absent where the frame shows an exercise of the embedding page. */
   lesson: string | undefined;
   /** The names of all lessons, to suggest one in place of a wrong name. Only where the frame shows no lesson. */
   lessons?: readonly string[];
@@ -43,7 +43,14 @@ export interface FrameFiles {
   worker: string;
   /** The KB that the button loads: with the site's worker, and with the whole emulator in one file. */
   sizes: readonly [own: number, whole: number];
+  /** The KB that an incident adds to either. */
+  incidentSize: number;
 }
 
+/** The folder of the frame for incidents, and of the site's page for them. No lesson can have this name. */
+export const incidentFolder = 'on-call';
+
 export const framePageId = 'frame';
+/** The element in an incident's frame that has the titles of the lessons as JSON, by their IDs. */
+export const lessonTitlesId = 'lesson-titles';
 export const filesMark = '(files)';

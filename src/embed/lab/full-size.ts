@@ -12,9 +12,12 @@ async function pack({ lab, timeline }: LabPage, exercise: string | undefined): P
   );
 }
 
-/** The address that opens a packed lab. Of this frame's options, it keeps only the lesson's text. */
+/** The address that opens a packed lab. Of this frame's options, it keeps only the lesson's text and the incident. */
 function addressOf(packed: string): string {
-  const query = new URLSearchParams(location.search).get('text') === 'full' ? '?text=full' : '';
+  const kept = [...new URLSearchParams(location.search)].filter(
+    ([name, value]) => name === 'incident' || (name === 'text' && value === 'full'),
+  );
+  const query = kept.length > 0 ? `?${new URLSearchParams(kept)}` : '';
   return `${location.href.replace(/[?#].*$/, '')}${query}#lab=${packed}`;
 }
 

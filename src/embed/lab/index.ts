@@ -6,21 +6,25 @@ import { mistakeInWords } from '../../site/words/mistakes.ts';
 import { unpack } from '../fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from './options.ts';
 import { run } from './run.tsx';
+import * as shared from './shared.ts';
 
 /* The entry of a running lab's script. */
 
 // A lesson's script reads the exports of `src/lessons` from these variables.
 Object.assign(self, { swarmboxLessons: parts, swarmboxChecks: checks });
+// The script of incidents reads these.
+Object.assign(self, { swarmboxShared: shared });
 
 /** Replaces the poster of a frame with a running lab, or returns the reason why that is impossible. */
 export default async function start(options: LabOptions): Promise<RunningLab | Refusal> {
   const recorded = options.script === undefined ? undefined : await unpack(options.script).catch(refusalOf);
   if (recorded && 'why' in recorded) return recorded;
   const source = recorded?.exercise ?? options.exercise ?? '{}';
-  const exercise = options.lesson ? plain(options.lesson) : readExercise(source);
+  const lesson = options.incident?.lesson ?? options.lesson;
+  const exercise = lesson ? plain(lesson) : readExercise(source);
   if ('mistakes' in exercise)
     return { why: 'mistakes', mistakes: exercise.mistakes.map((each) => mistakeInWords(each, options.locale)) };
-  return run({ ...options, exercise, recorded, source: options.lesson ? undefined : source });
+  return run({ ...options, exercise, recorded, source: lesson ? undefined : source });
 }
 
 const refusalOf = (error: unknown): Refusal => ({

@@ -1,4 +1,6 @@
+import type { ComponentType } from 'preact';
 import type { Lesson } from '../../lessons/schema.ts';
+import type { LabPage } from '../../site/state/lab-page.ts';
 import type { Locale } from '../../site/words/index.ts';
 import type { LabEvent } from '../messages.ts';
 import type { LessonText } from './lesson-text.ts';
@@ -15,6 +17,8 @@ export interface LabOptions {
   /** Whether the lesson exists only in the workshop, so that no address can lead to it. */
   isDraft?: boolean;
   lesson: Lesson | undefined;
+  /** Takes the place of a lesson. */
+  incident?: EmbeddedIncident | undefined;
   /** The lesson's text, if the page has asked for it. */
   text: LessonText | undefined;
   /** The address of the lesson's page on the site, if there is one. */
@@ -29,6 +33,21 @@ export interface LabOptions {
   /** Starts another worker if the present one no longer answers. */
   startWorker: () => Promise<Worker>;
   tell: (event: LabEvent) => void;
+}
+
+/** What incident.js exports. It adds everything about incidents to the lab, so that other labs don't load it. */
+export interface EmbeddedIncident {
+  readonly lesson: Lesson;
+  /** Call this before the page's lab is opened. */
+  readonly attach: (page: LabPage) => RunningIncident;
+}
+
+export interface RunningIncident {
+  readonly Screen: ComponentType<Pick<LabOptions, 'locale' | 'controls' | 'lessonPage'>>;
+  /** Whether the reader has been given a repair, by a hint, by giving up or by the review. */
+  readonly isSolutionShown: () => boolean;
+  /** Starts the clock, which otherwise waits for the reader's first input. */
+  readonly start: () => void;
 }
 
 /** The frame's interface to a running lab. */

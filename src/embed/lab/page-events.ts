@@ -8,7 +8,12 @@ import type { LabEvent } from '../messages.ts';
 import { leftBeside } from './page-requests.ts';
 
 /** Sends the lab's events to the embedding page. */
-export function tellPage(page: LabPage, runner: LessonRunner, tell: (event: LabEvent) => void): void {
+export function tellPage(
+  page: LabPage,
+  runner: LessonRunner,
+  tell: (event: LabEvent) => void,
+  isSolutionShown = (step: string): boolean => runner.progress.hintLevel(step) >= hintLevels,
+): void {
   const { lesson, progress } = runner;
   effect(() => {
     const step = runner.shownStep;
@@ -24,10 +29,8 @@ export function tellPage(page: LabPage, runner: LessonRunner, tell: (event: LabE
     if (key !== checked) tell({ type: 'check', step, met });
     checked = key;
     const isComplete = results.met && progress.isSolved(step);
-    if (isComplete && complete !== step) {
-      const shown = progress.hintLevel(step) >= hintLevels;
-      tell({ type: 'complete', step, left: leftBeside(runner, step), shown });
-    }
+    if (isComplete && complete !== step)
+      tell({ type: 'complete', step, left: leftBeside(runner, step), shown: isSolutionShown(step) });
     complete = isComplete ? step : '';
   });
   let reported: string | undefined;

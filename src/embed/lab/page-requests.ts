@@ -36,8 +36,15 @@ function until(holds: () => boolean): Promise<void> {
   });
 }
 
-/** @returns the requests, and the function to call whenever a new lab has its first prompt */
-export function answerPage(page: LabPage, runner: LessonRunner): { requests: PageRequests; prompted: () => void } {
+/**
+ * @param beforeCommand called before a command runs outside the terminals
+ * @returns the requests, and the function to call whenever a new lab has its first prompt
+ */
+export function answerPage(
+  page: LabPage,
+  runner: LessonRunner,
+  beforeCommand?: () => void,
+): { requests: PageRequests; prompted: () => void } {
   const { lab, terminals } = page;
   const { lesson } = runner;
   const hosts = page.hosts.map(({ name }) => name);
@@ -61,6 +68,7 @@ export function answerPage(page: LabPage, runner: LessonRunner): { requests: Pag
     exec: async ({ line, host }) => {
       const on = known(host);
       await ready();
+      beforeCommand?.();
       const id = `page ${++count}`;
       const done = await lab.ask(
         { type: 'input', input: { type: 'exec', id, host: on, command: line } },

@@ -39,6 +39,7 @@ export function run(options: Prepared): RunningLab {
   let text = options.text ?? textOfExercise(exercise);
   const page = createPage(options);
   const runner = page.lesson!;
+  const incident = options.incident?.attach(page);
   /** The step at which the lab starts, also after a reset. */
   const first = isDraft ? exercise.lesson.steps[0]!.id : runner.shownStep;
   const root = document.createElement('div');
@@ -49,7 +50,11 @@ export function run(options: Prepared): RunningLab {
     render(
       <LabContext.Provider value={page}>
         <MarkupContext.Provider value={drawMarkup}>
-          <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText, isDraft }} />
+          {incident ? (
+            <incident.Screen {...{ locale, controls, lessonPage }} />
+          ) : (
+            <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText, isDraft }} />
+          )}
         </MarkupContext.Provider>
       </LabContext.Provider>,
       root,
@@ -65,12 +70,12 @@ export function run(options: Prepared): RunningLab {
   if (isDraft) document.documentElement.classList.add('held');
   else leaveWheel();
   connectPage(page);
-  const { requests, prompted } = answerPage(page, runner);
+  const { requests, prompted } = answerPage(page, runner, incident?.start);
   whenPrompted(page, exercise, () => {
     prompted();
     tell({ type: 'ready' });
   });
-  tellPage(page, runner, tell);
+  tellPage(page, runner, tell, incident?.isSolutionShown);
   void page.open();
   return {
     ...requests,

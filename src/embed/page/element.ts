@@ -5,6 +5,8 @@ import type { LabRequest, SolvedStep, Theme } from '../messages.ts';
 /** The attributes of the element, which are its properties too: docs/embedding.md describes them. */
 export interface SwarmLabAttributes {
   lesson?: string | undefined;
+  /** The ID of an on-call incident, such as `1-medium-4127`. It takes the place of a lesson. */
+  incident?: string | undefined;
   step?: string | undefined;
   /** Shows the lesson's whole text, not only the title and the goal of each step. */
   text?: 'full' | undefined;
@@ -36,6 +38,7 @@ export interface SwarmLabEvents {
 
 export interface SwarmLabElement extends HTMLElement {
   lesson: string;
+  incident: string;
   step: string;
   text: string;
   src: string;

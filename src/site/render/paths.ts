@@ -11,7 +11,8 @@ export function pathsOf(site: Site): string[] {
     const folders = [...course.pages, ...(site.isBuiltIn ? planPages : [])];
     return [course.href(), ...folders.map((folder) => course.href(`${folder}/`))];
   });
-  const frames = locales.flatMap((locale) => ['', ...lessons.map(({ id }) => `${id}/`)].map((id) => `${locale}/${id}`));
+  const framed = ['', ...lessons.map(({ id }) => `${id}/`), ...(site.isBuiltIn ? ['on-call/'] : [])];
+  const frames = locales.flatMap((locale) => framed.map((folder) => `${locale}/${folder}`));
   const embedded = [...frames, ...lessons.map(({ id }) => `texts/${id}.js`)].map((path) => `/embed/v1/${path}`);
   const previews = site.source.address
     ? site.languages.flatMap((language) => lessons.map(({ id }) => `/oembed/${language}/${id}.json`))

@@ -42,6 +42,7 @@ export const taskStateWords = { en: en.taskStates, ko: ko.taskStates };
 export const emulatedWords = { en: en.emulated, ko: ko.emulated };
 export const checkedStepWords = { en: en.checkedSteps, ko: ko.checkedSteps };
 export const embedWords = { en: en.embed, ko: ko.embed };
+export const incidentPosterWords = { en: en.incidentPoster, ko: ko.incidentPoster };
 export const notFoundWords = { en: en.notFound, ko: ko.notFound };
 export const workshopWords = { en: en.workshop, ko: ko.workshop };
 export const revisionWords = { en: en.revisions, ko: ko.revisions };

@@ -20,6 +20,7 @@ export * from './embed.ts';
 export * from './emulated.ts';
 export * from './home.ts';
 export * from './incident-review.ts';
+export * from './incident-poster.ts';
 export * from './incident.ts';
 export * from './lesson-editor.ts';
 export * from './map-layers.ts';

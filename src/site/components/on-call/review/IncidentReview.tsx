@@ -21,8 +21,9 @@ interface Props {
   /** The incident's full address. */
   link: string;
   lessons: LessonLinks;
-  onReplay: (at: Micros) => void;
-  onWatch: () => void;
+  /** Without these two, as in an embed, their buttons are left out. */
+  onReplay?: (at: Micros) => void;
+  onWatch?: () => void;
   /** What follows the advice: sharing, and the ways on. */
   children?: (review: Review) => JSX.Element;
 }

@@ -13,7 +13,7 @@ import { MarkerGlyph, TrafficGraph } from '../TrafficGraph.tsx';
 interface Props {
   review: Review;
   locale: Locale;
-  onReplay: (at: Micros) => void;
+  onReplay: ((at: Micros) => void) | undefined;
 }
 
 const markerOf = (event: ReviewEvent): MarkerKind =>
@@ -108,7 +108,7 @@ function EventRow({ review, locale, onReplay, event }: Props & { event: ReviewEv
         ))}
       </div>
       {/* A replay can't begin before the report. */}
-      {event.kind !== 'broke' && (
+      {onReplay && event.kind !== 'broke' && (
         <button
           type="button"
           class="btn s quiet"

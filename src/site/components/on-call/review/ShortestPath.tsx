@@ -18,7 +18,11 @@ function withHosts(commands: PathStep['commands']): { line: string; hosts: strin
 }
 
 /** For each fault, the fewest commands that find it and repair it. */
-export function ShortestPath(props: { review: Review; locale: Locale; onWatch: () => void }): JSX.Element {
+export function ShortestPath(props: {
+  review: Review;
+  locale: Locale;
+  onWatch: (() => void) | undefined;
+}): JSX.Element {
   const { review, locale, onWatch } = props;
   const w = incidentReviewWords[locale];
   const { paths } = review;
@@ -50,12 +54,14 @@ export function ShortestPath(props: { review: Review; locale: Locale; onWatch: (
           </Fragment>
         ))}
       </div>
-      <div class="acts">
-        <button type="button" class="btn s" onClick={onWatch}>
-          <Icon name="play" size={14} />
-          {w.watch}
-        </button>
-      </div>
+      {onWatch && (
+        <div class="acts">
+          <button type="button" class="btn s" onClick={onWatch}>
+            <Icon name="play" size={14} />
+            {w.watch}
+          </button>
+        </div>
+      )}
     </section>
   );
 }

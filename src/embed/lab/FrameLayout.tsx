@@ -1,0 +1,102 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { Icon } from '../../site/components/icons.tsx';
+import { useLab } from '../../site/components/lab/context.tsx';
+import { LiveRegion } from '../../site/components/lab/LiveRegion.tsx';
+import { MapView } from '../../site/components/lab/map/MapView.tsx';
+import { PhoneInput } from '../../site/components/lab/terminal/PhoneInput.tsx';
+import { Terminals } from '../../site/components/lab/terminal/Terminals.tsx';
+import { Tip } from '../../site/components/lab/terminal/Tip.tsx';
+import { StepNotice } from '../../site/components/lesson/StepNotice.tsx';
+import type { Locale } from '../../site/words/index.ts';
+import { commonWords, embedWords } from '../../site/words/sections.ts';
+import { Header } from '../Header.tsx';
+import { HostCards } from '../HostCards.tsx';
+import { FileEditor } from './FileEditor.tsx';
+import { openFullSize } from './full-size.ts';
+import type { ViewName } from './options.ts';
+
+/** Whether a media query matches. It is updated when the frame's size changes. */
+function useMedia(query: string): boolean {
+  const [holds, setHolds] = useState(() => matchMedia(query).matches);
+  useEffect(() => {
+    const media = matchMedia(query);
+    const update = (): void => setHolds(media.matches);
+    media.addEventListener('change', update);
+    return () => media.removeEventListener('change', update);
+  }, [query]);
+  return holds;
+}
+
+interface Props {
+  locale: Locale;
+  title: string;
+  view: ViewName;
+  /** Whether the text beside the lab is long, and so needs more room than an exercise's. */
+  hasLongText: boolean;
+  /** Whether there is no task, so that the text is for screen readers only. */
+  isFree?: boolean;
+  /** A draft has no address, so it can't be opened in a window. */
+  isDraft?: boolean;
+  /** The exercise as the embedding page contains it. */
+  source?: string | undefined;
+  timeBar: ComponentChildren;
+  /** The text beside the lab. */
+  children: ComponentChildren;
+}
+
+/** The site's lab in a frame: a text beside the cluster and the terminals, or only one of these. */
+export function FrameLayout(props: Props): JSX.Element {
+  const { locale, title, view: shown, hasLongText, isFree = false, isDraft = false, source, timeBar, children } = props;
+  const t = commonWords[locale];
+  const w = embedWords[locale];
+  const page = useLab();
+  const { hosts } = page;
+  const onFullSize = (event: MouseEvent): void => {
+    event.preventDefault();
+    void openFullSize(page, source);
+  };
+  const roomy = useMedia('(min-width: 1000px) and (min-height: 600px)');
+  const { view, palette } = page.drawn;
+  const now = view && page.asShown(view);
+  if (now) palette.learn(now);
+  // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
+  const [isMapOpen, setMapOpen] = useState(false);
+  const map = shown === 'map' || roomy || isMapOpen;
+  const classes = [`view-${shown}`, roomy && 'roomy', map && 'with-map', hasLongText && 'with-text', isFree && 'free'];
+  return (
+    <>
+      <Header title={title} w={w} isFullSize={isDraft || parent === self} onFullSize={onFullSize}>
+        {shown === 'split' && !roomy && (
+          <button type="button" class="btn quiet s" aria-pressed={isMapOpen} onClick={() => setMapOpen(!isMapOpen)}>
+            <Icon name="map" size={14} />
+            {t.map}
+          </button>
+        )}
+      </Header>
+      <section class={['lab', ...classes].filter(Boolean).join(' ')} aria-label={t.lab}>
+        <div class={isFree ? 'vh' : 'side'}>{children}</div>
+        {map ? (
+          <MapView hosts={hosts} view={now} palette={palette} t={t} />
+        ) : (
+          <div class="summary">{now && <HostCards view={now} palette={palette} t={t} w={w} live />}</div>
+        )}
+        <Terminals t={t}>
+          <Tip t={t} />
+          <StepNotice t={t} />
+          <PhoneInput t={t} />
+          <p class="leave">
+            <span>
+              <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
+            </span>
+            <span class="grow" />
+            <span>{w.notKept}</span>
+          </p>
+        </Terminals>
+        <FileEditor t={t} />
+      </section>
+      {timeBar}
+      <LiveRegion />
+    </>
+  );
+}
