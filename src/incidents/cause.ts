@@ -43,8 +43,8 @@ export interface CauseDetails {
   readonly before?: Change;
   readonly inject: Change;
   readonly symptom: Symptom;
-  /** A true remark for the colleague's message, such as "There was a release earlier." It never names the cause. */
-  readonly remark?: Text;
+  /** True remarks, such as "There was a release earlier." The colleague's message has one. They never name the cause. */
+  readonly remarks?: readonly Text[];
   readonly title: Text;
   readonly event: Text;
   readonly explanation: Text;

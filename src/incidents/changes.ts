@@ -26,9 +26,12 @@ export function ensureHealthCheck({ files, services }: App, service: Role): Edit
   return section?.includes(healthCheck) ? [] : [addToService(service, healthCheck)];
 }
 
-/** By default an update pauses when its first task fails, and the other tasks keep serving. This replaces them all. */
-export const updateAllAtOnce = (service: Role): Edit =>
-  addToDeploy(service, '      update_config:\n        parallelism: 0\n');
+/** Replaces a stateless service's update settings, so that its tasks are updated one at a time. */
+export const updateOneAtATime = (service: Role, settings: string): Edit => ({
+  service,
+  from: '        parallelism: 0\n',
+  to: settings,
+});
 
 /** A later, harmless update. It overwrites the previous spec, so a rollback no longer undoes the change before it. */
 export const laterUpdate = (service: Role): Line =>

@@ -12,7 +12,7 @@ const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },
   recovering: { en: 'The last one failed {n} s ago.', ko: '마지막 실패는 {n}초 전이에요.' },
   missing: { en: "{S} doesn't exist.", ko: '{S} 서비스가 없어요.' },
-  tooFew: { en: '{S} is running {have} of {n}.', ko: '{S}의 태스크 {n}개 중 {have}개가 실행 중이에요.' },
+  tooFew: { en: '{have} of {n} tasks are running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
 } as const satisfies Readonly<Record<string, Text>>;
 
 const noFailures: Predicate = stateless(`traffic=ok for ${healthySeconds}s`, ({ clock, traffic }) => {
@@ -22,16 +22,21 @@ const noFailures: Predicate = stateless(`traffic=ok for ${healthySeconds}s`, ({ 
   return n < 3 ? unmet(messages.failing) : unmet(messages.recovering, { n });
 });
 
-/** Services count by name: removing one isn't a repair, but removing it and deploying it again may be. */
+/**
+ * Services count by name: removing one isn't a repair, but removing it and deploying it again may be. The message counts
+ * the whole stack's tasks, since naming a service would give the culprit away. One service's extra tasks don't make up for
+ * another's.
+ */
 const usualTasks = ({ name, tasks }: App): Predicate =>
   stateless(`tasks(${name})=usual`, (view) => {
-    for (const [key, n] of Object.entries(tasks)) {
+    let [have, n] = [0, 0];
+    for (const [key, usual] of Object.entries(tasks)) {
       const S = `${name}_${key}`;
       if (!serviceNamed(view, S)) return unmet(messages.missing, { S });
-      const have = runningTasks(view, S).length;
-      if (have < n) return unmet(messages.tooFew, { S, have, n });
+      have += Math.min(runningTasks(view, S).length, usual);
+      n += usual;
     }
-    return met;
+    return have < n ? unmet(messages.tooFew, { have, n }) : met;
   });
 
 export function conditionsFor(app: App): { readonly check: Predicate; readonly words: Text }[] {

@@ -1,3 +1,4 @@
+import { addToDeploy } from './changes.ts';
 import type { Oddity } from './oddity.ts';
 
 export const oddities: readonly Oddity[] = [
@@ -73,6 +74,74 @@ export const oddities: readonly Oddity[] = [
     note: {
       en: '{worker} has the label `maintenance=planned`, but no constraint refers to it.',
       ko: '{worker}에 `maintenance=planned` 라벨이 있지만, 이를 참조하는 제약 조건은 없어요.',
+    },
+  },
+  {
+    id: 'unused-variable',
+    edits: [
+      { service: 'web', from: '      DB_USER:', to: '      SEARCH_URL: http://search-old:9200/\n      DB_USER:' },
+    ],
+    note: {
+      en: '`SEARCH_URL` in the stack file names a host that no longer exists, but `{web}` never reads that variable.',
+      ko: '스택 파일의 `SEARCH_URL`은 이제 없는 호스트를 가리키지만, `{web}` 서비스는 이 변수를 읽지 않아요.',
+    },
+  },
+  {
+    id: 'commented-setting',
+    edits: [
+      {
+        service: 'web',
+        from: '      DB_NAME:',
+        to: '      # DB_PORT: 6432  # TODO: try PgBouncer again\n      DB_NAME:',
+      },
+    ],
+    note: {
+      en: 'The `DB_PORT` line in the stack file is a comment, so it has no effect.',
+      ko: '스택 파일의 `DB_PORT` 줄은 주석이라 아무 영향이 없어요.',
+    },
+  },
+  {
+    id: 'generous-limit',
+    edits: [addToDeploy('web', '      resources:\n        limits:\n          memory: 256M\n')],
+    note: {
+      en: '`{web}` is limited to 256 MB of memory, which is far more than it uses.',
+      ko: '`{web}` 서비스의 메모리는 256MB로 제한돼 있지만, 실제 사용량은 그보다 훨씬 적어요.',
+    },
+  },
+  {
+    id: 'explicit-restart-policy',
+    edits: [addToDeploy('db', '      restart_policy:\n        delay: 5s\n        max_attempts: 0\n')],
+    note: {
+      en: '`max_attempts: 0` in the restart policy of `{db}` means no limit, which is the default.',
+      ko: '`{db}` 서비스의 재시작 정책에 있는 `max_attempts: 0`은 횟수 제한이 없다는 뜻이고, 기본값과 같아요.',
+    },
+  },
+  {
+    id: 'development-file',
+    commands: [
+      String.raw`printf 'services:\n  {webKey}:\n    build: .\n    environment:\n      DB_NAME: scratch\n' > {folder}/compose.override.yml`,
+    ],
+    note: {
+      en: '`compose.override.yml` is for development. `docker stack deploy` reads only the files that you name with `-c`.',
+      ko: '`compose.override.yml`은 개발용 파일이에요. `docker stack deploy`는 `-c`로 지정한 파일만 읽어요.',
+    },
+  },
+  {
+    id: 'old-backup-log',
+    commands: [
+      String.raw`printf 'pg_dump: error: connection to server was lost\nretrying in 60 s\nbackup uploaded\n' > {folder}/backup.log`,
+    ],
+    note: {
+      en: 'The error in `backup.log` is from a backup that succeeded on its second attempt.',
+      ko: '`backup.log`의 오류는 두 번째 시도에서 성공한 백업이 남긴 거예요.',
+    },
+  },
+  {
+    id: 'unused-config',
+    commands: ["echo 'We will be back soon.' | docker config create {stack}_outage_page -"],
+    note: {
+      en: 'No service uses the config `{stack}_outage_page`.',
+      ko: '`{stack}_outage_page` 컨피그를 쓰는 서비스는 없어요.',
     },
   },
 ];

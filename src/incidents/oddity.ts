@@ -1,11 +1,12 @@
 import type { Text } from '../lessons/text.ts';
-import type { Line } from './cause.ts';
+import type { Change } from './cause.ts';
 
-/** Something that looks suspicious but does no harm. It may use the placeholders of `names.ts`. */
-export interface Oddity {
+/**
+ * Something that looks suspicious but does no harm. Its edits and commands come before the first deployment, and must suit
+ * every application and cause. It may use the placeholders of `names.ts`.
+ */
+export interface Oddity extends Change {
   readonly id: string;
-  /** They run before the application is deployed. */
-  readonly commands: readonly Line[];
   /** What the review says about it. */
   readonly note: Text;
 }

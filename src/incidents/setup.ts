@@ -70,7 +70,7 @@ export function actionsFor(
       .map(([name, content]) => ({ type: 'file.write', host: manager, path: `${names['folder']}/${name}`, content }));
   };
 
-  const before = causes.map((cause) => cause.before);
+  const before = [...oddities, ...causes.map((cause) => cause.before)];
   const tls = app.caFile === undefined ? {} : { caFile: `${names['folder']}/${app.caFile}` };
   const deploy: Action[] = [
     ...write(before),
@@ -78,7 +78,6 @@ export function actionsFor(
       `docker node update --label-add db=true {dbHost} && printf ${dbPassword} | docker secret create db_password -`,
       ...(app.setup ?? []).map((line) => `cd {folder} && ${line}`),
       ...trustAuthority(app),
-      ...oddities.flatMap(({ commands }) => commands),
       ...commandsOf(before),
       '{deploy}',
       insertRows(app),

@@ -47,7 +47,9 @@ test('a page that answers without the data is no repair', async () => {
 });
 
 test('serving the users with fewer tasks than usual is not a resolution', async () => {
-  const lab = await shopAfter('docker service update -d --env-add DB_HOST=db --replicas 1 shop_api');
+  const lab = await shopAfter(
+    'docker service update -d --env-add DB_HOST=db --replicas 1 shop_api; docker service scale -d shop_proxy=4',
+  );
   expect(await lab.isResolvedWithin(120)).toBe(false);
-  expect(lab.unmet).toBe('shop_api is running 1 of 3.');
+  expect(lab.unmet).toBe('5 of 7 tasks are running.');
 });

@@ -126,16 +126,33 @@ export const pool: Program = function* (self) {
   return 0;
 };
 
-/** A server that was left in debug mode: it logs `$MEGABYTES` (50) each second, all of them the same line. */
-export const chatty: Program = function* (self) {
+/** A server that was left in debug mode: it logs `$MEGABYTES` (50) each second. */
+export const chatty: Program = (self) =>
+  serveAndLog(
+    self,
+    'DEBUG cache: key session:42 not found, asking the database\n',
+    Number(self.env.get('MEGABYTES') ?? 50),
+  );
+
+/** The same under a name that gives nothing away, for incidents: it logs 1 GB each second if `LOG_LEVEL` is `debug`. */
+export const indexer: Program = function* (self) {
+  yield* self.print('INFO waiting for documents\n');
+  return yield* serveAndLog(
+    self,
+    'DEBUG queue is empty, polling again\n',
+    self.env.get('LOG_LEVEL') === 'debug' ? 1000 : 0,
+  );
+};
+
+/** Answers on port 80, and repeats one line to log so many megabytes each second. */
+function* serveAndLog(self: Process, line: string, megabytes: number): Co<number> {
   self.serve(80, function* () {
     return text(200, 'ready');
   });
-  const line = 'DEBUG cache: key session:42 not found, asking the database\n';
-  const times = Math.round((Number(self.env.get('MEGABYTES') ?? 50) * 1_000_000) / line.length);
+  const times = Math.round((megabytes * 1_000_000) / line.length);
   self.thread(
     (function* () {
-      for (;;) {
+      while (times > 0) {
         yield* self.stdout.write(line, times);
         yield* self.sleep(second);
       }
@@ -143,4 +160,4 @@ export const chatty: Program = function* (self) {
   );
   yield* untilSignal(self);
   return 0;
-};
+}

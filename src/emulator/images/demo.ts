@@ -6,8 +6,8 @@ import { lazy } from '../sim/index.ts';
 
 const layers = [3_640_000, 1_200_000];
 
-const demo = (repository: string, tag: string, program: Program): ImageDefinition =>
-  image(`demo/${repository}`, {
+const demo = (repository: string, tag: string, program: Program, owner = 'demo'): ImageDefinition =>
+  image(`${owner}/${repository}`, {
     tags: [tag],
     base: 'alpine',
     created: '2026-10-01T09:00:00Z',
@@ -30,4 +30,6 @@ export const demoImages: readonly ImageDefinition[] = (
     ['pool', '1', 'pool'],
     ['chatty', '1', 'chatty'],
   ] as const
-).map(([repository, tag, program]) => demo(repository, tag, lazy(servers, program)));
+)
+  .map(([repository, tag, program]) => demo(repository, tag, lazy(servers, program)))
+  .concat(demo('indexer', '1.4', lazy(servers, 'indexer'), 'search'));

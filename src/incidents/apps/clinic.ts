@@ -1,5 +1,15 @@
 import type { App } from '../app.ts';
-import { database, healthCheck, proxySite, schema, siteConfig, storage, webWithDatabase } from './parts.ts';
+import {
+  backend,
+  database,
+  healthCheck,
+  proxySite,
+  schema,
+  siteConfig,
+  stateless,
+  storage,
+  webWithDatabase,
+} from './parts.ts';
 
 const listen = `listen 443 ssl;
     ssl_certificate /run/secrets/site.crt;
@@ -53,30 +63,23 @@ export const clinic: App = {
         target: site.key
     networks:
       - frontend
-    deploy:
-      replicas: 2
-
+${stateless(2)}
 ${webWithDatabase('booking', 'db')}      PAYMENTS_URL: http://billing:8080/
     secrets:
       - db_password
     networks:
       - frontend
       - backend
-${healthCheck}    deploy:
-      replicas: 3
-
+${healthCheck}${stateless(3)}
   billing:
     image: clinic/billing:2.2
     networks:
       - backend
-${healthCheck}    deploy:
-      replicas: 2
-
+${healthCheck}${stateless(2)}
 ${database('db')}
 networks:
   frontend:
-  backend:
-
+${backend}
 ${storage.replace('secrets:\n', certificateSecrets)}${siteConfig}`,
     'site.conf': proxySite('booking', listen),
     'schema.sql': schema('appointments'),

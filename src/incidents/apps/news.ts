@@ -1,5 +1,15 @@
 import type { App } from '../app.ts';
-import { database, healthCheck, proxySite, schema, siteConfig, storage, webWithDatabase } from './parts.ts';
+import {
+  backend,
+  database,
+  healthCheck,
+  proxySite,
+  schema,
+  siteConfig,
+  stateless,
+  storage,
+  webWithDatabase,
+} from './parts.ts';
 
 /** nginx on every node, published in host mode, in front of a CMS that keeps sessions in files. */
 export const news: App = {
@@ -24,23 +34,17 @@ export const news: App = {
         target: /etc/nginx/conf.d/default.conf
     networks:
       - frontend
-    deploy:
-      mode: global
-
-${webWithDatabase('cms', 'db')}      SESSION_DIR: /tmp
-    secrets:
+${stateless('global')}
+${webWithDatabase('cms', 'db')}    secrets:
       - db_password
     networks:
       - frontend
       - backend
-${healthCheck}    deploy:
-      replicas: 3
-
+${healthCheck}${stateless(3)}
 ${database('db')}
 networks:
   frontend:
-  backend:
-
+${backend}
 ${storage}${siteConfig}`,
     'site.conf': proxySite('cms'),
     'schema.sql': schema('articles'),

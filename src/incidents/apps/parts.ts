@@ -44,6 +44,29 @@ export const webWithDatabase = (key: string, db: string): string => `  ${key}:
       DB_NAME: {stack}
       DB_USER: {stack}
       DB_PASSWORD_FILE: /run/secrets/db_password
+      SESSION_DIR: /tmp
+`;
+
+/** The variables of a `web` service that uses a cache. */
+export const cacheVariables = (key: string): string => `      CACHE_HOST: ${key}
+      CACHE_PASSWORD: ""
+`;
+
+/**
+ * The `deploy` section of a stateless service. By default an update pauses when its first task fails, and the other tasks
+ * keep serving, so several causes need `parallelism: 0`. Every such service has it, so that it doesn't point to the culprit.
+ */
+export const stateless = (replicas: number | 'global'): string => `    deploy:
+      ${replicas === 'global' ? 'mode: global' : `replicas: ${replicas}`}
+      update_config:
+        parallelism: 0
+`;
+
+/** The network that the database is on. It always has a subnet, so that one that's too small doesn't stand out. */
+export const backend = `  backend:
+    ipam:
+      config:
+        - subnet: 10.20.0.0/24
 `;
 
 export const healthCheck = `    healthcheck:

@@ -1,5 +1,17 @@
 import type { App } from '../app.ts';
-import { cache, database, healthCheck, proxySite, schema, siteConfig, storage, webWithDatabase } from './parts.ts';
+import {
+  backend,
+  cache,
+  cacheVariables,
+  database,
+  healthCheck,
+  proxySite,
+  schema,
+  siteConfig,
+  stateless,
+  storage,
+  webWithDatabase,
+} from './parts.ts';
 
 /** nginx behind the routing mesh, in front of an API with a cache. */
 export const shop: App = {
@@ -22,24 +34,18 @@ export const shop: App = {
         target: /etc/nginx/conf.d/default.conf
     networks:
       - frontend
-    deploy:
-      replicas: 2
-
-${webWithDatabase('api', 'db')}      CACHE_HOST: cache
-    secrets:
+${stateless(2)}
+${webWithDatabase('api', 'db')}${cacheVariables('cache')}    secrets:
       - db_password
     networks:
       - frontend
       - backend
-${healthCheck}    deploy:
-      replicas: 3
-
+${healthCheck}${stateless(3)}
 ${database('db')}
 ${cache('cache')}
 networks:
   frontend:
-  backend:
-
+${backend}
 ${storage}${siteConfig}`,
     'site.conf': proxySite('api'),
     'schema.sql': schema('products'),

@@ -1,7 +1,17 @@
 import type { App } from '../app.ts';
-import { cache, database, schema, storage, webWithDatabase } from './parts.ts';
+import {
+  backend,
+  cache,
+  cacheVariables,
+  database,
+  healthCheck,
+  schema,
+  stateless,
+  storage,
+  webWithDatabase,
+} from './parts.ts';
 
-/** No proxy and no health check: the routing mesh leads straight to the web service, which calls a payment service. */
+/** No proxy: the routing mesh leads straight to the web service, which has no health check and calls a payment service. */
 export const tickets: App = {
   name: 'tickets',
   title: { en: 'the ticket site', ko: '예매 사이트' },
@@ -14,29 +24,23 @@ export const tickets: App = {
   items: ['Spring Gala', 'Jazz Night'],
   files: {
     'stack.yml': `services:
-${webWithDatabase('web', 'postgres')}      CACHE_HOST: redis
-      PAYMENTS_URL: http://payments:8080/
+${webWithDatabase('web', 'postgres')}${cacheVariables('redis')}      PAYMENTS_URL: http://payments:8080/
     ports:
       - "8080:8080"
     secrets:
       - db_password
     networks:
       - backend
-    deploy:
-      replicas: 3
-
+${stateless(3)}
   payments:
     image: tickets/payments:1.8
     networks:
       - backend
-    deploy:
-      replicas: 2
-
+${healthCheck}${stateless(2)}
 ${database('postgres')}
 ${cache('redis')}
 networks:
-  backend:
-
+${backend}
 ${storage}`,
     'schema.sql': schema('concerts'),
   },

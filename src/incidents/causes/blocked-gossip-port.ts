@@ -1,4 +1,5 @@
 import type { Cause, Line } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const onDbHost = (action: '-A' | '-D'): Line => ({
   host: '{dbHost}',
@@ -17,7 +18,7 @@ export const blockedGossipPort: Cause = {
     // Open connections need no name, so nothing fails until the application restarts.
     inject: { commands: [onDbHost('-A'), 'sleep 15; docker service update -d --force {web}'] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'The security team made some changes earlier.', ko: '아까 보안팀에서 설정을 몇 가지 바꿨대요.' },
+    remarks: remarks.security,
     title: {
       en: 'A firewall rule cut one node off from service discovery',
       ko: '방화벽 규칙이 노드 하나를 서비스 디스커버리에서 끊었어요',

@@ -1,11 +1,12 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const blockedManagerPort: Cause = {
   id: 'blocked-manager-port',
   level: 3,
   lesson: 'network-faults',
   area: 'swarm',
-  excludes: ['node', 'network', 'entry', 'database'],
+  excludes: ['node', 'network', 'entry', 'web', 'database'],
   details: () => ({
     inject: {
       commands: [
@@ -14,7 +15,7 @@ export const blockedManagerPort: Cause = {
       ],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'The security team made some changes earlier.', ko: '아까 보안팀에서 설정을 몇 가지 바꿨대요.' },
+    remarks: remarks.security,
     title: { en: "The manager's firewall locked a worker out", ko: '매니저의 방화벽이 워커의 재접속을 막았어요' },
     event: {
       en: 'ufw is enabled on {manager} without a rule for TCP port 2377. Then Docker restarts on {dbHost}.',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const path = '/etc/docker/daemon.json';
 const settings = [
@@ -24,7 +25,7 @@ export const brokenDaemonJson: Cause = {
       ],
     },
     symptom: { failure: 'refused', extent: 'some' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: {
       en: 'A stray comma kept Docker from starting',
       ko: '쉼표 하나 때문에 Docker가 시작되지 않았어요',

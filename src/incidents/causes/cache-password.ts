@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { addToService, laterUpdate } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 const password = 'quiet-meadow-18';
 
@@ -11,15 +12,12 @@ export const cachePassword: Cause = {
   fits: ({ services }) => services.cache !== undefined,
   details: () => ({
     // The empty variable tells the learner how the application takes a password.
-    before: {
-      edits: [{ service: 'web', from: '      CACHE_HOST:', to: '      CACHE_PASSWORD: ""\n      CACHE_HOST:' }],
-    },
     inject: {
       edits: [addToService('cache', `    command: redis-server --requirepass ${password}\n`)],
       commands: [laterUpdate('cache')],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'We had a security review this week.', ko: '이번 주에 보안 점검이 있었어요.' },
+    remarks: remarks.security,
     title: {
       en: "The cache required a password that the application didn't have",
       ko: '캐시에 건 비밀번호를 애플리케이션은 몰랐어요',

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { entryOf } from '../entry.ts';
+import { remarks } from '../remarks.ts';
 
 export const containerHoldsHostPort: Cause = {
   id: 'container-holds-host-port',
@@ -18,7 +19,7 @@ export const containerHoldsHostPort: Cause = {
       ],
     },
     symptom: { failure: 'wrong page', extent: 'some' },
-    remark: { en: 'The developers have been testing something today.', ko: '오늘 개발팀에서 뭔가 테스트하고 있대요.' },
+    remarks: remarks.testing,
     title: {
       en: "A stray container held the proxy's port on one node",
       ko: '따로 띄운 컨테이너가 한 노드에서 프록시의 포트를 차지했어요',

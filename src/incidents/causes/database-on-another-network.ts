@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const databaseOnAnotherNetwork: Cause = {
   id: 'database-on-another-network',
@@ -14,7 +15,7 @@ export const databaseOnAnotherNetwork: Cause = {
       commands: ['docker service update -d --label-add reviewed=true {db}'],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'The security team made some changes earlier.', ko: '아까 보안팀에서 설정을 몇 가지 바꿨대요.' },
+    remarks: remarks.security,
     title: {
       en: "The database was taken off the application's network",
       ko: '데이터베이스가 애플리케이션의 네트워크에서 빠졌어요',

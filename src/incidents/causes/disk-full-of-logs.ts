@@ -7,21 +7,15 @@ export const diskFullOfLogs: Cause = {
   level: 2,
   lesson: 'watching',
   area: 'node',
-  details: ({ files }) => ({
-    // The application notices a full disk only if it writes files.
-    before: {
-      edits: files['stack.yml']!.includes('SESSION_DIR')
-        ? []
-        : [{ service: 'web', from: '      DB_NAME:', to: '      SESSION_DIR: /tmp\n      DB_NAME:' }],
-    },
+  details: () => ({
     inject: {
       commands: [
-        // At this rate, an emptied log fills the disk again before the incident counts as resolved.
-        'docker service create -d --name indexer --constraint node.hostname=={worker} -e MEGABYTES=1000 demo/chatty:1',
+        // It logs so fast that an emptied log fills the disk again before the incident counts as resolved.
+        'docker service create -d --name indexer --constraint node.hostname=={worker} -e LOG_LEVEL=debug search/indexer:1.4',
       ],
     },
     symptom: { failure: 'error', extent: 'some' },
-    remark: { en: 'Another team deployed something earlier.', ko: '아까 다른 팀에서 뭔가 배포했대요.' },
+    remarks: [{ en: 'Another team deployed something earlier.', ko: '아까 다른 팀에서 뭔가 배포했대요.' }],
     title: { en: "One service's logs filled a node's disk", ko: '서비스 하나의 로그가 노드의 디스크를 가득 채웠어요' },
     event: {
       en: 'The service `indexer` starts on {worker}, with debug logging and no log rotation.',
@@ -74,7 +68,7 @@ export const diskFullOfLogs: Cause = {
     workarounds: [
       ['docker service rm indexer'],
       ['docker service scale -d indexer=0'],
-      [emptyLogs, 'docker service update -d --env-add MEGABYTES=1 indexer'],
+      [emptyLogs, 'docker service update -d --env-add LOG_LEVEL=info indexer'],
     ],
   }),
 };

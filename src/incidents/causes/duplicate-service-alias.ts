@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const stagingStack = `services:
   {webKey}:
@@ -9,6 +10,8 @@ networks:
     name: {stack}_frontend
     external: true
 `;
+
+const deployStaging = 'docker stack deploy -d -c /root/staging/stack.yml staging';
 
 export const duplicateServiceAlias: Cause = {
   id: 'duplicate-service-alias',
@@ -21,11 +24,11 @@ export const duplicateServiceAlias: Cause = {
     inject: {
       commands: [
         `mkdir /root/staging && printf '${stagingStack.replaceAll('\n', '\\n')}' > /root/staging/stack.yml`,
-        'docker stack deploy -d -c /root/staging/stack.yml staging',
+        deployStaging,
       ],
     },
     symptom: { failure: 'wrong page', extent: 'some' },
-    remark: { en: 'The developers have been testing something today.', ko: '오늘 개발팀에서 뭔가 테스트하고 있대요.' },
+    remarks: remarks.testing,
     title: { en: 'Two services answered to the same name', ko: '두 서비스가 같은 이름에 응답했어요' },
     event: {
       en: 'The `staging` stack joins `{stack}_frontend`, with a service that is also called `{webKey}`.',
@@ -65,11 +68,15 @@ export const duplicateServiceAlias: Cause = {
     evidence: 'staging_{webKey}.*Aliases|"staging_{webKey}": |name: {stack}_frontend\\s*$',
     repairs: [
       {
-        name: { en: 'Take the staging service off the network.', ko: '스테이징 서비스를 네트워크에서 빼세요.' },
-        commands: ['docker service update -d --network-rm {stack}_frontend staging_{webKey}'],
+        name: {
+          en: "Remove the production network from the staging stack's file, and deploy that stack.",
+          ko: '스테이징 스택 파일에서 운영 네트워크를 지우고, 그 스택을 다시 배포하세요.',
+        },
+        commands: ["sed -i '/^networks:/,$d' /root/staging/stack.yml", deployStaging],
       },
     ],
     workarounds: [
+      ['docker service update -d --network-rm {stack}_frontend staging_{webKey}'],
       ['docker stack rm staging'],
       ["sed -i 's/{webKey}:8080/{web}:8080/' {folder}/site.conf", "sed -i 's/_site_v1/_site_v2/' {file}", '{deploy}'],
     ],

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const emptyDatabase: Cause = {
   id: 'empty-database',
@@ -11,7 +12,7 @@ export const emptyDatabase: Cause = {
       commands: ['docker node update --label-add db=true {worker} && docker node update --label-rm db {dbHost}'],
     },
     symptom: { failure: 'wrong page', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: {
       en: 'The database moved to another node and left its data behind',
       ko: '데이터베이스가 데이터를 두고 다른 노드로 옮겨 갔어요',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const exhaustedSubnet: Cause = {
   id: 'exhausted-subnet',
@@ -7,11 +8,7 @@ export const exhaustedSubnet: Cause = {
   area: 'database',
   excludes: ['swarm', 'node', 'web', 'cache', 'payments'],
   details: () => ({
-    before: {
-      edits: [
-        { from: '\n  backend:\n', to: '\n  backend:\n    ipam:\n      config:\n        - subnet: 10.20.0.0/27\n' },
-      ],
-    },
+    before: { edits: [{ from: '10.20.0.0/24', to: '10.20.0.0/27' }] },
     inject: {
       commands: [
         'docker service scale -d {db}=0 && sleep 10',
@@ -20,7 +17,7 @@ export const exhaustedSubnet: Cause = {
       ],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: { en: 'The overlay network ran out of addresses', ko: '오버레이 네트워크의 IP 주소가 바닥났어요' },
     event: {
       en: 'While the database is stopped for maintenance, 20 `mailer` tasks take the last addresses in `{stack}_backend`.',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const forgottenDrain: Cause = {
   id: 'forgotten-drain',
@@ -9,7 +10,7 @@ export const forgottenDrain: Cause = {
   details: () => ({
     inject: { commands: ['docker node update --availability drain {dbHost}'] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: { en: "The database's node was left drained", ko: '데이터베이스 노드를 드레인한 채로 두었어요' },
     event: {
       en: '{dbHost} is drained for maintenance, and nobody makes it active again.',

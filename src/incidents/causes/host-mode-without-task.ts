@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { entryOf } from '../entry.ts';
+import { remarks } from '../remarks.ts';
 
 export const hostModeWithoutTask: Cause = {
   id: 'host-mode-without-task',
@@ -14,7 +15,7 @@ export const hostModeWithoutTask: Cause = {
       commands: ['docker service update -d --label-add client-ip=preserved {proxy}'],
     },
     symptom: { failure: 'refused', extent: 'some' },
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: {
       en: 'Host-mode publishing left one node without the port',
       ko: '호스트 모드로 바꾸자 노드 하나의 포트가 닫혔어요',

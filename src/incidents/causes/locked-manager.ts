@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const keyFile = '{folder}/swarm.key';
 
@@ -13,7 +14,7 @@ export const lockedManager: Cause = {
     inject: { commands: ['systemctl restart docker'] },
     // The cache runs on the manager, and every request needs it.
     symptom: services.cache ? { failure: 'error', extent: 'all' } : { failure: 'refused', extent: 'some' },
-    remark: { en: 'I heard that updates were installed earlier.', ko: '아까 업데이트를 설치했다고 들었어요.' },
+    remarks: remarks.updates,
     title: { en: 'The manager stayed locked after a restart', ko: '재시작한 매니저가 잠긴 채로 남았어요' },
     event: {
       en: 'Docker restarts on {manager}. Autolock is on, and nobody enters the key.',

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { rejoin } from '../rejoin.ts';
+import { remarks } from '../remarks.ts';
 
 const newCluster = 'docker swarm init --force-new-cluster';
 
@@ -14,7 +15,7 @@ export const lostQuorum: Cause = {
       commands: ['docker node promote {worker} && sleep 5', { host: '{worker}', line: 'docker swarm leave --force' }],
     },
     symptom: { failure: 'refused', extent: 'some' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: {
       en: 'One of two managers left, and the swarm lost its quorum',
       ko: '매니저 두 대 중 한 대가 빠져서 쿼럼을 잃었어요',

@@ -1,5 +1,5 @@
 import type { Cause } from '../cause.ts';
-import { addToDeploy, laterUpdate, paymentsImage, updateAllAtOnce } from '../changes.ts';
+import { addToDeploy, laterUpdate, paymentsImage } from '../changes.ts';
 
 export const lowMemoryLimit: Cause = {
   id: 'low-memory-limit',
@@ -11,16 +11,17 @@ export const lowMemoryLimit: Cause = {
     const { repository, tag, webApp } = paymentsImage(app);
     return {
       own: { images: { [`${repository}:${tag}`]: { webApp: { ...webApp, megabytes: 48 } } } },
-      before: { edits: [updateAllAtOnce('payments')] },
       inject: {
         edits: [addToDeploy('payments', '      resources:\n        limits:\n          memory: 32M\n')],
         commands: [laterUpdate('payments')],
       },
       symptom: { failure: 'error', extent: 'all' },
-      remark: {
-        en: 'The platform team has been trying to cut costs this week.',
-        ko: '이번 주에 플랫폼팀이 비용 절감 작업을 하고 있대요.',
-      },
+      remarks: [
+        {
+          en: 'The platform team has been trying to cut costs this week.',
+          ko: '이번 주에 플랫폼팀이 비용 절감 작업을 하고 있대요.',
+        },
+      ],
       title: { en: 'A memory limit got the tasks killed', ko: '메모리 제한 때문에 태스크가 강제 종료됐어요' },
       event: {
         en: '`{payments}` is limited to 32 MB of memory, less than it needs to start.',
@@ -50,11 +51,18 @@ export const lowMemoryLimit: Cause = {
           purpose: { en: 'See that the tasks are killed (137).', ko: '태스크가 강제 종료(137)되는 것을 확인해요.' },
         },
         {
+          run: `for host in {manager} {worker} {dbHost}; do ssh $host 'docker ps -aq -f name={payments} -f status=exited | xargs -r docker inspect -f "OOMKilled={{.State.OOMKilled}}"'; done`,
+          purpose: {
+            en: 'Ask the exited containers whether they ran out of memory.',
+            ko: '종료된 컨테이너가 메모리 부족으로 죽었는지 확인해요.',
+          },
+        },
+        {
           run: 'docker service inspect --pretty {payments}',
           purpose: { en: 'Find the memory limit.', ko: '메모리 제한을 찾아요.' },
         },
       ],
-      evidence: 'OOMKilled": ?true|container oom|[Mm]emory:\\s+32M|MemoryBytes": ?33554432',
+      evidence: 'OOMKilled\\W+true|container oom|[Mm]emory:\\s+32M|MemoryBytes": ?33554432',
       repairs: [
         {
           name: { en: 'Raise the limit and deploy the stack.', ko: '제한을 높여서 배포하세요.' },

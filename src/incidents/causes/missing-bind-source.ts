@@ -1,6 +1,7 @@
 import type { Cause } from '../cause.ts';
-import { addToService, updateAllAtOnce } from '../changes.ts';
+import { addToService } from '../changes.ts';
 import { manager, workers } from '../names.ts';
+import { remarks } from '../remarks.ts';
 
 const folder = '/var/cache/{stack}';
 const onEveryNode = (line: string) => [manager, ...workers].map((host) => ({ host, line }));
@@ -13,12 +14,12 @@ export const missingBindSource: Cause = {
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
     before: {
-      edits: [addToService('proxy', `    volumes:\n      - ${folder}:/var/cache/nginx\n`), updateAllAtOnce('proxy')],
+      edits: [addToService('proxy', `    volumes:\n      - ${folder}:/var/cache/nginx\n`)],
       commands: onEveryNode(`mkdir -p ${folder}`),
     },
     inject: { commands: [...onEveryNode(`rm -r ${folder}`), 'docker service update -d --force {proxy}'] },
     symptom: { failure: 'refused', extent: 'all' },
-    remark: { en: 'Someone was tidying things up earlier.', ko: '아까 누가 정리 작업을 하고 있었어요.' },
+    remarks: remarks.cleanUp,
     title: { en: "A bind mount's folder had been deleted", ko: '바인드 마운트할 폴더가 삭제됐어요' },
     event: {
       en: `To clear the cache, someone deletes \`${folder}\` on every node and restarts \`{proxy}\`.`,

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const missingImageTag: Cause = {
   id: 'missing-image-tag',
@@ -8,10 +9,7 @@ export const missingImageTag: Cause = {
   details: () => ({
     inject: { edits: [{ service: 'db', from: 'postgres:16-alpine', to: 'postgres:16.4-apline' }] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: {
-      en: 'I heard that some software was updated today.',
-      ko: '오늘 소프트웨어 업데이트가 있었다고 들었어요.',
-    },
+    remarks: remarks.updates,
     title: { en: "The database's image tag didn't exist", ko: '데이터베이스 이미지에 없는 태그를 지정했어요' },
     event: {
       en: 'The stack is deployed with `postgres:16.4-apline`, a typo for `16.4-alpine`.',

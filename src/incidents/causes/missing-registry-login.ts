@@ -1,4 +1,5 @@
 import { webIsDown, type Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const registry = 'registry.corp.internal';
 const release = `${registry}/{image}:{nextTag}`;
@@ -14,15 +15,10 @@ export const missingRegistryLogin: Cause = {
       images: { [`${registry}/{image}`]: { tags: [app.image.nextTag], webApp: app.image.webApp } },
       logins: { [registry]: `deploy:${password}` },
     },
-    before: {
-      edits: [
-        { service: 'web', from: '    deploy:\n', to: '    deploy:\n      update_config:\n        parallelism: 0\n' },
-      ],
-      commands: [`echo ${password} | docker login -u deploy --password-stdin ${registry}`],
-    },
+    before: { commands: [`echo ${password} | docker login -u deploy --password-stdin ${registry}`] },
     inject: { edits: [{ service: 'web', from: '{image}:{tag}', to: release }] },
     symptom: webIsDown(app),
-    remark: { en: 'There was a release earlier.', ko: '아까 릴리스가 있었어요.' },
+    remarks: remarks.release,
     title: {
       en: 'The nodes had no login for the new registry',
       ko: '노드에 새 레지스트리의 로그인 정보가 없었어요',

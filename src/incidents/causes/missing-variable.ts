@@ -1,5 +1,6 @@
 import { webIsDown, type Cause } from '../cause.ts';
-import { addToDeploy, deployLastGoodTag, releaseNextTag } from '../changes.ts';
+import { deployLastGoodTag, releaseNextTag, updateOneAtATime } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 export const missingVariable: Cause = {
   id: 'missing-variable',
@@ -8,10 +9,10 @@ export const missingVariable: Cause = {
   area: 'web',
   details: (app) => ({
     own: { images: { '{image}:{nextTag}': { webApp: { ...app.image.webApp, requires: ['PUBLIC_URL'] } } } },
-    before: { edits: [addToDeploy('web', '      update_config:\n        failure_action: continue\n')] },
+    before: { edits: [updateOneAtATime('web', '        failure_action: continue\n')] },
     inject: { edits: [releaseNextTag] },
     symptom: webIsDown(app),
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: { en: 'A new release needed a variable that was not set', ko: '새 버전에 필요한 환경 변수가 없었어요' },
     event: {
       en: 'Release {nextTag} is deployed without `PUBLIC_URL`, which it requires.',

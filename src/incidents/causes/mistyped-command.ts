@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { addToService } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 export const mistypedCommand: Cause = {
   id: 'mistyped-command',
@@ -10,7 +11,7 @@ export const mistypedCommand: Cause = {
   details: () => ({
     inject: { edits: [addToService('cache', '    command: redis-sever --maxmemory 64mb\n')] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'A developer deployed a small change earlier.', ko: '아까 개발팀에서 작은 변경을 배포했대요.' },
+    remarks: remarks.smallChange,
     title: { en: "The cache's command had a typo", ko: '캐시 서비스의 명령에 오타가 있었어요' },
     event: {
       en: 'To add an option, `{cache}` is given a command that says `redis-sever` instead of `redis-server`.',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const typo = 'swarm-manger';
 
@@ -11,7 +12,7 @@ export const mistypedConstraint: Cause = {
   details: () => ({
     inject: { edits: [{ service: 'cache', from: 'node.role == manager', to: `node.hostname == ${typo}` }] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'Someone deployed a small change earlier.', ko: '아까 누가 작은 변경을 배포했대요.' },
+    remarks: remarks.smallChange,
     title: { en: 'A constraint had a typo in it', ko: '제약 조건에 오타가 있었어요' },
     event: {
       en: `\`{cache}\` is pinned to a host by name, but the name is misspelled as \`${typo}\`.`,

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const noRestartAfterExit: Cause = {
   id: 'no-restart-after-exit',
@@ -18,7 +19,7 @@ export const noRestartAfterExit: Cause = {
     },
     inject: { commands: ['docker stop $(docker ps -qf name={cache})'] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'A developer was looking into something earlier.', ko: '아까 개발팀에서 뭔가 확인하고 있었대요.' },
+    remarks: remarks.testing,
     title: {
       en: "The cache exited cleanly, and wasn't restarted",
       ko: '정상 종료한 캐시가 다시 시작되지 않았어요',

@@ -16,7 +16,7 @@ export const oversizedReservation: Cause = {
       ],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard someone was working on performance.', ko: '누가 성능 개선 작업을 했다고 들었어요.' },
+    remarks: [{ en: 'I heard someone was working on performance.', ko: '누가 성능 개선 작업을 했다고 들었어요.' }],
     title: {
       en: 'The database reserved more memory than any node has',
       ko: '데이터베이스가 노드의 용량보다 많은 메모리를 예약했어요',

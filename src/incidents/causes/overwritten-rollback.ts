@@ -15,10 +15,12 @@ export const overwrittenRollback: Cause = {
       commands: ['sleep 30; docker service update -d --env-add LOG_LEVEL=debug {web}'],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: {
-      en: 'A developer had a quick look, but had to leave.',
-      ko: '개발자 한 분이 잠깐 살펴보다가 자리를 비웠어요.',
-    },
+    remarks: [
+      {
+        en: 'A developer had a quick look, but had to leave.',
+        ko: '개발자 한 분이 잠깐 살펴보다가 자리를 비웠어요.',
+      },
+    ],
     title: {
       en: 'A second update put the last good release out of reach of a rollback',
       ko: '업데이트를 한 번 더 해서 롤백으로는 정상 버전에 돌아갈 수 없었어요',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 const container = '$(docker ps -qf name={db})';
 
@@ -10,7 +11,7 @@ export const pausedContainer: Cause = {
   details: () => ({
     inject: { commands: [{ host: '{dbHost}', line: `docker pause ${container}` }] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: { en: "The database's container was left paused", ko: '데이터베이스 컨테이너가 일시 정지된 채로 남았어요' },
     event: {
       en: 'A backup script pauses the container of `{db}` to copy its volume, and fails before it can unpause it.',

@@ -1,6 +1,7 @@
 import type { Cause } from '../cause.ts';
-import { addToDeploy, deployLastGoodTag } from '../changes.ts';
+import { deployLastGoodTag, updateOneAtATime } from '../changes.ts';
 import { manager, workers } from '../names.ts';
+import { remarks } from '../remarks.ts';
 
 const bug = 'template "index" not found';
 
@@ -13,7 +14,7 @@ export const pausedUpdate: Cause = {
   excludes: ['blocked-gossip-port'],
   details: ({ image }) => ({
     own: { images: { '{image}:{nextTag}': { webApp: { ...image.webApp, bug } } } },
-    before: { edits: [addToDeploy('web', '      update_config:\n        delay: 20s\n        monitor: 30s\n')] },
+    before: { edits: [updateOneAtATime('web', '        delay: 20s\n        monitor: 30s\n')] },
     inject: {
       commands: [
         "sed -i 's|{image}:{tag}|{image}:{nextTag}|' {file}",
@@ -26,7 +27,7 @@ export const pausedUpdate: Cause = {
       ],
     },
     symptom: { failure: 'error', extent: 'some' },
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: {
       en: 'A paused update left one task on a bad release',
       ko: '일시 정지된 업데이트가 태스크 하나를 문제 있는 버전에 남겼어요',

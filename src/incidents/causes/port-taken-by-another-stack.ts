@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { entryOf } from '../entry.ts';
+import { remarks } from '../remarks.ts';
 
 const previewStack = 'services:\\n  site:\\n    image: nginx:1.27\\n    ports:\\n      - "{port}:80"\\n';
 
@@ -21,10 +22,7 @@ export const portTakenByAnotherStack: Cause = {
         ],
       },
       symptom: { failure: 'wrong page', extent: 'all' },
-      remark: {
-        en: 'The developers have been testing something today.',
-        ko: '오늘 개발팀에서 뭔가 테스트하고 있대요.',
-      },
+      remarks: remarks.testing,
       title: { en: 'Another stack took the published port', ko: '다른 스택이 공개 포트를 차지했어요' },
       event: {
         en: `The \`preview\` stack won't deploy because port {port} is in use, so someone removes \`${service}\` and tries again.`,

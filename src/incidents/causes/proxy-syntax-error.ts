@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const proxySyntaxError: Cause = {
   id: 'proxy-syntax-error',
@@ -7,11 +8,6 @@ export const proxySyntaxError: Cause = {
   area: 'entry',
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
-    before: {
-      edits: [
-        { service: 'proxy', from: '    deploy:\n', to: '    deploy:\n      update_config:\n        parallelism: 0\n' },
-      ],
-    },
     inject: {
       edits: [
         { file: 'site.conf', from: '    access_log off;', to: '    client_max_body_size 20m\n    access_log off;' },
@@ -19,7 +15,7 @@ export const proxySyntaxError: Cause = {
       ],
     },
     symptom: { failure: 'refused', extent: 'all' },
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: {
       en: 'A missing semicolon kept the proxy from starting',
       ko: '세미콜론 하나가 빠져서 프록시가 뜨지 못했어요',

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
-import { addToService, laterUpdate, updateAllAtOnce } from '../changes.ts';
+import { addToService, laterUpdate } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 const writable = ['/var/cache/nginx', '/run'];
 /** The mounts in the stack file, as the replacement of a `sed` command. */
@@ -12,10 +13,9 @@ export const readOnlyRoot: Cause = {
   area: 'entry',
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
-    before: { edits: [updateAllAtOnce('proxy')] },
     inject: { edits: [addToService('proxy', '    read_only: true\n')], commands: [laterUpdate('proxy')] },
     symptom: { failure: 'refused', extent: 'all' },
-    remark: { en: 'We had a security review this week.', ko: '이번 주에 보안 점검이 있었어요.' },
+    remarks: remarks.security,
     title: {
       en: "nginx couldn't start on a read-only file system",
       ko: '읽기 전용 파일 시스템에서 nginx가 시작되지 못했어요',

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { rejoin } from '../rejoin.ts';
+import { remarks } from '../remarks.ts';
 
 /** The ID of the entry for the database's host that has this status. Its name alone is ambiguous. */
 const entry = (status: 'Ready' | 'Down'): string => `$(docker node ls | awk '/{dbHost} +${status}/ { print $1 }')`;
@@ -12,7 +13,7 @@ export const rejoinedWithoutLabel: Cause = {
   details: () => ({
     inject: { commands: [{ host: '{dbHost}', line: 'docker swarm leave' }, rejoin('{dbHost}')] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: {
       en: "The database's node rejoined without its label",
       ko: '데이터베이스 노드가 라벨 없이 다시 참가했어요',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const removedNodeLabel: Cause = {
   id: 'removed-node-label',
@@ -8,7 +9,7 @@ export const removedNodeLabel: Cause = {
   details: () => ({
     inject: { commands: ['docker node update --label-rm db {dbHost}'] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'Someone was tidying up the servers earlier.', ko: '아까 누가 서버를 정리했다고 들었어요.' },
+    remarks: remarks.cleanUp,
     title: { en: "The database's node lost its label", ko: '데이터베이스 노드의 라벨이 지워졌어요' },
     event: {
       en: 'During a cleanup, the label `db` is removed from {dbHost}.',

@@ -1,6 +1,6 @@
 import { dbPassword } from '../apps/parts.ts';
 import { webIsDown, type Cause } from '../cause.ts';
-import { updateAllAtOnce } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 const secret = '{stack}_db_password';
 
@@ -11,10 +11,7 @@ export const renamedSecret: Cause = {
   area: 'web',
   excludes: ['rotated-password'],
   details: (app) => ({
-    before: {
-      edits: [updateAllAtOnce('web')],
-      commands: [`printf ${dbPassword} | docker secret create ${secret} -`],
-    },
+    before: { commands: [`printf ${dbPassword} | docker secret create ${secret} -`] },
     inject: {
       edits: [
         { service: 'web', from: '- db_password', to: `- ${secret}` },
@@ -22,7 +19,7 @@ export const renamedSecret: Cause = {
       ],
     },
     symptom: webIsDown(app),
-    remark: { en: 'Someone was tidying things up earlier.', ko: '아까 누가 정리 작업을 하고 있었어요.' },
+    remarks: remarks.cleanUp,
     title: {
       en: 'A secret was mounted under a different name',
       ko: '시크릿이 프로그램이 찾는 것과 다른 이름으로 마운트됐어요',

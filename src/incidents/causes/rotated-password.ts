@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { laterUpdate } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 const password = 'amber-falcon-97';
 const inDatabase = 'docker exec $(docker ps -qf name={db})';
@@ -16,7 +17,7 @@ export const rotatedPassword: Cause = {
       commands: [laterUpdate('web')],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'We had a security review this week.', ko: '이번 주에 보안 점검이 있었어요.' },
+    remarks: remarks.security,
     title: {
       en: 'The password was changed in the secret, but not in the database',
       ko: '비밀번호를 시크릿에서만 바꾸고 데이터베이스에서는 바꾸지 않았어요',

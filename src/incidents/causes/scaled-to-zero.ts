@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const scaledToZero: Cause = {
   id: 'scaled-to-zero',
@@ -9,7 +10,7 @@ export const scaledToZero: Cause = {
   details: ({ services, tasks }) => ({
     inject: { commands: ['docker service scale -d {payments}=0'] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: { en: 'The payment service was scaled to zero', ko: '결제 서비스를 0개로 줄여 두었어요' },
     event: {
       en: 'Someone scales `{payments}` to zero for a moment, and forgets to scale it back.',

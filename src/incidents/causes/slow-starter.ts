@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
-import { ensureHealthCheck, paymentsImage, updateAllAtOnce } from '../changes.ts';
+import { paymentsImage } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 export const slowStarter: Cause = {
   id: 'slow-starter',
@@ -12,10 +13,9 @@ export const slowStarter: Cause = {
     const [current, next] = [`${repository}:${tag}`, `${repository}:${Number.parseInt(tag, 10) + 1}.0`];
     return {
       own: { images: { [next]: { webApp, startsIn: 30 } } },
-      before: { edits: [...ensureHealthCheck(app, 'payments'), updateAllAtOnce('payments')] },
       inject: { edits: [{ service: 'payments', from: current, to: next }] },
       symptom: { failure: 'error', extent: 'all' },
-      remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+      remarks: remarks.release,
       title: {
         en: 'The health check stopped tasks that were still starting',
         ko: '아직 시작 중인 태스크를 헬스 체크가 내렸어요',

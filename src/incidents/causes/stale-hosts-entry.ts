@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const staleHostsEntry: Cause = {
   id: 'stale-hosts-entry',
@@ -18,7 +19,7 @@ export const staleHostsEntry: Cause = {
       commands: ['docker service update -d --label-add owner=backend-team {web}'],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: {
       en: 'An old `extra_hosts` entry hid the cache service',
       ko: '오래된 `extra_hosts` 항목이 캐시 서비스를 가렸어요',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const stoppedEngine: Cause = {
   id: 'stopped-engine',
@@ -8,7 +9,7 @@ export const stoppedEngine: Cause = {
   details: () => ({
     inject: { commands: [{ host: '{worker}', line: 'systemctl stop docker docker.socket' }] },
     symptom: { failure: 'refused', extent: 'some' },
-    remark: { en: 'I heard there was some maintenance earlier.', ko: '아까 점검 작업이 있었다고 들었어요.' },
+    remarks: remarks.maintenance,
     title: { en: 'Docker was left stopped on a worker', ko: '워커의 Docker를 멈춘 채로 두었어요' },
     event: {
       en: 'Docker is stopped on {worker} for maintenance, and nobody starts it again.',

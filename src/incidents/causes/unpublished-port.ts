@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { entryOf } from '../entry.ts';
+import { remarks } from '../remarks.ts';
 
 export const unpublishedPort: Cause = {
   id: 'unpublished-port',
@@ -17,7 +18,7 @@ export const unpublishedPort: Cause = {
         commands: [`docker service update -d --label-add reviewed=true ${service}`],
       },
       symptom: { failure: 'refused', extent: 'all' },
-      remark: { en: 'The security team made some changes earlier.', ko: '아까 보안팀에서 설정을 몇 가지 바꿨대요.' },
+      remarks: remarks.security,
       title: { en: "The site's port was no longer published", ko: '사이트의 포트가 더는 공개되지 않았어요' },
       event: {
         en: `A security review replaces \`ports\` with \`expose\` in \`${service}\`.`,

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { rejoin } from '../rejoin.ts';
+import { remarks } from '../remarks.ts';
 
 export const workerLeftSwarm: Cause = {
   id: 'worker-left-swarm',
@@ -9,7 +10,7 @@ export const workerLeftSwarm: Cause = {
   details: () => ({
     inject: { commands: [{ host: '{worker}', line: 'docker swarm leave' }] },
     symptom: { failure: 'refused', extent: 'some' },
-    remark: { en: 'Someone was tidying up the servers earlier.', ko: '아까 누가 서버를 정리했다고 들었어요.' },
+    remarks: remarks.cleanUp,
     title: { en: 'A worker left the swarm', ko: '워커 한 대가 스웜에서 빠졌어요' },
     event: {
       en: 'Someone who meant to retire a test server runs `docker swarm leave` on {worker}.',

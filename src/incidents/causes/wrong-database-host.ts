@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const wrongDatabaseHost: Cause = {
   id: 'wrong-database-host',
@@ -8,7 +9,7 @@ export const wrongDatabaseHost: Cause = {
   details: () => ({
     inject: { edits: [{ service: 'web', from: 'DB_HOST: {dbKey}', to: 'DB_HOST: localhost' }] },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'A developer deployed a small change earlier.', ko: '아까 개발팀에서 작은 변경을 배포했대요.' },
+    remarks: remarks.smallChange,
     title: {
       en: 'The application looked for its database on localhost',
       ko: '애플리케이션이 localhost에서 데이터베이스를 찾았어요',

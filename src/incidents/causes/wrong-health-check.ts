@@ -1,5 +1,6 @@
 import { webIsDown, type Cause } from '../cause.ts';
-import { ensureHealthCheck, laterUpdate, updateAllAtOnce } from '../changes.ts';
+import { ensureHealthCheck, laterUpdate } from '../changes.ts';
+import { remarks } from '../remarks.ts';
 
 export const wrongHealthCheck: Cause = {
   id: 'wrong-health-check',
@@ -7,7 +8,6 @@ export const wrongHealthCheck: Cause = {
   lesson: 'health-checks',
   area: 'web',
   details: (app) => ({
-    before: { edits: [updateAllAtOnce('web')] },
     inject: {
       edits: [
         ...ensureHealthCheck(app, 'web'),
@@ -16,7 +16,7 @@ export const wrongHealthCheck: Cause = {
       commands: [laterUpdate('web')],
     },
     symptom: webIsDown(app),
-    remark: { en: 'A developer deployed a small change earlier.', ko: '아까 개발팀에서 작은 변경을 배포했대요.' },
+    remarks: remarks.smallChange,
     title: { en: 'The health check used the wrong port', ko: '헬스 체크가 엉뚱한 포트를 확인했어요' },
     event: {
       en: '`{web}` gets a health check that was copied from another project and requests port 3000.',

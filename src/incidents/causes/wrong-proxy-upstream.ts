@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { remarks } from '../remarks.ts';
 
 export const wrongProxyUpstream: Cause = {
   id: 'wrong-proxy-upstream',
@@ -14,7 +15,7 @@ export const wrongProxyUpstream: Cause = {
       ],
     },
     symptom: { failure: 'error', extent: 'all' },
-    remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+    remarks: remarks.release,
     title: { en: 'The proxy forwarded requests to the wrong port', ko: '프록시가 요청을 엉뚱한 포트로 전달했어요' },
     event: {
       en: 'A new proxy config is deployed with `{webKey}:8000` as its upstream.',

@@ -1,5 +1,6 @@
 import type { Cause } from '../cause.ts';
 import { entryOf } from '../entry.ts';
+import { remarks } from '../remarks.ts';
 
 export const wrongTargetPort: Cause = {
   id: 'wrong-target-port',
@@ -14,7 +15,7 @@ export const wrongTargetPort: Cause = {
     return {
       inject: { edits: [{ service: role, from, to }] },
       symptom: { failure: 'refused', extent: 'all' },
-      remark: { en: 'There was a release earlier.', ko: '아까 배포가 있었어요.' },
+      remarks: remarks.release,
       title: {
         en: 'The published port led to the wrong container port',
         ko: '공개한 포트가 엉뚱한 컨테이너 포트로 연결됐어요',

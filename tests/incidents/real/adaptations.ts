@@ -29,7 +29,7 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
       text
         .replace('df -h /;', 'df -h /var/lib/docker;')
         .replace(
-          '-e MEGABYTES=1000 demo/chatty:1',
+          '-e LOG_LEVEL=debug search/indexer:1.4',
           `alpine sh -c 'while :; do yes $(printf %010000d 0) | head -n 2000; sleep 1; done'`,
         ),
   },
