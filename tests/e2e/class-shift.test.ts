@@ -105,6 +105,6 @@ test('a teacher starts a shift, follows it and exports its marks', async ({ page
     expect(readFileSync(await download(board, inClass.csv), 'utf8')).toContain('Ada,Shift 1-easy-2-1,1,2,0,0');
     await page.context().close();
   } finally {
-    await server.stop();
+    server.stop();
   }
 });
