@@ -17,7 +17,7 @@ export default {
         'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,test,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
-        'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal}.ts',
+        'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal,incident}.ts',
         'tests/{fuzz,browsers,incidents}/run.ts',
         'tests/conformance/*.ts',
         'tests/conformance/deploys/run.ts',
