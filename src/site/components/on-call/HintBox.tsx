@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { hintKinds, IncidentHints, type HintGroup } from '../../state/incident-hints.ts';
 import type { IncidentAttempt } from '../../state/incident.ts';
@@ -17,6 +17,7 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
   const { groups } = hints;
   const { ended, status, record } = attempt;
   const box = useRef<HTMLElement>(null);
+  const id = useId();
   const isAwaited = useRef(false);
   const latest = record.hints.at(-1);
   useEffect(() => {
@@ -27,7 +28,7 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
   }, [latest]);
   if (ended && groups.length === 0) return null;
 
-  const offer = (label: string, note: string, open: () => unknown): JSX.Element => {
+  const offer = (key: number | string, label: string, note: string, open: () => unknown): JSX.Element => {
     const isOff = status === 'opening' || hints.isChecking.value;
     const onClick = ({ detail }: MouseEvent): void => {
       // The second click of a double click would open another hint.
@@ -37,10 +38,10 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
     };
     return (
       <p class="row offer">
-        <button type="button" class="btn s" aria-disabled={isOff} aria-description={note} onClick={onClick}>
+        <button type="button" class="btn s" aria-disabled={isOff} aria-describedby={`${id}-${key}`} onClick={onClick}>
           {label}
         </button>
-        <small>{note}</small>
+        <small id={`${id}-${key}`}>{note}</small>
       </p>
     );
   };
@@ -62,12 +63,14 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
             <OpenHints group={group} />
             {next &&
               !ended &&
-              offer(fill(w.show, { n: group.level + 1 }), w.reveals[next], () => hints.openNext(group))}
+              offer(group.index, fill(w.show, { n: group.level + 1 }), w.reveals[next], () => hints.openNext(group))}
           </div>
         );
       })}
       {hints.remaining.length > 0 && !ended && (
-        <div class="in">{offer(label, hints.isChecking.value ? w.checking : note, () => hints.openAnother())}</div>
+        <div class="in">
+          {offer('another', label, hints.isChecking.value ? w.checking : note, () => hints.openAnother())}
+        </div>
       )}
     </section>
   );
