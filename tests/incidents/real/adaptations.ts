@@ -64,7 +64,12 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
   'oversized-reservation': { rewrite: (text) => text.replace('memory: 8G', 'memory: 8000G') },
   // The stand-in for Docker Hub has no tags of minor releases.
   'missing-image-tag': { rewrite: (text) => text.replace('postgres:16.4-', 'postgres:16-') },
-  'host-mode-without-task': { mesh: true },
+  // Debian's Redis refuses other hosts by default, unlike the official image.
+  'mistyped-command': { rewrite: (text) => text.replace('--maxmemory', '--protected-mode no --maxmemory') },
+  // The fault itself needs no routing mesh, so it gets a repair that needs none either.
+  'host-mode-without-task': {
+    rewrite: (text) => text.replace('s/mode: host/mode: ingress/', 's/replicas: 2/replicas: 3/'),
+  },
   'port-taken-by-another-stack': { mesh: true },
 };
 
