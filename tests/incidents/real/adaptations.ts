@@ -21,7 +21,7 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
     prepare: [
       {
         host: 'swarm-worker1',
-        line: 'systemctl stop docker docker.socket && mv /var/lib/docker /var/lib/docker.old && mkdir /var/lib/docker && mount -t tmpfs -o size=700m disk /var/lib/docker && cp -a /var/lib/docker.old/. /var/lib/docker && systemctl start docker',
+        line: 'systemctl stop docker docker.socket && mv /var/lib/docker /var/lib/docker.old && mkdir /var/lib/docker && mount -t tmpfs -o size=260m disk /var/lib/docker && cp -a /var/lib/docker.old/. /var/lib/docker && systemctl start docker',
       },
       { line: 'sleep 20' },
     ],
@@ -66,6 +66,8 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
   'missing-image-tag': { rewrite: (text) => text.replace('postgres:16.4-', 'postgres:16-') },
   // Debian's Redis refuses other hosts by default, unlike the official image.
   'mistyped-command': { rewrite: (text) => text.replace('--maxmemory', '--protected-mode no --maxmemory') },
+  // Debian's nginx keeps its temporary files in another folder.
+  'read-only-root': { rewrite: (text) => text.replace('/var/cache/nginx', '/var/lib/nginx') },
   // The fault itself needs no routing mesh, so it gets a repair that needs none either.
   'host-mode-without-task': {
     rewrite: (text) => text.replace('s/mode: host/mode: ingress/', 's/replicas: 2/replicas: 3/'),
