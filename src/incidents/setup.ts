@@ -52,6 +52,15 @@ function trustAuthority({ caFile }: App): Line[] {
   ];
 }
 
+/**
+ * Docker refuses an update as "out of sequence" if Swarm changes the service at the same moment, which an earlier fault may
+ * make it do. A failed command would end the set-up, so updates get a second try.
+ */
+function despiteRace(line: Line): Line {
+  if (typeof line !== 'string' || !/docker service (update|scale)|\{deploy\}/.test(line)) return line;
+  return `docker() { command docker "$@" || { sleep 1; command docker "$@"; }; }; ${line}`;
+}
+
 export function actionsFor(
   app: App,
   causes: readonly CauseDetails[],
@@ -91,7 +100,11 @@ export function actionsFor(
   const edited = write(faults, files.texts);
   const inject = [
     ...edited,
-    ...run([...(edited.length > 0 ? ['{deploy}'] : []), ...commandsOf(faults), `sleep ${pagedAfterSeconds}`]),
+    ...run([
+      ...(edited.length > 0 ? ['{deploy}'] : []),
+      ...commandsOf(faults).map(despiteRace),
+      `sleep ${pagedAfterSeconds}`,
+    ]),
   ];
   return { deploy, inject };
 }

@@ -42,7 +42,9 @@ async function showsEvidence(lab: IncidentLab, { diagnosis, evidence }: Fault): 
 
 async function repair(lab: IncidentLab, commands: readonly Required<Command>[]): Promise<void> {
   for (const command of commands) {
-    const { exit, output } = await lab.run(command);
+    const first = await lab.run(command);
+    // Docker says this when Swarm changes a service during the update, and a learner then types the command again.
+    const { exit, output } = first.output.includes('update out of sequence') ? await lab.run(command) : first;
     if (exit !== 0) throw new Unfair(`\`${command.line}\` exits with ${exit}: ${output}`);
   }
 }

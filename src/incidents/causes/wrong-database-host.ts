@@ -6,6 +6,8 @@ export const wrongDatabaseHost: Cause = {
   level: 2,
   lesson: 'service-discovery',
   area: 'web',
+  // The application uses its cache first, so its log wouldn't get as far as the database.
+  excludes: ['cache'],
   details: () => ({
     inject: { edits: [{ service: 'web', from: 'DB_HOST: {dbKey}', to: 'DB_HOST: localhost' }] },
     symptom: { failure: 'error', extent: 'all' },
