@@ -1,3 +1,4 @@
+import type { Text } from '../lessons/text.ts';
 import type { App, Role } from './app.ts';
 import { healthCheck } from './apps/parts.ts';
 import type { Edit, Line } from './cause.ts';
@@ -36,6 +37,12 @@ export const updateOneAtATime = (service: Role, settings: string): Edit => ({
 /** A later, harmless update. It overwrites the previous spec, so a rollback no longer undoes the change before it. */
 export const laterUpdate = (service: Role): Line =>
   `sleep 5; docker service update -d --label-add team={stack} {${service}}`;
+
+/** Adds to the explanation of a cause that a later update of a label has taken the rollback away. */
+export const withoutRollback = ({ en, ko }: Text): Text => ({
+  en: `${en} A rollback couldn't undo this: Swarm keeps only one previous spec, and a later update that added a label had overwritten it.`,
+  ko: `${ko} 롤백으로는 되돌릴 수 없었어요. 스웜은 직전 스펙 하나만 보관하는데, 그 뒤에 라벨을 추가한 업데이트가 그 스펙을 덮어썼거든요.`,
+});
 
 export const releaseNextTag: Edit = { service: 'web', from: '{image}:{tag}', to: '{image}:{nextTag}' };
 

@@ -54,8 +54,8 @@ export const blockedManagerPort: Cause = {
     repairs: [
       {
         name: {
-          en: 'Allow port 2377 on the manager, and restart the database once its node is back.',
-          ko: '매니저에서 2377번 포트를 허용하고, 노드가 돌아오면 데이터베이스를 재시작하세요.',
+          en: 'Allow port 2377 on the manager, and wait for the node to come back. The forced update is needed only if the task stays `Pending`.',
+          ko: '매니저에서 2377번 포트를 허용하고 노드가 돌아오기를 기다리세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
         },
         commands: [
           'ufw allow 2377/tcp',

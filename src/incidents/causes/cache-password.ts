@@ -1,5 +1,5 @@
 import type { Cause } from '../cause.ts';
-import { addToService, laterUpdate } from '../changes.ts';
+import { addToService, laterUpdate, withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 const password = 'quiet-meadow-18';
@@ -26,10 +26,10 @@ export const cachePassword: Cause = {
       en: '`{cache}` is given a password, but `{web}` is not.',
       ko: '`{cache}` 서비스에 비밀번호를 걸면서 `{web}` 서비스에는 알려 주지 않아요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: "Redis started normally with its new password, so Swarm saw a successful update. But `{web}` still connected without one, and Redis answered each command with `NOAUTH`. Swarm watches each service on its own and doesn't know which ones depend on each other.",
       ko: 'Redis는 새 비밀번호로 정상적으로 시작됐고, 스웜이 보기에는 성공한 업데이트였어요. 그런데 `{web}` 서비스는 여전히 비밀번호 없이 접속해서, Redis가 모든 명령에 `NOAUTH`로 응답했어요. 스웜은 서비스를 하나씩 따로 볼 뿐, 서로 어떻게 의존하는지는 몰라요.',
-    },
+    }),
     prevention: {
       en: 'Change a server and its clients in the same deployment. Keep the password in a secret that both use, since anyone who can inspect a service can read its command.',
       ko: '서버와 클라이언트는 한 번의 배포에서 함께 바꾸세요. 명령에 적은 비밀번호는 서비스를 조회하면 그대로 보이니, 양쪽이 함께 쓰는 시크릿에 두세요.',

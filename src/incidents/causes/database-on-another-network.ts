@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 export const databaseOnAnotherNetwork: Cause = {
@@ -24,10 +25,10 @@ export const databaseOnAnotherNetwork: Cause = {
       en: "`{db}` moves to a network of its own, but `{web}` isn't attached to it.",
       ko: '`{db}` 서비스를 전용 네트워크로 옮기면서 `{web}` 서비스는 그 네트워크에 연결하지 않아요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: "Services can find and reach each other only on a network that they share. `{db}` was running normally on `{stack}_storage`, but `{web}` isn't on that network, so for its tasks the name `{dbKey}` didn't exist.",
       ko: '서비스는 같은 네트워크에 있어야 서로 이름을 찾고 접속할 수 있어요. `{db}` 서비스는 `{stack}_storage` 네트워크에서 정상적으로 실행 중이었지만, 그 네트워크에 없는 `{web}` 서비스에서는 `{dbKey}` 이름이 조회되지 않았어요.',
-    },
+    }),
     prevention: {
       en: 'To move a service, first attach it and its clients to the new network. Remove the old one in a later deployment.',
       ko: '서비스를 옮길 때는 그 서비스와 클라이언트를 새 네트워크에 먼저 연결하고, 예전 네트워크는 다음 배포에서 빼세요.',

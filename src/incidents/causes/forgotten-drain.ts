@@ -48,8 +48,8 @@ export const forgottenDrain: Cause = {
     repairs: [
       {
         name: {
-          en: 'Make the node active again, and restart the service.',
-          ko: '노드를 다시 active로 바꾸고 서비스를 재시작하세요.',
+          en: 'Make the node active again. The forced update is needed only if the task stays `Pending`.',
+          ko: '노드를 다시 active로 바꾸세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
         },
         commands: [
           'docker node update --availability active {dbHost}',

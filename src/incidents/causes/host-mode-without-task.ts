@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { withoutRollback } from '../changes.ts';
 import { entryOf } from '../entry.ts';
 import { remarks } from '../remarks.ts';
 
@@ -24,10 +25,10 @@ export const hostModeWithoutTask: Cause = {
       en: "`{proxy}` is switched to `mode: host`, so that it sees the clients' real IP addresses.",
       ko: '클라이언트의 실제 IP 주소를 보려고 `{proxy}` 서비스의 포트를 `mode: host`로 바꿔요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: 'The routing mesh opens a published port on every node, but host mode opens it only where a task runs. `{proxy}` has two replicas and users connect to three nodes, so the third node refused every connection.',
       ko: '라우팅 메시는 공개한 포트를 모든 노드에서 열지만, 호스트 모드는 태스크가 실행 중인 노드에서만 열어요. `{proxy}` 서비스의 레플리카는 2개인데 사용자는 노드 3대로 접속하니, 나머지 한 대는 연결을 모두 거부했어요.',
-    },
+    }),
     prevention: {
       en: 'Run a host-mode service in global mode, or put a load balancer with health checks in front of the nodes.',
       ko: '호스트 모드로 공개하는 서비스는 글로벌 모드로 실행하거나, 노드 앞에 헬스 체크를 하는 로드 밸런서를 두세요.',

@@ -1,5 +1,5 @@
 import type { Cause } from '../cause.ts';
-import { addToDeploy, laterUpdate, paymentsImage } from '../changes.ts';
+import { addToDeploy, laterUpdate, paymentsImage, withoutRollback } from '../changes.ts';
 
 export const lowMemoryLimit: Cause = {
   id: 'low-memory-limit',
@@ -27,13 +27,13 @@ export const lowMemoryLimit: Cause = {
         en: '`{payments}` is limited to 32 MB of memory, less than it needs to start.',
         ko: '`{payments}` 서비스의 메모리가 시작에 필요한 양보다 적은 32MB로 제한돼요.',
       },
-      explanation: {
-        en: "`{payments}` needs about 48 MB to start. When a container exceeds its limit, the kernel kills it with SIGKILL, so the program can't log anything and the task shows only exit code 137. Every replacement had the same limit and died at the same point.",
-        ko: '`{payments}` 서비스는 시작할 때 48MB 정도가 필요해요. 컨테이너가 제한을 넘으면 커널이 SIGKILL로 종료하기 때문에, 프로그램은 로그를 남기지 못하고 태스크에는 종료 코드 137만 보여요. 새 태스크도 제한이 같아서 매번 같은 지점에서 죽었어요.',
-      },
+      explanation: withoutRollback({
+        en: "`{payments}` needs about 48 MB to start. When a container exceeds its limit, the kernel kills it with SIGKILL, so the program can't log anything and the task shows only exit code 137. The exited container's `.State.OOMKilled` confirms the reason. Every replacement had the same limit and died at the same point.",
+        ko: '`{payments}` 서비스는 시작할 때 48MB 정도가 필요해요. 컨테이너가 제한을 넘으면 커널이 SIGKILL로 종료하기 때문에, 프로그램은 로그를 남기지 못하고 태스크에는 종료 코드 137만 보여요. 원인은 종료된 컨테이너의 `.State.OOMKilled` 값으로 확인할 수 있어요. 새 태스크도 제한이 같아서 매번 같은 지점에서 죽었어요.',
+      }),
       prevention: {
-        en: 'Measure peak memory with `docker stats`, including start-up, and set the limit well above it.',
-        ko: '`docker stats`로 시작 과정까지 포함한 최대 사용량을 재고, 제한은 그보다 넉넉하게 잡으세요.',
+        en: 'Try a new limit in staging first, and leave room for the peak during start-up. Alert on containers that are killed for lack of memory.',
+        ko: '새 제한은 스테이징에서 먼저 시험하고, 시작할 때의 최대 사용량보다 넉넉하게 잡으세요. 메모리 부족으로 종료되는 컨테이너에는 알림을 걸어 두세요.',
       },
       hints: [
         {

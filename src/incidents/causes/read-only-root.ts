@@ -1,5 +1,5 @@
 import type { Cause } from '../cause.ts';
-import { addToService, laterUpdate } from '../changes.ts';
+import { addToService, laterUpdate, withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 const writable = ['/var/cache/nginx', '/run'];
@@ -24,10 +24,10 @@ export const readOnlyRoot: Cause = {
       en: '`{proxy}` is hardened with `read_only: true`.',
       ko: '보안을 강화하려고 `{proxy}` 서비스에 `read_only: true`를 설정해요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: "With `read_only: true`, a container can write only to its mounts. nginx creates temporary folders in `/var/cache/nginx` and a PID file in `/run` when it starts, and exits if it can't. With `parallelism: 0`, the update had replaced all tasks at once.",
       ko: '`read_only: true`인 컨테이너는 마운트한 경로에만 쓸 수 있어요. nginx는 시작할 때 `/var/cache/nginx`에 임시 폴더를, `/run`에 PID 파일을 만드는데, 만들지 못하면 종료돼요. `parallelism: 0`이라 모든 태스크가 한꺼번에 교체됐고요.',
-    },
+    }),
     prevention: {
       en: 'Try the image with `docker run --read-only` first, and mount a tmpfs on each path that it writes to.',
       ko: '먼저 `docker run --read-only`로 이미지를 실행해 보고, 쓰기가 필요한 경로마다 tmpfs를 마운트하세요.',

@@ -54,8 +54,8 @@ export const rejoinedWithoutLabel: Cause = {
     repairs: [
       {
         name: {
-          en: 'Remove the old entry, label the new node, and restart the service.',
-          ko: '예전 항목을 삭제하고 새 노드에 라벨을 붙인 다음, 서비스를 재시작하세요.',
+          en: 'Remove the old entry, and label the new node. The forced update is needed only if the task stays `Pending`.',
+          ko: '예전 항목을 삭제하고 새 노드에 라벨을 붙이세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
         },
         commands: [
           `docker node rm ${entry('Down')}`,

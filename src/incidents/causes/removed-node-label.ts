@@ -46,8 +46,8 @@ export const removedNodeLabel: Cause = {
     repairs: [
       {
         name: {
-          en: 'Put the label back on the node that has the data, and restart the service.',
-          ko: '데이터가 있는 노드에 라벨을 다시 붙이고 서비스를 재시작하세요.',
+          en: 'Put the label back on the node that has the data. The forced update is needed only if the task stays `Pending`.',
+          ko: '데이터가 있는 노드에 라벨을 다시 붙이세요. 강제 업데이트는 태스크가 `Pending`에 머물 때만 필요해요.',
         },
         commands: [
           'docker node update --label-add db=true {dbHost}',

@@ -1,5 +1,5 @@
 import type { Cause } from '../cause.ts';
-import { laterUpdate } from '../changes.ts';
+import { laterUpdate, withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 const password = 'amber-falcon-97';
@@ -26,10 +26,10 @@ export const rotatedPassword: Cause = {
       en: 'The application and the database are switched to `db_password_v2`, a secret with a new password.',
       ko: '애플리케이션과 데이터베이스의 시크릿을 새 비밀번호가 담긴 `db_password_v2`로 교체해요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: 'Both services had the same new secret, so the configuration looked right. But PostgreSQL uses `POSTGRES_PASSWORD_FILE` only when it creates a database in an empty volume. After that the password is part of the data, so the server still expected the old one.',
       ko: '두 서비스가 같은 새 시크릿을 받았으니 설정만 보면 문제가 없었어요. 그런데 PostgreSQL은 빈 볼륨에 데이터베이스를 처음 만들 때만 `POSTGRES_PASSWORD_FILE`을 사용해요. 그 뒤로는 비밀번호가 데이터의 일부라서, 서버는 여전히 예전 비밀번호를 요구했어요.',
-    },
+    }),
     prevention: {
       en: 'Rotate a password in the database too, with `ALTER USER`. To avoid a gap, create a second user, switch to it, and then remove the first.',
       ko: '비밀번호를 교체할 때는 `ALTER USER`로 데이터베이스에서도 바꾸세요. 무중단으로 하려면 새 사용자를 만들어 옮긴 뒤 예전 사용자를 지우세요.',

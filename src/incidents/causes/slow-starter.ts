@@ -25,8 +25,8 @@ export const slowStarter: Cause = {
         ko: '시작하는 데 30초가 걸리는 `{payments}` 새 버전이 배포돼요.',
       },
       explanation: {
-        en: 'The new release needs 30 seconds before it answers, but three failed checks, five seconds apart, take only 15. Swarm stopped each task halfway through its warm-up, which shows as `Complete` because it exited cleanly, and the replacement started over. Failures during a `start_period` are not counted, which is what that setting is for.',
-        ko: '새 버전은 응답하기까지 30초가 걸리는데, 5초 간격의 체크가 세 번 실패하는 데는 15초면 충분해요. 그래서 스웜이 준비 중인 태스크를 매번 내렸고(정상 종료라 `Complete`로 보여요), 새 태스크는 처음부터 다시 시작했어요. `start_period` 동안의 실패는 세지 않으니, 이럴 때 쓰는 설정이에요.',
+        en: 'The new release needs 30 seconds before it answers, but three failed checks, five seconds apart, take only 15. Swarm stopped each task halfway through its warm-up, which shows as `Complete` because it exited cleanly, and the replacement started over. Failures during a `start_period` are not counted, which is what that setting is for. The quickest response was `docker service rollback {payments}`, which restores the old release while you adjust the check.',
+        ko: '새 버전은 응답하기까지 30초가 걸리는데, 5초 간격의 체크가 세 번 실패하는 데는 15초면 충분해요. 그래서 스웜이 준비 중인 태스크를 매번 내렸고(정상 종료라 `Complete`로 보여요), 새 태스크는 처음부터 다시 시작했어요. `start_period` 동안의 실패는 세지 않으니, 이럴 때 쓰는 설정이에요. 가장 빠른 대응은 `docker service rollback {payments}` 명령으로 이전 버전부터 되살린 다음 체크를 고치는 것이었어요.',
       },
       prevention: {
         en: 'Set `start_period` well above the slowest start. It costs nothing, since a task gets traffic as soon as a check passes.',

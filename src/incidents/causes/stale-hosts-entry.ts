@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 export const staleHostsEntry: Cause = {
@@ -28,10 +29,10 @@ export const staleHostsEntry: Cause = {
       en: 'An outdated stack file is deployed. Its `extra_hosts` entry dates from when Redis ran directly on {manager}.',
       ko: 'Redis를 {manager}에서 직접 실행하던 시절의 `extra_hosts` 항목이 남은 예전 스택 파일이 배포돼요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: "`extra_hosts` adds lines to a container's `/etc/hosts`, which takes precedence over Swarm's DNS. So `{cacheKey}` resolved to {manager}, where Redis no longer listens. `{cache}` was healthy all along, and `nslookup`, which asks only DNS, still gave the right address.",
       ko: '`extra_hosts`는 컨테이너의 `/etc/hosts`에 줄을 추가하고, 이 파일은 스웜의 DNS보다 우선해요. 그래서 `{cacheKey}` 이름이 이제는 Redis 포트가 열려 있지 않은 {manager|을/를} 가리켰어요. `{cache}` 서비스는 줄곧 정상이었고, DNS에만 물어보는 `nslookup`에는 올바른 주소가 나왔어요.',
-    },
+    }),
     prevention: {
       en: 'Deploy only from version control, and reach services by name rather than by a fixed address. To see the address that a program really gets, use `getent hosts`.',
       ko: '배포는 버전 관리 중인 파일로만 하고, 서비스에는 고정 주소 대신 이름으로 접속하세요. 프로그램이 실제로 받는 주소는 `getent hosts`로 확인하세요.',

@@ -1,4 +1,5 @@
 import type { Cause } from '../cause.ts';
+import { withoutRollback } from '../changes.ts';
 import { entryOf } from '../entry.ts';
 import { remarks } from '../remarks.ts';
 
@@ -24,13 +25,13 @@ export const unpublishedPort: Cause = {
         en: `A security review replaces \`ports\` with \`expose\` in \`${service}\`.`,
         ko: `보안 점검 중에 \`${service}\` 서비스의 \`ports\`를 \`expose\`로 바꿔요.`,
       },
-      explanation: {
+      explanation: withoutRollback({
         en: 'Only `ports` opens a port on the nodes. `expose` merely documents one, and `docker stack deploy` ignores it. The tasks kept running and other containers could reach them, but nobody outside the swarm could.',
         ko: '노드의 포트를 여는 것은 `ports`뿐이에요. `expose`는 어떤 포트를 쓰는지 적어 두는 용도라서 `docker stack deploy`가 무시해요. 태스크는 계속 실행 중이었고 다른 컨테이너에서는 접속할 수 있었지만, 스웜 밖에서는 들어올 길이 없었어요.',
-      },
+      }),
       prevention: {
-        en: 'Read the warnings that `docker stack deploy` prints, and test from outside the swarm after each deployment.',
-        ko: '`docker stack deploy`가 출력하는 경고를 읽고, 배포할 때마다 스웜 밖에서 접속해 확인하세요.',
+        en: 'Read the warnings that `docker stack deploy` prints: here it said `Ignoring deprecated options`, followed by `expose: Exposing ports is unnecessary`. Test from outside the swarm after each deployment.',
+        ko: '`docker stack deploy`가 출력하는 경고를 읽으세요. 이번에는 `Ignoring deprecated options`에 이어 `expose: Exposing ports is unnecessary`라는 경고가 나왔어요. 배포할 때마다 스웜 밖에서 접속해 확인하세요.',
       },
       hints: [
         {

@@ -1,5 +1,5 @@
 import { webIsDown, type Cause } from '../cause.ts';
-import { ensureHealthCheck, laterUpdate } from '../changes.ts';
+import { ensureHealthCheck, laterUpdate, withoutRollback } from '../changes.ts';
 import { remarks } from '../remarks.ts';
 
 export const wrongHealthCheck: Cause = {
@@ -22,10 +22,10 @@ export const wrongHealthCheck: Cause = {
       en: '`{web}` gets a health check that was copied from another project and requests port 3000.',
       ko: '다른 프로젝트에서 복사해 온, 3000번 포트를 확인하는 헬스 체크가 `{web}` 서비스에 적용돼요.',
     },
-    explanation: {
+    explanation: withoutRollback({
       en: 'The application was fine and listened on port 8080, but the health check asked port 3000. Swarm sends no traffic to a task until its check passes, and stops it after three failures in a row. The application then exited cleanly, so its tasks ended as `Complete`, without an error. With `parallelism: 0`, the update had replaced all tasks at once.',
       ko: '애플리케이션은 8080번 포트에서 멀쩡히 실행 중이었는데, 헬스 체크는 3000번 포트를 확인했어요. 스웜은 체크를 통과하기 전에는 태스크에 트래픽을 보내지 않고, 세 번 연속 실패하면 태스크를 내려요. 이때 애플리케이션은 정상 종료하기 때문에 태스크는 오류 없이 `Complete`로 끝났어요. `parallelism: 0`이라 모든 태스크가 한꺼번에 교체됐고요.',
-    },
+    }),
     prevention: {
       en: 'Try a new health check with `docker exec` in a running container first, and update one task at a time.',
       ko: '새 헬스 체크는 실행 중인 컨테이너에서 `docker exec`로 먼저 실행해 보고, 태스크는 하나씩 업데이트하세요.',
