@@ -6,14 +6,15 @@ import type { Host, Service } from './types.ts';
 /** What serves clients is loaded with the first one. */
 export const sshSessions = () => import('./ssh-sessions.ts');
 
-function* accept(host: Host, connection: Connection): Co<void> {
+function* accept(host: Host, connection: Connection, clients: Set<Connection>): Co<void> {
   const { serveClient } = yield* load(sshSessions);
-  serveClient(host, connection);
+  serveClient(host, connection, clients);
 }
 
 /** The OpenSSH server of a host, as a service. */
 export function sshServer(host: Host): Service {
   let stop: (() => void) | undefined;
+  const clients = new Set<Connection>();
   return {
     name: 'ssh',
     description: 'OpenBSD Secure Shell server',
@@ -24,7 +25,7 @@ export function sshServer(host: Host): Service {
     *start(): Co<void> {
       stop ??= host.plug.listen(
         SSH_PORT,
-        (connection) => void run(host.clock, accept(host, connection), () => undefined),
+        (connection) => void run(host.clock, accept(host, connection, clients), () => undefined),
       );
     },
 
@@ -32,7 +33,11 @@ export function sshServer(host: Host): Service {
       stop?.();
       stop = undefined;
     },
+    shutDown: () => {
+      for (const client of clients) client.close();
+    },
     powerLost: () => {
+      clients.clear();
       stop = undefined;
     },
   };

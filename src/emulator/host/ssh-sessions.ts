@@ -17,11 +17,14 @@ interface Session {
   hangUp: () => void;
 }
 
-/** Serves a client that has connected. */
-export function serveClient(host: Host, connection: Connection): void {
+/** Serves a client that has connected. It's in `clients` while it has a shell. */
+export function serveClient(host: Host, connection: Connection, clients: Set<Connection>): void {
   const send = (message: FromShell): void => connection.send(message);
   let session: Session | undefined;
-  connection.onClose(() => session?.hangUp());
+  connection.onClose(() => {
+    clients.delete(connection);
+    session?.hangUp();
+  });
   connection.onMessage((raw) => {
     const message = raw as ToShell;
     if ('open' in message) session = open(message.open);
@@ -42,9 +45,11 @@ export function serveClient(host: Host, connection: Connection): void {
   }
 
   function open(request: ShellRequest): Session | undefined {
+    clients.add(connection);
     const argv = request.command === undefined ? ['-bash'] : ['bash', '-c', request.command];
     const program = host.root.files.exists('/bin/bash') ? host.root.files.program('/bin/bash') : undefined;
     const finish = (exit: number): void => {
+      clients.delete(connection);
       send({ exit });
       connection.close();
     };

@@ -413,6 +413,8 @@ export interface Service {
   checkConfiguration?: (text: string) => Co<string | undefined>;
   /** Called at a power loss: drops, at once, everything that was only in memory. */
   powerLost?: () => void;
+  /** Called shortly before an orderly shutdown turns the power off, while the network still works. */
+  readonly shutDown?: () => void;
 }
 
 /** One Linux machine. */

@@ -121,6 +121,14 @@ const oldMount = `Error: in 18+, these Docker images are configured to store dat
        must be upgraded first, with "pg_upgrade".
 `;
 
+/** How the log names the entrypoint's rule for remote clients; empty if pg_hba.conf no longer has it. */
+function matchedRule(rules: string, path: string, version: string): string {
+  const lines = rules.split('\n');
+  const at = lines.findIndex((line) => line.startsWith('host all all all '));
+  const file = Number(majorOf(version)) >= 16 ? `file "${path}"` : 'pg_hba.conf';
+  return at < 0 ? '' : `Connection matched ${file} line ${at + 1}: "${lines[at]}"`;
+}
+
 function* serve(self: Process, version: string): Co<number> {
   const { files } = self.space;
   const both = (text: string): string => `error: ${text.replace('Both', 'both')}\n`;
@@ -136,6 +144,8 @@ function* serve(self: Process, version: string): Co<number> {
   const port = Number(/(?:^| )(?:-p ?|(?:-c ?|--)port=)(\d+)/.exec(words)?.[1] ?? self.env.get('PGPORT') ?? 5432);
   const known = (): Record<string, string> => JSON.parse(files.readFile(accounts)) as Record<string, string>;
   let listens = false;
+  /** Each connection is served by a process of its own. */
+  let backend = 60;
   const listen = (primary?: ReturnType<typeof primaryOf>): void => {
     serveSql(self, {
       port,
@@ -154,6 +164,16 @@ function* serve(self: Process, version: string): Co<number> {
           yield* follow(self, data, primary);
         },
       admits: (name, given, from) => trust || from === '127.0.0.1' || given === known()[name],
+      *logRefusal(name, given) {
+        // A client that has no password hangs up when it's asked for one, which the server doesn't log.
+        if (given === '') return;
+        const prefix = `${stamp(self.clock.now)} [${++backend}]`;
+        const role = Object.hasOwn(known(), name) ? '' : `Role "${name}" does not exist.\n\t`;
+        const detail = role + matchedRule(files.exists(rules) ? files.readFile(rules) : '', rules, version);
+        yield* self.printError(
+          `${prefix} FATAL:  password authentication failed for user "${name}"\n${detail && `${prefix} DETAIL:  ${detail}\n`}`,
+        );
+      },
       account: (name, given) => {
         const { [name]: _, ...others } = known();
         files.writeFile(accounts, JSON.stringify(given === undefined ? others : { ...others, [name]: given }));

@@ -124,11 +124,17 @@ export const psql: Program = function* (self) {
 
   function* run(text: string): Co<boolean> {
     const own = shorthands.find(([pattern]) => pattern.test(text.replace(/;$/, '')));
-    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, database, text: own?.[1] ?? text });
+    const unknown = own ? undefined : /^\\.*$/.exec(text.trim())?.[0];
+    const query = own?.[1] ?? (unknown === undefined ? text : '');
+    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, database, text: query });
     if (typeof answer === 'string' || 'refused' in answer) {
       const why =
         typeof answer === 'string' ? unreachable(host, port, answer) : refusal({ ...login, database }, answer.refused);
       yield* self.printError(`psql: error: ${why}\n`);
+      return false;
+    }
+    if (unknown !== undefined) {
+      yield* self.printError(`psql: ${unknown} is not emulated by Swarmbox. \\l and \\dt are.\n`);
       return false;
     }
     yield* self.print(

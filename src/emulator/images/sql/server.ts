@@ -31,6 +31,8 @@ export interface DatabaseServer {
   readonly facts: () => Facts;
   /** Whether a client may log in; `from` is its address. */
   readonly admits: (user: string, password: string, from: string) => boolean;
+  /** Logs a login that was refused. */
+  readonly logRefusal?: (user: string, password: string) => Co<void>;
   /** Sets the password of a user, or (undefined) removes it. */
   readonly account: (user: string, password: string | undefined) => void;
   /** Answers a standby's request for a copy of the files. */
@@ -54,7 +56,7 @@ function statementsOf(text: string): string[] {
 
 /** Answers clients on the server's port. Every change is written to disk at once. */
 export function serveSql(self: Process, server: DatabaseServer): void {
-  const { port, file, fresh, facts, admits, account, copy, follow } = server;
+  const { port, file, fresh, facts, admits, logRefusal, account, copy, follow } = server;
   const { files } = self.space;
   const read = (): Databases => (files.exists(file) ? (JSON.parse(files.readFile(file)) as Databases) : fresh);
   self.serve(port, function* (request, from) {
@@ -64,7 +66,10 @@ export function serveSql(self: Process, server: DatabaseServer): void {
     const { user, password, database, text, lenient } = body as SqlRequest;
     const reply = (answer: SqlAnswer) => ({ status: 200, headers: {}, body: answer });
     if (follow && text !== '') yield* follow();
-    if (!admits(user, password, from)) return reply({ refused: 'password' });
+    if (!admits(user, password, from)) {
+      if (logRefusal) yield* logRefusal(user, password);
+      return reply({ refused: 'password' });
+    }
     const all = read();
     if (database !== '' && !(database in all)) return reply({ refused: 'database' });
     const session = new Session(all, database, facts());

@@ -6,6 +6,9 @@ export const main: Program = function* (self) {
   const name = self.argv[0]?.split('/').pop() ?? '';
   const again = name === 'reboot' || self.argv.includes('-r');
   const { host } = self;
+  self.clock.after(second / 2, () => {
+    for (const service of host.services.values()) service.shutDown?.();
+  });
   // The machine takes a second to switch off, and five more to start again.
   self.clock.after(second, () => {
     host.powerOff();
