@@ -115,6 +115,11 @@ export class LabController {
     return this.#isStopped.value;
   }
 
+  /** Starts another emulator, in the way in which this lab starts its own. */
+  get connect(): () => LabPort {
+    return this.#options.connect;
+  }
+
   get isReadOnly(): boolean {
     return this.#options.isReadOnly ?? false;
   }

@@ -1,4 +1,4 @@
-import { say, type Text } from '../lessons/text.ts';
+import { fill, say, type Text } from '../lessons/text.ts';
 import type { Cause, CauseDetails } from './cause.ts';
 import { conditionsFor } from './conditions.ts';
 import { formatIncidentId, type IncidentId } from './id.ts';
@@ -31,6 +31,8 @@ export function incidentFrom(id: IncidentId, { app, causes, oddities, dbHost }: 
     briefing: briefingOf(app, names),
     faults,
     oddities: oddities.map(({ note }) => say(note, names)),
+    bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
+    deployment: commandOf('{deploy}', names),
     conditions: conditions.map(({ words }) => words),
     lesson: {
       id: `incident-${formatIncidentId(id)}`,

@@ -59,6 +59,10 @@ export interface Incident {
   readonly faults: readonly [Fault, ...Fault[]];
   /** What looked suspicious but was harmless, for the review. */
   readonly oddities: readonly Text[];
+  /** The services outside the application that have nothing to do with a fault, so that no repair removes them. */
+  readonly bystanders: readonly string[];
+  /** The command that deploys the application from its stack file. */
+  readonly deployment: Required<Command>;
   /** The words for each check of the lesson's step, in the same order. */
   readonly conditions: readonly Text[];
   /**

@@ -4,6 +4,7 @@ import type { Oddity } from './oddity.ts';
 export const oddities: readonly Oddity[] = [
   {
     id: 'retired-service',
+    service: '{stack}-legacy',
     commands: ['docker service create -d --name {stack}-legacy --replicas 0 nginx:1.25'],
     note: {
       en: '`{stack}-legacy` shows 0/0 because it was scaled to zero on purpose.',
@@ -12,6 +13,7 @@ export const oddities: readonly Oddity[] = [
   },
   {
     id: 'finished-job',
+    service: 'nightly-report',
     commands: ['docker service create -d --name nightly-report --mode replicated-job alpine echo report sent'],
     note: {
       en: '`nightly-report` has no running task because it is a job that has completed.',
@@ -20,6 +22,7 @@ export const oddities: readonly Oddity[] = [
   },
   {
     id: 'failed-experiment',
+    service: 'export-test',
     commands: [
       `docker service create -d --name export-test --restart-condition none alpine sh -c 'echo "bucket not found"; exit 2'`,
     ],
@@ -30,6 +33,7 @@ export const oddities: readonly Oddity[] = [
   },
   {
     id: 'waiting-for-gpu',
+    service: 'thumbnails',
     commands: ['docker service create -d --name thumbnails --constraint node.labels.gpu==true alpine sleep 30d'],
     note: {
       en: "`thumbnails` is waiting for a node with a GPU. The application doesn't use it.",

@@ -7,6 +7,8 @@ import type { Change } from './cause.ts';
  */
 export interface Oddity extends Change {
   readonly id: string;
+  /** The service that it creates. */
+  readonly service?: string;
   /** What the review says about it. */
   readonly note: Text;
 }

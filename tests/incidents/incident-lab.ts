@@ -1,5 +1,5 @@
 import { incidentStep, type Incident } from '../../src/incidents/incident.ts';
-import { advanceTo, createLab, runCommand, type TrafficFailure, type View } from '../../src/lab/index.ts';
+import { advanceTo, createLab, runCommand, type Script, type TrafficFailure, type View } from '../../src/lab/index.ts';
 import { LocalLab, type LabWork } from '../../src/lessons/local-lab.ts';
 import type { Command } from '../../src/lessons/schema.ts';
 import { headerFor } from '../../src/lessons/starts.ts';
@@ -39,6 +39,10 @@ export class IncidentLab {
 
   get view(): View {
     return this.#local.view;
+  }
+
+  get script(): Script {
+    return this.#local.lab.script();
   }
 
   /** What is missing for a resolution. */

@@ -56,7 +56,12 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onReview
         </div>
       </FrameLayout>
       {ended && wantsReview && (
-        <FramedReview {...{ ended, locale }} onCallPage={lessonPage} onClose={() => setWantsReview(false)} />
+        <FramedReview
+          {...{ ended, locale }}
+          connect={page.lab.connect}
+          onCallPage={lessonPage}
+          onClose={() => setWantsReview(false)}
+        />
       )}
     </>
   );

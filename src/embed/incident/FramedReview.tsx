@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatIncidentId } from '../../incidents/id.ts';
+import type { LabPort } from '../../lab/index.ts';
 import type { Text } from '../../lessons/text.ts';
 import { Icon } from '../../site/components/icons.tsx';
 import { IncidentReview } from '../../site/components/on-call/review/IncidentReview.tsx';
@@ -12,13 +13,14 @@ import { lessonTitlesId } from '../frame/page.ts';
 interface Props {
   locale: Locale;
   ended: EndedIncident;
+  connect: () => LabPort;
   /** The address of the site's on-call page, beside which the lessons are. There is none during development. */
   onCallPage: string | undefined;
   onClose: () => void;
 }
 
 /** An incident's review, in a dialog that fills the frame. */
-export function FramedReview({ locale, ended, onCallPage = location.href, onClose }: Props): JSX.Element {
+export function FramedReview({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
   const w = embedWords[locale];
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
@@ -42,7 +44,7 @@ export function FramedReview({ locale, ended, onCallPage = location.href, onClos
           {w.backToLab}
         </button>
       </div>
-      <IncidentReview {...{ locale, ended, link, lessons }} />
+      <IncidentReview {...{ locale, ended, link, lessons, connect }} />
     </dialog>
   );
 }

@@ -1,3 +1,4 @@
+import type { LooseEnd } from '../../incidents/review/loose-ends.ts';
 import type { Incident } from '../../incidents/incident.ts';
 import type { Activity } from '../../incidents/review/activity.ts';
 import { wasRefused } from '../../incidents/review/impact.ts';
@@ -115,4 +116,11 @@ function noteOn({ faults }: Incident, { activity, impact }: ActivityEvent, local
   }
   const sentence = fill(w.impacts[trend], { before: percent(before), after: percent(after) });
   return changes === 1 ? sentence : fill(w.together, { n: changes, impact: sentence });
+}
+
+export function looseEndText(looseEnd: LooseEnd, locale: Locale): string {
+  const w = incidentReviewWords[locale].looseEnds;
+  return looseEnd.kind === 'removed'
+    ? fill(w.removed, { service: looseEnd.service })
+    : fill(w.relapse, { command: looseEnd.command });
 }

@@ -1,7 +1,16 @@
+import type { LooseEnd } from '../../incidents/review/loose-ends.ts';
 import { foldLooks, type PathStep, type Review, type ReviewRow } from '../../incidents/review/review.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { incidentReviewWords, incidentWords } from '../words/sections.ts';
-import { eventWords, neverShown, printable, requestCounts, revealedLabel, reviewStats } from './incident-events.ts';
+import {
+  eventWords,
+  looseEndText,
+  neverShown,
+  printable,
+  requestCounts,
+  revealedLabel,
+  reviewStats,
+} from './incident-events.ts';
 import { clockTime } from './traffic-graph.ts';
 import { fenceFor } from './markdown.ts';
 
@@ -38,7 +47,12 @@ const section = (title: string, parts: readonly string[]): string[] =>
   parts.length === 0 ? [] : [`## ${title}`, ...parts];
 
 /** A review as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text. */
-export function postMortem(review: Review, links: PostMortemLinks, locale: Locale): string {
+export function postMortem(
+  review: Review,
+  links: PostMortemLinks,
+  locale: Locale,
+  looseEnds: readonly LooseEnd[] = [],
+): string {
   const { id, title, faults, oddities } = review.incident;
   const w = incidentReviewWords[locale];
   const name = fill(w.postMortem.incident, {
@@ -75,6 +89,10 @@ export function postMortem(review: Review, links: PostMortemLinks, locale: Local
     ...section(
       w.path,
       review.paths.flat().map((step, i) => item(`${i + 1}.`, pathItem(step, locale))),
+    ),
+    ...section(
+      w.looseEnds.title,
+      looseEnds.length === 0 ? [] : [looseEnds.map((each) => `- ${prose(looseEndText(each, locale))}`).join('\n')],
     ),
     ...section(w.prevention, [prevention.join('\n')]),
     ...section(

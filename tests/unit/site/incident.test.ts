@@ -27,6 +27,8 @@ const scaledToZero = (service: string): Fault => ({
 const incident: Incident = {
   id: { version: 1, difficulty: 'hard', seed: 1 },
   ...{ title: text, briefing: text, report: { author: text, team: text, text }, oddities: [], conditions: [text] },
+  bystanders: [],
+  deployment: { host, line: 'true' },
   faults: [scaledToZero(services[0]), scaledToZero(services[1])],
   lesson: {
     ...{ id: 'incident-1-hard-1', number: 1, title: text, minutes: 5, kind: 'incident', start: 'S3' },

@@ -64,6 +64,12 @@ export const incidentReview = {
   watch: 'Watch it happen',
   prevention: 'How to prevent it',
   oddities: 'Suspicious, but harmless',
+  looseEnds: {
+    title: 'Loose ends',
+    relapse:
+      'The next deployment would bring the outage back: in a copy of your lab, requests kept failing after `{command}`. Put your repair into the stack file, or the config file that it names.',
+    removed: 'You removed `{service}`, which had nothing to do with the outage. Someone may still need it.',
+  },
   share: {
     title: 'Share your result',
     noSpoilers: 'No spoilers',

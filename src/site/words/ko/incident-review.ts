@@ -65,6 +65,12 @@ export const incidentReview: typeof en.incidentReview = {
   watch: '실행해 보기',
   prevention: '재발 방지',
   oddities: '수상해 보였지만 문제없던 것',
+  looseEnds: {
+    title: '남은 일',
+    relapse:
+      '다음 배포 때 장애가 재발해요. 실습 환경의 사본에서 `{command}` 명령을 실행해 보니 요청이 계속 실패했어요. 고친 내용을 스택 파일이나 거기서 쓰는 설정 파일에도 반영하세요.',
+    removed: '장애와 관계없는 `{service}` 서비스를 삭제했어요. 누군가에게는 아직 필요한 서비스일 수 있어요.',
+  },
   share: {
     title: '결과 공유',
     noSpoilers: '스포일러 없음',

@@ -1,11 +1,14 @@
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
 import { formatIncidentId } from '../../../../incidents/id.ts';
+import type { LooseEnd } from '../../../../incidents/review/loose-ends.ts';
 import { reviewOf, type Review } from '../../../../incidents/review/review.ts';
-import { reviewStats, reviewTitle } from '../../../derived/incident-events.ts';
+import type { LabPort } from '../../../../lab/index.ts';
+import { looseEndText, reviewStats, reviewTitle } from '../../../derived/incident-events.ts';
 import { postMortem, type LessonLinks } from '../../../derived/post-mortem.ts';
 import type { EndedIncident } from '../../../state/incident.ts';
+import { findLooseEnds } from '../../../state/loose-ends.ts';
 import { fill, type Locale } from '../../../words/index.ts';
 import { incidentReviewWords, incidentWords } from '../../../words/sections.ts';
 import { Icon } from '../../icons.tsx';
@@ -21,6 +24,8 @@ interface Props {
   /** The incident's full address. */
   link: string;
   lessons: LessonLinks;
+  /** Starts the emulator in which the review looks for loose ends. */
+  connect: () => LabPort;
   /** Without these two, as in an embed, their buttons are left out. */
   onReplay?: (at: Micros) => void;
   onWatch?: () => void;
@@ -29,15 +34,26 @@ interface Props {
 }
 
 /** The review of an incident that has ended. */
-export function IncidentReview({ locale, ended, link, lessons, onReplay, onWatch, children }: Props): JSX.Element {
+export function IncidentReview({
+  locale,
+  ended,
+  link,
+  lessons,
+  connect,
+  onReplay,
+  onWatch,
+  children,
+}: Props): JSX.Element {
   // An attempt ends after it was paged, when the simulated users have long been there.
   const review = useMemo(() => reviewOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
+  const [looseEnds, setLooseEnds] = useState<readonly LooseEnd[]>([]);
+  useEffect(() => (ended.resolved ? findLooseEnds(ended, connect, setLooseEnds) : undefined), [ended, connect]);
   const w = incidentReviewWords[locale];
   const { id, faults, oddities } = review.incident;
   const save = (): void =>
     saveFile(
       `post-mortem-${formatIncidentId(id)}.md`,
-      postMortem(review, { incident: link, lessons }, locale),
+      postMortem(review, { incident: link, lessons }, locale, looseEnds),
       'text/markdown',
     );
   return (
@@ -46,6 +62,20 @@ export function IncidentReview({ locale, ended, link, lessons, onReplay, onWatch
       <div class="columns">
         <ReviewTimeline {...{ review, locale, onReplay }} />
         <div class="advice">
+          {looseEnds.length > 0 && (
+            <section class="box">
+              <header>
+                <h2>{w.looseEnds.title}</h2>
+              </header>
+              <ul class="in oddities">
+                {looseEnds
+                  .map((each) => looseEndText(each, locale))
+                  .map((text) => (
+                    <li key={text}>{richText(text)}</li>
+                  ))}
+              </ul>
+            </section>
+          )}
           <ShortestPath {...{ review, locale, onWatch }} />
           <section class="box">
             <header>

@@ -8,6 +8,7 @@ import type { EndedIncident } from '../../../state/incident.ts';
 import type { LessonSteps } from '../../../state/next-incident.ts';
 import { calendarDay, type OnCallHistory } from '../../../state/on-call-history.ts';
 import type { Locale } from '../../../words/index.ts';
+import { connectWorker } from '../../lab/site-page.ts';
 import { OnCallPage } from '../OnCallPage.tsx';
 import { IncidentReview } from './IncidentReview.tsx';
 import { ShareResult } from './ShareResult.tsx';
@@ -40,7 +41,7 @@ export function ReviewScreen({ played, lessons, lessonTitles, onRetry, ...props 
   const context = { link, day: days.find((day) => isDailyIncident(id, day)), isFirstTry: result?.isFirstTry ?? true };
   return (
     <OnCallPage>
-      <IncidentReview {...props} link={link} lessons={lessonLinks}>
+      <IncidentReview {...props} connect={connectWorker} link={link} lessons={lessonLinks}>
         {(review) => (
           <>
             <ShareResult locale={locale} text={shareText(review, context, locale)} />

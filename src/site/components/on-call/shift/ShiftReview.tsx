@@ -55,6 +55,7 @@ export function ShiftReview({ locale, incident, lab, lessonTitles, onBack }: Pro
       </div>
       {typeof ended === 'object' && (
         <IncidentReview
+          connect={openLab}
           {...{ locale, ended, lessons }}
           link={pageAddress(`on-call/#incident=${formatIncidentId(incident.id)}`)}
           onReplay={setDetour}

@@ -1,0 +1,40 @@
+import { afterAll, expect, test } from 'vitest';
+import { tickets } from '../../../src/incidents/apps/tickets.ts';
+import { wrongDatabaseHost } from '../../../src/incidents/causes/wrong-database-host.ts';
+import { incidentFrom } from '../../../src/incidents/generate.ts';
+import { oddities } from '../../../src/incidents/oddities.ts';
+import type { LooseEnd } from '../../../src/incidents/review/loose-ends.ts';
+import { postMortem } from '../../../src/site/derived/post-mortem.ts';
+import { findLooseEnds } from '../../../src/site/state/loose-ends.ts';
+import { chosenCase } from '../../incidents/cases.ts';
+import { IncidentLab } from '../../incidents/incident-lab.ts';
+import { connect, stopEmulator } from '../../lesson-page/page.ts';
+import { exampleReview } from '../incidents/review/example.ts';
+
+afterAll(stopEmulator);
+
+const { id, plan } = chosenCase([wrongDatabaseHost], tickets);
+const incident = incidentFrom(id, { ...plan, oddities: oddities.filter(({ service }) => service !== undefined) });
+const relapse: LooseEnd = { kind: 'relapse', command: 'docker stack deploy -d -c /root/tickets/stack.yml tickets' };
+const removed: LooseEnd = { kind: 'removed', service: 'tickets-legacy' };
+
+test.each<[string, LooseEnd[]]>([
+  ['docker service rm tickets-legacy; docker service rollback -d tickets_web', [relapse, removed]],
+  // The deployment restarts the tasks, but that interruption is no relapse.
+  [
+    'sed -i s/localhost/postgres/ tickets/stack.yml; docker service update -d --env-add DB_HOST=tickets_postgres tickets_web',
+    [],
+  ],
+])('the loose ends after `%s`', async (line, expected) => {
+  const lab = await IncidentLab.open(incident);
+  await lab.run({ host: 'swarm-manager', line });
+  expect(await lab.isResolvedWithin(120)).toBe(true);
+  const attempt = { ...lab.script, now: lab.view.clock.now };
+  const found = await new Promise((resolve) => findLooseEnds({ incident, lab: attempt }, connect, resolve));
+  expect(found).toEqual(expected);
+});
+
+test('the post-mortem lists them', () => {
+  const text = postMortem(exampleReview({}), { incident: '', lessons: {} }, 'en', [relapse, removed]);
+  expect(text).toMatch(/## Loose ends\n\n- The next deployment .*\n- You removed `tickets-legacy`/);
+});
