@@ -6,6 +6,8 @@ export const wrongProxyUpstream: Cause = {
   level: 2,
   lesson: 'configs',
   area: 'entry',
+  // Without a running upstream, the proxy logs a failed lookup instead of the port.
+  excludes: ['web'],
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
     inject: {

@@ -76,4 +76,7 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
 };
 
 /** The causes that have no recording, with the reason. */
-export const unrecorded: Readonly<Record<string, string>> = {};
+export const unrecorded: Readonly<Record<string, string>> = {
+  'port-taken-by-another-stack':
+    'It needs the routing mesh. In User-mode Linux, every request got the wrong page as described, but the machine was so slow that some also failed before the fault and after the repair.',
+};
