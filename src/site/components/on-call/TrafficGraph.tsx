@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { CSSProperties, JSX } from 'preact';
 import type { Micros } from '../../../client/phase.ts';
 import type { TrafficPeriod } from '../../../lab/index.ts';
 import {
@@ -45,7 +45,7 @@ export function MarkerGlyph({ kind, size = 12 }: { kind: MarkerKind; size?: numb
   );
 }
 
-const left = (x: number): JSX.CSSProperties => ({ left: `${(100 * x).toFixed(2)}%` });
+const left = (x: number): CSSProperties => ({ left: `${(100 * x).toFixed(2)}%` });
 /** The height of a bar without failures, as a share of the graph's. A single failure gets twice that. */
 const stub = 0.025;
 
