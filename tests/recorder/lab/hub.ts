@@ -97,6 +97,8 @@ export function challengeFor(
   const pulls = method === 'GET' || method === 'HEAD';
   const scoped = `${challenge},scope="repository:${repository}:${pulls ? 'pull' : 'pull,push'}"`;
   if (user === undefined) return scoped;
-  const allowed = repository.startsWith(`${user}/`) || (pulls && exists(repository) && (user !== '' || !repository.startsWith('private/')));
+  const allowed =
+    repository.startsWith(`${user}/`) ||
+    (pulls && exists(repository) && (user !== '' || !repository.startsWith('private/')));
   return allowed ? undefined : `${scoped},error="insufficient_scope"`;
 }
