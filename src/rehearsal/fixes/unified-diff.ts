@@ -99,7 +99,7 @@ export class Lines {
       }
       // An empty range is written as the line before it.
       const range = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`;
-      patch += `import {  } from ' -${range(from, to - from)} +${range(from + shift, to - from + growth)} stack-view.ts';\n`;
+      patch += `@@ -${range(from, to - from)} +${range(from + shift, to - from + growth)} @@\n`;
       patch += body + marked(' ', this.#lines.slice(at, to));
       shift += growth;
     }
