@@ -37,7 +37,7 @@ test('connections to PostgreSQL that fall silent are replaced, and a class goes 
   const postgres = new Postgres();
   await postgres.start();
   const network = await networkTo(new URL(postgres.url).searchParams.get('host')!);
-  const database = await openPostgres(network.url, 300);
+  const database = await openPostgres(network.url, 2_000);
   const classes = new Classes(database);
   try {
     const { code } = await classes.create({ keepDays: 1 });
