@@ -1,6 +1,6 @@
 import { BrowserBackend } from '../../client/storage/browser.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
-import { storagePrefix } from './course-storage.ts';
+import { inCourse, storagePrefix } from './course-storage.ts';
 
 /** A connection to the labs in this browser. The database is opened when it is first used. */
 export function browserStore(): LabStore {
@@ -10,3 +10,6 @@ export function browserStore(): LabStore {
   });
   return new LabStore(backend);
 }
+
+/** The channel on which tabs tell each other which labs they have opened. */
+export const tabChannel = (): BroadcastChannel => new BroadcastChannel(inCourse('swarmbox:labs'));

@@ -1,12 +1,11 @@
 import type { Input, LabPort } from '../../../lab/index.ts';
 import { openLab } from '../../../lab/open.ts';
-import { browserStore } from '../../state/browser-store.ts';
+import { browserStore, tabChannel } from '../../state/browser-store.ts';
 import { readFragment } from '../../state/class/link.ts';
 import { membership } from '../../state/class/membership.ts';
 import { publishPage } from '../../state/current-page.ts';
 import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
 import { connectPage } from './connect-page.ts';
-import { inCourse } from '../../state/course-storage.ts';
 
 /** What a page of the site says about its lab. The emulator is the same on all of them. */
 export type SiteLab = Omit<LabPageOptions, 'connect' | 'store' | 'tabs'> & {
@@ -44,7 +43,7 @@ export function createSitePage(options: SiteLab): LabPage {
     ...options,
     setup: [...files.map((file): Input => ({ type: 'file.write', host, ...file })), ...(options.setup ?? [])],
     store: options.store ?? browserStore(),
-    tabs: options.store ? undefined : new BroadcastChannel(inCourse('swarmbox:labs')),
+    tabs: options.store ? undefined : tabChannel(),
     connect: connectWorker,
   });
   if (page.lesson) page.lesson.openSteps.value = steps;

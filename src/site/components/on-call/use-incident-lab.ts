@@ -1,9 +1,9 @@
+import { tabChannel } from '../../state/browser-store.ts';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
 import { ProgressStore } from '../../../client/storage/progress-store.ts';
 import { incidentStep, type Incident } from '../../../incidents/incident.ts';
 import { headerFor } from '../../../lessons/starts.ts';
-import { inCourse } from '../../state/course-storage.ts';
 import { publishPage } from '../../state/current-page.ts';
 import { IncidentAttempt } from '../../state/incident.ts';
 import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
@@ -21,7 +21,7 @@ type Options = Pick<LabPageOptions, 'locale' | 'name' | 'store' | 'start' | 'sta
 export function useIncidentLab(incident: Incident, options: Options): { page: LabPage; attempt: IncidentAttempt } {
   const [{ page, attempt, tabs }] = useState(() => {
     // A lab with a given start is a copy, which other tabs needn't hear of.
-    const tabs = options.start ? undefined : new BroadcastChannel(inCourse('swarmbox:labs'));
+    const tabs = options.start ? undefined : tabChannel();
     const page = new LabPage({
       ...options,
       tabs,
