@@ -42,9 +42,7 @@ async function showsEvidence(lab: IncidentLab, { diagnosis, evidence }: Fault): 
 
 async function repair(lab: IncidentLab, commands: readonly Required<Command>[]): Promise<void> {
   for (const command of commands) {
-    const first = await lab.run(command);
-    // Docker says this when Swarm changes a service during the update, and a learner then types the command again.
-    const { exit, output } = first.output.includes('update out of sequence') ? await lab.run(command) : first;
+    const { exit, output } = await lab.run(command);
     if (exit !== 0) throw new Unfair(`\`${command.line}\` exits with ${exit}: ${output}`);
   }
 }

@@ -7,6 +7,9 @@ import { walkthroughTo } from '../../src/lessons/walkthrough.ts';
 
 const second = 1_000_000;
 
+/** What Docker says when Swarm changes a service, or removes an old task, in the middle of a command. */
+const lostRace = /update out of sequence|from daemon: task \w+ not found/;
+
 /** A claim about an incident doesn't hold. */
 export class Unfair extends Error {}
 
@@ -50,8 +53,13 @@ export class IncidentLab {
     return this.#local.tracker.standing.verdicts.flatMap(({ message }) => message?.en ?? []).join(' ');
   }
 
-  /** Runs a command for at most two virtual minutes. */
-  async run({ host, line }: Required<Command>): Promise<{ output: string; exit: number }> {
+  /** Runs a command for at most two virtual minutes. If it loses a race with Swarm, it's typed again, as a learner would. */
+  async run(command: Required<Command>): Promise<{ output: string; exit: number }> {
+    const first = await this.#runOnce(command);
+    return lostRace.test(first.output) ? this.#runOnce(command) : first;
+  }
+
+  async #runOnce({ host, line }: Required<Command>): Promise<{ output: string; exit: number }> {
     const { stdout, stderr, exit } = await runCommand(this.#local.lab, host, line, { limit: 120 * second });
     return { output: stdout + stderr, exit };
   }
