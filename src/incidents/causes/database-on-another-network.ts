@@ -11,7 +11,7 @@ export const databaseOnAnotherNetwork: Cause = {
     inject: {
       edits: [
         { service: 'db', from: '- backend', to: '- storage' },
-        { from: '\n  backend:\n', to: '\n  backend:\n  storage:\n' },
+        { from: '\n  backend:\n', to: '\n  storage:\n  backend:\n' },
       ],
       commands: ['docker service update -d --label-add reviewed=true {db}'],
     },
