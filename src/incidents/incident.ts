@@ -67,7 +67,7 @@ export interface Incident {
   readonly conditions: readonly Text[];
   /**
    * The incident as a lesson with one step, for everything that runs lessons. Its set-up deploys the application and starts
-   * the simulated users, and the step's set-up injects the faults. Neither depends on the page's timing.
+   * the simulated users, and the step's set-up injects the faults. Both have the same inputs in every run.
    */
   readonly lesson: Lesson;
 }

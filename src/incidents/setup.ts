@@ -9,7 +9,7 @@ import { manager, workers, type Names } from './names.ts';
 import type { Oddity } from './oddity.ts';
 import { calmSeconds, pagedAfterSeconds } from './timing.ts';
 
-/* The actions that deploy an application and then break it. They wait in the shell, so they take the same time everywhere. */
+/* The actions that deploy an application and then break it. They wait in the shell, so no page has to watch for a state. */
 
 export function commandOf(line: Line, names: Names): Required<Command> {
   const command = typeof line === 'string' ? { host: manager, line } : line;
