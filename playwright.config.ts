@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findBrowser, findShell, type Browser } from './scripts/browser.ts';
+import { freePort } from './scripts/free-port.ts';
 
 /** Whole lessons, and all that people reach from elsewhere: in the whole browser, after `npm test`. */
 const walks = /\/(challenges|class|course|embed|folder|scorm|sharing|solutions|truth)[\w-]*\.test\.ts$/;
@@ -10,7 +11,8 @@ const halfDay = /\/half-day\.test\.ts$/;
 /** Rare cases of offline use, each with a download of its own: another of the longer proofs. */
 const offline = /\/offline-troubles\.test\.ts$/;
 const launch = ({ executablePath, args }: Browser) => ({ launchOptions: { executablePath, args: [...args] } });
-const port = 4420;
+// Workers load this file again, and inherit the port.
+const port = (process.env['SWARMBOX_TEST_PORT'] ??= String(await freePort()));
 
 export default defineConfig({
   testDir: 'tests/e2e',

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { globSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { freePort } from '../../scripts/free-port.ts';
 import { until, type Key, type Tab } from './tab.ts';
 
 /*
@@ -15,15 +15,6 @@ const codes: Readonly<Record<Key | 'Control', string>> = {
   s: 's',
   v: 'v',
 };
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address ? address.port : 0));
-    });
-  });
-}
 
 /** Starts a process and reports an early end: a process that cannot start never opens its port. */
 function start(command: string, args: string[], env: Record<string, string> = {}): ChildProcess {

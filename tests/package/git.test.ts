@@ -3,7 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { blocksOf } from './blocks.ts';
-import { freePort, User } from './user.ts';
+import { freePort } from '../../scripts/free-port.ts';
+import { User } from './user.ts';
 
 /*
  * Tests installations from the last commit, which download all packages and take minutes: a new clone, and the package

@@ -7,7 +7,8 @@ import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { findBrowser } from '../../scripts/browser.ts';
 import { lacking } from '../../scripts/lacking.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
-import { freePort, User } from './user.ts';
+import { freePort } from '../../scripts/free-port.ts';
+import { User } from './user.ts';
 
 /*
  * Tests the package as users get it: built by `npm pack`, installed into an empty folder, run on the machine's own

@@ -1,6 +1,5 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
@@ -91,13 +90,4 @@ export class User {
       if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid);
     rmSync(this.#root, { recursive: true, force: true, maxRetries: 5 });
   }
-}
-
-/** A port of 127.0.0.1 on which no program listens; the next ones are probably free too. */
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((done) => server.close(done));
-  return port;
 }
