@@ -6,6 +6,7 @@ export default {
       entry: [
         'src/{lab,lessons,rehearsal,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
+        'lint/plugin.js', // loaded by oxlint.config.ts
         'src/bin/*.ts',
         'content/pages/**/*.mdx',
         'src/lab/worker.ts',
@@ -16,7 +17,7 @@ export default {
         'src/publish/recordings/worker.ts', // started by recorder.ts
         'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,test,astro,node-version}.mjs',
-        'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks,way}.ts',
+        'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks}.ts',
         'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal,incident}.ts',
         'tests/{fuzz,browsers,incidents}/run.ts',
         'tests/conformance/*.ts',
@@ -28,14 +29,15 @@ export default {
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
       ],
-      project: ['{src,content,tests,scripts,bench,eslint}/**/*.{ts,tsx,astro,js,mjs}', 'content/pages/**/*.mdx'],
+      project: ['{src,content,tests,scripts,bench,lint}/**/*.{ts,tsx,astro,js,mjs}', 'content/pages/**/*.mdx'],
     },
   },
   ignoreWorkspaces: ['scripts/node'], // brings programs, no code
   ignoreDependencies: [
     '@astrojs/check', // behind scripts/astro.mjs check
     'scorm-again', // served to the browser by tests/e2e/scorm.test.ts
-    'pretendard', // imported by src/site/styles/fonts.css
+    'pretendard', // imported by a style sheet
+    'typescript-native', // run by its path, because TypeScript 6 has a tsc too
   ],
   ignoreBinaries: ['apt-get', 'docker-registry', 'dpkg-deb', 'ldd', 'script', 'setpriv', 'unshare'],
   ignoreExportsUsedInFile: true,

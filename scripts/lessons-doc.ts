@@ -1,6 +1,7 @@
 /* `node scripts/lessons-doc.ts`: updates the tables in docs/lessons.md from the components and the YAML schemas. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { format, resolveConfig } from 'prettier';
+import { format } from 'oxfmt';
+import formatting from '../oxfmt.config.ts';
 import { jsonSchemas } from '../src/course/json-schemas.ts';
 import { components, htmlTags, type ComponentSpec } from '../src/course/text/components.ts';
 import { code, table } from './markdown.ts';
@@ -68,7 +69,7 @@ export async function lessonsDoc(): Promise<string> {
     if (!part.test(page)) throw new Error(`docs/lessons.md needs the markers ${start} and <!-- end -->.`);
     page = page.replace(part, () => `${start}\n\n${text}\n\n<!-- end -->`);
   }
-  return format(page, { ...(await resolveConfig(lessonsDocPath)), parser: 'markdown' });
+  return (await format(lessonsDocPath, page, formatting)).code;
 }
 
 if (import.meta.main) writeFileSync(lessonsDocPath, await lessonsDoc());

@@ -14,7 +14,7 @@ export const stages = {
     'recordings of a real swarm, and of the course on it',
   ],
   recorded: ['node src/bin/differential.ts --recorded', 'our client says what Docker’s said'],
-  format: ['prettier --check --log-level warn .', 'format'],
+  format: ['oxfmt --check', 'format'],
   unused: ['knip --no-progress', 'no unused files, exports and packages'],
   size: ['node scripts/size.ts', 'size budgets'],
   units: [

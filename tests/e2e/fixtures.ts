@@ -22,7 +22,7 @@ async function showAllControls(context: BrowserContext): Promise<void> {
 
 /** The `test` of all browser tests. An uncaught error in any page fails the test, whoever opened that page. */
 export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string[] }>({
-  // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies of a fixture from this pattern.
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the dependencies of a fixture from this pattern.
   pageErrors: [({}, use) => use([]), { scope: 'worker' }],
   browser: [
     async ({ browser, pageErrors }, use) => {

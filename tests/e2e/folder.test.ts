@@ -9,7 +9,7 @@ import { HostTerminal } from './host-terminal.ts';
 const folder = '/docs/swarm/';
 
 const test = base.extend<{ server: FileServer }>({
-  // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
   server: async ({}, use) => {
     const server = await serveIn(folder);
     await use(server);

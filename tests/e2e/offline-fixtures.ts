@@ -9,14 +9,14 @@ export const folder = '/docs/swarm/';
 /** Tests with service workers and a server of their own. */
 export const test = base.extend<{ server: OfflineServer }, { releases: { first: string; second: string } }>({
   serviceWorkers: 'allow',
-  // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
   server: async ({}, use) => {
     const server = await OfflineServer.start({ [folder]: 'dist' });
     await use(server);
     server.close();
   },
   releases: [
-    // eslint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
     async ({}, use) => {
       const releases = { first: smallRelease('first'), second: smallRelease('second') };
       await use(releases);

@@ -1,4 +1,4 @@
-/* eslint-disable @typescript-eslint/ban-ts-comment, @typescript-eslint/no-namespace -- the only way to add to a package's types */
+/* oxlint-disable typescript/ban-ts-comment, typescript/no-namespace -- the only way to add to a package's types */
 import type { SwarmLabElement, SwarmLabProps } from './element.ts';
 
 /*

@@ -47,7 +47,7 @@ export class ServedLab {
   }
 
   port(host: string): number {
-    return (this.#servers.get(host)?.address() as AddressInfo).port;
+    return (this.#servers.get(host)!.address() as AddressInfo).port;
   }
 
   close(): void {

@@ -22,7 +22,7 @@ describe('the npm packages', () => {
   const named = { ...packages.devDependencies, ...nodes };
 
   it('are pinned to exact versions, so that every clone has the tested ones', () => {
-    for (const [name, version] of Object.entries(named)) expect(version, name).toMatch(/^\d+\.\d+\.\d+$/);
+    for (const [name, version] of Object.entries(named)) expect(version, name).toMatch(/^(npm:\w+@)?\d+\.\d+\.\d+$/);
   });
 
   it('have the same version of Node for every platform', () => {

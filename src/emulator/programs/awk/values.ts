@@ -29,7 +29,7 @@ export function calculate(op: string, a: number, b: number): number {
  * may differ.
  */
 export function squareRoot(x: number): number {
-  // eslint-disable-next-line no-restricted-syntax -- the same in every engine, see above
+  // oxlint-disable-next-line project/determinism -- the same in every engine, see above
   return Math.sqrt(x);
 }
 

@@ -104,7 +104,7 @@ function MirrorScreen(props: { label: string; onInput: Props['onInput'] }): JSX.
   }, [terminals, host]);
   return (
     // As in a lab: the frame is the tab stop, Enter enters the terminal, Esc and Tab leave it.
-    // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div class="screen" ref={frame} role="group" aria-label={label} tabIndex={0}>
       <div class="glass" />
     </div>

@@ -43,7 +43,7 @@ function Picture({ children }: { children: ComponentChildren }): JSX.Element {
   );
   return (
     // The buttons inside handle the keyboard.
-    // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions, jsx-a11y-x/click-events-have-key-events
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events
     <div
       class="picture"
       onClick={({ target }) => {

@@ -63,8 +63,6 @@ export function Splitter(props: {
     });
   };
   return (
-    // A separator that can be focused is a widget (ARIA 1.2), which the rule does not know.
-    // eslint-disable-next-line jsx-a11y-x/no-noninteractive-element-interactions
     <div
       class={`splitter ${vertical ? 'v' : 'h'} needs-js`}
       role="separator"

@@ -35,7 +35,7 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
   used.current ||= timeline.earlierLabs.length > 0 || lab.lines.some(isByLearner);
   return (
     // Keys bubble up from the buttons inside; the bar itself takes no focus.
-    // eslint-disable-next-line jsx-a11y-x/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div class="time" role="group" aria-label={t.time} onKeyDown={onKeyDown}>
       <button
         type="button"

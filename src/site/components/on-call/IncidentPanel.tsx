@@ -33,7 +33,7 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
         {incident.title[locale]}
       </h1>
       {/* It can scroll without containing anything that takes the focus. */}
-      {/* eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div class="body" id="text" role="region" aria-label={w.tab} tabIndex={0}>
         <div class="incident-head">
           <div class="grow">

@@ -39,7 +39,7 @@ export function ReportPane(): JSX.Element {
   }, [cancelHadFocus, report]);
   return (
     // The keyboard must be able to scroll the pane.
-    // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section class="report-pane" aria-label={w.panes.report} tabIndex={0} ref={pane} onClickCapture={keepFocus}>
       <div role="status" class="notices">
         {outdated && (

@@ -130,7 +130,7 @@ it.each(vectorsOf('ulimit'))('ulimit: $name', async ({ given, expect: wanted }) 
     [`POST /services/${serviceId}/update`]: {},
   });
   await fake.run(['docker', 'service', 'update', '-d', '--ulimit-add', String(given['set']), 'web']);
-  const { Ulimits } = (fake.requests.at(-1)?.body as typeof spec).TaskTemplate.ContainerSpec as {
+  const { Ulimits } = (fake.requests.at(-1)!.body as typeof spec).TaskTemplate.ContainerSpec as {
     Ulimits: { Name: string; Soft: number; Hard: number }[];
   };
   expect(`[${Ulimits.map(({ Name, Soft, Hard }) => `${Name}=${Soft}:${Hard}`).join(' ')}]`).toBe(wanted['text']);

@@ -150,7 +150,7 @@ describe('docker node ls', () => {
   const vector = (name: string) => vectorsOf('node-ls').find((each) => each.name === name);
 
   it('is in natural order and marks the node that answers', async () => {
-    const nodes = (vector('natural order and self mark')?.given['hostnames'] as string[]).map((text, i) =>
+    const nodes = (vector('natural order and self mark')!.given['hostnames'] as string[]).map((text, i) =>
       host(`nodeID${i + 1}`, text.replace(/\(.*/, '')),
     );
     const fake = new FakeEngine({ 'GET /nodes': nodes, 'GET /info': { Swarm: { NodeID: 'nodeID1' } } });

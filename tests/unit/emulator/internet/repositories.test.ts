@@ -31,7 +31,7 @@ it('an unknown repository is refused in one line that lists those that there are
 });
 
 describe.each(names)('%s', (name) => {
-  const branches = Object.entries((ask(name)?.body as Advertised).branches);
+  const branches = Object.entries((ask(name)!.body as Advertised).branches);
 
   it('says in the README of every branch that it is a stand-in', () => {
     for (const [, { files }] of branches)

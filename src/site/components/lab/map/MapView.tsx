@@ -63,7 +63,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
   const ingress = Object.values(view?.swarm?.networks ?? {}).find((each) => each.ingress);
   return (
     // The arrow keys move between the elements inside; the map itself takes no focus.
-    // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       class={isDense ? 'map many' : 'map'}
       data-path-fading={trace.isFading.value || undefined}

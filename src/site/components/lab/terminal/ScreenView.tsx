@@ -32,7 +32,7 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
         ref={frame}
         role="group"
         aria-label={fill(t.terminalOf, { host })}
-        // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
         data-host={host}
         hidden={hidden}

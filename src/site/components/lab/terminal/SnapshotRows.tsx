@@ -32,13 +32,13 @@ export function SnapshotRows({ host, t }: { host: string; t: Messages }): JSX.El
   }, [host, typed]);
   return (
     // It scrolls, so it is a tab stop; Enter leads into the terminal, as on the terminal's own frame.
-    // eslint-disable-next-line jsx-a11y-x/no-noninteractive-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div
       class="last-rows"
       ref={element}
       role="group"
       aria-label={fill(t.terminalOf, { host })}
-      // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={0}
       style={{ fontSize: layout.fontSize.value }}
       onClick={() => getSelection()?.isCollapsed && typeOn()}

@@ -19,7 +19,7 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       role="log"
       aria-label={t.transcript}
       // The element scrolls, so the keyboard must reach it.
-      // eslint-disable-next-line jsx-a11y-x/no-noninteractive-tabindex
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={shown ? 0 : -1}
     >
       {shown && commands.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}

@@ -61,7 +61,7 @@ export default function DenseHosts(props: Props): JSX.Element {
   useEffect(() => targets.repair(tiles.current!), [targets, wanted]);
   return (
     // The arrow keys move between the elements inside; the tiles themselves take no focus.
-    // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       class="dense"
       onKeyDown={(event) => {
@@ -168,7 +168,7 @@ function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Ele
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => targets.repair(panel.current!), [targets, row]);
   return (
-    // eslint-disable-next-line jsx-a11y-x/no-static-element-interactions
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       class={isPicked ? 'chosen-host picked' : 'chosen-host'}
       ref={panel}

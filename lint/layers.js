@@ -76,15 +76,11 @@ export function layerOf(file) {
 }
 
 /**
- * The folder of a file's layer; undefined for tests, scripts and configuration.
+ * The file that a rule is checking, from the project's root and with slashes.
  *
- * @param {string} file path from the project's root, with slashes
+ * @param {import('eslint').Rule.RuleContext} context
  */
-export function folderOf(file) {
-  const layer = layerOf(file);
-  if (layer === undefined || layer === 'content') return layer;
-  return `src/${file.startsWith('src/emulator/') ? 'emulator/' : ''}${layer}`;
-}
+export const fileOf = (context) => path.relative(context.cwd, context.filename).split(path.sep).join('/');
 
 /**
  * Explains why a file may not import something; undefined when it may.
@@ -119,7 +115,7 @@ export function importProblem(file, specifier) {
 export function onImports(visit) {
   /** @param {any} node */
   const check = (node) => {
-    const specifier = node.source?.value ?? node.argument?.literal?.value;
+    const specifier = node.source?.value;
     if (typeof specifier === 'string') visit(node, specifier);
   };
   return {
@@ -135,7 +131,7 @@ export function onImports(visit) {
 export const layerRule = {
   meta: { type: 'problem', schema: [], messages: { layer: '{{why}}.' } },
   create(context) {
-    const file = path.relative(context.cwd, context.filename).split(path.sep).join('/');
+    const file = fileOf(context);
     return onImports((node, specifier) => {
       const why = importProblem(file, specifier);
       if (why !== undefined) context.report({ node, messageId: 'layer', data: { why } });

@@ -1,0 +1,30 @@
+import { defineConfig } from 'oxfmt';
+
+export default defineConfig({
+  singleQuote: true,
+  printWidth: 120,
+  sortPackageJson: false,
+  ignorePatterns: [
+    // Generated or recorded.
+    'data/images.json',
+    'docs/checks.md',
+    'docs/emulated.md',
+    'public/schemas',
+    'src/emulator/images/hub/table.json',
+    'tests/conformance/compare.mjs',
+    'tests/conformance/course/coverage.json',
+    'tests/conformance/course/recordings',
+    'tests/conformance/deploys/cases',
+    'tests/conformance/transcripts',
+    'tests/e2e/*.json',
+    'tests/incidents/real/results.json',
+    'tests/unit/**/*.json',
+    // The formatter would reflow the tags of lessons.
+    'content/**/*.mdx',
+    'examples/**/*.mdx',
+    '!content/pages/**/*.mdx',
+    // Learners see these exactly as they are.
+    'content/**/files',
+    'examples/**/files',
+  ],
+});
