@@ -60,7 +60,8 @@ export type Theme = 'auto' | 'light' | 'dark';
 
 /** The answer to the request with this ID. */
 export type LabAnswer =
-  { type: 'done'; id: number; result?: unknown } | { type: 'failed'; id: number; message: string };
+  | { type: 'done'; id: number; result?: unknown }
+  | { type: 'failed'; id: number; message: string };
 
 /** The longest text that a request may contain: an exercise of this length has hundreds of steps. */
 export const textLimit = 256 * 1024;

@@ -63,7 +63,15 @@ export interface FoldedNode {
 }
 
 export type DocumentNode =
-  string | ElementNode | CommandNode | ListingNode | OutputNode | PredictionNode | NoteNode | TermNode | FoldedNode;
+  | string
+  | ElementNode
+  | CommandNode
+  | ListingNode
+  | OutputNode
+  | PredictionNode
+  | NoteNode
+  | TermNode
+  | FoldedNode;
 
 export interface StepDocument {
   readonly id: string;

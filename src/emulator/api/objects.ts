@@ -24,7 +24,12 @@ export interface Meta {
 }
 
 export type UpdateState =
-  'updating' | 'paused' | 'completed' | 'rollback_started' | 'rollback_paused' | 'rollback_completed';
+  | 'updating'
+  | 'paused'
+  | 'completed'
+  | 'rollback_started'
+  | 'rollback_paused'
+  | 'rollback_completed';
 
 export interface UpdateStatus {
   State: UpdateState;

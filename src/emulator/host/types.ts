@@ -121,7 +121,8 @@ export interface TerminalMaster {
 
 /** What an interactive shell says about a command line: that it starts to run, or its exit status. */
 export type ShellReport = { readonly terminal: Terminal } & (
-  { readonly command: string; readonly container: string | undefined } | { readonly exit: number }
+  | { readonly command: string; readonly container: string | undefined }
+  | { readonly exit: number }
 );
 
 export type FileKind = 'file' | 'directory' | 'symlink' | 'device' | 'program' | 'socket';

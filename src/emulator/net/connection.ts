@@ -237,7 +237,9 @@ class Endpoint implements Connection, End {
 /* HTTP over a connection: one exchange after the other, with streamed bodies in pieces. */
 
 type ToServer =
-  { request: Omit<HttpRequest, 'input'>; streaming: boolean; keep: boolean } | { input: unknown } | { inputEnd: true };
+  | { request: Omit<HttpRequest, 'input'>; streaming: boolean; keep: boolean }
+  | { input: unknown }
+  | { inputEnd: true };
 type ToClient = { response: HttpResponse; streaming: boolean } | { item: unknown } | { end: true };
 
 /** Microseconds between two pieces of a stream, so that an endless stream advances the clock. */

@@ -4,7 +4,10 @@ import { utf8Length, type HttpRequest, type HttpResponse } from '../host/index.t
 
 /** A message on a connection. */
 export type Message =
-  { text: string } | { request: HttpRequest } | { response: HttpResponse; streaming: boolean } | { end: true };
+  | { text: string }
+  | { request: HttpRequest }
+  | { response: HttpResponse; streaming: boolean }
+  | { end: true };
 
 const reasons: Readonly<Record<number, string>> = {
   200: 'OK',

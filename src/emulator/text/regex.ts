@@ -235,7 +235,8 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
     const slots: number[] = [start];
     // Alternatives that have not been tried: positions, and slots whose old values must be restored first.
     const open: (
-      readonly [op: number, at: number] | readonly [slot: number, old: number | undefined, restore: true]
+      | readonly [op: number, at: number]
+      | readonly [slot: number, old: number | undefined, restore: true]
     )[] = [[0, start]];
     for (let next = open.pop(); next; next = open.pop()) {
       if (next.length === 3) {

@@ -24,7 +24,8 @@ export type ReviewEvent =
 
 /** A row of the timeline: an event, or a run of looks that revealed nothing. */
 export type ReviewRow =
-  ReviewEvent | { readonly kind: 'looks'; readonly at: Micros; readonly events: readonly ActivityEvent[] };
+  | ReviewEvent
+  | { readonly kind: 'looks'; readonly at: Micros; readonly events: readonly ActivityEvent[] };
 
 /** A step of the shortest path: one command of a diagnosis, or all commands of a repair. */
 export interface PathStep {

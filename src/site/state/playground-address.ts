@@ -36,7 +36,8 @@ export type LinkContent = { readonly shared: SharedLab } | { readonly stack: Lin
 
 /** Why the example is open instead of the lab that the address asks for. */
 export type AddressProblem =
-  { readonly link: 'lab' | 'stack'; readonly fault: SharingFault } | { readonly missing: string };
+  | { readonly link: 'lab' | 'stack'; readonly fault: SharingFault }
+  | { readonly missing: string };
 
 export interface Destination {
   readonly lab: PlaygroundLab;

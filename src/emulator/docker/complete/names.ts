@@ -3,7 +3,17 @@ import type { Co } from '../../sim/index.ts';
 import type { Api } from '../api.ts';
 
 export type Kind =
-  'service' | 'node' | 'network' | 'volume' | 'secret' | 'config' | 'stack' | 'image' | 'container' | 'running' | 'any';
+  | 'service'
+  | 'node'
+  | 'network'
+  | 'volume'
+  | 'secret'
+  | 'config'
+  | 'stack'
+  | 'image'
+  | 'container'
+  | 'running'
+  | 'any';
 
 /** The names of all objects of a kind, sorted. Throws DaemonError outside a swarm. */
 export function* names(api: Api, kind: Kind): Co<string[]> {

@@ -1,7 +1,17 @@
 import { TemplateError } from './error.ts';
 
 export type WordKind =
-  'name' | 'keyword' | 'path' | 'dot' | 'variable' | 'number' | 'text' | 'character' | 'sign' | 'end' | 'wrong';
+  | 'name'
+  | 'keyword'
+  | 'path'
+  | 'dot'
+  | 'variable'
+  | 'number'
+  | 'text'
+  | 'character'
+  | 'sign'
+  | 'end'
+  | 'wrong';
 
 /** A token of an action: a name, a constant, a sign such as `|`, or the action's end. */
 export interface Word {

@@ -15,7 +15,7 @@ interface Found {
 type Test = (found: Found) => Co<boolean>;
 
 const letter = (stat: Stat): string =>
-  (({ directory: 'd', symlink: 'l', device: 'c' }) as Partial<Record<Stat['kind'], string>>)[stat.kind] ?? 'f';
+  ({ directory: 'd', symlink: 'l', device: 'c' } as Partial<Record<Stat['kind'], string>>)[stat.kind] ?? 'f';
 
 /** Compares with `+n`, `-n` or `n`. */
 function counted(spec: string): (n: number) => boolean {

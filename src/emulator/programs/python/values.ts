@@ -4,7 +4,20 @@ import type { Block, Node, Parameter } from './syntax.ts';
 
 /** Python values. None, bool, int and str are JavaScript's own, and a list is an array. */
 export type Value =
-  null | boolean | number | string | Value[] | Float | Bytes | Tuple | Dict | Native | Func | Class | Thing | Module;
+  | null
+  | boolean
+  | number
+  | string
+  | Value[]
+  | Float
+  | Bytes
+  | Tuple
+  | Dict
+  | Native
+  | Func
+  | Class
+  | Thing
+  | Module;
 
 export class Float {
   readonly n: number;
