@@ -1,7 +1,8 @@
+import type { StepLabs } from '../lessons/checkpoints.ts';
 import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../lessons/local-lab.ts';
-import { localLabFor, outputsOf } from '../lessons/outputs.ts';
+import { outputsOf } from '../lessons/outputs.ts';
 import type { Action, Expectation, Lesson, NearMiss, Step } from '../lessons/schema.ts';
-import { perform, solve, walkthroughTo } from '../lessons/walkthrough.ts';
+import { perform, solve } from '../lessons/walkthrough.ts';
 
 /** A case of a step that failed: the list that it is in, its key there, and what went wrong. */
 export interface Failure {
@@ -14,7 +15,7 @@ export interface Failure {
 const watched = 20_000_000;
 
 /** Runs a step's alternatives, near misses, claims and outputs. The lesson's solutions must be known to work. */
-export function* testStep(lesson: Lesson, step: Step): LabWork<Failure[]> {
+export function* testStep(lesson: Lesson, step: Step, labs: StepLabs): LabWork<Failure[]> {
   const failures: Failure[] = [];
   function* test(list: Failure['list'], key: Failure['key'], work: LabWork<string | undefined>): LabWork<void> {
     try {
@@ -26,40 +27,39 @@ export function* testStep(lesson: Lesson, step: Step): LabWork<Failure[]> {
     }
   }
   for (const [i, each] of (step.alternatives ?? []).entries())
-    yield* test('alternatives', i, testAlternative(lesson, step, each));
+    yield* test('alternatives', i, testAlternative(lesson, step, yield* labs.at(step), each));
   for (const [i, each] of (step.nearMisses ?? []).entries())
-    yield* test('nearMisses', i, testNearMiss(lesson, step, each));
+    yield* test('nearMisses', i, testNearMiss(lesson, step, yield* labs.at(step), each));
 
   // The claims for the end of a step share a lab, so that one can prepare the next.
   let solved: LocalLab | undefined;
   for (const [i, claim] of (step.expects ?? []).entries()) {
-    const lab = claim.at === 'start' ? yield* labAt(lesson, step) : (solved ??= yield* labAfter(lesson, step));
+    const lab = claim.at === 'start' ? yield* labs.at(step) : (solved ??= yield* labAfter(lesson, step, labs));
     yield* test('expects', i, testClaim(lesson, lab, claim, `claim${i}`));
   }
   for (const name of Object.keys(step.outputs ?? {})) yield* test('outputs', name, testOutput(lesson, step, name));
   return failures;
 }
 
-function* labAt(lesson: Lesson, step: Step): LabWork<LocalLab> {
-  const lab = localLabFor(lesson, 'proof');
-  yield* lab.run(walkthroughTo(lesson, step.id, lab.view));
+function* labAfter(lesson: Lesson, step: Step, labs: StepLabs): LabWork<LocalLab> {
+  const lab = yield* labs.at(step);
+  yield* lab.run(solve(lesson, step, lab.view));
   return lab;
 }
 
-function* labAfter(lesson: Lesson, step: Step, actions = step.solution): LabWork<LocalLab> {
-  const lab = yield* labAt(lesson, step);
+function* testAlternative(
+  lesson: Lesson,
+  step: Step,
+  lab: LocalLab,
+  actions: readonly Action[],
+): LabWork<string | undefined> {
   yield* lab.run(solve(lesson, step, lab.view, actions));
-  return lab;
-}
-
-function* testAlternative(lesson: Lesson, step: Step, actions: readonly Action[]): LabWork<string | undefined> {
-  const { standing } = (yield* labAfter(lesson, step, actions)).tracker;
+  const { standing } = lab.tracker;
   const missing = standing.verdicts.find((verdict) => !verdict.met);
   return missing && `This doesn't solve the step. ${missing.message?.en ?? ''}`.trim();
 }
 
-function* testNearMiss(lesson: Lesson, step: Step, miss: NearMiss): LabWork<string | undefined> {
-  const lab = yield* labAt(lesson, step);
+function* testNearMiss(lesson: Lesson, step: Step, lab: LocalLab, miss: NearMiss): LabWork<string | undefined> {
   // The page marks a step as solved for good at the first moment when its checks hold.
   let wasSolved = false;
   const watch = (): boolean => (wasSolved ||= lab.tracker.standing.met);

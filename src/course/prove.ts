@@ -1,4 +1,5 @@
 import { advanceTo } from '../lab/index.ts';
+import { StepLabs } from '../lessons/checkpoints.ts';
 import { prove, type Problem } from '../lessons/exercise/prove.ts';
 import type { LabWork } from '../lessons/local-lab.ts';
 import type { Lesson, Step } from '../lessons/schema.ts';
@@ -29,8 +30,9 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void>
   }
   mistakes.throwIfAny();
 
+  const labs = new StepLabs(lesson, 'proof');
   for (const step of lesson.steps)
-    for (const failure of await finish(testStep(lesson, step)))
+    for (const failure of await finish(testStep(lesson, step, labs)))
       report(...placeOf(failure, lesson, step), failure.message);
   mistakes.throwIfAny();
 }

@@ -54,10 +54,12 @@ export class Lab {
   #replayed: ScriptLine[] = [];
   #lines: ScriptLine[] = [];
   #seq = 0;
+  #publishes: boolean | 'containers';
 
   constructor(header: LabHeader, options: LabOptions) {
     this.header = header;
     this.#options = options;
+    this.#publishes = options.publishes ?? true;
     this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
@@ -201,10 +203,15 @@ export class Lab {
 
   /** Sends the changes of the view since the last call. */
   publish(): void {
-    const { publishes = true } = this.#options;
-    if (!publishes) return;
-    const patches = publishes === 'containers' ? this.#observer.containerChanges() : this.#observer.changes();
+    if (!this.#publishes) return;
+    const patches = this.#publishes === 'containers' ? this.#observer.containerChanges() : this.#observer.changes();
     if (patches.length > 0) this.output.emit({ type: 'patch', patches });
+  }
+
+  /** Sends all changes of the view from now on, in a lab that was created with `publishes: false`. */
+  publishAllChanges(): void {
+    this.#publishes = true;
+    this.publish();
   }
 
   #takeInputs(): boolean {
@@ -212,7 +219,7 @@ export class Lab {
       if (this.#run(this.now) === 'held') return false;
       const { input, digest: recorded } = this.#inbox.shift() as { input: Input; digest?: string };
       const line: ScriptLine = { at: this.now, seq: this.#seq++, input };
-      if (line.seq % digestEvery === digestEvery - 1 && (this.#options.publishes ?? true) === true) {
+      if (line.seq % digestEvery === digestEvery - 1 && this.#publishes === true) {
         line.digest = this.digest();
         if (recorded && recorded !== line.digest) this.output.emit({ type: 'diverged', seq: line.seq });
       }

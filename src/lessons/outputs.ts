@@ -1,5 +1,6 @@
-import { createLab, type Lab } from '../lab/index.ts';
+import { createLab } from '../lab/index.ts';
 import { begin, perform, solve } from './walkthrough.ts';
+import { checkpointOf, labFrom } from './checkpoints.ts';
 import { LocalLab, type LabWork } from './local-lab.ts';
 import type { Lesson, OutputSource, Step } from './schema.ts';
 import { formatOutput, type ShownLine } from './shown.ts';
@@ -14,16 +15,6 @@ export type StepOutputs = Map<string, readonly ShownLine[]>;
 /** A new lab with the hosts that a lesson starts with. */
 export function localLabFor(lesson: Lesson, withSeed = seed): LocalLab {
   return new LocalLab(createLab(headerFor(lesson, withSeed)));
-}
-
-/** A second lab in the same state as `original`. It replays the script without computing views, which is faster. */
-function* copyOf(original: Lab): LabWork<LocalLab> {
-  while (!original.isAtRest) yield original;
-  const { header, lines } = original.script();
-  const copy = createLab(header, { publishes: false });
-  copy.replay(lines);
-  while (copy.advance(original.now) === 'held') yield copy;
-  return new LocalLab(copy);
 }
 
 /**
@@ -49,7 +40,7 @@ export function* recordOutputs(lesson: Lesson, steps = lesson.steps): LabWork<Ma
       if (id !== step.id || (source.at ?? 'end') !== at) continue;
       const { view } = main;
       // After the last output, the main lab is no longer needed.
-      const lab = --remaining === 0 ? main : yield* copyOf(main.lab);
+      const lab = --remaining === 0 ? main : new LocalLab(yield* labFrom(yield* checkpointOf(main.lab)));
       const [result] = yield* lab.run(perform(lesson, [source.run], name, view));
       if (result) recorded.get(id)!.set(name, formatOutput(result, source));
     }
