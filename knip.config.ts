@@ -16,7 +16,7 @@ export default {
         'src/site/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/publish/recordings/worker.ts', // started by recorder.ts
         'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
-        'scripts/{start,test,astro,node-version}.mjs',
+        'scripts/{start,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks}.ts',
         'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal,incident}.ts',
         'tests/{fuzz,browsers,incidents}/run.ts',
@@ -24,8 +24,6 @@ export default {
         'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
         'tests/conformance/course/{run,write-coverage}.ts',
-        'tests/every-page/playwright.config.ts',
-        'tests/generators/playwright.config.ts',
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
       ],

@@ -86,7 +86,7 @@ export default defineConfig({
       rules: { 'no-undef': 'error', 'typescript/no-unsafe-call': 'off', 'typescript/no-unsafe-return': 'off' },
     },
     {
-      files: ['tests/{e2e,every-page,generators}/**/*.ts'],
+      files: ['tests/e2e/**/*.ts'],
       excludeFiles: ['tests/e2e/fixtures.ts'],
       rules: {
         'no-restricted-imports': [

@@ -1,43 +1,44 @@
 import { defineConfig } from 'vitest/config';
+import { lessonIds } from './scripts/test/subjects.ts';
 
-/**
- * Node imports the emulator itself, which then runs a quarter faster than after Vite's transform. Coverage needs that
- * transform, and so do unit tests that reset modules.
- */
-const native = process.argv.includes('--coverage')
-  ? {}
-  : { server: { deps: { external: [/\/src\/(emulator|lab|lessons|incidents)\//] } } };
+/** The emulator runs faster when Node imports it than after Vite's transform, which only coverage needs. */
+const nativeImports = process.argv.includes('--coverage') ? [] : [/\/src\/(emulator|lab|lessons|incidents)\//];
+
+/** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
+const unloaded = 'tests/unit/lab/not-loaded.test.ts';
 
 export default defineConfig({
   test: {
-    // Machines are shared: how long a test takes says nothing.
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
+    // Timeouts only end tests that hang. A busy machine must not reach them.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
-    // Loading the emulator costs more than most files of tests: each worker does it once. So a file cleans up what it mocks.
-    isolate: false,
-    // A shared server would remember from one project that the emulator is imported natively, and do so in all.
-    sharedViteServer: false,
-    setupFiles: ['tests/preload.ts', 'tests/property-seed.ts'],
-    reporters: ['default'],
+    server: { deps: { external: nativeImports } },
+    setupFiles: ['tests/property-seed.ts'],
+    tags: [
+      { name: 'slow', description: 'Left out of npm test, and run by .ci/run.' },
+      { name: 'full', description: 'Run only by npm run test:full.' },
+      ...lessonIds().map((name) => ({ name })),
+    ],
     projects: [
-      { extends: true, test: { name: 'unit', include: ['tests/unit/**/*.test.ts'] } },
-      { extends: true, test: { ...native, name: 'fuzz', testTimeout: 300_000, include: ['tests/fuzz/**/*.test.ts'] } },
-      { extends: true, test: { ...native, name: 'lessons', include: ['tests/{lessons,incidents}/**/*.test.ts'] } },
-      { extends: true, test: { ...native, name: 'simulation', include: ['tests/simulation/*.test.ts'] } },
       {
         extends: true,
         test: {
-          name: 'package',
-          testTimeout: 600_000,
-          include: ['tests/package/*.test.ts'],
-          exclude: ['tests/package/git.test.ts'],
-          globalSetup: ['tests/package/packed.ts'],
+          name: 'main',
+          include: ['tests/**/*.test.ts'],
+          exclude: ['tests/{e2e,package}/**', unloaded],
+          // Loading the emulator and the course takes longer than most test files, so each worker does it only once.
+          // A file must therefore restore whatever it mocks.
+          isolate: false,
+          setupFiles: ['tests/preload.ts'],
         },
       },
-      { extends: true, test: { name: 'class', testTimeout: 600_000, include: ['tests/classroom/**/*.test.ts'] } },
-      { extends: true, test: { name: 'git', testTimeout: 900_000, include: ['tests/package/git.test.ts'] } },
+      { extends: true, test: { name: 'unloaded', include: [unloaded] } },
+      {
+        extends: true,
+        test: { name: 'package', include: ['tests/package/*.test.ts'], globalSetup: ['tests/package/packed.ts'] },
+      },
     ],
     coverage: {
       provider: 'v8',

@@ -69,7 +69,7 @@ export async function lessonsDoc(): Promise<string> {
     if (!part.test(page)) throw new Error(`docs/lessons.md needs the markers ${start} and <!-- end -->.`);
     page = page.replace(part, () => `${start}\n\n${text}\n\n<!-- end -->`);
   }
-  return (await format(lessonsDocPath, page, formatting)).code;
+  return (await format('lessons.md', page, formatting)).code;
 }
 
 if (import.meta.main) writeFileSync(lessonsDocPath, await lessonsDoc());

@@ -9,7 +9,7 @@ import { walk } from './walk.ts';
 import { openWebKit } from './webkit.ts';
 
 /*
- * `npm test -- --only browsers`: a short walk through a lesson of the built site in the browsers that Playwright does not drive here,
+ * `npm test -- browsers`: a short walk through a lesson of the built site in the browsers that Playwright does not drive here,
  * in English with embedded labs, and in Korean without a network.
  * `node tests/browsers/run.ts firefox` takes one. Pictures of failures go to test-results/.
  */

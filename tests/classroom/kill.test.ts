@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, expect, test } from 'vitest';
-import { lacking } from '../../scripts/lacking.ts';
+import { afterAll, describe, expect, test } from 'vitest';
+import { missing } from '../missing.ts';
 import { connectToClass } from '../../src/classroom/server-connection.ts';
 import type { JoinAnswer, SentLab } from '../../src/classroom/protocol.ts';
 import { Sender } from '../../src/classroom/sender.ts';
@@ -108,33 +108,37 @@ async function typeThrough(database: string, kill: (server: ServerProcess) => Pr
   await server.kill();
 }
 
-const kills = Number(process.env['KILLS'] ?? 10);
-/** Milliseconds: on a busy machine, a server starts slowly. */
-const timeout = 120_000 + kills * 30_000;
+describe.each([
+  { kills: 5, tags: 'slow' },
+  { kills: 50, tags: 'full' },
+])('with up to $kills kills', ({ kills, tags }) => {
+  // On a busy machine, a server starts slowly.
+  const options = { tags, timeout: 300_000 + kills * 30_000 };
 
-test(`a class server that is killed ${kills} times loses nothing`, { timeout }, async () => {
-  await typeThrough(join(folder, 'class.db'), async (server) => {
-    for (const moment of moments(kills)) {
-      await sleep(moment);
-      await server.kill();
-      await server.start();
-    }
-  });
-});
-
-test('PostgreSQL that is killed loses nothing, and the server goes on', { timeout }, async () => {
-  if (!hasPostgres()) return lacking('PostgreSQL: only the class server itself was killed');
-  const postgres = new Postgres();
-  await postgres.start();
-  try {
-    await typeThrough(postgres.url, async () => {
-      for (const moment of moments(Math.ceil(kills / 5))) {
+  test('a class server loses nothing', options, async () => {
+    await typeThrough(join(folder, `${kills}.db`), async (server) => {
+      for (const moment of moments(kills)) {
         await sleep(moment);
-        await postgres.kill();
-        await postgres.start();
+        await server.kill();
+        await server.start();
       }
     });
-  } finally {
-    await postgres.leave();
-  }
+  });
+
+  test('PostgreSQL loses nothing, and the server goes on', options, async ({ skip }) => {
+    if (!hasPostgres()) skip(missing('PostgreSQL', 'a database that is killed'));
+    const postgres = new Postgres();
+    await postgres.start();
+    try {
+      await typeThrough(postgres.url, async () => {
+        for (const moment of moments(Math.ceil(kills / 5))) {
+          await sleep(moment);
+          await postgres.kill();
+          await postgres.start();
+        }
+      });
+    } finally {
+      await postgres.leave();
+    }
+  });
 });

@@ -65,54 +65,56 @@ const linesFor = (place: number, count: number): string[][] =>
     .slice(0, count)
     .map((actions) => actions.map(String));
 
-test('half a day of a class: three lessons, a challenge, and a record that is right to the step', async ({
-  browser,
-}) => {
-  test.setTimeout(1_800_000);
-  const board = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-  await board.goto(`http://127.0.0.1:${server.port}/en/teach/`);
-  await board.getByRole('combobox', { name: w.lesson }).selectOption(folders[0]!);
-  await board.getByRole('button', { name: w.startLive }).click();
-  const code = (await board.locator('.code').textContent())!;
-  const learners: Learner[] = [];
-  for (const name of Object.keys(plans)) {
-    const context = await browser.newContext();
-    learners.push({ name, context, page: await join(context, code, name) });
-  }
-  const [ann, ben, cho] = learners as [Learner, Learner, Learner];
+test(
+  'half a day of a class: three lessons, a challenge, and a record that is right to the step',
+  { tag: '@full' },
+  async ({ browser }) => {
+    test.setTimeout(1_800_000);
+    const board = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+    await board.goto(`http://127.0.0.1:${server.port}/en/teach/`);
+    await board.getByRole('combobox', { name: w.lesson }).selectOption(folders[0]!);
+    await board.getByRole('button', { name: w.startLive }).click();
+    const code = (await board.locator('.code').textContent())!;
+    const learners: Learner[] = [];
+    for (const name of Object.keys(plans)) {
+      const context = await browser.newContext();
+      learners.push({ name, context, page: await join(context, code, name) });
+    }
+    const [ann, ben, cho] = learners as [Learner, Learner, Learner];
 
-  for (const [place, folder] of folders.entries()) {
-    if (place > 0) {
-      await board.getByRole('combobox', { name: w.goOnWith }).selectOption(folder);
-      for (const { page } of learners) {
-        await page.locator('.class-bar .note a').click();
-        await page.waitForURL(`**/${folder}/`);
+    for (const [place, folder] of folders.entries()) {
+      if (place > 0) {
+        await board.getByRole('combobox', { name: w.goOnWith }).selectOption(folder);
+        for (const { page } of learners) {
+          await page.locator('.class-bar .note a').click();
+          await page.waitForURL(`**/${folder}/`);
+        }
+      }
+      await Promise.all(learners.map((learner) => solve(learner, linesFor(place, plans[learner.name]![place]!))));
+      if (place === 0) {
+        await ben.page.reload();
+        await ann.page.locator('[data-language]').click();
+        await ann.page.waitForURL('**/ko/**');
+      }
+      if (place === 1) await server.restart();
+      if (place === 2) {
+        await cho.page.close();
+        cho.page = await join(cho.context, code, 'Cho');
       }
     }
-    await Promise.all(learners.map((learner) => solve(learner, linesFor(place, plans[learner.name]![place]!))));
-    if (place === 0) {
-      await ben.page.reload();
-      await ann.page.locator('[data-language]').click();
-      await ann.page.waitForURL('**/ko/**');
-    }
-    if (place === 1) await server.restart();
-    if (place === 2) {
-      await cho.page.close();
-      cho.page = await join(cho.context, code, 'Cho');
-    }
-  }
 
-  await board.getByText(w.record, { exact: true }).click();
-  const record = board.locator('.record table');
-  for (const [name, solved] of Object.entries(plans)) {
-    const cells = solved.map((count, place) => `${count} / ${lessons[place]?.steps.length ?? 1}`);
-    await expect(record.getByRole('row', { name }).getByRole('cell')).toHaveText(cells);
-  }
-  await expect(record.getByRole('row')).toHaveCount(1 + learners.length);
-  const saving = board.waitForEvent('download');
-  await board.getByRole('button', { name: w.csv }).click();
-  const table = readFileSync(await (await saving).path(), 'utf8')
-    .trim()
-    .split('\r\n');
-  expect(table).toHaveLength(1 + learners.length * folders.length);
-});
+    await board.getByText(w.record, { exact: true }).click();
+    const record = board.locator('.record table');
+    for (const [name, solved] of Object.entries(plans)) {
+      const cells = solved.map((count, place) => `${count} / ${lessons[place]?.steps.length ?? 1}`);
+      await expect(record.getByRole('row', { name }).getByRole('cell')).toHaveText(cells);
+    }
+    await expect(record.getByRole('row')).toHaveCount(1 + learners.length);
+    const saving = board.waitForEvent('download');
+    await board.getByRole('button', { name: w.csv }).click();
+    const table = readFileSync(await (await saving).path(), 'utf8')
+      .trim()
+      .split('\r\n');
+    expect(table).toHaveLength(1 + learners.length * folders.length);
+  },
+);

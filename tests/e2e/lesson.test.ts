@@ -105,7 +105,7 @@ test('the Run button of a command runs it in the terminal of its host', async ()
   await finish(page, 'replicated', 'en');
 });
 
-test('hints open one by one, and the solution solves the step', async ({ page }) => {
+test('hints open one by one, and the solution solves the step', { tag: '@smoke' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
   const goal = goalOf(page, 'replicated', 'en');

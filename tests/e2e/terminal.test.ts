@@ -7,7 +7,7 @@ import { compose, HostTerminal, openLesson, sharedLesson } from './host-terminal
 
 const lesson = sharedLesson();
 
-test('the terminal shows a prompt and runs commands', async () => {
+test('the terminal shows a prompt and runs commands', { tag: '@smoke' }, async () => {
   const terminal = await lesson();
   expect(await terminal.output('echo hello | tr a-z A-Z')).toBe('HELLO');
   expect(await terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"')).toBe(

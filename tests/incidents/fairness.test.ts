@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import type { Cause, CauseDetails } from '../../src/incidents/cause.ts';
 import { wrongDatabaseHost } from '../../src/incidents/causes/wrong-database-host.ts';

@@ -44,7 +44,7 @@ export async function stopEmulator(): Promise<void> {
 
 /** Waits until the assertions pass. */
 export const eventually = (assertions: () => void): Promise<void> =>
-  vi.waitFor(assertions, { timeout: 30_000, interval: 5 });
+  vi.waitFor(assertions, { timeout: 120_000, interval: 5 });
 
 /** Chooses the first step in the same way as the script in LessonPage.astro. */
 function firstStep(lesson: Lesson, progress: ProgressStore, link: string | undefined): FirstStep {

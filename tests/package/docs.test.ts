@@ -1,7 +1,7 @@
 import { cpSync, globSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { lacking } from '../../scripts/lacking.ts';
+import { missing } from '../missing.ts';
 import { createLab } from '../../src/library/index.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { blocksOf, type Block } from './blocks.ts';
@@ -68,7 +68,7 @@ async function runProgram({ place, text }: Block): Promise<void> {
   const name = /^\/\/ ([\w.-]+\.mjs)/.exec(text)?.[1];
   if (name === undefined) throw new Error(`${place}: the first line names no file`);
   if (text.includes("'docker'") && user.run('docker', ['--version']).status !== 0)
-    return lacking(`a docker client: ${name} of ${place} was not run`);
+    return void missing('a docker client', `${name} of ${place}`);
   writeFileSync(join(user.folder, name), text);
   await (
     await user.type(name.includes('.test.') ? `node --test ${name}` : `node ${name}`)

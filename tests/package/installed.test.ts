@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { findBrowser } from '../../scripts/browser.ts';
-import { lacking } from '../../scripts/lacking.ts';
+import { missing } from '../missing.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
 import { freePort } from '../../scripts/free-port.ts';
 import { User } from './user.ts';
@@ -155,10 +155,10 @@ describe('npx swarmbox serve', () => {
     expect(said).toBe(`swarm-manager  DOCKER_HOST=tcp://127.0.0.1:${port}\n`);
   });
 
-  it('answers the docker client', () => {
+  it('answers the docker client', ({ skip }) => {
     const env = { DOCKER_HOST: `tcp://127.0.0.1:${port}` };
     if (!user.run('docker', ['--version']).stdout?.startsWith('Docker version'))
-      return lacking('a docker client: only dockerode asked the engines that the package serves');
+      skip(missing('a docker client', 'the real client on the served engines'));
     expect(user.run('docker', ['node', 'ls'], env).stdout).toMatch(
       /^ID .*\n\w{25} \* +swarm-manager +Ready +Active +Leader +/,
     );

@@ -1,6 +1,6 @@
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { lacking } from '../../scripts/lacking.ts';
+import { missing } from '../missing.ts';
 import { User } from './user.ts';
 
 /*
@@ -20,7 +20,7 @@ const on = (node: string): NodeJS.ProcessEnv => ({
 });
 
 beforeAll(() => {
-  if (!published) return lacking(`the oldest Node of each line: npm has none as ${platform}`);
+  if (!published) return void missing(`the npm package ${platform}`, 'the oldest Node of each major version');
   const nodes = oldest.map((version) => `node-${version}@npm:${platform}@${version}`);
   const { status, stderr } = user.run('npm', ['install', inject('packageFile'), ...nodes]);
   expect(status, stderr).toBe(0);

@@ -196,8 +196,8 @@ export const values: fc.Arbitrary<Values> = fc.record({
   operations: fc.array(line, { minLength: 10, maxLength: 40, size: 'max' }),
 });
 
-/** Real milliseconds that a line may take on a busy machine. Most lines take a few. */
-const longest = 10_000;
+/** The CPU time that a line may use, in microseconds. Most lines use a few milliseconds. */
+const longest = 10_000_000;
 
 /** Checks that each line ends in time, by itself or by Ctrl-C, without an internal error, and that the engine still answers. */
 export async function checkValues({ operations }: Values): Promise<void> {
@@ -212,7 +212,7 @@ export async function checkValues({ operations }: Values): Promise<void> {
 async function typed(lab: Lab, text: string): Promise<{ stdout: string }> {
   const host = lab.cluster.machines.get('host')?.host;
   ok(host);
-  const began = performance.now();
+  const began = process.threadCpuUsage();
   const running = execute(host, text);
   for (const signal of ['SIGINT', 'SIGKILL', undefined] as const) {
     for (let waited = 0; running.exit === undefined && waited < minute; waited += second)
@@ -223,6 +223,6 @@ async function typed(lab: Lab, text: string): Promise<{ stdout: string }> {
   }
   const printed = running.stdout + running.stderr;
   equal(/internal error|RangeError|TypeError/.exec(printed)?.[0], undefined, `${text}\n${printed}`);
-  ok(performance.now() - began < longest, `takes too long: ${text}`);
+  ok(process.threadCpuUsage(began).user < longest, `takes too long: ${text}`);
   return running;
 }

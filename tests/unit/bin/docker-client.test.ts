@@ -1,9 +1,10 @@
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { asCommand, createTracker, fillLine, starts } from '../../../src/lessons/index.ts';
 import { advanceTo, createLab, runCommand } from '../../../src/lab/index.ts';
 import { twinLine, twinOf } from '../../../src/twin/index.ts';
-import { lacking } from '../../../scripts/lacking.ts';
+import { missing } from '../../missing.ts';
 import { realClient, ServedLab, type CommandResult } from './served.ts';
 import { readLesson } from '../../content.ts';
 
@@ -14,7 +15,7 @@ const firstSwarm = await readLesson('first-swarm');
  * answers must be the same. The name of the suite shows which client is used.
  */
 const client = realClient === undefined ? 'our own client, for want of a real one on PATH' : `docker ${realClient}`;
-if (realClient === undefined) lacking('a docker client: our own took its place');
+if (realClient === undefined) missing('a docker client', 'the real client on our engines');
 
 const manager = 'swarm-manager';
 

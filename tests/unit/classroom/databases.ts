@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { lacking } from '../../../scripts/lacking.ts';
+import { missing } from '../../missing.ts';
 import type { Database } from '../../../src/classroom/server/database.ts';
 import { openPostgres } from '../../../src/classroom/server/postgres.ts';
 import { openSqlite } from '../../../src/classroom/server/sqlite.ts';
@@ -46,6 +46,6 @@ async function postgres(): Promise<Kind> {
 /** The databases that this machine can run. */
 export async function kinds(): Promise<Kind[]> {
   if (hasPostgres()) return [sqlite(), await postgres()];
-  lacking('PostgreSQL: classes were tried on SQLite only');
+  missing('PostgreSQL', 'classes on any database but SQLite');
   return [sqlite()];
 }

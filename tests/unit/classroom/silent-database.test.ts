@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lacking } from '../../../scripts/lacking.ts';
+import { missing } from '../../missing.ts';
 import { Classes } from '../../../src/classroom/server/classes.ts';
 import { openPostgres } from '../../../src/classroom/server/postgres.ts';
 import { hasPostgres, Postgres } from '../../classroom/postgres.ts';
@@ -32,24 +32,28 @@ async function networkTo(socketFolder: string) {
   };
 }
 
-test('connections to PostgreSQL that fall silent are replaced, and a class goes on', async () => {
-  if (!hasPostgres()) return lacking('PostgreSQL: no class was tried on a silent one');
-  const postgres = new Postgres();
-  await postgres.start();
-  const network = await networkTo(new URL(postgres.url).searchParams.get('host')!);
-  const database = await openPostgres(network.url, 2_000);
-  const classes = new Classes(database);
-  try {
-    const { code } = await classes.create({ keepDays: 1 });
-    await classes.join(code, { name: 'Ann', language: 'en' });
-    network.silence();
-    // What was on its way fails, so that the learners' pages send it again.
-    await expect(classes.join(code, { name: 'Ben', language: 'en' })).rejects.toThrow();
-    await classes.join(code, { name: 'Cho', language: 'en' });
-    expect((await classes.rows(code))?.rows.map(({ name }) => name)).toContain('Cho');
-  } finally {
-    network.close();
-    await database.close().catch(() => undefined);
-    await postgres.leave();
-  }
-});
+test(
+  'connections to PostgreSQL that fall silent are replaced, and a class goes on',
+  { tags: 'slow' },
+  async ({ skip }) => {
+    if (!hasPostgres()) skip(missing('PostgreSQL', 'a database that falls silent'));
+    const postgres = new Postgres();
+    await postgres.start();
+    const network = await networkTo(new URL(postgres.url).searchParams.get('host')!);
+    const database = await openPostgres(network.url, 2_000);
+    const classes = new Classes(database);
+    try {
+      const { code } = await classes.create({ keepDays: 1 });
+      await classes.join(code, { name: 'Ann', language: 'en' });
+      network.silence();
+      // What was on its way fails, so that the learners' pages send it again.
+      await expect(classes.join(code, { name: 'Ben', language: 'en' })).rejects.toThrow();
+      await classes.join(code, { name: 'Cho', language: 'en' });
+      expect((await classes.rows(code))?.rows.map(({ name }) => name)).toContain('Cho');
+    } finally {
+      network.close();
+      await database.close().catch(() => undefined);
+      await postgres.leave();
+    }
+  },
+);

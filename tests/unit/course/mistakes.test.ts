@@ -80,13 +80,32 @@ test('two lessons with the same number are told a free one', async () => {
   ]);
 });
 
-test('whatever is cut from a file or typed into it, the course loads or its mistakes have a place', async () => {
-  const typed = fc.constantFrom('', '\n', '\n\n', '<', '{', '}', '"', ': ', '- ', '`', '*a', '</Step>', '<Goal>', '한');
-  const edit = fc.tuple(fc.constantFrom(...Object.entries(sample)), fc.nat(500), fc.nat(30), typed);
-  const property = fc.asyncProperty(edit, async ([[name, content], position, length, insertion]) => {
-    const at = position % content.length;
-    for (const mistake of await mistakesOf({ [name]: content.slice(0, at) + insertion + content.slice(at + length) }))
-      expect(mistake).toMatch(/^[\w/]+\.(mdx|yaml):[1-9]\d*: (?!.*undefined)\S/);
-  });
-  await fc.assert(property, { seed: 1, numRuns: 200 });
-});
+test(
+  'whatever is cut from a file or typed into it, the course loads or its mistakes have a place',
+  { tags: 'slow' },
+  async () => {
+    const typed = fc.constantFrom(
+      '',
+      '\n',
+      '\n\n',
+      '<',
+      '{',
+      '}',
+      '"',
+      ': ',
+      '- ',
+      '`',
+      '*a',
+      '</Step>',
+      '<Goal>',
+      '한',
+    );
+    const edit = fc.tuple(fc.constantFrom(...Object.entries(sample)), fc.nat(500), fc.nat(30), typed);
+    const property = fc.asyncProperty(edit, async ([[name, content], position, length, insertion]) => {
+      const at = position % content.length;
+      for (const mistake of await mistakesOf({ [name]: content.slice(0, at) + insertion + content.slice(at + length) }))
+        expect(mistake).toMatch(/^[\w/]+\.(mdx|yaml):[1-9]\d*: (?!.*undefined)\S/);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
+  },
+);

@@ -105,7 +105,7 @@ it('a container uses the network of another one', async () => {
   );
 });
 
-it('a process that holds more than its memory is killed', async () => {
+it('a process that holds more than its memory is killed', { tags: 'slow' }, async () => {
   expect(
     await last(
       'docker run --name big -m 20m alpine tail /dev/zero',

@@ -48,7 +48,7 @@ describe('health checks that people write', () => {
     expect(await typed('docker exec two rabbitmq-diagnostics pong; echo $?')).toMatch(/^1\n/);
   });
 
-  it('succeed for all images that define one', async () => {
+  it('succeed for all images that define one', { tags: 'slow' }, async () => {
     const typed = desk();
     const names = [...catalogue].filter(([, { healthcheck }]) => healthcheck).map(([name]) => name);
     const own = new Set(names.map((name) => catalogue.get(name)!));

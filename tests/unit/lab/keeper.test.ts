@@ -86,10 +86,8 @@ async function work(page: Page): Promise<Script> {
   return { header, lines: page.lines };
 }
 
-/** `npm run test:more` goes to a thousand. */
-const moments = Number(process.env['MOMENTS'] ?? 50);
-
-it('goes back to any moment from a lab that waits near by, and shows what a replay from the start would', async () => {
+/** Goes back to random moments, and compares what it shows with a replay from the start. */
+async function goBackTo(moments: number): Promise<void> {
   const page = new Page();
   const made: Run[] = [];
   let taken = 0;
@@ -130,9 +128,13 @@ it('goes back to any moment from a lab that waits near by, and shows what a repl
   expect(page.state).toEqual(other.state);
   page.session.receive({ type: 'create', header });
   page.session.receive({ type: 'rate', rate: 0 });
-});
+}
 
-it('keeps all that a lab has told for as many keys as a page saves', async () => {
+it('goes back to 50 moments from spare labs nearby', { tags: 'slow' }, () => goBackTo(50));
+
+it('goes back to 1,000 moments from spare labs nearby', { tags: 'full' }, () => goBackTo(1000));
+
+it('keeps all that a lab has told for as many keys as a page saves', { tags: 'slow' }, async () => {
   const run = new Page().session.create(header);
   run.pace.dispose();
   run.lab.input({ type: 'terminal.open', terminal, host: 'swarm-manager', cols: 135, rows: 24 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { createLab, headerOf, runCommand } from '../../../src/lab/index.ts';
 

@@ -1,13 +1,9 @@
-import { afterAll, expect, it, vi } from 'vitest';
-import type { Lab } from '../../../src/lab/index.ts';
+import { expect, it } from 'vitest';
+import { second } from '../../../src/emulator/sim/index.ts';
+import { createLab, headerOf, topologyOf, type Lab } from '../../../src/lab/index.ts';
+import { settleHolds } from '../../../src/lab/pace.ts';
 
-/* A terminal whose commands cannot fetch their code. The emulator is imported anew, so that no part is loaded yet. */
-
-vi.resetModules();
-const { createLab, headerOf, topologyOf } = await import('../../../src/lab/index.ts');
-const { settleHolds } = await import('../../../src/lab/pace.ts');
-const { second } = await import('../../../src/emulator/sim/index.ts');
-afterAll(() => void vi.resetModules());
+/* A terminal whose commands can't fetch their code. This file has a process of its own, in which no part is loaded yet. */
 
 const message = "Swarmbox couldn't load this command. Check your connection and try again, or reload the page.";
 const lab: Lab = createLab(headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'not loaded'));

@@ -26,7 +26,7 @@ describe('diff and apply', () => {
     }
   });
 
-  it('give any number of patches', () => {
+  it('give any number of patches', { tags: 'slow' }, () => {
     const tasks = Object.fromEntries(Array.from({ length: 200_000 }, (_, i) => [`task${String(i)}`, i]));
     expect(diff({ tasks: {} }, { tasks })).toHaveLength(200_000);
   });

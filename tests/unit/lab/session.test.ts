@@ -36,7 +36,7 @@ it('stops time after a command if requested, with all its results in the view', 
   const command = `docker node update --availability drain ${hosts[1]!.name}`;
   session.receive({ type: 'input', input: { type: 'exec', id: 'drain', host: hosts[0]!.name, command } });
   // The command first loads its code, which takes real time.
-  await vi.waitFor(() => expect(seen).toBeDefined(), 20_000);
+  await vi.waitFor(() => expect(seen).toBeDefined(), 120_000);
   expect(seen).toBe('drain');
   const stoppedAt = now;
   await vi.advanceTimersByTimeAsync(500);
@@ -84,7 +84,7 @@ it('replays, advances and follows to the end, also where time stops after a comm
   }));
   const done = (): string[] => told.flatMap((message) => (message.type === 'exec.done' ? message.id : []));
   const now = (): number => told.findLast((message) => message.type === 'clock')?.now ?? 0;
-  const reaches = (at: number): Promise<void> => vi.waitFor(() => expect(now()).toBeGreaterThanOrEqual(at), 20_000);
+  const reaches = (at: number): Promise<void> => vi.waitFor(() => expect(now()).toBeGreaterThanOrEqual(at), 120_000);
 
   // The page was preparing a step when it found the saved lab, and replaces the new one.
   session.receive({ type: 'create', header });
@@ -126,7 +126,7 @@ it('reports that it has reached an instant only after all events of that instant
   let passed = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (passed += 10));
   session.receive({ type: 'replay', script: first.script(), until });
-  await vi.waitFor(() => expect(early).toBeDefined(), 20_000);
+  await vi.waitFor(() => expect(early).toBeDefined(), 120_000);
   vi.restoreAllMocks();
   session.receive({ type: 'rate', rate: 0 });
   expect(early).toContain('one2');

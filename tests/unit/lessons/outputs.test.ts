@@ -3,7 +3,7 @@ import { recordOutputs, localLabFor, outputsOf } from '../../../src/lessons/outp
 import type { Lesson, Step } from '../../../src/lessons/schema.ts';
 import { formatOutput } from '../../../src/lessons/shown.ts';
 import { perform, solve, walkthroughTo } from '../../../src/lessons/walkthrough.ts';
-import { runWork } from '../../lessons/lesson-lab.ts';
+import { runWork } from '../../course/lesson-lab.ts';
 
 const text = { ko: '글', en: 'text' };
 /** Shows the time and the state of the lab, and changes both. */

@@ -71,7 +71,7 @@ describe('languages', () => {
   });
 });
 
-describe('our lessons in another course', () => {
+describe('our lessons in another course', { tags: 'slow' }, () => {
   test('are numbered by their position, and lose their links to lessons that are left out', async () => {
     const { course } = await read({ 'course.yaml': outline('scaling, swarmbox/secrets') });
     expect(course.lessons.map(({ id, number }) => [id, number])).toEqual([

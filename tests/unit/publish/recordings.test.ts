@@ -45,15 +45,19 @@ it('runs a lesson whose data has changed, as after an edit to a command in its t
   expect(new Recorder([jobs[0]!, { ...jobs[1]!, data }], openCache(), 0).uncached).toEqual(['two']);
 });
 
-it('records in a thread, goes on after a lesson that fails, and keeps the result for the next build', async () => {
-  const real: Job = { kind: 'clusters', id: 'first-swarm', folder: jobs[1]!.folder, data };
-  const broken: Job = { ...jobs[0]!, kind: 'clusters' };
-  const first = new Recorder([broken, real], openCache(), 1);
-  await expect(first.get('clusters', 'one')).rejects.toThrow('lab.yaml');
-  const clusters = await first.get('clusters', 'first-swarm');
-  expect(clusters?.get('join-one')?.hosts).toHaveProperty('swarm-manager');
+it(
+  'records in a thread, goes on after a lesson that fails, and keeps the result for the next build',
+  { tags: 'slow' },
+  async () => {
+    const real: Job = { kind: 'clusters', id: 'first-swarm', folder: jobs[1]!.folder, data };
+    const broken: Job = { ...jobs[0]!, kind: 'clusters' };
+    const first = new Recorder([broken, real], openCache(), 1);
+    await expect(first.get('clusters', 'one')).rejects.toThrow('lab.yaml');
+    const clusters = await first.get('clusters', 'first-swarm');
+    expect(clusters?.get('join-one')?.hosts).toHaveProperty('swarm-manager');
 
-  const second = new Recorder([broken, real], openCache(), 0);
-  expect(second.uncached).toEqual(['one']);
-  expect(await second.get('clusters', 'first-swarm')).toEqual(clusters);
-});
+    const second = new Recorder([broken, real], openCache(), 0);
+    expect(second.uncached).toEqual(['one']);
+    expect(await second.get('clusters', 'first-swarm')).toEqual(clusters);
+  },
+);

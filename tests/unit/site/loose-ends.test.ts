@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, test } from 'vitest';
 import { tickets } from '../../../src/incidents/apps/tickets.ts';
 import { wrongDatabaseHost } from '../../../src/incidents/causes/wrong-database-host.ts';

@@ -68,6 +68,7 @@ test.each([undefined, ...(Object.keys(sampleApps) as SampleAppName[])])(
 
 test.each<StartingPoint>(['example-shop', 'example-votes', 'example-trouble', 'S3', 'T3'])(
   'every command that is suggested in %s works',
+  { tags: 'slow' },
   async (name) => {
     const start = startingPoints[name]();
     const { lab } = await started(start);

@@ -1,5 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
-import { dayOf } from '../../../src/client/review-schedule.ts';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { reviewPrefix, ReviewStore } from '../../../src/client/storage/review-store.ts';
 import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
@@ -29,7 +28,9 @@ test('lessons that were finished without a review history are due, those that ne
 
 test('a lesson that was finished today is due in two days', () => {
   newBrowser();
-  browserReviews().recordLearned('nodes', dayOf(new Date()), 0);
+  vi.setSystemTime(new Date(2026, 2, 2, 12));
+  onTestFinished(() => void vi.useRealTimers());
+  browserReviews().recordLearned('nodes', '2026-03-02', 0);
   expect(currentAgenda(listed('nodes'))).toMatchObject({ today: [], later: [{ dueIn: 2, isReviewedToday: false }] });
 });
 

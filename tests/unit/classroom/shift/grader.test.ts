@@ -43,7 +43,7 @@ const withInput = (input: Input): Script =>
 const forged = (): Script =>
   edited(givenUp, (lines) => lines.with(-1, { ...lines.at(-1)!, at: lines.at(-1)!.at + 60_000_000, input: goal }));
 
-describe('the grader', { timeout: 60_000 }, () => {
+describe('the grader', { tags: 'slow' }, () => {
   it('gives a mark for a repair, with its time, from a file and from an upload alike', async () => {
     const result = await grade(repaired);
     expect(result).toEqual({

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import type { Program } from '../../../../src/emulator/host/index.ts';
 import { bash, machine, run } from '../bash/machine.ts';

@@ -243,40 +243,44 @@ describe('/dev and /proc', () => {
 });
 
 describe('pipes', () => {
-  it('transfer everything in order for any sizes of writes and reads, and end with the last writer', () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.integer({ min: 0, max: 90_000 }), { maxLength: 12 }),
-        fc.integer({ min: 1, max: 80_000 }),
-        (sizes, max) => {
-          const { host, clock } = testHost();
-          let got = '';
-          const sent = sizes.map((size, i) => String.fromCharCode(97 + i).repeat(size));
-          const ran = startProgram(host, function* (self) {
-            const { reader, writer } = self.pipe();
-            self.spawn({
-              argv: ['writer'],
-              files: new Map([[1, writer]]),
-              program: function* (child) {
-                for (const text of sent) yield* child.print(text);
-                return 0;
-              },
+  it(
+    'transfer everything in order for any sizes of writes and reads, and end with the last writer',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(
+          fc.array(fc.integer({ min: 0, max: 90_000 }), { maxLength: 12 }),
+          fc.integer({ min: 1, max: 80_000 }),
+          (sizes, max) => {
+            const { host, clock } = testHost();
+            let got = '';
+            const sent = sizes.map((size, i) => String.fromCharCode(97 + i).repeat(size));
+            const ran = startProgram(host, function* (self) {
+              const { reader, writer } = self.pipe();
+              self.spawn({
+                argv: ['writer'],
+                files: new Map([[1, writer]]),
+                program: function* (child) {
+                  for (const text of sent) yield* child.print(text);
+                  return 0;
+                },
+              });
+              writer.close();
+              for (let data = yield* reader.read(max); data !== ''; data = yield* reader.read(max)) {
+                expect(data.length).toBeLessThanOrEqual(max);
+                got += data;
+              }
+              return 0;
             });
-            writer.close();
-            for (let data = yield* reader.read(max); data !== ''; data = yield* reader.read(max)) {
-              expect(data.length).toBeLessThanOrEqual(max);
-              got += data;
-            }
-            return 0;
-          });
-          clock.advance(clock.now + 20 * second);
-          expect(ran.exit).toBe(0);
-          expect(got).toBe(sent.join(''));
-        },
-      ),
-      { numRuns: 40 },
-    );
-  });
+            clock.advance(clock.now + 20 * second);
+            expect(ran.exit).toBe(0);
+            expect(got).toBe(sent.join(''));
+          },
+        ),
+        { numRuns: 40 },
+      );
+    },
+  );
 
   it('fail for a waiting writer when the reader is killed', () => {
     const { runs } = testHost();

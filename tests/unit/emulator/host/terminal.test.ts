@@ -197,7 +197,7 @@ describe('cells', () => {
     expect(lastCharacter('')).toBe('');
   });
 
-  it('are never negative, and add up over characters', () => {
+  it('are never negative, and add up over characters', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' }), (a, b) => {
         expect(cellWidth(a + b)).toBe(cellWidth(a) + cellWidth(b));

@@ -72,7 +72,7 @@ describe('backreferences beside nested repetitions', () => {
     expect(found(new TypedRegExp(source, flags))).toEqual(found(new RegExp(source, flags)));
   });
 
-  it('end on a line that would take RegExp years, and give up on one that is far longer', () => {
+  it('end on a line that would take RegExp years, and give up on one that is far longer', { tags: 'slow' }, () => {
     const pattern = new TypedRegExp('(a+)+\\1b');
     expect(pattern.test('a'.repeat(60))).toBe(false);
     expect(() => pattern.test('a'.repeat(5000))).toThrow('stopped by Swarmbox');

@@ -29,7 +29,7 @@ describe("a shift's ID", () => {
 });
 
 describe("a shift's incidents", () => {
-  it('are the same every time, and have different causes', () =>
+  it('are the same every time, and have different causes', { tags: 'slow' }, () =>
     fc.assert(
       fc.property(shifts, (shift) => {
         const incidents = incidentsOf(shift);
@@ -39,7 +39,8 @@ describe("a shift's incidents", () => {
         expect([...new Set(causes)]).toEqual(causes);
       }),
       { numRuns: 30 },
-    ));
+    ),
+  );
 
   it('get harder in a mixed shift', () => {
     const incidents = incidentsOf({ version: 1, level: 'mixed', length: 3, seed: 7 });

@@ -93,7 +93,7 @@ describe('a page', () => {
   );
   const messages = ({ runner }: Page) => runner.results?.verdicts.map(({ message }) => message?.en);
 
-  it('solves a step, also after a reload, and its hand-in is graded the same', async () => {
+  it('solves a step, also after a reload, and its hand-in is graded the same', { tags: 'slow' }, async () => {
     const first = new Page(lesson);
     await first.reaches('write');
     await eventually(() => expect(messages(first)?.[0]).toBe("/root/a doesn't exist on swarm-manager yet."));

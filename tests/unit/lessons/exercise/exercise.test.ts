@@ -60,7 +60,7 @@ describe('an exercise', () => {
     expect([lesson.steps.length, lesson.steps[0]!.checks, run]).toEqual([1, [], ['docker node ls']]);
   });
 
-  it('runs images of its writer, and is told what is wrong with them', async () => {
+  it('runs images of its writer, and is told what is wrong with them', { tags: 'slow' }, async () => {
     const images = { 'registry.example/shop': { port: 8080, answers: { '*': 'ours' }, tags: ['1.0'] } };
     const step = {
       title: 'Run the shop',
@@ -191,7 +191,7 @@ describe('a proof', () => {
     ]);
   });
 
-  it('ends for a command that computes without end', async () => {
+  it('ends for a command that computes without end', { tags: 'slow' }, async () => {
     expect(await problems({ hosts: 1, setup: ['while :; do :; done'] })).toEqual(['setup[0]: does not end']);
   });
 

@@ -50,7 +50,7 @@ async function comesBack(page: Page): Promise<Page> {
   return again;
 }
 
-it('opens a short lab that older rules recorded, says so, and keeps its solved steps', async () => {
+it('opens a short lab that older rules recorded, says so, and keeps its solved steps', { tags: 'slow' }, async () => {
   const lesson = all.find(({ id }) => id === 'upgrades')!;
   const saved = { ...(savedUpgrades as SavedLab), saved: 1 };
   expect(saved.lines.some(({ digest }) => digest)).toBe(false);
@@ -90,20 +90,18 @@ const ways = {
 };
 
 const names = Object.keys(ways) as (keyof typeof ways)[];
-/**
- * Testing all actions at all steps takes minutes: `npm run test:more` does so. Otherwise each lesson has one of
- * them, and both actions and steps alternate.
- */
-const isAll = process.env['WAYS'] === 'all';
-const cases = all.flatMap((lesson, i) =>
-  placesIn(lesson).flatMap((step, j) =>
-    names
-      .filter((_, k) => isAll || (j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length))
-      .map((way) => ({ lesson, id: lesson.id, step, way })),
-  ),
-);
 
-it.each(cases)('$id/$step after $way', async ({ lesson, step, way }) => {
+// Every action at every place takes minutes. Outside the full run, each lesson has one of them, and they alternate.
+for (const [i, lesson] of all.entries())
+  for (const [j, step] of placesIn(lesson).entries())
+    for (const [k, way] of names.entries()) {
+      const isSampled = j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length;
+      it(`${lesson.id}/${step} after ${way}`, { tags: [lesson.id, isSampled ? 'slow' : 'full'] }, () =>
+        returnsAfter(way, lesson, step),
+      );
+    }
+
+async function returnsAfter(way: keyof typeof ways, lesson: Lesson, step: string): Promise<void> {
   const page = new Page(lesson, step);
   await page.reaches(step);
   // A host may be switched off at the beginning of a step.
@@ -111,4 +109,4 @@ it.each(cases)('$id/$step after $way', async ({ lesson, step, way }) => {
   await ways[way](page, lesson, step, host);
   const again = await comesBack(page);
   await again.types('echo four$((1+1))', 'four2', host);
-});
+}

@@ -11,7 +11,7 @@ import {
 import type { LocalLab } from '../../src/lessons/local-lab.ts';
 import { attempt } from './attempt.ts';
 import { challenges } from './challenges.ts';
-import { allHold, checkResults, labAt, rulesFor, runWork, second, solveStep } from './lesson-lab.ts';
+import { allHold, checkResults, labAt, rulesFor, runWork, second, sharedLabs, solveStep } from './lesson-lab.ts';
 import { sentences, withoutCode } from './lesson-text.ts';
 import { banned, wrongParticles } from './style.ts';
 
@@ -20,7 +20,7 @@ import { banned, wrongParticles } from './style.ts';
  * several seeds.
  */
 
-const seeds = ['proof', 'another', 'a third'];
+const otherSeeds = ['another', 'a third'];
 
 function lessonOf(challenge: Challenge): { lesson: Lesson; step: Step } {
   const lesson = asLesson(challenge);
@@ -41,8 +41,17 @@ it('has twelve challenges, numbered in order', () => {
   expect(challenges.map(({ number }) => number)).toEqual(Array.from({ length: 12 }, (_, i) => i + 1));
 });
 
-describe.each(challenges)('$id', (challenge) => {
+for (const challenge of challenges) describe(challenge.id, { tags: challenge.id }, () => defineTests(challenge));
+
+function defineTests(challenge: Challenge): void {
   const { lesson, step } = lessonOf(challenge);
+  const sharedLabAt = sharedLabs(lesson);
+
+  /** Defines a test for the usual seed, and for the others in the full run. */
+  function onEachSeed(name: string, tags: string[], test: (lab: LocalLab) => Promise<void>): void {
+    it(name, { tags }, async () => test(await sharedLabAt(step)));
+    it.each(otherSeeds)(`${name} (seed %s)`, { tags: 'full' }, async (seed) => test(await labAt(lesson, step, seed)));
+  }
 
   it('has a valid definition', () => expect(validateLesson(lesson)).toEqual([]));
 
@@ -59,8 +68,7 @@ describe.each(challenges)('$id', (challenge) => {
     }
   });
 
-  it.each(seeds)('shows its symptom, and is not solved by waiting (seed %s)', async (seed) => {
-    const lab = await labAt(lesson, step, seed);
+  onEachSeed('shows its symptom, and is not solved by waiting', ['slow'], async (lab) => {
     expect(lab.tracker.standing.met).toBe(false);
     await expectAll(lab, lesson, challenge.shows);
     let solved = false;
@@ -68,21 +76,20 @@ describe.each(challenges)('$id', (challenge) => {
     expect(solved).toBe(false);
   });
 
-  describe.each(challenge.ways)('$name.en', ({ actions }) => {
-    it.each(seeds)('solves it (seed %s)', async (seed) => {
-      const lab = await labAt(lesson, step, seed);
+  for (const [i, { name, actions }] of challenge.ways.entries())
+    onEachSeed(`is solved by "${name.en}"`, i === 0 ? [] : ['slow'], async (lab) => {
       await solveStep(lab, lesson, step, actions);
       expect(checkResults(lab, step)).toEqual(allHold(step));
       await runWork(lab.advance(30 * second));
       expect(checkResults(lab, step)).toEqual(allHold(step));
       await expectAll(lab, lesson, challenge.healthy ?? []);
     });
-  });
 
   it.each(challenge.nearMisses)(
     'is not solved by the near miss $actions',
+    { tags: 'slow' },
     async ({ actions, unmet, message, diagnosis }) => {
-      const lab = await labAt(lesson, step);
+      const lab = await sharedLabAt(step);
       const { results, solved } = await attempt(lab, lesson, actions, 60);
       expect(solved, 'solved at some moment').toBe(false);
       const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
@@ -92,15 +99,15 @@ describe.each(challenges)('$id', (challenge) => {
     },
   );
 
-  it('is not solved by removing its services', async () => {
-    const lab = await labAt(lesson, step);
+  it('is not solved by removing its services', { tags: 'slow' }, async () => {
+    const lab = await sharedLabAt(step);
     await runWork(lab.run(perform(lesson, ['docker service rm $(docker service ls -q)'], 'rm', lab.view)));
     await runWork(lab.advance(60 * second));
     expect(lab.tracker.standing.met).toBe(false);
   });
-});
+}
 
-it('says that waiting is enough while nodes reconnect to a new leader', async () => {
+it('says that waiting is enough while nodes reconnect to a new leader', { tags: 'last-manager' }, async () => {
   const { lesson, step } = lessonOf(challenges.find(({ id }) => id === 'last-manager')!);
   const lab = await labAt(lesson, step);
   await runWork(lab.run(perform(lesson, [step.solution[0]!], 'force', lab.view)));

@@ -71,7 +71,7 @@ test('a link leads to its step, and keeps a saved lab that has been there', asyn
   expect(page.printed()).toContain('three2');
 });
 
-test('a preparation that lets a long time pass keeps the learner’s cluster', async () => {
+test('a preparation that lets a long time pass keeps the learner’s cluster', { tags: 'slow' }, async () => {
   const lesson = lessonNamed('watching');
   const [before, last] = lesson.steps.slice(-2);
   const page = new Page(lesson, before!.id);

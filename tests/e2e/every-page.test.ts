@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { test } from '../e2e/fixtures.ts';
+import { test } from './fixtures.ts';
 import { violations } from '../axe.ts';
 
 /* axe on every page, in both languages and themes, from 320 to 1920 pixels. It takes several minutes. */
@@ -9,7 +9,7 @@ const widths = [320, 768, 1180, 1920];
 const pages = globSync('dist/{ko,en}/**/index.html').map((file) => file.slice('dist'.length, -'index.html'.length));
 
 for (const path of pages.sort())
-  test(`axe finds nothing at any width: ${path}`, async ({ page }) => {
+  test(`axe finds nothing at any width: ${path}`, { tag: '@full' }, async ({ page }) => {
     const found: string[] = [];
     for (const theme of ['light', 'dark'] as const) {
       // A task that is fading in has too little contrast for a moment, so turn animations off.

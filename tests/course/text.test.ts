@@ -13,7 +13,7 @@ import {
   type Text,
 } from '../../src/lessons/index.ts';
 import { repairMessages } from '../../src/lessons/challenge.ts';
-import { lessons } from './lessons.ts';
+import { describeLessons } from './lessons.ts';
 import { hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
@@ -53,7 +53,7 @@ it('finds names that are not marked as code', () => {
   expect(unmarkedNames('Move `shop_web` to `swarm-worker1` at 10:30, by Node.js.')).toEqual([]);
 });
 
-describe.each(lessons)('$lesson.id', ({ lesson, texts: documents }) => {
+describeLessons(({ lesson, texts: documents }) => {
   const texts = { ko: { steps: documents.ko.steps.map(summaryOf) }, en: { steps: documents.en.steps.map(summaryOf) } };
 
   it('has a valid definition', () => expect(validateLesson(lesson)).toEqual([]));

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { lacking } from '../../scripts/lacking.ts';
-import { EmbeddedLab } from '../e2e/embed-host.ts';
-import { serveIn } from '../e2e/file-server.ts';
-import { test } from '../e2e/fixtures.ts';
+import { missing } from '../../missing.ts';
+import { EmbeddedLab } from '../embed-host.ts';
+import { serveIn } from '../file-server.ts';
+import { test } from '../fixtures.ts';
 import { generators, type Generator, type Lines } from './generators.ts';
 
 /** The first example of docs/embedding.md, for the site at `address`. */
@@ -41,10 +41,10 @@ function build(generator: Generator, folder: string, lines: Lines): void {
 test.setTimeout(900_000);
 
 for (const generator of generators)
-  test(`a lab runs in a page made by ${generator.name}`, async ({ page, baseURL }) => {
+  test(`a lab runs in a page made by ${generator.name}`, { tag: '@full' }, async ({ page, baseURL }) => {
     const { debian } = generator;
     if (debian && spawnSync(debian.program, ['--version']).status !== 0)
-      return lacking(`${debian.program} (Debian's ${debian.package}): labs were not tried in its pages`);
+      test.skip(true, missing(`${debian.program} (Debian's ${debian.package})`, `labs in ${generator.name}`));
 
     const folder = mkdtempSync(join(tmpdir(), 'swarmbox-site-'));
     try {

@@ -1,4 +1,6 @@
-import { advanceTo, type View } from '../../src/lab/index.ts';
+import { finish as runWork } from '../../src/course/prove.ts';
+import type { View } from '../../src/lab/index.ts';
+import { StepLabs } from '../../src/lessons/checkpoints.ts';
 import {
   asCommand,
   diagnose,
@@ -9,24 +11,23 @@ import {
   type Step,
 } from '../../src/lessons/index.ts';
 import { localLabFor } from '../../src/lessons/outputs.ts';
-import type { CommandResult, LabWork, LocalLab } from '../../src/lessons/local-lab.ts';
+import type { CommandResult, LocalLab } from '../../src/lessons/local-lab.ts';
 
 export const second = 1_000_000;
 
-/** Runs work on labs to its end, and waits for the lazy imports that stop them. */
-export async function runWork<T>(work: LabWork<T>): Promise<T> {
-  for (;;) {
-    const next = work.next();
-    if (next.done) return next.value;
-    await advanceTo(next.value, next.value.now);
-  }
-}
+export { runWork };
 
 /** A lab in which a step has just begun. */
 export async function labAt(lesson: Lesson, step: Step, seed = 'proof'): Promise<LocalLab> {
   const lab = localLabFor(lesson, seed);
   await runWork(lab.run(walkthroughTo(lesson, step.id, lab.view)));
   return lab;
+}
+
+/** Like `labAt`, for many labs of one lesson: they share the work of solving the earlier steps. */
+export function sharedLabs(lesson: Lesson): (step: Step) => Promise<LocalLab> {
+  let labs: StepLabs | undefined;
+  return (step) => runWork((labs ??= new StepLabs(lesson, 'proof')).at(step));
 }
 
 /** Performs the step's solution, or other actions, and waits until all checks hold. */

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { asCommand, type Action, type Lesson, type Step } from '../../src/lessons/index.ts';
 import { attempt } from './attempt.ts';
@@ -16,7 +17,7 @@ function stepOf(lessonId: string, stepId: string): { lesson: Lesson; step: Step;
 const missing = ({ tracker }: Awaited<ReturnType<typeof labAt>>): string =>
   tracker.standing.verdicts.flatMap(({ message }) => message?.en ?? []).join('\n');
 
-describe('front-door', () => {
+describe('front-door', { tags: 'front-door' }, () => {
   const { lesson, step, requests } = stepOf('front-door', 'release');
   const release = 'docker service update --image demo/web:1.1 site_shop';
   const label = 'docker service update -q --label-add traefik.swarm.lbswarm=true site_shop';
@@ -78,7 +79,7 @@ describe.each([
 ])('$name', ({ name, id, wrong, right }) => {
   const { lesson, step, requests } = stepOf(name, id);
 
-  it('fails a release with a gap, then passes one without', async () => {
+  it('fails a release with a gap, then passes one without', { tags: name }, async () => {
     const lab = await labAt(lesson, step);
     expect((await attempt(lab, lesson, [requests, ...wrong], 30)).solved).toBe(false);
     expect(missing(lab)).toMatch(/requests? failed during the last update/);
@@ -86,7 +87,7 @@ describe.each([
   });
 });
 
-it('health-checks: does not take another update for the release that failed', async () => {
+it('health-checks: does not take another update for the release that failed', { tags: 'health-checks' }, async () => {
   const { lesson, step, requests } = stepOf('health-checks', 'safe-release');
   const lab = await labAt(lesson, step);
   const sick = 'docker service update --update-parallelism 2 --image demo/web:2.0-sick web';

@@ -1,19 +1,21 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { begin, perform } from '../../src/lessons/index.ts';
 import { recordOutputs, type StepOutputs } from '../../src/lessons/outputs.ts';
 import { attempt } from './attempt.ts';
-import { lessons } from './lessons.ts';
-import { allHold, labAt, rulesFor, runWork, second, solveStep, checkResults } from './lesson-lab.ts';
+import { describeLessons } from './lessons.ts';
+import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
 /* Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. */
 
-describe.each(lessons)('$lesson.id', ({ lesson }) => {
+describeLessons(({ lesson }) => {
+  const labAt = sharedLabs(lesson);
   /** Recorded once for all steps, as the site's build does. */
   let outputs: Promise<Map<string, StepOutputs>> | undefined;
 
   describe.each(lesson.steps)('$id', (step) => {
     it.each(step.alternatives ?? [])('is solved by alternative %#: %j', async (...actions) => {
-      const lab = await labAt(lesson, step);
+      const lab = await labAt(step);
       await solveStep(lab, lesson, step, actions.flat());
       expect(checkResults(lab, step)).toEqual(allHold(step));
       await runWork(lab.advance(15 * second));
@@ -30,7 +32,7 @@ describe.each(lessons)('$lesson.id', ({ lesson }) => {
     it.each(step.nearMisses ?? [])(
       'is not solved by the near miss $actions',
       async ({ actions, unmet, message, diagnosis }) => {
-        const lab = await labAt(lesson, step);
+        const lab = await labAt(step);
         const { results, solved } = await attempt(lab, lesson, actions, 20);
         expect(solved, 'solved at some moment').toBe(false);
         const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
@@ -46,7 +48,7 @@ describe.each(lessons)('$lesson.id', ({ lesson }) => {
     // because one may change the result of the next.
     const claimed = [...start.map((claim) => [claim]), end].filter((claims) => claims.length > 0);
     it.each(claimed.map((claims) => ({ claims })))('$claims.0.run: prints what the text claims', async ({ claims }) => {
-      const lab = await labAt(lesson, step);
+      const lab = await labAt(step);
       if (claims === end) await solveStep(lab, lesson, step);
       for (const [i, claim] of claims.entries()) {
         const [result] = await runWork(lab.run(perform(lesson, [claim.run], `claim${i}`, lab.view)));

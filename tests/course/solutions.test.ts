@@ -1,9 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { begin, perform, type Lesson } from '../../src/lessons/index.ts';
 import { localLabFor } from '../../src/lessons/outputs.ts';
 import type { View } from '../../src/lab/index.ts';
-import { lessons } from './lessons.ts';
-import { allHold, labAt, runWork, second, solveStep, checkResults } from './lesson-lab.ts';
+import { describeLessons } from './lessons.ts';
+import { allHold, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
 /* Checks that each step begins unsolved, is solved by its solution on several seeds, and can be opened directly. */
 
@@ -50,7 +50,7 @@ async function solveAll(lesson: Lesson, seed: string): Promise<ReadonlyMap<strin
   return begun;
 }
 
-describe.each(lessons)('$lesson.id', ({ lesson }) => {
+describeLessons(({ lesson }) => {
   const solved = new Map<string, ReturnType<typeof solveAll>>();
   /** Solves the lesson on a seed, only once for all tests. */
   const solvedOn = (seed: string): ReturnType<typeof solveAll> => {
@@ -59,13 +59,20 @@ describe.each(lessons)('$lesson.id', ({ lesson }) => {
     return before;
   };
 
-  it.each(['proof', 'another', 'a third'])('is solved by its solutions, step by step (seed %s)', async (seed) => {
-    expect((await solvedOn(seed)).size).toBe(lesson.steps.length);
-  });
+  for (const [seed, tags] of Object.entries({ proof: [], another: ['slow'], 'a third': ['full'] }))
+    it(`is solved by its solutions, step by step (seed ${seed})`, { tags }, async () => {
+      expect((await solvedOn(seed)).size).toBe(lesson.steps.length);
+    });
 
-  it.each(lesson.steps)('$id begins in the same state whether reached directly or step by step', async (step) => {
-    const direct = await labAt(lesson, step);
-    await runWork(direct.advance(15 * second));
-    expect(comparable(direct.view)).toEqual((await solvedOn('proof')).get(step.id));
-  });
+  const labAt = sharedLabs(lesson);
+
+  it.each(lesson.steps)(
+    '$id begins in the same state whether reached directly or step by step',
+    { tags: 'slow' },
+    async (step) => {
+      const direct = await labAt(step);
+      await runWork(direct.advance(15 * second));
+      expect(comparable(direct.view)).toEqual((await solvedOn('proof')).get(step.id));
+    },
+  );
 });

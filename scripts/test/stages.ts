@@ -1,0 +1,51 @@
+/** `quick` is `npm test`, `slow` is what `.ci/run` adds, and `full` is what `npm run test:full` adds to both. */
+export type Tier = 'quick' | 'slow' | 'full';
+
+/** One command of a test run. */
+export interface Stage {
+  readonly name: string;
+  readonly command: string;
+  /** It reads the built site, or the types that the build generates. */
+  readonly needsBuild?: true;
+  /** It keeps all cores busy, and other stages would only slow its browsers down. */
+  readonly runsAlone?: true;
+}
+
+/** It does nothing if the built site is newer than its sources. */
+export const build: Stage = { name: 'build', command: 'node scripts/build.mjs' };
+
+export const vitest = 'vitest run --project=!package';
+
+/** The stages of each tier, in the order in which they start. */
+export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
+  quick: [
+    { name: 'unit', command: `${vitest} --tagsFilter="!slow && !full"` },
+    { name: 'format', command: 'oxfmt --check' },
+    { name: 'types', command: 'npm run -s check', needsBuild: true },
+    { name: 'lint', command: 'npm run -s lint', needsBuild: true },
+    { name: 'size', command: 'node scripts/size.ts', needsBuild: true },
+    { name: 'smoke', command: 'playwright test --grep @smoke', needsBuild: true },
+    { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
+    { name: 'recordings', command: 'node tests/conformance/run.ts' },
+  ],
+  slow: [
+    { name: 'unit-slow', command: `${vitest} --tagsFilter="slow && !full"` },
+    { name: 'package', command: 'vitest run --project=package --tagsFilter="!full"', needsBuild: true },
+    { name: 'browsers', command: 'node tests/browsers/run.ts', needsBuild: true },
+    { name: 'recorded-client', command: 'node src/bin/differential.ts --recorded' },
+    { name: 'unused', command: 'knip --no-progress', needsBuild: true },
+    { name: 'e2e', command: 'playwright test --grep-invert "@smoke|@full"', needsBuild: true, runsAlone: true },
+  ],
+  full: [
+    { name: 'unit-full', command: `${vitest} --tagsFilter=full` },
+    { name: 'package-full', command: 'vitest run --project=package --tagsFilter=full', needsBuild: true },
+    { name: 'coverage', command: `${vitest} --coverage --tagsFilter="!full" && node scripts/coverage.ts` },
+    { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
+    { name: 'real-client', command: 'node src/bin/differential.ts' },
+    { name: 'incidents', command: 'node tests/incidents/run.ts' },
+    { name: 'seeds', command: 'node tests/conformance/seeds.ts' },
+    { name: 'planted-faults', command: 'node tests/conformance/faults.ts' },
+    { name: 'fuzz', command: 'node tests/fuzz/run.ts --minutes 10' },
+    { name: 'e2e-full', command: 'playwright test --grep @full', needsBuild: true, runsAlone: true },
+  ],
+};

@@ -1,0 +1,51 @@
+import { globSync } from 'node:fs';
+import { basename, dirname } from 'node:path/posix';
+import { vitest, type Stage } from './stages.ts';
+
+/*
+ * A subject is something to run all tests of. A lesson's tests are tagged with its ID. A feature's or a layer's are in
+ * folders with its name, anywhere below tests/.
+ */
+
+const glob = (pattern: string): string[] => globSync(pattern).map((path) => path.replaceAll('\\', '/'));
+
+/** The IDs of all lessons, guides and challenges. */
+export const lessonIds = (): string[] => glob('content/**/lab.yaml').map((file) => basename(dirname(file)));
+
+/** The names of the folders that contain tests. */
+export const folderNames = (): string[] => [
+  ...new Set(glob('tests/**/*.test.ts').flatMap((file) => file.split('/').slice(1, -1))),
+];
+
+const e2e = (filter: string): Stage => ({
+  name: 'e2e',
+  command: `playwright test --pass-with-no-tests ${filter}`,
+  needsBuild: true,
+  runsAlone: true,
+});
+
+function stagesOfLesson(id: string): Stage[] {
+  const isRecorded = glob(`tests/conformance/course/recordings/**/${id}.*`).length > 0;
+  return [
+    { name: 'course', command: `${vitest} tests/course/ --tagsFilter=${id}` },
+    ...(isRecorded ? [{ name: 'recording', command: `node tests/conformance/course/run.ts ${id}` }] : []),
+    e2e(`--grep "@${id}( |$)"`),
+  ];
+}
+
+function stagesOfFolders(name: string): Stage[] {
+  const files = glob(`tests/**/${name}/**/*.test.ts`);
+  const stages: Stage[] = [];
+  if (files.some((file) => !/^tests\/(e2e|package)\//.test(file)))
+    stages.push({ name: 'unit', command: `${vitest} /${name}/` });
+  if (files.some((file) => file.startsWith('tests/package/')))
+    stages.push({ name: 'package', command: `vitest run --project=package /${name}/`, needsBuild: true });
+  if (files.some((file) => file.startsWith('tests/e2e/'))) stages.push(e2e(`/${name}/`));
+  return stages;
+}
+
+/** The stages that run a subject's tests from all tiers; none if there is no such subject. */
+export const stagesOf = (subject: string): Stage[] => [
+  ...(lessonIds().includes(subject) ? stagesOfLesson(subject) : []),
+  ...(folderNames().includes(subject) ? stagesOfFolders(subject) : []),
+];

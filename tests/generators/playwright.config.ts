@@ -1,1 +1,0 @@
-export { default } from '../every-page/playwright.config.ts';
