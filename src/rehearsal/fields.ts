@@ -3,6 +3,7 @@ import { asStored, same, updateDefaults, type DefaultedField, type ServiceSpec }
 import { fieldOf, isHarmlessLabel, isVariableName, type AllowList } from '../twin/allow-list.ts';
 import { serviceFields } from '../twin/public-swarm.ts';
 import { ellipsis } from './hiding/messages.ts';
+import { withoutPaths } from './hiding/routes.ts';
 import type { HiddenChange } from './types.ts';
 
 /* Compares two specs of a service, and names the differences as stack files do. */
@@ -166,7 +167,7 @@ function isHarmless([path, a, b]: Difference): boolean {
   if (path.endsWith('Labels'))
     return [...onlyIn(a, b), ...onlyIn(b, a)].every((entry) => {
       const [key = '', value = ''] = String(entry).split(/=(.*)/s);
-      return isHarmlessLabel(key, value);
+      return isHarmlessLabel(key, value) && withoutPaths(key, value) === value;
     });
   const list = path.split('.').reduce<AllowList | undefined>(fieldOf, serviceFields);
   return list === true || /\.(Mounts|Networks|Secrets|Configs)$/.test(path);

@@ -1,6 +1,7 @@
 import { runCommand, type Lab, type LabHeader, type OwnImage, type OwnRegistries, type Script } from '../lab/index.ts';
 import { isStandIn } from '../lab/image-names.ts';
 import { startImportedSwarm } from '../twin/start.ts';
+import { isImageName } from './hiding/image-names.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
@@ -37,6 +38,7 @@ export class Scene {
   readonly ownImages: readonly string[];
   readonly assumedVariables: readonly AssumedVariable[];
   readonly unsetVariables: readonly UnsetVariable[];
+  readonly namedVariables: readonly string[];
   readonly #variables: Readonly<Record<string, string>>;
   readonly #header: LabHeader;
   readonly #own: OwnRegistries;
@@ -54,10 +56,11 @@ export class Scene {
     this.assumptions = { ...usual, ...input.assumptions };
     const stacks = [input.stack, ...(input.before ? [input.before] : [])];
     const texts = stacks.flatMap(({ files }) => files.map(({ text }) => text));
-    const { values, assumed, unset } = fillVariables(input);
+    const { values, assumed, unset, named } = fillVariables(input);
     this.#variables = values;
     this.assumedVariables = assumed;
     this.unsetVariables = unset;
+    this.namedVariables = named;
     const filled = texts.map((text) => filledIn(text, values));
     const { hosts, managers, cpus, memory, startsIn } = this.assumptions;
     this.ownImages = ownImages(filled);
@@ -107,7 +110,7 @@ export class Scene {
 
   /** A message from Docker or from a task, as the report may show it. */
   quote(message: string): string {
-    return this.showValues ? message : hideValuesIn(message);
+    return this.showValues ? message : hideValuesIn(message, this.namedVariables);
   }
 
   /** The script of a stage, as the report may contain it. */
@@ -143,7 +146,7 @@ function ownImages(texts: readonly string[]): string[] {
     const { services } = (documentOf(text)?.toJS() ?? {}) as { services?: Record<string, { image?: unknown } | null> };
     return Object.values(services ?? {}).flatMap((service) => {
       const image = service?.image;
-      if (typeof image !== 'string') return [];
+      if (typeof image !== 'string' || !isImageName(image)) return [];
       const name = repositoryOf(image);
       return isOwn(image) || isStandIn(name) ? [name] : [];
     });

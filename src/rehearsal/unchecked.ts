@@ -2,7 +2,7 @@ import type { ServiceContent } from './stack-content.ts';
 import type { Diagnosis } from './standing.ts';
 import { repositoryOf } from './supply/index.ts';
 import type { NotUp } from './types.ts';
-import type { AssumedVariable } from './variables.ts';
+import { variablesAt, type AssumedVariable } from './variables.ts';
 
 /* Tells a stack's own failures from those that the rehearsal causes, by what it doesn't emulate or has made up. */
 
@@ -22,17 +22,15 @@ export const isRefusal = (status: number, body: string): boolean =>
 /** Whether a text contains a value as a word, rather than as a part of a name, a path or a time. */
 export function mentions(text: string, value: string): boolean {
   const literal = value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  return value !== '' && new RegExp(`(?<![\\w.:/#-])${literal}(?![\\w/#-]|[.:]\\w)`).test(text);
+  return value.trim() !== '' && new RegExp(`(?<![\\w.:/#-])${literal}(?![\\w/#-]|[.:]\\w)`).test(text);
 }
 
-/** The invented values in a service's command line, environment and health check. */
-export function guessesIn(
-  { command, entrypoint, environment = {}, healthcheck }: ServiceContent,
-  variables: readonly AssumedVariable[],
-): AssumedVariable[] {
-  const text = JSON.stringify([command, entrypoint, Object.values(environment), healthcheck]);
-  return variables.filter(({ value, isGuessed }) => isGuessed && value !== '' && text.includes(value));
-}
+/** The settings of a service that its program gets to see. */
+export const programSettings = ['command', 'entrypoint', 'environment', 'healthcheck'];
+
+/** The invented values that a service passes to its program. */
+export const guessesIn = (service: string, variables: readonly AssumedVariable[]): AssumedVariable[] =>
+  variablesAt(variables, service, programSettings).filter(({ isGuessed }) => isGuessed);
 
 /**
  * The host names that a service may have failed to look up. The view lists the lookups of requests, but not those that a
@@ -66,7 +64,7 @@ export function splitFailures(
   ownImages: readonly string[],
 ): { readonly notUp: NotUp[]; readonly unchecked: NotUp[] } {
   const rejectsGuess = ({ service, printed = '' }: Failure): boolean =>
-    guessesIn(services[service] ?? {}, variables).some(({ value }) => mentions(printed, value));
+    guessesIn(service, variables).some(({ value }) => mentions(printed, value));
   // A shell exits with 127 if it can't find a program. The real image may well have one that its stand-in lacks.
   const lacksProgram = ({ service, exitCode }: Failure): boolean =>
     exitCode === 127 && ownImages.includes(repositoryOf(services[service]?.image ?? ''));

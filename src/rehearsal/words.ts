@@ -131,7 +131,7 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
   };
   const variables = (guessed: boolean): string[] =>
     scene.assumedVariables
-      .filter(({ isGuessed }) => isGuessed === guessed)
+      .filter(({ isGuessed, isNamed }) => isNamed && isGuessed === guessed)
       .map(({ name, value }) =>
         (guessed ? !placeholders.has(value) : showValues) ? `${name}=${JSON.stringify(value)}` : name,
       );

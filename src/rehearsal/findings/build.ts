@@ -1,9 +1,12 @@
+import { isImageName } from '../hiding/image-names.ts';
 import type { Suggestion } from '../types.ts';
 import { contentFor, linesFor, shellWord, type Context } from './context.ts';
 
-/** The image of a service, or a placeholder if the file only says how to build it. */
-export const imageFor = (context: Context, service: string): string =>
-  contentFor(context, service).image || `REGISTRY/${service}:1`;
+/** The image of a service, or a placeholder if the file only says how to build it or the name may hold credentials. */
+export function imageFor(context: Context, service: string): string {
+  const { image } = contentFor(context, service);
+  return image && (context.showValues || isImageName(image)) ? image : `REGISTRY/${service}:1`;
+}
 
 /** A path as a word of a command. Plain variables from the stack file are left for the shell to fill in. */
 const pathWord = (path: string): string => (/^(?!-)([\w./~:-]|\$\w|\$\{\w+\})+$/.test(path) ? path : shellWord(path));

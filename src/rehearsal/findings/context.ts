@@ -24,6 +24,8 @@ export interface Context {
   readonly variables?: readonly AssumedVariable[];
   /** Where the files use variables that the deploying shell doesn't have. */
   readonly unset?: readonly UnsetVariable[];
+  /** The variables that findings may name. */
+  readonly namedVariables?: readonly string[];
   /** The repositories of images for which a stand-in ran. */
   readonly standIns?: readonly string[];
   /** A copy of the user's swarm, an invented one of the stated size, or one with more hosts because the files need them. */
@@ -47,8 +49,8 @@ export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'accepted' | 
 export type Rule = (context: Context) => readonly Draft[];
 
 /** A message from Docker or from a task, as a finding may show it. */
-export const quote = ({ showValues }: Context, message: string): string =>
-  showValues ? message : hideValuesIn(message);
+export const quote = ({ showValues, namedVariables }: Context, message: string): string =>
+  showValues ? message : hideValuesIn(message, namedVariables);
 
 /** Sentences as one text. */
 export const joined = (...texts: readonly (Text | undefined | false)[]): Text => ({

@@ -2,9 +2,10 @@ import { say, type Text } from '../../lessons/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
-import { failedToResolve, mentions, unresolvedBy } from '../unchecked.ts';
-import type { AssumedVariable } from '../variables.ts';
+import { failedToResolve, programSettings, unresolvedBy } from '../unchecked.ts';
+import type { VariableUse } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';
+import { aboutVariable, variableIn, variablesBehind, variableUsedIn } from './guessed-variables.ts';
 import { constraintsOf, isPinned } from './services.ts';
 
 /*
@@ -13,10 +14,6 @@ import { constraintsOf, isPinned } from './services.ts';
  */
 
 const texts = {
-  variable: {
-    ko: '{name} 변수의 실제 값을 몰라서 생긴 문제일 수 있어요.',
-    en: "This may only happen here, because the rehearsal doesn't have the real value of {name}.",
-  },
   standIn: {
     ko: '실제 이미지 대신 대역 이미지를 실행해서 생긴 문제일 수 있어요.',
     en: 'This may only happen here, because a stand-in ran instead of the real image.',
@@ -47,24 +44,6 @@ const texts = {
   },
 } satisfies Record<string, Text>;
 
-/** The variables without a real value whose assumed one appears in a text or value as a word. */
-function variablesIn({ variables = [] }: Context, value: unknown): AssumedVariable[] {
-  const text = typeof value === 'string' ? value : JSON.stringify(value ?? '');
-  const words = text.split(/[^\w.-]+/);
-  return variables.filter((each) => words.includes(each.value) || mentions(text, each.value));
-}
-
-export const aboutVariable = (variable: { readonly name: string } | undefined): Text | undefined =>
-  variable && say(texts.variable, { name: variable.name });
-
-/** A variable without a real value that a piece of a stack file's text uses. */
-export const variableUsedIn = ({ variables = [] }: Context, source = ''): AssumedVariable | undefined =>
-  variables.find(({ name }) => new RegExp(String.raw`\$\{?${name}\b`).test(source));
-
-/** For Docker's refusal of a file whose text alone has no error. */
-export const guessInMessage = (context: Context, message: string): Text | undefined =>
-  aboutVariable(variablesIn(context, message)[0]);
-
 export const isStandIn = (context: Context, service: string): boolean =>
   context.standIns?.includes(repositoryOf(contentFor(context, service).image ?? '')) ?? false;
 
@@ -94,7 +73,7 @@ export function inventedFiles(context: Context, service: string): string[] {
  */
 export function guessAboutNodes(context: Context, service: string, withAnyCount = false): Text | undefined {
   const content = contentFor(context, service);
-  const variable = variablesIn(context, content.deploy?.placement)[0];
+  const variable = variableIn(context, service, 'deploy.placement');
   if (variable) return aboutVariable(variable);
   if (context.swarm === 'imported' || isPinned(content)) return undefined;
   return (context.swarm === 'enlarged' && !withAnyCount) || constraintsOf(content).length > 0 ? texts.nodes : undefined;
@@ -108,7 +87,7 @@ function guessForPending(context: Context, { service, why }: Problem): Text | un
   if (context.swarm === 'imported') return guessAboutNodes(context, service);
   const content = contentFor(context, service);
   if (!constraintsOf(content).every((each) => plausible.test(each)))
-    return aboutVariable(variablesIn(context, content.deploy?.placement)[0]);
+    return aboutVariable(variableIn(context, service, 'deploy.placement'));
   if (!/insufficient|max replicas|host-mode/.test(why)) return texts.nodes;
   // In a first deployment, replicas that don't all fit only show that the real swarm is larger.
   const isPartlyUp = (context.observed.deployed.get(service)?.ready ?? 0) > 0;
@@ -170,12 +149,15 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
   // Guesses with which the running version works are not the cause.
   const old = JSON.stringify(running?.spec ?? '');
   const files = inventedFiles(context, service).filter((name) => !old.includes(name));
-  const { volumes = [], secrets = [], command, entrypoint, environment, healthcheck } = content;
+  const { volumes = [], secrets = [], environment = {} } = content;
   const hasOldData = volumes.length > 0 && (running !== undefined || context.swarm === 'imported');
-  if (missingPassword.test(log) && !hasOldData && !content.env_file) return undefined;
-  const [variable] = variablesIn(context, [command, entrypoint, environment, healthcheck]).filter(
-    ({ value }) => !old.includes(value),
-  );
+  if (missingPassword.test(log) && !hasOldData && !content.env_file) {
+    const passwords = Object.keys(environment).filter((key) => key.includes('PASSWORD'));
+    const isPassword = ({ path }: VariableUse): boolean =>
+      path[1] === service && passwords.includes(path[3]?.replace(/=.*/s, '') ?? '');
+    return aboutVariable(context.variables?.find(({ uses }) => uses.some(isPassword)));
+  }
+  const variable = variableIn(context, service, ...programSettings);
   if (variable) return aboutVariable(variable);
   const hasExternalData = !running && volumes.some(({ source = '' }) => context.content.volumes?.[source]?.external);
   if (files.length > 0 || hasExternalData) return texts.files;
@@ -208,5 +190,6 @@ export function guessBehind(context: Context, problem: Problem): Text | undefine
   if (cause === 'pending') return guessForPending(context, problem);
   if (why.includes('No such image')) return guessForImage(context, service);
   if (cause !== 'rejected') return guessAboutName(context, problem) ?? guessForProgram(context, problem);
-  return guessInMessage(context, why) ?? (/does not exist|not found/.test(why) ? texts.files : undefined);
+  const [variable] = variablesBehind(context, why, service);
+  return aboutVariable(variable) ?? (/does not exist|not found/.test(why) ? texts.files : undefined);
 }

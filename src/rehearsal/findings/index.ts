@@ -13,12 +13,13 @@ import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
 import { severityOf } from './severity.ts';
-import { unsetVariables, withMissingVariable } from './variables.ts';
+import { dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 
 const rules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
   unsetVariables,
+  dollarSigns,
   furtherDocuments,
   failures,
   futureDeadlocks,

@@ -27,6 +27,7 @@ export function findingsIn(scene: Scene, { facts, content, deployed, observed }:
     supplied: [...scene.suppliedBefore, ...deployed.supplied],
     variables: scene.assumedVariables,
     unset: scene.unsetVariables,
+    namedVariables: scene.namedVariables,
     standIns: scene.ownImages,
     swarm: !scene.isInvented ? 'imported' : scene.size.hosts > scene.assumptions.hosts ? 'enlarged' : 'sized',
   });

@@ -3,7 +3,8 @@ import { say, type Text } from '../../lessons/text.ts';
 import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
 import { guessesIn } from '../unchecked.ts';
 import { at, changeOf, contentFor, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
-import { aboutVariable, inventedFiles, isStandIn, variableUsedIn } from './guesses.ts';
+import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
+import { inventedFiles, isStandIn } from './guesses.ts';
 
 /* Findings about how a service can be reached: its published ports, and its routes through Traefik. */
 
@@ -151,7 +152,7 @@ export const silentPorts: Rule = (context) =>
     // A service that doesn't run has a finding of its own.
     if (!service || !content || context.facts.notUp.some((each) => each.service === service)) return [];
     const target = content.ports?.find(({ published }) => published === port)?.target ?? 80;
-    const guesses = guessesIn(content, context.variables ?? []);
+    const guesses = guessesIn(service, context.variables ?? []).filter(({ isNamed }) => isNamed);
     const variable = guesses.find(({ name }) => /PORT|ADDR|LISTEN|BIND|ENTRY_?POINT/i.test(name))?.name;
     const cause = variable === undefined ? filesOf(context, service) : 'guessed';
     // Only ports that responded before the deployment get requests during it.

@@ -4,7 +4,7 @@ import type { Place, Suggestion } from '../types.ts';
 import { buildFor } from './build.ts';
 import { adding, at, contentFor, linesFor, quote, shellWord, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
-import { aboutVariable, guessInMessage, variableUsedIn } from './guesses.ts';
+import { aboutVariable, variablesBehind, variableUsedIn } from './guessed-variables.ts';
 import { isOld, raisedVersion, raiseVersion, sufficient } from './version.ts';
 
 /* Findings about files that Docker refuses. */
@@ -158,7 +158,7 @@ export const refusal: Rule = (context) => {
   // Errors in the text alone are found without looking at any variable.
   const guess = faultIn(context)
     ? undefined
-    : (aboutVariable(variableUsedIn(context, source)) ?? guessInMessage(context, message.split('\n').at(-1) ?? ''));
+    : aboutVariable(variableUsedIn(context, source) ?? variablesBehind(context, message.split('\n').at(-1) ?? '')[0]);
   const severity = message.includes('not emulated by Swarmbox') ? 'warning' : 'error';
   return [{ ...found, severity, guess, weight: 'serious', ...whenDeployed(context) }];
 };

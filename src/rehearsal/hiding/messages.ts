@@ -119,8 +119,18 @@ const explanations = [
 const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>
   candidates.map((pattern) => pattern.exec(text)?.[0]).find((match) => match !== undefined);
 
-/** A message from Docker or from a task, without anything that could be a free-form value. */
-export function hideValuesIn(message: string): string {
+/**
+ * A message from Docker or from a task, without anything that could be a free-form value.
+ *
+ * @param variables those that it may name. Any other name may be what follows a `$` in a password
+ */
+export function hideValuesIn(message: string, variables: readonly string[] = []): string {
+  return knownPartOf(message).replace(/(?<=required variable )\w+/g, (each) =>
+    variables.includes(each) ? each : ellipsis,
+  );
+}
+
+function knownPartOf(message: string): string {
   let known = 0;
   for (let phrase = matchOf(phrases, message); phrase; phrase = matchOf(phrases, message.slice(known)))
     known += phrase.length;

@@ -6,6 +6,7 @@ import type { StackContent } from '../stack-content.ts';
 import type { Stage, Upload } from '../stage.ts';
 import type { ServiceChange, Stack } from '../types.ts';
 import { folder } from '../supply/index.ts';
+import { withoutRoutedPaths } from './routes.ts';
 import { publicStackFile } from './stack-file.ts';
 
 const contentIn = ({ printed }: Upload): StackContent => (parse(printed) as StackContent | null) ?? {};
@@ -51,7 +52,7 @@ export function publicScript(stage: Stage, stack: Stack, changes: readonly Servi
       ...constraints,
       ...preferences.map(({ spread = '' }) => spread),
     ]);
-  const twin = header.twin && publicSwarm(header.twin, { placeholders, placement });
+  const twin = header.twin && withoutRoutedPaths(publicSwarm(header.twin, { placeholders, placement }));
   const changed = changes
     .filter(({ fields }) => fields.some(({ hidden, restarts }) => hidden && restarts))
     .map(({ service }) => service);

@@ -1,7 +1,7 @@
 import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { commentsIn } from '../comments.ts';
 import { allowed, fieldOf, type AllowList } from '../../twin/allow-list.ts';
-import { stackFile } from './stack-file.ts';
+import { isShown, stackFile } from './stack-file.ts';
 
 /* Decides which parts of a stack file a patch may quote. */
 
@@ -19,7 +19,7 @@ export function publicLines(text: string): (line: number) => boolean {
     for (let { line } = lineCounter.linePos(from); line <= lineCounter.linePos(to - 1).line; line++) hidden.add(line);
   };
   const walk = (node: unknown, list: AllowList | undefined, showsKeys: boolean): void => {
-    if (list === true || !isNode(node)) return;
+    if (!isNode(node) || list === true || (isScalar(node) && isShown(list, node.value))) return;
     if (isScalar(node)) hide(node.range?.[0] ?? 0, node.range?.[1] ?? 0);
     else if (isSeq(node)) for (const item of node.items) walk(item, list, false);
     else if (isMap(node))

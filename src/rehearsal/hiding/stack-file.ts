@@ -5,12 +5,22 @@ import { leftOut } from '../../twin/index.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Upload } from '../stage.ts';
 import { documentOf } from '../supply/index.ts';
+import { isImageName } from './image-names.ts';
 import { ellipsis } from './messages.ts';
+import { withoutRoutedPaths } from './routes.ts';
 
 /* The parts of a stack file that a report may contain. `src/twin/public-swarm.ts` must keep the same parts of a service's spec. */
 
+/** The placeholder is invalid too, so that a replay is refused like the deployment. */
+const image: AllowList = (name) => (isImageName(String(name)) ? name : `${leftOut}@${leftOut}`);
+
+/** Whether a single value may be quoted as the file has it. */
+export const isShown = (list: AllowList | undefined, value: unknown): boolean =>
+  list === true || (list === image && isImageName(String(value)));
+
 const service: AllowList = {
-  ...keep(`image ports volumes tmpfs configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
+  image,
+  ...keep(`ports volumes tmpfs configs secrets restart init read_only tty stdin_open stop_signal stop_grace_period
     cap_add cap_drop ulimits isolation oom_score_adj`),
   deploy: {
     ...keep('mode replicas endpoint_mode update_config rollback_config restart_policy resources placement'),
@@ -72,7 +82,7 @@ export function publicStackFile({ printed, stack }: Upload, changed: readonly st
     return [name, { ...kept, ...replacements(original), ...marker }];
   });
   const ordered = inOriginalOrder({ ...file, services: Object.fromEntries(services) }, stack);
-  const text = stringify(ordered, { version: '1.1', lineWidth: 0 });
+  const text = stringify(withoutRoutedPaths(ordered), { version: '1.1', lineWidth: 0 });
   return `# Free-form values are left out.\n${text.replaceAll('$', () => '$$')}`;
 }
 
@@ -87,7 +97,7 @@ export function excerptsOf(text: string): ReadonlyMap<number, string> {
   if (document.errors.length > 0) return excerpts;
   const lineOf = (node: unknown): number => (isNode(node) ? lineCounter.linePos(node.range?.[0] ?? 0).line : 0);
   const shown = (node: unknown, list: AllowList | undefined): string =>
-    list === true && isScalar(node) ? text.slice(node.range?.[0], node.range?.[1]) : ellipsis;
+    isScalar(node) && isShown(list, node.value) ? text.slice(node.range?.[0], node.range?.[1]) : ellipsis;
   const add = (line: number, excerpt: string): void => void excerpts.set(line, excerpts.get(line) ?? excerpt);
   const visit = (node: unknown, list: AllowList | undefined): void => {
     if (isSeq(node) && list === true)

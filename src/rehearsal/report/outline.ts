@@ -186,7 +186,10 @@ export class Outliner {
       const { place, what, accepted, fix } = finding;
       const isBrief = finding.severity === 'risk' && others.length > mostLocations;
       const services = others
-        .map((each) => `${each.service ?? ''}${each.place && !isBrief ? ` (${this.#location(each.place)})` : ''}`)
+        .map(({ service, place: own }) => {
+          if (service === undefined) return this.#location(own);
+          return own && !isBrief ? `${service} (${this.#location(own)})` : service;
+        })
         .join(', ');
       // Existing risks are only listed: their fixes are in the patch.
       const isAdvised = accepted === undefined && finding.severity !== 'risk';

@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import { runCommand, type Lab } from '../../lab/index.ts';
+import { isImageName } from '../hiding/image-names.ts';
 import type { Beside } from './beside.ts';
 import { filesOf, makeFolder, quoted, write } from './files.ts';
 import { supplyLabels, type ServicePlacement } from './nodes.ts';
@@ -153,7 +154,7 @@ export async function supply(
     const device = volume?.driver_opts?.device ?? '';
     if (/^\/[^/]/.test(device)) await makeFolder(lab, device);
   }
-  const own = [...new Set(services.flatMap(({ image = '' }) => (isOwn(image) ? [image] : [])))];
+  const own = [...new Set(services.flatMap(({ image = '' }) => (isImageName(image) && isOwn(image) ? [image] : [])))];
   supplied.push(...own.map((name) => ({ kind: 'image', name }) as const));
   const described = lab.header.own?.images ?? {};
   for (const host of lab.cluster.machines.keys())

@@ -1,36 +1,11 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLab, replayLab } from '../../../src/library/index.ts';
 import { hideValuesIn } from '../../../src/rehearsal/hiding/messages.ts';
-import { rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
-import { annotationsOf } from '../../../src/rehearsal/report/annotations.ts';
-import { jsonOf } from '../../../src/rehearsal/report/json.ts';
-import { markdownOf } from '../../../src/rehearsal/report/markdown.ts';
+import type { Rehearsal } from '../../../src/rehearsal/index.ts';
 import { textOf } from '../../../src/rehearsal/report/text.ts';
 import { twinLine } from '../../../src/twin/index.ts';
+import { markersIn, reported, type Reported } from './outputs.ts';
 import { findingIn, stackOf } from './stacks.ts';
-
-/* Every free-form value in these tests contains a marker of its own, which starts with `zq9`. */
-
-interface Reported {
-  readonly rehearsal: Rehearsal;
-  /** The report in all its forms: terminal text, JSON, Markdown in both languages, and the scripts' decoded configs. */
-  readonly output: string;
-}
-
-async function reported(input: Omit<RehearsalInput, 'name'>): Promise<Reported> {
-  const rehearsal = await rehearse({ name: 'shop', onlyChanges: true, assumptions: { managers: 1 }, ...input });
-  const configs = Object.values(rehearsal.scripts).flatMap(({ header }) => header.twin?.objects.configs ?? []);
-  const forms = [
-    textOf(rehearsal),
-    annotationsOf(rehearsal),
-    markdownOf(rehearsal),
-    jsonOf(rehearsal),
-    markdownOf(rehearsal, { language: 'ko' }),
-  ];
-  return { rehearsal, output: [...forms, ...configs.map(({ Spec }) => atob(Spec.Data ?? ''))].join('\n') };
-}
-
-const markersIn = (text: string): string[] => [...new Set(text.match(/zq9[a-z\d-]*/gi))].sort();
 
 /** A stack file whose free-form values all differ between versions. */
 const file = (v: string): string => `# zq9comment${v}
@@ -61,7 +36,7 @@ services:
     secrets: [key]
     volumes: ["./files:/files:ro", "data:/data"]
     networks: { back: { driver_opts: { a: zq9attach${v} } } }
-    deploy: { replicas: 2, labels: [note=zq9deploy${v}] }
+    deploy: { replicas: 2, labels: [note=zq9deploy${v}, "traefik.http.routers.a.rule=Host(\`a\`) && PathPrefix(\`/zq9path${v}\`)"] }
     x-note: zq9extension${v}
   worker: { image: alpine, entrypoint: [sh, -c, "sleep 1d", zq9entry${v}], command: [zq9command${v}], environment: [Q="zq9quoted${v}"] }
 volumes:
@@ -108,7 +83,7 @@ describe('a report on two versions of a stack', () => {
   it('says which keys were added, changed or removed', () => {
     expect(report.output).toMatch(/environment +.*ONLY_a removed, PLAIN changed, .*ONLY_b added +restarts tasks/);
     expect(report.output).toMatch(/command +changed +restarts tasks/);
-    expect(report.output).toContain('deploy.labels: note changed (shop.yml:29)');
+    expect(report.output).toContain('deploy.labels: note changed, traefik.http.routers.a.rule changed (shop.yml:29)');
     expect(report.rehearsal.findings.map(({ excerpt }) => excerpt)).toContain('container_name: …');
   });
 
@@ -173,6 +148,18 @@ it('the trials of broken images and lost nodes contain no value either', async (
   const text = 'services:\n  app: { image: "alpine:3.19", command: [sh, -c, "sleep 1d", $FROM_SHELL, zq9argument] }\n';
   const { rehearsal, output } = await reported({ stack: stackOf(text), variables, onlyChanges: false });
   expect(Object.keys(rehearsal.scripts)).toEqual(expect.arrayContaining(['exits', 'silent', 'registry']));
+  expect(markersIn(output)).toEqual([]);
+});
+
+it.each([
+  'zq9user:zq9pass@registry.example/app:1',
+  'https://zq9token@ghcr.io/a/b',
+  'zq9token@app',
+  '${FROM_SHELL}@a.io/b',
+])('the credentials in the image %s are hidden', async (image) => {
+  const stack = stackOf(`services:\n  app:\n    image: ${image}\n    build: .\n    tmpfs: /run\n`);
+  const { rehearsal, output } = await reported({ stack, variables });
+  expect(findingIn(rehearsal, 'refused').severity).toBe('error');
   expect(markersIn(output)).toEqual([]);
 });
 

@@ -16,3 +16,6 @@ export function findingIn({ findings }: Rehearsal, kind: string): Finding {
 /** A stack of one file on an empty swarm, without the trials. */
 export const deployed = (text: string, beside: Readonly<Record<string, string>> = {}): Promise<Rehearsal> =>
   rehearse({ name: 'shop', stack: stackOf(text, beside), onlyChanges: true });
+
+/** The cheapest swarm, for tests in which placement doesn't matter. */
+export const oneHost = { assumptions: { hosts: 1, managers: 1 } } as const;
