@@ -4,11 +4,11 @@ import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { isUnnamed } from '../stack-view.ts';
 import { adding, at, contentFor, hasChanged, isRestarted, joined, servicesIn } from './context.ts';
 import { setting, shellWord, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { addsDatabase } from './databases.ts';
 import { stoppingFirst } from './failures.ts';
 import { guessAboutNodes } from './guesses.ts';
-import { constraintsOf, dataMounts, hasHostPort, hasLocalData, isCache, isPerTask, isSingle } from './services.ts';
+import { constraintsOf, dataMounts, hasHostPort, isCache, isPerTask, isSingle } from './services.ts';
 import { isStartFirst, oneTaskPerNode, seemsDatabase, seemsValuable, storesData, volumeName } from './services.ts';
-import { writesToFolder } from './services.ts';
 
 /* Findings about data that gets lost, damaged or split up. */
 
@@ -19,10 +19,6 @@ function releaseOf({ observed: { before, deployed, next } }: Context, service: s
   const [from, to] = next ? [deployed, next.state] : [before, deployed];
   return { from: from.get(service), to: to.get(service) };
 }
-
-/** Whether the release that was rehearsed restarts a service. */
-const isReleased = (context: Context, service: string): boolean =>
-  context.observed.before.size === 0 || isRestarted(context, service);
 
 /**
  * Advice that keeps services on the node that has their data. Only in the user's own swarm can it name that node.
@@ -131,7 +127,8 @@ export const twoWriters: Rule = (context) =>
     return [
       {
         kind: 'two-writers',
-        ...(isReleased(context, service) ? { severity: isDatabase ? 'error' : 'warning' } : {}),
+        ...(isRestarted(context, service) ? { severity: isDatabase ? 'error' : 'warning' } : {}),
+        ...(addsDatabase(context, service) ? { severity: 'error' } : {}),
         weight: isDatabase ? 'serious' : 'note',
         ...at(context, service, 'deploy.update_config.order'),
         what: say(
@@ -322,90 +319,4 @@ export const replacedVolumes: Rule = (context) =>
         ];
       },
     );
-  });
-
-/** Only config servers of sharded clusters write here, but every MongoDB image has a volume for it. */
-const ofConfigServers = '/data/configdb';
-
-/** A name for a service's new volume that the stack file doesn't use yet. */
-function freeVolumeName({ content: { volumes = {} } }: Context, service: string, skipped: number): string {
-  let name = `${service}-data`;
-  for (let n = 2; Object.hasOwn(volumes, name) || skipped-- > 0; n++) name = `${service}-data${n}`;
-  return name;
-}
-
-/** Data in anonymous volumes, which are new with every task. */
-export const unnamedData: Rule = (context) => {
-  const isWritten = ({ service, path }: { service: string; path: string }): boolean =>
-    path !== ofConfigServers || JSON.stringify(contentFor(context, service).command ?? '').includes('--configsvr');
-  return context.facts.unnamedVolumes.filter(isWritten).map(({ service, path }, i, all): Draft => {
-    const content = contentFor(context, service);
-    const volume = freeVolumeName(context, service, all.slice(0, i).filter((each) => each.service === service).length);
-    const deploy = oneTaskPerNode(content);
-    const settings = deploy && {
-      volumes: [`${volume}:${path}`],
-      ...(Object.keys(deploy).length > 0 ? { deploy } : {}),
-    };
-    const old = context.observed.before.get(service)?.containers[0]?.mounts ?? [];
-    const isDropped =
-      isRestarted(context, service) &&
-      old.some(({ Name = '', Destination }) => Destination === path && isUnnamed(Name));
-    const values = { S: service, path, volume };
-    const advice =
-      settings &&
-      adding(
-        { services: { [service]: settings }, volumes: { [volume]: {} } },
-        say(
-          { ko: '{S}의 {path}에 {volume} 볼륨을 마운트해요.', en: 'Mount a volume named {volume} at {path} in {S}.' },
-          values,
-        ),
-      );
-    return {
-      kind: 'unnamed-volume',
-      ...(isDropped ? { severity: storesData(context, service) ? 'error' : 'warning' } : {}),
-      weight: isCache(content) ? 'note' : 'serious',
-      ...at(context, service, 'volumes', 'image'),
-      what: say(
-        isDropped
-          ? {
-              ko: '{S|은/는} {path}의 데이터를 익명 볼륨에 저장해요. 이번 업데이트로 태스크가 바뀌면서 그 데이터가 사라져요.',
-              en: '{S} keeps {path} in an anonymous volume. This update replaces its task, so that data is lost.',
-            }
-          : {
-              ko: '{S|은/는} {path}의 데이터를 익명 볼륨에 저장해서, 태스크가 바뀔 때마다 빈 상태로 시작해요.',
-              en: '{S} keeps {path} in an anonymous volume, so every new task starts with an empty one.',
-            },
-        values,
-      ),
-      // A new volume can't save the data that this update drops.
-      ...(advice && isDropped ? { suggestion: advice.suggestion } : advice),
-      lesson: 'volumes#mount',
-      ...whenDeployed(context),
-    };
-  });
-};
-
-/** Databases without any volume. Their images declare none either, so the folder with their data is unknown. */
-export const withoutVolume: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const { refusal, notUp, unchecked = [] } = context.facts;
-    // Only a running container shows the volumes of its image.
-    if (refusal !== undefined || [...notUp, ...unchecked].some((each) => each.service === service)) return [];
-    if (!storesData(context, service) || hasLocalData(context, service) || writesToFolder(content)) return [];
-    return [
-      {
-        kind: 'no-volume',
-        ...(isRestarted(context, service) ? { severity: 'warning' } : {}),
-        weight: 'note',
-        ...at(context, service, 'image'),
-        what: say(
-          {
-            ko: '{S|은/는} 데이터베이스로 보이는데 볼륨이 없어서, 태스크가 바뀌면 저장한 데이터가 사라져요.',
-            en: '{S} looks like a database but has no volume, so it loses its data whenever its task is replaced.',
-          },
-          { S: service },
-        ),
-        lesson: 'volumes#mount',
-      },
-    ];
   });

@@ -9,6 +9,7 @@ import { failures, futureDeadlocks } from './failures.ts';
 import { mountedFiles, movingTags, quotedValues } from './file.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
 import { leader, nodes, registry } from './losses.ts';
+import { unnamedData, withoutVolume } from './missing-volumes.ts';
 import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
@@ -35,8 +36,8 @@ const rules: readonly Rule[] = [
   broken,
   leader,
   nodes,
-  data.unnamedData,
-  data.withoutVolume,
+  unnamedData,
+  withoutVolume,
   data.dividedData,
   data.sharedFolders,
   data.sharedVolumes,

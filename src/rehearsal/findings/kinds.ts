@@ -7,6 +7,8 @@ interface Traits {
   readonly settings?: readonly string[];
   /** Whether it is only a risk in a new service too, because it follows from Docker's defaults or is often intended. */
   readonly isUsual?: true;
+  /** Whether data may get lost or corrupted. That is never an existing risk in a new service. */
+  readonly endangersData?: true;
   /** Whether it says that Docker refuses the files. */
   readonly isRefusal?: boolean;
   /** Whether it says that tasks don't start. */
@@ -31,10 +33,14 @@ const failing = {
 };
 const down = { headline: { ko: '업데이트 중에 {S|이/가} 중단돼요', en: 'the update takes {S} down' } };
 const unreachable = { headline: { ko: '{S}에 접속할 수 없게 돼요', en: '{S} becomes unreachable' } };
-const losesData = { headline: { ko: '{S|이/가} 데이터를 잃어요', en: '{S} loses its data' } };
+const losesData = {
+  endangersData: true,
+  headline: { ko: '{S|이/가} 데이터를 잃어요', en: '{S} loses its data' },
+} as const;
 const twoWriters = {
+  endangersData: true,
   headline: { ko: '{S}의 태스크 여러 개가 같은 데이터에 써요', en: 'several tasks of {S} write to the same data' },
-};
+} as const;
 
 const table = {
   refused,
@@ -79,15 +85,15 @@ const table = {
   'shared-folder': { settings: [...size, 'volumes', 'deploy.placement'], ...twoWriters },
   'update-leaves-data': losesData,
   'replaced-volume': losesData,
-  'unnamed-volume': { settings: ['volumes'], isUsual: true, ...losesData },
-  'no-volume': { settings: ['volumes'], isUsual: true },
+  'unnamed-volume': { settings: ['volumes'], ...losesData },
+  'no-volume': { settings: ['volumes'], ...losesData },
   'divided-data': { settings: [...size, 'volumes'] },
   'shared-volume': { settings: ['volumes', 'deploy.placement'] },
 
   'broken-takes-down': { settings: [action, ...order, ...size], isUsual: true },
   'broken-stops': { settings: [action], isUsual: true },
   'broken-unnoticed': { settings: ['healthcheck'], isUsual: true },
-  'left-data': { settings: ['volumes', 'deploy.placement'] },
+  'left-data': { settings: ['volumes', 'deploy.placement'], endangersData: true },
   'pinned-data': { isUsual: true },
   'no-spare-place': { settings: [...size, ...placement] },
   'stays-down': { settings: [...placement, 'deploy.restart_policy'] },

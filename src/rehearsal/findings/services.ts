@@ -95,8 +95,11 @@ export function stopFirst({ deploy = {} }: ServiceContent): object {
   return Object.fromEntries(keys.map((key) => [key, { order: 'stop-first' }]));
 }
 
-const databases =
-  /(^|[-_./])(db|database|postgres(ql)?|postgis|timescaledb|mysql|mariadb|galera|mongo(db)?|couchdb|redis|valkey|elasticsearch|opensearch|rabbitmq|kafka|etcd|influxdb|cassandra|clickhouse)([-_:.\d]|$)/i;
+/** A pattern for the names of programs that store data. */
+export const databaseProducts =
+  'postgres(ql)?|postgis|timescaledb|mysql|mariadb|galera|mongo(db)?|couchdb|redis|valkey|elasticsearch|opensearch|rabbitmq|kafka|etcd|influxdb|cassandra|clickhouse';
+
+const databases = new RegExp(String.raw`(^|[-_./])(db|database|${databaseProducts})([-_:.\d]|$)`, 'i');
 
 /** Whether a service's name or image suggests a database. A second task would have different data, or share the same. */
 export const seemsDatabase = (context: Context, service: string): boolean =>

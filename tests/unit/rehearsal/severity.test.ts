@@ -116,22 +116,22 @@ describe('an update', () => {
 
 describe('a first deployment', () => {
   it.each([
-    ['defaults', 'web: { image: nginx, depends_on: [db] }\ndb: { image: "mongo:7" }', []],
+    ['defaults', 'web: { image: nginx, depends_on: [db] }\ndb: { image: "mongo:7", volumes: ["data:/data/db"] }', []],
     [
       'a local address',
-      'db: { image: "redis:7", ports: ["127.0.0.1:6379:6379", "0.0.0.0:6380:6379"] }',
+      'web: { image: "nginx:1.27", ports: ["127.0.0.1:81:80", "0.0.0.0:82:80"] }',
       ['error exposed-port'],
     ],
     [
       'an address from a guess',
-      'db: { image: "redis:7", ports: ["${IP}:6379:6379"] }',
+      'web: { image: "nginx:1.27", ports: ["${IP}:80:80"] }',
       ['warning exposed-port', 'warning unset-variable'],
     ],
     ['a missing password', 'db: { image: "postgres:17" }', ['error not-up']],
     ['a failing stand-in', 'app: { image: "acme/app:1", entrypoint: [sh, -c, "exit 3"] }', ['warning not-up']],
     [
       'a health check on an imitated program',
-      'mq: { image: "rabbitmq:4", healthcheck: { test: "false", interval: 60s, retries: 1 } }',
+      'mq: { image: "rabbitmq:4", volumes: ["data:/var/lib/rabbitmq"], healthcheck: { test: "false", interval: 60s, retries: 1 } }',
       ['warning unhealthy'],
     ],
     ['a placeholder registry', 'app: { image: "registry.example.com/app:1" }', ['warning no-image']],
@@ -181,10 +181,10 @@ services:
     tmpfs: /run
     volumes:
       - uploads:/srv:ro
-  cache:
-    image: redis:7
+  admin:
+    image: nginx:1.27
     ports:
-      - 127.0.0.1:6379:6379
+      - 127.0.0.1:8080:80
 volumes:
   uploads:
 `;
