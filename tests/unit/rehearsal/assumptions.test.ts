@@ -2,10 +2,9 @@ import { expect, it } from 'vitest';
 import { createLab } from '../../../src/library/index.ts';
 import { rehearse, type RehearsalInput } from '../../../src/rehearsal/index.ts';
 import { twinLine } from '../../../src/twin/index.ts';
-import { stackOf } from './stacks.ts';
+import { quick, stackOf } from './stacks.ts';
 
-const rehearsed = (input: Omit<RehearsalInput, 'name'>) =>
-  rehearse({ name: 'shop', onlyChanges: true, assumptions: { hosts: 1, managers: 1 }, ...input });
+const rehearsed = (input: Omit<RehearsalInput, 'name'>) => rehearse({ name: 'shop', ...quick, ...input });
 
 it('one host is enough, and docker.io/ makes no image your own', async () => {
   const { assumptions, notUp } = await rehearsed({

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal, type Stack } from '../../../src/rehearsal/index.ts';
-import { stackOf } from './stacks.ts';
+import { quick, stackOf } from './stacks.ts';
 
 const changed = async (before: Stack, stack: Stack): Promise<Rehearsal> =>
-  await rehearse({ name: 'shop', stack, before, onlyChanges: true });
+  await rehearse({ name: 'shop', stack, before, ...quick });
 
 const base = `services:
   web:

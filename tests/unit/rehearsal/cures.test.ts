@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { cureOf, rehearse } from '../../../src/rehearsal/index.ts';
-import { deployed, stackOf } from './stacks.ts';
+import { deployed, quick, stackOf } from './stacks.ts';
 
 const fileIn = (version: string): string => `# The shop
 version: "${version}"
@@ -15,7 +15,7 @@ services:
 /** What Docker says to a stack file together with the lines of its cures. */
 async function refusalOf(text: string, lines = ''): Promise<string | undefined> {
   const files = [...stackOf(text).files, { name: 'cure.yml', text: lines }];
-  return (await rehearse({ name: 'shop', stack: { files }, onlyChanges: true })).refusal;
+  return (await rehearse({ name: 'shop', stack: { files }, ...quick })).refusal;
 }
 
 describe('the file with the cures', () => {
@@ -36,7 +36,7 @@ describe('the file with the cures', () => {
     const { findings } = await rehearse({
       name: 'shop',
       stack: { files: [{ name: 'shop (1).yml', text }] },
-      onlyChanges: true,
+      ...quick,
     });
     const commands = cureOf(findings).commands?.join('\n');
     expect(commands).toContain("'2s/3.3/3.8/' 'shop (1).yml' ");

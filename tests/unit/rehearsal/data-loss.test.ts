@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
-import { findingIn, oneHost, stackOf } from './stacks.ts';
+import { findingIn, noRetries, quick, stackOf, twoHosts } from './stacks.ts';
 
 const file = (services: readonly string[]): string =>
-  `services:\n  ${services.join('\n  ')}\nvolumes: { vol-a: {}, vol-b: {}, vol-c: {} }\n`;
+  `services:\n  ${services.join('\n  ')}\nvolumes: { vol-a: {}, vol-b: {}, vol-c: {}, vol-d: {} }\n`;
 
 const deploying = (services: readonly string[], more: Partial<RehearsalInput> = {}): Promise<Rehearsal> =>
-  rehearse({ name: 'shop', stack: stackOf(file(services)), onlyChanges: true, skipFixes: true, ...oneHost, ...more });
+  rehearse({ name: 'shop', stack: stackOf(file(services)), ...quick, ...more });
 
 const aboutData = ({ findings }: Rehearsal): string[] =>
   findings
@@ -42,6 +42,7 @@ describe('a new service', () => {
       'db: { image: "acme/store:1" }',
       `db2: { image: "acme/store:1", volumes: ["vol-b:/data"], ${startFirst} }`,
       `cron: { ${postgres()}, command: sleep 1d }`,
+      `inside: { ${postgres()}, volumes: ["vol-d:/var/lib/postgresql/data/base"] }`,
       `moved: { ${postgres(', PGDATA: /pg/data')}, volumes: ["vol-a:/pg"] }`,
       `unsure: { ${postgres()}, volumes: ["vol-c:\${DATA_PATH}"] }`,
     ]);
@@ -50,6 +51,7 @@ describe('a new service', () => {
       'cron: warning unnamed-volume',
       'db2: warning two-writers',
       'db: warning no-volume',
+      'inside: warning unnamed-volume',
       'unsure: warning unnamed-volume',
     ]);
   });
@@ -74,12 +76,12 @@ describe('a value from .env.example', () => {
 
   it("doesn't excuse a data loss", async () => {
     const app = `app: { image: "registry.example/app:1", ${environment}, volumes: ["vol-a:/uploads"], ${startFirst} }`;
-    const rehearsal = await withExample([app], { onlyChanges: false, assumptions: { hosts: 2, managers: 1 } });
+    const rehearsal = await withExample([app], { onlyChanges: false, ...twoHosts });
     expect(findingIn(rehearsal, 'update-leaves-data').severity).toBe('error');
   });
 
   it('excuses only the failures of settings that use it', async () => {
-    const once = 'deploy: { restart_policy: { delay: 1h } }';
+    const once = `deploy: { ${noRetries} }`;
     const { findings } = await withExample([
       `other: { image: "nginx:1.27", ${environment} }`,
       `literal: { image: "alpine:3.19", command: [sh, -c, "exit 1", app, "true"], ${once} }`,

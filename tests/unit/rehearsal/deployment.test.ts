@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse } from '../../../src/rehearsal/index.ts';
-import { deployed, findingIn, stackOf } from './stacks.ts';
+import { deployed, findingIn, noRetries, quick, stackOf } from './stacks.ts';
 
 describe('the first deployment', () => {
   it('notices a global service whose tasks all fail, which `docker service ls` shows as 0/0', async () => {
@@ -8,9 +8,9 @@ describe('the first deployment', () => {
   agent:
     image: alpine:3.19
     command: /no/such/program
-    deploy: { mode: global }
+    deploy: { mode: global, ${noRetries} }
 `);
-    const { notUp } = await rehearse({ name: 'shop', stack, onlyChanges: true, showValues: true });
+    const { notUp } = await rehearse({ name: 'shop', stack, ...quick, showValues: true });
     expect(notUp).toMatchObject([{ service: 'agent', why: expect.stringContaining('/no/such/program') }]);
   });
 
@@ -25,11 +25,12 @@ describe('the first deployment', () => {
   });
 
   it('has no hosts for constraints in comments', async () => {
-    const { scripts } = await deployed(`services:
+    const stack = stackOf(`services:
   web:
     image: nginx:1.27 # node.hostname == edge
     # deploy: { placement: { constraints: [node.role == worker] } }
 `);
+    const { scripts } = await rehearse({ name: 'shop', stack, onlyChanges: true });
     const names = scripts['release']?.header.topology.hosts.map(({ name }) => name);
     expect(names).toEqual(['swarm-manager', 'swarm-manager2', 'swarm-manager3']);
   });
@@ -79,16 +80,11 @@ describe('a deployment over an earlier one', () => {
   status: { image: "nginx:1.27", ports: ["80:80"] }
 networks: { proxy: { external: true } }
 `;
-  const after = (text: string) =>
-    rehearse({ name: 'shop', before: stackOf(old), stack: stackOf(text), onlyChanges: true });
+  const after = (text: string) => rehearse({ name: 'shop', before: stackOf(old), stack: stackOf(text), ...quick });
 
-  it('takes for granted what both need', async () => {
-    const { assumptions } = await after(old);
+  it('takes for granted what both need, and removes no order of updates that the earlier file never had', async () => {
+    const { assumptions, changes } = await after(old.replace(', update_config: { delay: 10s }', ''));
     expect(assumptions.filter(({ en }) => en === 'The swarm has the network proxy.')).toHaveLength(1);
-  });
-
-  it('removes no order of updates that the earlier file never had', async () => {
-    const { changes } = await after(old.replace(', update_config: { delay: 10s }', ''));
     expect(changes[0]?.fields.map(({ field }) => field)).toEqual(['deploy.update_config.delay']);
   });
 
@@ -110,6 +106,9 @@ networks: { proxy: { external: true } }
 
   it('suggests a port that no other service of the file has', async () => {
     const rehearsal = await after(old.replace('networks: [proxy]', 'ports: ["80:80"]'));
-    expect(findingIn(rehearsal, 'port-taken').cure?.lines).toContain('82:80');
+    expect(findingIn(rehearsal, 'port-taken')).toMatchObject({
+      place: { line: 4 },
+      cure: { lines: expect.stringContaining('82:80') },
+    });
   });
 });

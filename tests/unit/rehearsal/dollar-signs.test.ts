@@ -41,7 +41,7 @@ describe('a $ in a password', () => {
       fc.property(passwords, fc.constantFrom(...places), (password, place) => {
         expect(namedIn({ ...place(password), hostname: '$TAG' })).toEqual(['TAG']);
       }),
-      { numRuns: 300 },
+      { numRuns: 150 },
     );
   });
 

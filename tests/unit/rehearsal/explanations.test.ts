@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
 import { textOf } from '../../../src/rehearsal/report/text.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { findingIn, noRetries, quick, stackOf } from './stacks.ts';
 
 /** A first deployment of services that each take one line. */
 function deploying(services: readonly string[], more: Partial<RehearsalInput> = {}): Promise<Rehearsal> {
   const text = `services:\n  ${services.join('\n  ')}\nvolumes: { data: {} }\nconfigs: { site: { file: ./site.conf } }\n`;
   const stack = stackOf(text, { 'site.conf': 'upstream app { server store_api:80; }\nserver { listen 80; }\n' });
-  return rehearse({ name: 'shop', stack, onlyChanges: true, skipFixes: true, ...more });
+  return rehearse({ name: 'shop', stack, ...quick, ...more });
 }
 
 describe('a lookup of a service under another stack name', () => {
   const services = [
-    'proxy: { image: "nginx:1.27", configs: [{ source: site, target: /etc/nginx/conf.d/default.conf }] }',
+    `proxy: { image: "nginx:1.27", configs: [{ source: site, target: /etc/nginx/conf.d/default.conf }], deploy: { ${noRetries} } }`,
     'api: { image: "nginx:1.27" }',
   ];
 
@@ -30,15 +30,17 @@ describe('a lookup of a service under another stack name', () => {
 });
 
 describe('a report with hidden values', () => {
-  // In this stack, db happens to be running when the rehearsal stops waiting.
+  // In this stack, worker happens to be running when the rehearsal stops waiting.
   it('says why tasks fail, even between two crashes', async () => {
     const { findings } = await deploying([
-      'db: { image: "postgres:18", environment: { POSTGRES_PASSWORD: x }, volumes: ["data:/var/lib/postgresql/data"] }',
-      'web: { image: "nginx:1.27", read_only: true }',
-      'cache: { image: "redis:7", volumes: ["data:./files"] }',
+      'worker: { image: "alpine:3.19", command: [sh, -c, "sleep 9; exit 1"] }',
+      `db: { image: "postgres:18", environment: { POSTGRES_PASSWORD: x }, volumes: ["data:/var/lib/postgresql/data"], deploy: { ${noRetries} } }`,
+      `web: { image: "nginx:1.27", read_only: true, deploy: { ${noRetries} } }`,
+      `cache: { image: "redis:7", volumes: ["data:./files"], deploy: { ${noRetries} } }`,
     ]);
     const errors = findings.filter(({ severity }) => severity === 'error');
     expect(Object.fromEntries(errors.map(({ service = '', what }) => [service, what.en]))).toEqual({
+      worker: expect.stringContaining('non-zero exit (1)'),
       db: expect.stringContaining('PostgreSQL 18 or later'),
       web: expect.stringContaining('write to a read-only path'),
       cache: expect.stringContaining('because of a mount'),

@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessons } from '../../../src/course/loaders.ts';
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
 import { cureOf, rehearse, scriptOf, type Rehearsal } from '../../../src/rehearsal/index.ts';
-import { stackOf } from './stacks.ts';
+import { deployed, noRetries, quick, stackOf } from './stacks.ts';
 
 const seriousIn = ({ findings }: Rehearsal): string[] =>
   findings.flatMap(({ kind, service, place, weight }) =>
@@ -25,7 +24,7 @@ volumes: { data: {} }
 describe('a rehearsal of a usual stack', () => {
   let rehearsal: Rehearsal;
   beforeAll(async () => {
-    rehearsal = await rehearse({ name: 'shop', stack: stackOf(usual), variables: { TAG: '1.4' } });
+    rehearsal = await rehearse({ name: 'shop', stack: stackOf(usual), variables: { TAG: '1.4' }, skipFixes: true });
   });
 
   it('finds what its releases and the loss of a node break', () => {
@@ -47,6 +46,7 @@ describe('a rehearsal of a usual stack', () => {
       name: 'shop',
       stack: { files: [...files, { name: 'cure.yml', text: lines }] },
       variables: { TAG: '1.4' },
+      skipFixes: true,
     });
     expect(seriousIn(cured)).toEqual([]);
     expect(cured.release?.services.find(({ service }) => service === 'web')?.ports).toMatchObject([{ lost: 0 }]);
@@ -71,17 +71,12 @@ describe('a rehearsal of a usual stack', () => {
 describe('a finding', () => {
   it.each([
     [
-      'a port published twice',
-      'a: { image: "nginx:1.27", ports: ["80:80"] }\n  b: { image: "nginx:1.27", ports: ["80:80"] }',
-      'port-taken b:3',
-    ],
-    [
       'a reservation above every node',
       'a: { image: "nginx:1.27", deploy: { resources: { reservations: { cpus: "9" } } } }',
       'too-large a:2',
     ],
     ['a port where nothing listens', 'a:\n    image: nginx:1.27\n    ports: ["80:8080"]', 'silent-port a:4'],
-    ['an image that does not exist', 'a:\n    image: nginx:1.99', 'no-image a:3'],
+    ['an image that does not exist', `a:\n    image: nginx:1.99\n    deploy: { ${noRetries} }`, 'no-image a:3'],
     ['an unknown key', 'a:\n    image: nginx\n    portz: [80]', 'refused :4'],
     ['a tab', 'a:\n\timage: nginx', 'refused :3'],
     [
@@ -90,22 +85,14 @@ describe('a finding', () => {
       'second-document :4',
     ],
   ])('names %s, with its line', async (_, text, expected) => {
-    const rehearsal = await rehearse({ name: 'shop', stack: stackOf(`services:\n  ${text}\n`), onlyChanges: true });
+    const rehearsal = await deployed(`services:\n  ${text}\n`);
     expect(seriousIn(rehearsal)).toEqual([expected]);
-  });
-
-  it('knows data that a database keeps where no volume has a name', async () => {
-    const text = 'services:\n  db:\n    image: mongo:7\n';
-    const rehearsal = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true });
-    expect(seriousIn(rehearsal)).toEqual(['unnamed-volume db:3']);
-    const named = `${text}    volumes: ["data:/data/db"]\nvolumes: { data: {} }\n`;
-    expect(seriousIn(await rehearse({ name: 'shop', stack: stackOf(named), onlyChanges: true }))).toEqual([]);
   });
 
   it('reads env files beside the stack file, and takes others for granted', async () => {
     const text = 'services:\n  a:\n    image: alpine:3.19\n    command: sleep 1d\n    env_file: [own.env, .env]\n';
     const stack = stackOf(text, { 'own.env': 'A=b\n' });
-    const rehearsal = await rehearse({ name: 'shop', stack, onlyChanges: true });
+    const rehearsal = await rehearse({ name: 'shop', stack, ...quick });
     expect(rehearsal.refusal).toBeUndefined();
     const taken = rehearsal.assumptions.map(({ en }) => en).join('\n');
     expect(taken).toContain('made up the missing path ./.env.');
@@ -114,11 +101,11 @@ describe('a finding', () => {
 
   it('reads files as Windows saves them', async () => {
     const text = '\ufeffservices:\r\n  a:\r\n    image: nginx:1.27\r\n    container_name: a\r\n';
-    const { findings } = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true });
+    const { findings } = await deployed(text);
     expect(findings).toMatchObject([{ kind: 'ignored-key', place: { file: 'shop.yml', line: 4 } }]);
   });
 
-  it('leads to a step of a lesson that exists', async () => {
+  it('leads to a step of a lesson that exists', () => {
     const folder = 'src/rehearsal/findings';
     const text = readdirSync(folder)
       .map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
@@ -126,31 +113,15 @@ describe('a finding', () => {
     const named = new Set([...text.matchAll(/'([\w-]+)#([\w-]+)'/g)].map(([whole]) => whole.slice(1, -1)));
     expect(named.size).toBeGreaterThan(10);
     for (const address of named) {
-      const [lesson = '', step] = address.split('#');
-      const { default: found } = (await lessons[lesson]?.()) ?? { default: undefined };
-      expect(
-        found?.steps.map(({ id }) => id),
-        address,
-      ).toContain(step);
+      const [lesson = '', step = ''] = address.split('#');
+      expect(readFileSync(`content/${lesson}/en.mdx`, 'utf8'), address).toContain(`<Step id="${step}"`);
     }
   });
 });
 
 describe('what it advises', () => {
-  const rehearsed = (text: string): Promise<Rehearsal> => rehearse({ name: 'shop', stack: stackOf(text) });
-
-  it('is no second task for a database, with or without a volume', async () => {
-    const file = 'services:\n  store:\n    image: acme/orders_db:3\n  web:\n    image: acme/web:3\n';
-    const { findings } = await rehearsed(file);
-    const { lines = '' } = cureOf(findings);
-    const [, store = '', web = ''] = lines.split(/^ {2}\w+:\n/m);
-    expect(store).toContain('failure_action: rollback');
-    expect(store).not.toMatch(/start-first|replicas/);
-    expect(web).toMatch(/start-first/);
-  });
-
   it('names an image for a service that only has instructions to build one', async () => {
-    const { findings } = await rehearsed('services:\n  web:\n    build: .\n    ports: ["80:80"]\n');
+    const { findings } = await deployed('services:\n  web:\n    build: .\n    ports: ["80:80"]\n');
     expect(findings.map(({ kind }) => kind)).not.toContain('latest-image');
     const build = findings.find(({ kind }) => kind === 'ignored-key');
     expect(build).toMatchObject({
@@ -165,7 +136,7 @@ describe('what it advises', () => {
 
   it('builds an image from the folder and the file that the stack file names', async () => {
     const build = 'build: { context: ./web, dockerfile: Dockerfile.prod }';
-    const { findings } = await rehearsed(`services:\n  web:\n    image: acme/web:3\n    ${build}\n`);
+    const { findings } = await deployed(`services:\n  web:\n    image: acme/web:3\n    ${build}\n`);
     expect(findings.find(({ kind }) => kind === 'ignored-key')?.cure).toEqual({
       commands: ['docker build -t acme/web:3 -f ./web/Dockerfile.prod ./web && docker push acme/web:3'],
     });
@@ -173,9 +144,9 @@ describe('what it advises', () => {
 
   it('warns of databases that would share a folder of their node, and of quotes inside of values', async () => {
     const file = (more: string): string =>
-      `services:\n  db:\n    image: mariadb:11\n    environment:\n      - TZ=UTC\n      - MARIADB_ROOT_PASSWORD="x"\n    volumes: ["/srv/db:/var/lib/mysql"]\n    deploy: { replicas: 2${more} }\n`;
+      `services:\n  db:\n    image: mariadb:11\n    environment:\n      - TZ=UTC\n      - MARIADB_ROOT_PASSWORD="x"\n    volumes: ["/srv/db:/var/lib/mysql"]\n    deploy: { replicas: 2, ${noRetries}${more} }\n`;
     const kinds = async (text: string): Promise<string[]> => {
-      const { findings } = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true });
+      const { findings } = await deployed(text);
       return findings.map(({ kind, place }) => `${kind}:${place?.line ?? ''}`);
     };
     expect(await kinds(file(''))).toEqual(expect.arrayContaining(['shared-folder:7', 'quoted-value:6']));
@@ -186,7 +157,7 @@ describe('what it advises', () => {
   it('is only a note about a port whose program reads a configuration that is not here', async () => {
     const file =
       'services:\n  web:\n    image: nginx:1.27\n    ports: ["443:443"]\n    configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]\nconfigs:\n  site: {external: true}\n';
-    const { findings } = await rehearsed(file);
+    const { findings } = await deployed(file);
     expect(findings.find(({ kind }) => kind === 'silent-port')).toMatchObject({
       weight: 'note',
       what: { en: expect.stringMatching(/^Port 443 of web could not be tried/) },

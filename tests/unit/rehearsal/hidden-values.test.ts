@@ -92,7 +92,7 @@ describe('a report on two versions of a stack', () => {
   });
 
   it('shows the values on request', async () => {
-    const { rehearsal, output } = await reported({ ...input, showValues: true });
+    const { rehearsal, output } = await reported({ ...input, showValues: true, skipFixes: true });
     expect(textOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
     // Like Docker, the rehearsal of an update doesn't read `.env`.
@@ -123,7 +123,7 @@ describe('a report on an imported swarm', () => {
 
   it('contains no value of any stack', async () => {
     expect(markersIn(swarm)).toEqual(expect.arrayContaining(['zq9previous', 'zq9unknown', 'zq9message', 'zq9engine']));
-    const { rehearsal, output } = await reported({ swarm, stack: stack('b'), variables });
+    const { rehearsal, output } = await reported({ swarm, stack: stack('b'), variables, skipFixes: true });
     expect(rehearsal.changes).toMatchObject([{ change: 'updated' }, { change: 'updated' }]);
     expect(markersIn(output)).toEqual([]);
   });
@@ -133,6 +133,7 @@ describe('a report on an imported swarm', () => {
     const { rehearsal } = await reported({
       swarm,
       stack: changed,
+      skipFixes: true,
       variables: { ...variables, FROM_DOTENV: 'zq9dotenv' },
     });
     expect(rehearsal.changes).toMatchObject([{ change: 'same', ran: 2 }, { change: 'updated' }]);
@@ -146,7 +147,12 @@ describe('a report on an imported swarm', () => {
 
 it('the trials of broken images and lost nodes contain no value either', async () => {
   const text = 'services:\n  app: { image: "alpine:3.19", command: [sh, -c, "sleep 1d", $FROM_SHELL, zq9argument] }\n';
-  const { rehearsal, output } = await reported({ stack: stackOf(text), variables, onlyChanges: false });
+  const { rehearsal, output } = await reported({
+    stack: stackOf(text),
+    variables,
+    onlyChanges: false,
+    skipFixes: true,
+  });
   expect(Object.keys(rehearsal.scripts)).toEqual(expect.arrayContaining(['exits', 'silent', 'registry']));
   expect(markersIn(output)).toEqual([]);
 });

@@ -28,7 +28,7 @@ volumes: { store: {}, cache: {} }
 describe('the loss of a node', () => {
   let rehearsal: Rehearsal;
   beforeAll(async () => {
-    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text) });
+    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text), skipFixes: true });
   });
 
   const about = (name: string): Rehearsal => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal } from '../../../src/rehearsal/index.ts';
-import { deployed, stackOf } from './stacks.ts';
+import { deployed, noRetries, oneHost, stackOf } from './stacks.ts';
 
 /** A stack with nginx, these locations, and a health check that requests `/check`. */
 const checked = (locations: string, filter = ''): [string, Record<string, string>] => [
@@ -10,6 +10,7 @@ const checked = (locations: string, filter = ''): [string, Record<string, string
     ports: ["80:80"]
     volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"]
     healthcheck: { test: "curl -fs localhost/check ${filter}", interval: 30s, retries: 1 }
+    deploy: { ${noRetries} }
 `,
   { 'site.conf': `server { listen 80; ${locations} }` },
 ];
@@ -19,6 +20,7 @@ const traefik = (...flags: readonly string[]): string => `services:
     image: traefik:v3.5
     ports: ["80:80"]
     command: ${JSON.stringify(flags)}
+    deploy: { ${noRetries} }
 `;
 
 const failures = ({ findings }: Rehearsal): string[] =>
@@ -50,15 +52,15 @@ describe('what Swarmbox does not emulate', () => {
 
   it('is not reported as a failure in any trial when a health check depends on it', async () => {
     const stack = stackOf(...checked('location / { limit_except GET { deny all; } }'));
-    const rehearsal = await rehearse({ name: 'shop', stack, assumptions: { hosts: 1, managers: 1 } });
+    const rehearsal = await rehearse({ name: 'shop', stack, ...oneHost });
     expectUnchecked(rehearsal, 'web');
     expect(rehearsal.findings.filter(({ service, moment }) => service === 'web' && moment)).toEqual([]);
   });
 
   it('does not fail a service that needs an unchecked one', async () => {
     const text = `services:
-  api: { image: "node:22", command: ["node", "-e", "serve()"] }
-  web: { image: "nginx:1.27", volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"] }
+  api: { image: "node:22", command: ["node", "-e", "serve()"], deploy: { ${noRetries} } }
+  web: { image: "nginx:1.27", volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"], deploy: { ${noRetries} } }
 `;
     const site = 'server { location / { proxy_pass http://api; } }';
     expectUnchecked(await deployed(text, { 'site.conf': site }), 'api', 'web');

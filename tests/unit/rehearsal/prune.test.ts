@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { rehearse } from '../../../src/rehearsal/index.ts';
-import { stackOf } from './stacks.ts';
+import { quick, stackOf } from './stacks.ts';
 
 const serving = (name: string): string => `services:\n  ${name}: { image: "nginx:1.27", ports: ["80:80"] }\n`;
 
@@ -10,8 +10,7 @@ const pruned = (text: string) =>
     before: stackOf(serving('old')),
     stack: stackOf(text),
     prune: true,
-    onlyChanges: true,
-    assumptions: { managers: 1 },
+    ...quick,
   });
 
 it('--prune frees the port of a renamed service, and its removal is no outage', async () => {

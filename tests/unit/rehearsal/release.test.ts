@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { cureOf, rehearse, type Rehearsal } from '../../../src/rehearsal/index.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { findingIn, stackOf, twoHosts } from './stacks.ts';
 
 const text = `services:
   edge:
@@ -25,7 +25,7 @@ const text = `services:
 describe('the next release', () => {
   let rehearsal: Rehearsal;
   beforeAll(async () => {
-    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text) });
+    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text), skipFixes: true, ...twoHosts });
   });
 
   it('blames a port of the host for lost requests, where no health check would help', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal, type RehearsalInput } from '../../../src/rehearsal/index.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { findingIn, noRetries, oneHost, quick, stackOf, twoHosts } from './stacks.ts';
 
 /** A stack file from the lines of its services. */
 const file = (services: string): string =>
   `services:\n  ${services.replaceAll('\n', '\n  ')}\nvolumes: { data: {}, other: {} }\n`;
 
 const deploying = (services: string, more: Partial<RehearsalInput> = {}): Promise<Rehearsal> =>
-  rehearse({ name: 'shop', stack: stackOf(file(services)), onlyChanges: true, skipFixes: true, ...more });
+  rehearse({ name: 'shop', stack: stackOf(file(services)), ...quick, ...more });
 
 /** An update in which `<a|b>` changes from `a` to `b`. */
 function updating(services: string, more: Partial<RehearsalInput> = {}): Promise<Rehearsal> {
@@ -26,27 +26,21 @@ const pinned = 'placement: { constraints: [node.hostname == one] }';
 const hostPort = 'ports: [{ target: 80, published: 80, mode: host }]';
 
 describe('an update', () => {
-  it.each([
-    ['max replicas', `deploy: { replicas: 3, placement: { max_replicas_per_node: 1 }, ${startFirst} }`],
-    ['a host port', `${hostPort}, deploy: { mode: global, ${startFirst} }`],
-    ['reservations', `deploy: { replicas: 3, resources: { reservations: { cpus: "5" } }, ${startFirst} }`],
-  ])('fails if it hangs on %s, and gets a fix', async (_, settings) => {
-    const rehearsal = await updating(`web: { ${nginx}, ${settings} }`, { skipFixes: false });
-    expect(caused(rehearsal)).toEqual(['error update-hangs']);
+  it('fails if it hangs on max replicas, a host port or reservations, and gets a fix', async () => {
+    const services = `max: { ${nginx}, deploy: { placement: { max_replicas_per_node: 1 }, ${startFirst} } }
+port: { ${nginx}, ports: [{ target: 53, published: 53, protocol: udp, mode: host }], deploy: { mode: global, ${startFirst} } }
+big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFirst} } }`;
+    const rehearsal = await updating(services, { skipFixes: false, ...oneHost });
+    expect(caused(rehearsal)).toEqual(['error update-hangs', 'error update-hangs', 'error update-hangs']);
     expect(rehearsal.verdict).toMatchObject({
       outcome: 'fails',
-      text: { en: 'Not safe to deploy: the update of web never finishes.' },
+      text: { en: 'Not safe to deploy: the update of max never finishes, and 2 more errors.' },
     });
-    expect(rehearsal.fix?.patch).toMatch(/^\+.*order: stop-first/m);
+    expect(rehearsal.fix?.patch.match(/^\+.*order: stop-first/gm)).toHaveLength(3);
   });
 
   it.each([
     ['restarts a single task', `web: { ${nginx}, ports: ["80:80"] }`, ['warning gap']],
-    [
-      'removes a port',
-      `web: { ${nginx}, ports: ["80:80"<, "81:80"|>], deploy: { replicas: 2 } }`,
-      ['warning removed-port'],
-    ],
     ['changes nothing', 'db: { image: "mongo:7", ports: ["127.0.0.1:27017:27017"], privileged: true }', []],
     [
       'newly stops all tasks at once',
@@ -80,11 +74,6 @@ describe('an update', () => {
       `db: { ${postgres}, ${data}, deploy: { ${pinned}<, ${startFirst}|> } }`,
       ['warning pause-for-data'],
     ],
-    [
-      'moves a task off its volume',
-      `dns: { ${nginx}, ${hostPort}, volumes: ["data:/data"] }`,
-      ['error update-leaves-data'],
-    ],
     ['drops an anonymous volume', `db: { ${postgres} }`, ['error unnamed-volume', 'warning pause-for-data']],
     [
       'renames a volume',
@@ -103,11 +92,21 @@ describe('an update', () => {
     ],
   ])('that %s', async (_, services, expected) => expect(caused(await updating(services))).toEqual(expected));
 
+  it('that removes a port', async () => {
+    const web = `web: { ${nginx}, ports: ["80:80"<, "81:80"|>], deploy: { replicas: 2 } }`;
+    expect(caused(await updating(web, twoHosts))).toEqual(['warning removed-port']);
+  });
+
+  it('that moves a task off its volume', async () => {
+    const rehearsal = await updating(`dns: { ${nginx}, ${hostPort}, volumes: ["data:/data"] }`, twoHosts);
+    expect(caused(rehearsal)).toEqual(['error update-leaves-data']);
+  });
+
   it("says that Docker doesn't apply changes to a network", async () => {
     const text = (settings: string): string =>
       `services:\n  web: { image: "nginx:1.27", networks: [n] }\nnetworks:\n  n: { ${settings} }\n`;
     const after = (settings: string): Promise<Rehearsal> =>
-      rehearse({ name: 'shop', before: stackOf(text('')), stack: stackOf(text(settings)), onlyChanges: true });
+      rehearse({ name: 'shop', before: stackOf(text('')), stack: stackOf(text(settings)), ...quick });
     const { what } = findingIn(await after('attachable: true, driver_opts: { encrypted: "" }'), 'unchanged-network');
     expect(what.en).toContain('attachable, driver_opts');
     expect((await after('driver: overlay')).verdict.outcome).toBe('passes');
@@ -127,14 +126,22 @@ describe('a first deployment', () => {
       'web: { image: "nginx:1.27", ports: ["${IP}:80:80"] }',
       ['warning exposed-port', 'warning unset-variable'],
     ],
-    ['a missing password', 'db: { image: "postgres:17" }', ['error not-up']],
-    ['a failing stand-in', 'app: { image: "acme/app:1", entrypoint: [sh, -c, "exit 3"] }', ['warning not-up']],
+    ['a missing password', `db: { image: "postgres:17", deploy: { ${noRetries} } }`, ['error not-up']],
+    [
+      'a failing stand-in',
+      `app: { image: "acme/app:1", entrypoint: [sh, -c, "exit 3"], deploy: { ${noRetries} } }`,
+      ['warning not-up'],
+    ],
     [
       'a health check on an imitated program',
-      'mq: { image: "rabbitmq:4", volumes: ["data:/var/lib/rabbitmq"], healthcheck: { test: "false", interval: 60s, retries: 1 } }',
+      `mq: { image: "rabbitmq:4", volumes: ["data:/var/lib/rabbitmq"], healthcheck: { test: "false", retries: 1 }, deploy: { ${noRetries} } }`,
       ['warning unhealthy'],
     ],
-    ['a placeholder registry', 'app: { image: "registry.example.com/app:1" }', ['warning no-image']],
+    [
+      'a placeholder registry',
+      `app: { image: "registry.example.com/app:1", deploy: { ${noRetries} } }`,
+      ['warning no-image'],
+    ],
     [
       'a mistyped role',
       'web: { image: "nginx:1.27", deploy: { placement: { constraints: [node.role == master] } } }',
@@ -152,14 +159,14 @@ describe('a first deployment', () => {
     ],
     [
       'a cluster with a volume per node',
-      'etcd: { image: "acme/etcd:3", volumes: ["data:/data"], deploy: { replicas: 3, placement: { max_replicas_per_node: 1 } } }',
+      'etcd: { image: "acme/etcd:3", volumes: ["data:/data"], deploy: { replicas: 2, placement: { max_replicas_per_node: 1 } } }',
       [],
     ],
-  ])('with %s', async (_, services, expected) => expect(caused(await deploying(services))).toEqual(expected));
+  ])('with %s', async (_, services, expected) => expect(caused(await deploying(services, twoHosts))).toEqual(expected));
 
   it('fails if its next update would hang', async () => {
     const settings = `replicas: 1, placement: { max_replicas_per_node: 1 }, ${startFirst}`;
-    const more = { onlyChanges: false, skipFixes: false, assumptions: { hosts: 1, managers: 1 } };
+    const more = { onlyChanges: false, skipFixes: false, ...oneHost };
     const rehearsal = await deploying(`web: { image: "nginx:1.27", deploy: { ${settings} } }`, more);
     expect(findingIn(rehearsal, 'update-hangs')).toMatchObject({ severity: 'error', fix: expect.anything() });
   });
@@ -188,7 +195,7 @@ services:
 volumes:
   uploads:
 `;
-    const input = { name: 'shop', onlyChanges: true, showValues: true };
+    const input = { name: 'shop', onlyChanges: true, showValues: true, ...twoHosts };
     const { findings, fix } = await rehearse({ ...input, stack: stackOf(text) });
     expect(findings.flatMap((each) => (each.fix ? each.kind : []))).toEqual([
       'exposed-port',
@@ -214,7 +221,7 @@ volumes:
 
   it("raise a version that lacks one of the file's keys", async () => {
     const text = `version: '3.3'\nservices:\n  web: { image: "nginx:1.27", init: true }\n`;
-    const { fix } = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true });
+    const { fix } = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true, ...oneHost });
     expect(fix?.patch).toContain("-version: '3.3'\n+version: '3.8'\n");
   });
 
@@ -250,7 +257,7 @@ c:
       (each) => `# swarmbox-accept ${each}\r\n`,
     );
     const stack = stackOf(`\ufeff${comments.join('')}${file(`a:\n  ${redis(1)}`)}`);
-    const { findings, verdict } = await rehearse({ name: 'shop', stack, onlyChanges: true });
+    const { findings, verdict } = await rehearse({ name: 'shop', stack, ...quick });
     expect(findings.slice(0, 3)).toMatchObject([
       { kind: 'exposed-port', accepted: 'firewall' },
       {

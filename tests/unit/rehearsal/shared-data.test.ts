@@ -3,7 +3,7 @@ import { findingsOf } from '../../../src/rehearsal/findings/index.ts';
 import { cureOf, rehearse, type Course, type Facts, type Finding, type Loss } from '../../../src/rehearsal/index.ts';
 import { readFiles } from '../../../src/rehearsal/lines.ts';
 import type { ServiceContent } from '../../../src/rehearsal/stack-content.ts';
-import { deployed, findingIn, stackOf } from './stacks.ts';
+import { deployed, findingIn, quick, stackOf } from './stacks.ts';
 
 const outage: Course = {
   service: 'app',
@@ -75,6 +75,11 @@ describe('advice for a service with mounts', () => {
     expect(kinds.filter((kind) => /^(gap|pause-for)/.test(kind))).toEqual(['gap']);
   });
 
+  it('adds no second task to a database without any', () => {
+    expect(fixFor({ image: 'acme/orders_db:3' })).toContain('failure_action: rollback');
+    expect(fixFor({ image: 'acme/orders_db:3' })).not.toMatch(/start-first|replicas/);
+  });
+
   it('includes start-first for a read-only local volume', () => {
     expect(fixFor({ volumes: [{ ...volume('local'), read_only: true }] })).toContain('start-first');
   });
@@ -125,7 +130,7 @@ volumes: { db-data: {} }
       name: 'shop',
       before: stackOf(file(1)),
       stack: stackOf(file(2)),
-      onlyChanges: true,
+      ...quick,
     });
     const overlapping = findings.filter(({ suggestion }) => suggestion?.lines?.includes('start-first'));
     expect(overlapping.map(({ service }) => service).sort()).toEqual(['long-ro', 'short-ro']);

@@ -25,7 +25,7 @@ secrets: { key: { file: ./key.txt } }
 describe('on a copy of a swarm', () => {
   let swarm = '';
   beforeAll(async () => {
-    const lab = createLab(headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'original'));
+    const lab = createLab(headerOf(topologyOf({ nodes: 2, managers: 1, swarm: true }), 'original'));
     const run = async (line: string) => (await runCommand(lab, 'swarm-manager', line)).stdout;
     lab.input({ type: 'file.write', host: 'swarm-manager', path: '/root/shop.yml', content: text });
     await run('printf hunter2 > key.txt; docker stack deploy -d -c shop.yml shop');
@@ -34,7 +34,13 @@ describe('on a copy of a swarm', () => {
   });
 
   const rehearsed = async (next: string): Promise<Rehearsal> =>
-    await rehearse({ name: 'shop', stack: stackOf(next, { 'key.txt': 'hunter2' }), swarm, onlyChanges: true });
+    await rehearse({
+      name: 'shop',
+      stack: stackOf(next, { 'key.txt': 'hunter2' }),
+      swarm,
+      onlyChanges: true,
+      skipFixes: true,
+    });
 
   it('the same file changes nothing', async () => {
     const { changes, refusal } = await rehearsed(text);
@@ -45,24 +51,16 @@ describe('on a copy of a swarm', () => {
     ]);
   });
 
-  it('only what differs from the running services changes', async () => {
-    const { changes } = await rehearsed(text.replace('LEVEL: info', 'LEVEL: debug'));
-    expect(changes).toMatchObject([
+  it('compares the values of the running services, and shows only that they changed', async () => {
+    const described = swarm.replaceAll('LEVEL=info', 'LEVEL=tr0ub4dor');
+    const stack = stackOf(text, { 'key.txt': 'hunter2' });
+    const rehearsal = await rehearse({ name: 'shop', stack, swarm: described, onlyChanges: true, skipFixes: true });
+    expect(rehearsal.changes).toMatchObject([
       {
         service: 'web',
         fields: [{ field: 'environment', hidden: [{ key: 'LEVEL', change: 'changed' }] }],
         replaced: 1,
       },
-      { service: 'db', change: 'same', replaced: 0 },
-    ]);
-  });
-
-  it('compares the values of the running services, and shows only that they changed', async () => {
-    const described = swarm.replaceAll('LEVEL=info', 'LEVEL=tr0ub4dor');
-    const stack = stackOf(text, { 'key.txt': 'hunter2' });
-    const rehearsal = await rehearse({ name: 'shop', stack, swarm: described, onlyChanges: true });
-    expect(rehearsal.changes).toMatchObject([
-      { service: 'web', fields: [{ hidden: [{ key: 'LEVEL', change: 'changed' }] }], replaced: 1 },
       { service: 'db', change: 'same', replaced: 0 },
     ]);
     expect(JSON.stringify(rehearsal)).not.toContain('tr0ub4dor');

@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { trialThreads } from '../../../src/bin/trial-threads.ts';
-import { rehearse, type Progress, type RehearsalInput, type Threads } from '../../../src/rehearsal/index.ts';
+import { deploy } from '../../../src/rehearsal/deploy.ts';
+import { rehearse, runTrial, type Progress, type RehearsalInput, type Threads } from '../../../src/rehearsal/index.ts';
+import { Scene } from '../../../src/rehearsal/scene.ts';
+import { trialNamed } from '../../../src/rehearsal/trials/plan.ts';
+import { TrialRunner } from '../../../src/rehearsal/trials/runner.ts';
+import { oneHost, stackOf } from './stacks.ts';
 
-const stackOf = (replicas: number): RehearsalInput => ({
+const input: RehearsalInput = {
   name: 'shop',
-  stack: {
-    files: [
-      {
-        name: 'shop.yml',
-        text: `services:\n  web:\n    image: nginx\n    deploy: { replicas: ${replicas}, update_config: { parallelism: 0 } }\n`,
-      },
-    ],
-  },
-  assumptions: { hosts: 1, managers: 1 },
+  stack: stackOf('services: { web: { image: nginx } }'),
   skipFixes: true,
-});
+  ...oneHost,
+};
 
 describe('the trials of a rehearsal', () => {
   it('begin after the changes are reported, and are counted', async () => {
@@ -25,7 +23,7 @@ describe('the trials of a rehearsal', () => {
     };
     await rehearse(
       {
-        ...stackOf(1),
+        ...input,
         onChanges: (changes) => events.push(`${changes[0]?.service} ${changes[0]?.change}`),
         onProgress: (progress) => events.push(progress),
       },
@@ -41,7 +39,7 @@ describe('the trials of a rehearsal', () => {
     ]);
   });
 
-  it('give the same report in threads, even if one of these fails', async () => {
+  it('give the same results in threads, even if one of these fails', async () => {
     const ranInThread: string[] = [];
     let started = 0;
     const start: Threads['start'] = () => {
@@ -56,8 +54,13 @@ describe('the trials of a rehearsal', () => {
         },
       };
     };
-    const inThreads = await rehearse(stackOf(30), { cores: 2, start });
-    expect(ranInThread.sort()).toEqual(['exits', 'node swarm-manager', 'registry', 'silent']);
-    expect(inThreads).toEqual(await rehearse(stackOf(30)));
+    const deployment = await deploy(new Scene(input));
+    const trials = ['exits', 'node swarm-manager'].map((name) => trialNamed(name, deployment.start!));
+    const ignore = (): void => undefined;
+    const runner = new TrialRunner(trials, ignore, ignore);
+    // Claiming 30 tasks is enough to get threads.
+    runner.share({ cores: 2, start }, 30);
+    expect(await runner.finish()).toEqual(await Promise.all(trials.map(runTrial)));
+    expect(ranInThread).toEqual(['exits', 'node swarm-manager']);
   });
 });

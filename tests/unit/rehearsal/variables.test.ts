@@ -3,13 +3,12 @@ import { rehearse, type RehearsalInput } from '../../../src/rehearsal/index.ts';
 import { textOf } from '../../../src/rehearsal/report/text.ts';
 import { variablesOf } from '../../../src/rehearsal/supply/index.ts';
 import { fillVariables } from '../../../src/rehearsal/variables.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { findingIn, quick, stackOf } from './stacks.ts';
 
 const web = (...lines: readonly string[]): string =>
   ['services:', '  web:', ...lines.map((line) => `    ${line}`), ''].join('\n');
 
-const rehearsed = (input: Omit<RehearsalInput, 'name'>) =>
-  rehearse({ name: 'shop', onlyChanges: true, assumptions: { hosts: 1, managers: 1 }, ...input });
+const rehearsed = (input: Omit<RehearsalInput, 'name'>) => rehearse({ name: 'shop', ...quick, ...input });
 
 describe('the variables of a rehearsal', () => {
   const stack = stackOf(

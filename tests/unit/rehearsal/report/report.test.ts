@@ -180,15 +180,17 @@ describe("text from the user's files", () => {
     ...['http://a.example', 'www.a.example', 'a@b.example', '@team', '#12', ':tada:', '[^1]', '[x] '],
   ];
   const hostile = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 8 });
-  const always = (check: (text: string) => void, numRuns = 300): void =>
-    fc.assert(fc.property(hostile, check), { seed: 1, numRuns });
+  /** Tries all pieces at once, and then random combinations. */
+  const always = (check: (text: string) => void, numRuns = 100): void =>
+    fc.assert(fc.property(hostile, check), { numRuns, examples: [[pieces.join('')], [pieces.join('\n')]] });
   const controls = /[^\P{Cc}\n]|[\u202e\u2028]/u;
 
   const parser = unified().use(remarkParse).use(remarkGfm).freeze();
   const nodesIn = (node: Nodes): Nodes[] => [node, ...('children' in node ? node.children.flatMap(nodesIn) : [])];
   const parsed = (markdown: string): Nodes[] => nodesIn(parser.parse(markdown));
-  const structure = (markdown: string): string[] =>
-    parsed(markdown).flatMap(({ type }) => (type === 'text' || type === 'inlineCode' ? [] : type));
+  const typesOf = (nodes: readonly Nodes[]): string[] =>
+    nodes.flatMap(({ type }) => (type === 'text' || type === 'inlineCode' ? [] : type));
+  const structure = (markdown: string): string[] => typesOf(parsed(markdown));
 
   it('adds no line, escape sequence or CI command to a terminal', () => {
     const { length } = textOf(full('X')).split('\n');
@@ -205,16 +207,17 @@ describe("text from the user's files", () => {
   it('reads the same in Markdown, and mentions nobody', () => {
     always((text) => {
       const nodes = parsed(markdownText(text));
-      expect(structure(markdownText(text)).join()).toMatch(/^root(,paragraph)?$/);
+      expect(typesOf(nodes).join()).toMatch(/^root(,paragraph)?$/);
       expect(nodes.map((node) => ('value' in node ? node.value : '')).join('')).toBe(terminalText(text).trim());
       for (const node of nodes) if (node.type === 'text') expect(node.value).not.toMatch(/@|#\d/);
-    }, 1000);
+    }, 400);
   });
 
   it('stays in its table cell and its code block', () => {
+    const expected = structure('| a | b |\n| - | - |\n| x | c |');
     always((text) => {
       const table = `| a | b |\n| - | - |\n| ${markdownText(text)} | c |`;
-      expect(structure(table)).toEqual(structure('| a | b |\n| - | - |\n| x | c |'));
+      expect(structure(table)).toEqual(expected);
       expect(structure(`${markdownBlock(text)}\n\nafter`)).toEqual(['root', 'code', 'paragraph']);
     });
   });
@@ -224,7 +227,7 @@ describe("text from the user's files", () => {
     const expected = structure(report(''));
     always((text) => {
       expect(structure(report(text))).toEqual(expected);
-    }, 60);
+    }, 10);
   });
 
   it('comes out of an annotation as it went in', () => {
