@@ -17,6 +17,9 @@ export const protocolVersion = 1;
  */
 export const maxLabBytes = 8_000_000;
 
+/** Learners in one class: more than any classroom holds. */
+export const maxLearners = 500;
+
 /** Settings that a teacher chooses for a class. */
 export interface ClassSettings {
   /** The folder of the lesson or challenge that learners start with; without one they get a free lab. */
@@ -188,6 +191,9 @@ export interface LearnerRow {
   readonly tooLarge?: boolean;
 }
 
+/** A learner whom the teacher has removed, and can bring back. */
+export type RemovedLearner = Pick<LearnerRow, 'id' | 'name'>;
+
 /** What the server sends to a board: first all learners, then those who have changed or left. */
 export interface BoardNews {
   readonly now: number;
@@ -195,6 +201,8 @@ export interface BoardNews {
   readonly whole: boolean;
   readonly rows: readonly LearnerRow[];
   readonly gone: readonly string[];
+  /** Everyone who can be brought back, starting with the latest. Earlier releases leave this out. */
+  readonly removed?: readonly RemovedLearner[];
   readonly doorOpen: boolean;
   /** Earlier releases leave this out. */
   readonly settings?: ClassSettings;
@@ -244,6 +252,7 @@ export interface SentLab {
 /** Why the server refuses something, as `{ "error": … }`. */
 export type Refusal =
   | 'no such class'
+  /** The answer also has `"removed": true` for as long as the teacher can bring the learner back. */
   | 'no such learner'
   | 'door closed'
   | 'class full'

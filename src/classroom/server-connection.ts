@@ -14,10 +14,13 @@ const pollEvery = 2_000;
 /** The server refused the request. After any other error, a retry may succeed. */
 export class RefusedByServer extends Error {
   readonly reason: Refusal;
+  /** The teacher has removed the learner, and may bring them back. */
+  readonly isRemoved: boolean;
 
-  constructor(reason: Refusal) {
+  constructor(reason: Refusal, { isRemoved = false } = {}) {
     super(reason);
     this.reason = reason;
+    this.isRemoved = isRemoved;
   }
 }
 
@@ -72,8 +75,9 @@ export function connectToClass(root: string | URL): ClassConnection {
     const { response, text } = await exchange(addressOf(name), JSON.stringify(body));
     // A proxy that refuses a large body answers with a page of its own instead of JSON.
     if (response.status === 413) throw new RefusedByServer('too large');
-    const answer = JSON.parse(text) as T & { error?: Refusal };
-    if (answer.error && answer.error !== 'busy') throw new RefusedByServer(answer.error);
+    const answer = JSON.parse(text) as T & { error?: Refusal; removed?: unknown };
+    if (answer.error && answer.error !== 'busy')
+      throw new RefusedByServer(answer.error, { isRemoved: answer.removed === true });
     if (!response.ok) throw new Error(`${response.status}`);
     return answer;
   };

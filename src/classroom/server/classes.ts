@@ -16,7 +16,7 @@ import type {
   LearnerProgress,
   LessonRecord,
 } from '../protocol.ts';
-import { handInName } from '../protocol.ts';
+import { handInName, maxLearners } from '../protocol.ts';
 import { condition, statement, type Change, type Database, type Statement } from './database.ts';
 import { codeFrom } from '../class-code.ts';
 import { cleanName } from '../clean-name.ts';
@@ -24,12 +24,11 @@ import { handedInLab, handInStatements } from './hand-ins.ts';
 import { animalFor, freeName, newCode } from './names.ts';
 import { recordsIn, recordStatements } from './records.ts';
 import { Refused } from './refused.ts';
+import { eraseLearner, removedFrom, removeLearner, restoreLearner } from './removal.ts';
 
 /* What teachers and learners can do in a class. All of its state is in the database. */
 
 const day = 24 * 3_600_000;
-/** Learners in one class: more than any classroom holds. */
-const maxLearners = 500;
 /** Milliseconds between two updates of the time at which a class was last used. */
 const usedEvery = 60_000;
 
@@ -62,6 +61,7 @@ interface StoredLearner {
   held_since: number | null;
   hand_since: number | null;
   too_large: number;
+  removed: number | null;
 }
 
 /** The JSON in the column `standing`. */
@@ -133,12 +133,12 @@ export class Classes {
       const found = await this.#class(code);
       const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
       if (!found.door_open && !teacher) throw new Refused('door closed');
-      const others = await this.#database.read<{ name: string; joined: number }>(
-        'SELECT name, joined FROM learners WHERE class = $1',
+      const others = await this.#database.read<Pick<StoredLearner, 'name' | 'joined' | 'removed'>>(
+        'SELECT name, joined, removed FROM learners WHERE class = $1',
         code,
       );
-      if (others.length >= maxLearners) throw new Refused('class full');
-      const taken = new Set(others.map(({ name }) => name));
+      const taken = new Set(others.filter(({ removed }) => removed === null).map(({ name }) => name));
+      if (taken.size >= maxLearners) throw new Refused('class full');
       const name = wanted === '' ? animalFor(options.language, taken) : freeName(wanted, taken);
       const now = this.#now();
       // The board lists learners by this time, so it grows even if the clock is set back.
@@ -147,7 +147,7 @@ export class Classes {
         `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
         SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($7 AS BIGINT), 0, 0, 0, 0, 0, 0
         FROM classes WHERE code = $2 AND (door_open = 1 OR CAST($5 AS INTEGER) = 1)
-          AND (SELECT count(*) FROM learners WHERE class = $2) < $8
+          AND (SELECT count(*) FROM learners WHERE class = $2 AND removed IS NULL) < $8
         ON CONFLICT DO NOTHING`,
         id,
         code,
@@ -211,7 +211,8 @@ export class Classes {
     const statements = [
       condition(
         `UPDATE learners SET batch = $3, lab = $4, inputs = $5, now = $6, seen = $7, hand = $8, agreed = $9, standing = $10,
-        held = $11, held_since = $12, hand_since = $13, too_large = $14 WHERE id = $1 AND batch = $2`,
+        held = $11, held_since = $12, hand_since = $13, too_large = $14
+        WHERE id = $1 AND batch = $2 AND removed IS NULL`,
         id,
         caller.batch,
         batch.batch,
@@ -284,7 +285,9 @@ export class Classes {
     if (record !== null) return;
     const current = (await this.#lasting(code)).find(({ deed }) => deed.type === 'shift')?.deed;
     if (current?.type !== 'shift' || current.shift !== handIn.shift) throw new Refused('shift over');
-    await this.#database.write(handInStatements(id, handIn, this.#now()), [rowsOf(code)]);
+    // If the learner has just been removed, their page must not take the incident for handed in.
+    if (!(await this.#database.write(handInStatements(id, handIn, this.#now()), [rowsOf(code)])))
+      await this.#caller(token);
   }
 
   /** The lab that a learner has handed in under a name, for the teacher. */
@@ -343,20 +346,22 @@ export class Classes {
     );
   }
 
-  /** Removes a learner with everything they did. */
+  /** Takes a learner out of the class, but keeps their work for `restore`. */
   async remove(code: string, key: string, learner: string): Promise<void> {
     await this.checkTeacher(code, key);
-    const of = 'IN (SELECT id FROM learners WHERE id = $1 AND class = $2)';
-    await this.#database.write(
-      [
-        statement(`DELETE FROM lines WHERE learner ${of}`, learner, code),
-        statement(`DELETE FROM labs WHERE learner ${of}`, learner, code),
-        statement(`DELETE FROM records WHERE learner ${of}`, learner, code),
-        statement('DELETE FROM learners WHERE id = $1 AND class = $2', learner, code),
-      ],
-      [rowsOf(code), actionsOf(code)],
-    );
-    await this.#database.purge();
+    await removeLearner(this.#database, code, learner, this.#now());
+  }
+
+  /** Undoes `remove`, even if the class is locked. */
+  async restore(code: string, key: string, learner: string): Promise<void> {
+    await this.checkTeacher(code, key);
+    await restoreLearner(this.#database, code, learner);
+  }
+
+  /** Makes `remove` final. */
+  async erase(code: string, key: string, learner: string): Promise<void> {
+    await this.checkTeacher(code, key);
+    await eraseLearner(this.#database, code, learner);
   }
 
   /** Ends a class, and deletes all of its data. */
@@ -393,17 +398,20 @@ export class Classes {
   }
 
   /** All learners of a class, in the order in which they joined; undefined where it has ended. */
-  async rows(code: string): Promise<Pick<BoardNews, 'rows' | 'doorOpen' | 'settings' | 'lasting'> | undefined> {
+  async rows(
+    code: string,
+  ): Promise<Pick<BoardNews, 'rows' | 'removed' | 'doorOpen' | 'settings' | 'lasting'> | undefined> {
     const [found] = await this.#database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
     if (!found) return undefined;
     const stored = await this.#database.read<StoredLearner>(
-      'SELECT * FROM learners WHERE class = $1 ORDER BY joined, id',
+      'SELECT * FROM learners WHERE class = $1 AND removed IS NULL ORDER BY joined, id',
       code,
     );
     const records = await recordsIn(this.#database, code);
     const actions = await this.#lasting(code);
     return {
       rows: stored.map((row) => rowFrom(row, records.get(row.id) ?? [])),
+      removed: await removedFrom(this.#database, code),
       doorOpen: found.door_open === 1,
       settings: JSON.parse(found.settings) as ClassSettings,
       lasting: actions.map(({ deed }) => deed),
@@ -426,7 +434,7 @@ export class Classes {
 
   async #lab(code: string, learner: string, from: number, known?: number): Promise<SentLab> {
     const [of] = await this.#database.read<StoredLearner>(
-      'SELECT * FROM learners WHERE id = $1 AND class = $2',
+      'SELECT * FROM learners WHERE id = $1 AND class = $2 AND removed IS NULL',
       learner,
       code,
     );
@@ -490,6 +498,7 @@ export class Classes {
       lesson,
     );
     if (!caller) throw new Refused('no such learner');
+    if (caller.removed !== null) throw new Refused('no such learner', { isRemoved: true });
     return caller;
   }
 }

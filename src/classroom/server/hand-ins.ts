@@ -14,7 +14,7 @@ export function handInStatements(learner: string, handIn: IncidentHandIn, now: n
   return [
     condition(
       `INSERT INTO records (learner, lesson, began, body)
-      SELECT id, $2, CAST($3 AS BIGINT), $4 FROM learners WHERE id = $1 ON CONFLICT DO NOTHING`,
+      SELECT id, $2, CAST($3 AS BIGINT), $4 FROM learners WHERE id = $1 AND removed IS NULL ON CONFLICT DO NOTHING`,
       learner,
       name,
       now,

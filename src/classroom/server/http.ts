@@ -94,6 +94,10 @@ export function createClassServer({
     act: reading({ ...teacher, ...action }, ({ code, key, deed, to }) => classes.act(code, key, deed, to)),
     door: reading({ ...teacher, open: truth }, ({ code, key, open }) => classes.setDoor(code, key, open)),
     remove: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.remove(code, key, id)),
+    restore: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) =>
+      classes.restore(code, key, id),
+    ),
+    erase: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.erase(code, key, id)),
     end: reading(teacher, ({ code, key }) => classes.end(code, key)),
     lab: reading({ ...teacher, ...part, learner: text(200) }, ({ code, key, learner: id, from, lab }) =>
       classes.labFor(code, key, id, from, lab),
@@ -173,7 +177,7 @@ export function createClassServer({
         // The rest of a too large body is not read, so the connection cannot be used again.
         if (!request.complete) response.setHeader('connection', 'close');
         if (response.headersSent) response.destroy();
-        else send(response, refused.status, { error: refused.reason });
+        else send(response, refused.status, { error: refused.reason, ...(refused.isRemoved && { removed: true }) });
       });
       return true;
     },

@@ -16,10 +16,13 @@ const statuses: Readonly<Record<Refusal, number>> = {
 /** A request that the server does not carry out. */
 export class Refused extends Error {
   readonly reason: Refusal;
+  /** The learner was removed from a class that still exists, so the teacher may bring them back. */
+  readonly isRemoved: boolean;
 
-  constructor(reason: Refusal) {
+  constructor(reason: Refusal, { isRemoved = false } = {}) {
     super(reason);
     this.reason = reason;
+    this.isRemoved = isRemoved;
   }
 
   get status(): number {

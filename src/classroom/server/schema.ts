@@ -39,6 +39,8 @@ const changes: readonly (readonly string[])[] = [
     'ALTER TABLE learners ADD COLUMN hand_since BIGINT',
   ],
   ['ALTER TABLE learners ADD COLUMN too_large INTEGER NOT NULL DEFAULT 0'],
+  // When a learner was removed, and the name that they had. Both are null while they're in the class.
+  ['ALTER TABLE learners ADD COLUMN removed BIGINT', 'ALTER TABLE learners ADD COLUMN removed_name TEXT'],
 ];
 
 /** How to find out the version of a database. */

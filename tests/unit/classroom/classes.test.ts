@@ -257,6 +257,8 @@ describe.each(all)('on $name', ({ open, empty }) => {
         () => classes.act(code, 'x', { type: 'pause', paused: true }),
         () => classes.setDoor(code, 'x', false),
         () => classes.remove(code, 'x', id),
+        () => classes.restore(code, 'x', id),
+        () => classes.erase(code, 'x', id),
         () => classes.labFor(code, 'x', id, 0),
         () => classes.end(code, 'x'),
       ])
@@ -364,6 +366,57 @@ describe.each(all)('on $name', ({ open, empty }) => {
     });
   });
 
+  describe('a learner who was removed', () => {
+    const handIn = { shift: '1-easy-2-1', index: 0, outcome: 'resolved', seconds: 9, header, lines: '' } as const;
+
+    test('comes back with their row, lab, marks and hand-ins, and carries on', async () => {
+      const { code, key, learners } = await classWith('A', 'B');
+      const { id, token } = learners[0]!;
+      await classes.act(code, key, { type: 'shift', shift: handIn.shift });
+      await classes.save(token, batchOf(1, typed('a'), { standing: { ...standing, solved: ['replicated'] } }), 0);
+      await classes.handIn(token, handIn);
+      const before = await classes.rows(code);
+      // Two teachers may press the same button.
+      for (let i = 0; i < 2; i++) await classes.remove(code, key, id);
+      expect(await classes.rows(code)).toMatchObject({ rows: [{ name: 'B' }], removed: [{ id, name: 'A' }] });
+      await expect(classes.rejoin(token)).rejects.toMatchObject({ reason: 'no such learner', isRemoved: true });
+      await expect(classes.labFor(code, key, id, 0)).rejects.toThrow('no such learner');
+      now += 6 * day;
+      await classes.sweep();
+      await classes.setDoor(code, key, false);
+      for (let i = 0; i < 2; i++) await classes.restore(code, key, id);
+      expect(await classes.rows(code)).toEqual({ ...before, doorOpen: false });
+      expect(await classes.handedIn(code, key, id, 'shift/1-easy-2-1/0')).toEqual({ header, lines: '' });
+      await classes.save(token, batchOf(2, typed('b', 1)), 0);
+      expect(await linesOf(code, key, id)).toEqual(typed('ab'));
+    });
+
+    test('frees their name, and gets a number if it has been taken since', async () => {
+      const { code, key, learners } = await classWith('A');
+      await classes.remove(code, key, learners[0]!.id);
+      expect((await classes.join(code, { name: 'A', language: 'en' })).name).toBe('A');
+      await classes.restore(code, key, learners[0]!.id);
+      expect((await classes.rows(code))?.rows.map(({ name }) => name)).toEqual(['A 2', 'A']);
+    });
+
+    test('is out of reach for the teacher of another class', async () => {
+      const [{ code, key, learners }, other] = [await classWith('A'), await classWith()];
+      const { id } = learners[0]!;
+      await classes.remove(code, key, id);
+      await classes.erase(other.code, other.key, id);
+      await expect(classes.restore(other.code, other.key, id)).rejects.toThrow('no such learner');
+      expect((await classes.rows(code))?.removed).toHaveLength(1);
+    });
+
+    test('is told if a hand-in came too late, so that their page sends it again', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      await classes.act(code, key, { type: 'shift', shift: handIn.shift });
+      const server = interruptedBy(() => classes.remove(code, key, id));
+      await expect(server.handIn(token, handIn)).rejects.toMatchObject({ isRemoved: true });
+    });
+  });
+
   describe('nothing is kept', () => {
     const tables = ['classes', 'learners', 'labs', 'lines', 'actions'];
     const rowsIn = async (): Promise<number> => {
@@ -371,7 +424,19 @@ describe.each(all)('on $name', ({ open, empty }) => {
       return counts.flat().length;
     };
 
-    test('of a learner who was removed, nor of a class that was ended', async () => {
+    test('of a learner who was removed and then erased', async () => {
+      const { code, key, learners } = await classWith('A');
+      const { id, token } = learners[0]!;
+      await classes.save(token, batchOf(1, typed('a')), 0);
+      await classes.erase(code, key, id);
+      expect(await rowsIn()).toBe(4);
+      await classes.remove(code, key, id);
+      await classes.erase(code, key, id);
+      expect(await rowsIn()).toBe(1);
+      await expect(classes.rejoin(token)).rejects.toMatchObject({ isRemoved: false });
+    });
+
+    test('of a class that was ended, not even of learners who were removed', async () => {
       const { code, key, learners } = await classWith('A', 'B');
       for (const { token } of learners) await classes.save(token, batchOf(1, typed('a')), 0);
       await classes.remove(code, key, learners[0]!.id);

@@ -1,6 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import pg from 'pg';
 import { missing } from '../../missing.ts';
 import type { Database } from '../../../src/classroom/server/database.ts';
 import { openPostgres } from '../../../src/classroom/server/postgres.ts';
@@ -13,6 +15,8 @@ export interface Kind {
   /** Opens another connection to the same database. */
   readonly open: () => Promise<Database>;
   readonly empty: () => Promise<void>;
+  /** Replaces the database with one that these statements create, as an earlier release would have. */
+  readonly replaceWith: (sql: string) => Promise<void>;
   readonly leave: () => Promise<void>;
 }
 
@@ -23,6 +27,11 @@ function sqlite(): Kind {
     name: 'SQLite',
     open: () => openSqlite(join(folder, `${n}.db`)),
     empty: () => Promise.resolve(void n++),
+    replaceWith: (sql) => {
+      const database = new DatabaseSync(join(folder, `${++n}.db`));
+      database.exec(sql);
+      return Promise.resolve(database.close());
+    },
     leave: () => Promise.resolve(rmSync(folder, { recursive: true })),
   };
 }
@@ -38,6 +47,12 @@ async function postgres(): Promise<Kind> {
       const tables = ['lines', 'labs', 'records', 'learners', 'actions', 'classes'];
       await database.write(tables.map((table) => ({ sql: `DELETE FROM ${table}`, values: [] })));
       await database.close();
+    },
+    replaceWith: async (sql) => {
+      const client = new pg.Client(server.url);
+      await client.connect();
+      await client.query(`DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${sql}`);
+      await client.end();
     },
     leave: () => server.leave(),
   };

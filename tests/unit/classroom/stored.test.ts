@@ -3,11 +3,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { Classes } from '../../../src/classroom/server/classes.ts';
 import { upToDate, versionTable } from '../../../src/classroom/server/schema.ts';
 import { openSqlite } from '../../../src/classroom/server/sqlite.ts';
 import { linesFromText } from '../../../src/sharing/index.ts';
+import { kinds } from './databases.ts';
 
 const hash = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
 
@@ -46,16 +47,21 @@ INSERT INTO records VALUES ('ada', 'jobs', 1500, '{"solved":[],"hints":1}');
 ALTER TABLE learners ADD COLUMN hand_since BIGINT;
 UPDATE schema_version SET version = 2;`;
 
-test.each([
-  [1, firstFormat],
-  [2, secondFormat],
-])('a class that was stored in format %d is complete', async (_, stored) => {
-  const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
-  const file = join(folder, 'class.db');
-  const first = new DatabaseSync(file);
-  first.exec(stored);
-  first.close();
-  const database = await openSqlite(file);
+/** The same class in format 3. Never change this text either. */
+const thirdFormat = `${secondFormat}
+ALTER TABLE learners ADD COLUMN too_large INTEGER NOT NULL DEFAULT 0;
+UPDATE schema_version SET version = 3;`;
+
+const all = await kinds();
+afterAll(() => Promise.all(all.map(({ leave }) => leave())));
+
+test.each(
+  all.flatMap((kind) =>
+    [firstFormat, secondFormat, thirdFormat].map((sql, i) => [kind.name, i + 1, kind, sql] as const),
+  ),
+)('a class that was stored on %s in format %d is complete', async (_name, _format, kind, stored) => {
+  await kind.replaceWith(stored);
+  const database = await kind.open();
   const classes = new Classes(database);
   expect((await classes.rows('calm-otter-47'))?.rows).toMatchObject([
     {
@@ -75,8 +81,11 @@ test.each([
     { at: 1793610000000003, seq: 1, input: { type: 'terminal.input', terminal: 'tab:a', data: 's' } },
   ]);
   expect(await classes.rejoin('token')).toMatchObject({ name: 'Ada', last: 1, actions: [{ deed: { type: 'pause' } }] });
+  const before = await classes.rows('calm-otter-47');
+  await classes.remove('calm-otter-47', 'key', 'ada');
+  await classes.restore('calm-otter-47', 'key', 'ada');
+  expect(await classes.rows('calm-otter-47')).toEqual(before);
   await database.close();
-  rmSync(folder, { recursive: true });
 });
 
 test('the file keeps nothing of a class that has ended', async () => {
