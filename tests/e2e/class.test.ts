@@ -77,7 +77,7 @@ async function goOn({ page }: HostTerminal): Promise<void> {
 
 /** Replays a learner's lab from the class server, and compares the digests that the learner's page recorded. */
 async function expectSameReplay(board: Page, name: string): Promise<void> {
-  const [code, key] = new URL(board.url()).hash.slice(1).split('.');
+  const { code, key } = await board.evaluate(() => history.state as { code: string; key: string });
   const ask = async <T>(what: string, more: object): Promise<T> => {
     const data = { code, key, ...more };
     return (await (await board.request.post(`${addressAt('127.0.0.1')}/class/${what}`, { data })).json()) as T;

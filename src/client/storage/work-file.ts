@@ -39,9 +39,10 @@ export class WorkFileError extends Error {
   }
 }
 
-/** The membership in a class is left out: in two browsers, both would act as the same learner. */
+/** Profiles and memberships in classes are left out: in two browsers, both would act as the same learner. */
 const isExported = (key: string): boolean =>
-  key === 'starlight-theme' || (key.startsWith('swarmbox:') && !/^swarmbox:class(-left)?$/.test(key));
+  key === 'starlight-theme' ||
+  (key.startsWith('swarmbox:') && !/^swarmbox:(class|class-left|people|profile)$/.test(key));
 
 /** The limits of links do not apply: whatever the browser could store must fit into its backup. */
 const textOptions = { unlimited: true };

@@ -1,17 +1,29 @@
 /** Milliseconds that the page has to save the learner's work. */
 const patience = 2000;
 
-/** The `detail` of the event `swarmbox:save`, which `window` gets before the page is reloaded for a new release. */
+/** The `detail` of the event `swarmbox:save`, which `window` gets before the page is reloaded for a new release or another person. */
 export interface SaveDetail {
   /** Delays the reload until the promise has settled. It must be called while the event is being dispatched. */
   readonly waitUntil: (saved: Promise<unknown>) => void;
 }
 
-/** Reloads the page once the learner's work is saved. */
-export async function saveAndReload(): Promise<void> {
+/** Resolves once the learner's work is saved, or after a short wait if that takes too long. */
+export async function savePage(): Promise<void> {
   const saving: Promise<unknown>[] = [];
   const detail: SaveDetail = { waitUntil: (saved) => void saving.push(saved) };
   dispatchEvent(new CustomEvent('swarmbox:save', { detail }));
   await Promise.race([Promise.allSettled(saving), new Promise((resolve) => setTimeout(resolve, patience))]);
+}
+
+/** Reloads the page once the learner's work is saved. */
+export async function saveAndReload(): Promise<void> {
+  await savePage();
   location.reload();
+}
+
+/** Makes `savePage` wait for something more. Returns a function that stops it. */
+export function whenSaving(save: () => Promise<unknown>): () => void {
+  const listener = (event: Event): void => (event as CustomEvent<SaveDetail>).detail.waitUntil(save());
+  addEventListener('swarmbox:save', listener);
+  return () => removeEventListener('swarmbox:save', listener);
 }

@@ -1,10 +1,53 @@
 /*
- * Sites of different courses may share an origin, and with it the browser's storage. Each puts its own prefix before the
- * names of its keys, databases and channels. Our own course has none.
+ * Prefixes for the names of keys, databases and channels. Sites of different courses may share an origin, so each course has
+ * its own; ours has none. People may share a browser, so each profile adds another; the browser's owner has none.
+ *
+ * Head.astro looks up the profile once, as the page loads. An open page therefore never mixes two people's work.
  */
 
-export const storagePrefix = (): string =>
-  typeof document === 'undefined' ? '' : (document.documentElement.dataset['storage'] ?? '');
+const ofPage = (name: string): string =>
+  typeof document === 'undefined' ? '' : (document.documentElement.dataset[name] ?? '');
 
-/** The name under which the page's course stores something. */
+export const coursePrefix = (): string => ofPage('courseStorage');
+
+/** The ID of the profile whose work the page shows; empty for the browser's owner. */
+export const pageProfile = (): string => ofPage('profile');
+
+/** The prefix of the course, followed by that of the profile. */
+export const storagePrefix = (): string => ofPage('storage');
+
+/** The name under which the page's course stores something of the person who is using it. */
 export const inCourse = (name: string): string => storagePrefix() + name;
+
+/** The name under which the page's course stores something for the whole browser, such as a teacher's classes. */
+export const acrossProfiles = (name: string): string => coursePrefix() + name;
+
+const profileKey = (): string => acrossProfiles('swarmbox:profile');
+
+/**
+ * Chooses the profile for all pages that load from now on.
+ * @throws if storage is blocked or full
+ */
+export function switchProfile(id: string): void {
+  if (id === '') localStorage.removeItem(profileKey());
+  else localStorage.setItem(profileKey(), id);
+}
+
+/** Loads the page again, without the fragment, which holds the previous person's place or lab. */
+export const reopenPage = (): void => location.replace(location.pathname + location.search);
+
+/** Reopens the page if another tab switches the profile, or if Back returns to the page after a switch. */
+export function followProfile(): void {
+  for (const type of ['storage', 'pageshow']) addEventListener(type, reopenIfSwitched);
+}
+
+function reopenIfSwitched(): void {
+  try {
+    if ((localStorage.getItem(profileKey()) ?? '') === pageProfile()) return;
+  } catch {
+    return; // Without storage, there are no profiles.
+  }
+  // Ask only once, if the page has unsaved edits and its user chooses to stay.
+  removeEventListener('storage', reopenIfSwitched);
+  reopenPage();
+}

@@ -1,7 +1,7 @@
 import { agendaOf, dayOf, scheduleOf, type Agenda, type Schedule } from '../../client/review-schedule.ts';
 import { ReviewStore } from '../../client/storage/review-store.ts';
 import { isDone, isSolved, storedLesson, storedProgress } from '../derived/course-progress.ts';
-import { inCourse } from './course-storage.ts';
+import { followProfile, inCourse } from './course-storage.ts';
 
 /** What a page says about a review task, so that its script needn't load the lesson. */
 export interface ListedTask {
@@ -40,6 +40,7 @@ export function currentAgenda(tasks: readonly ListedTask[]): Agenda<ScheduledTas
 /** Calls `show` now, and whenever the agenda may have changed: after an import, in another tab, or overnight. */
 export function watchAgenda(show: () => void): void {
   show();
+  followProfile();
   for (const type of ['storage', 'pageshow', 'focus', 'swarmbox:imported']) addEventListener(type, show);
   document.addEventListener('visibilitychange', show);
 }

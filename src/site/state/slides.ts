@@ -1,7 +1,7 @@
 import type { Agenda } from '../../classroom/protocol.ts';
 import type { Answered } from '../derived/plan-answers.ts';
 import { pageAddress } from './class/membership.ts';
-import { inCourse } from './course-storage.ts';
+import { acrossProfiles } from './course-storage.ts';
 
 /* What the slides and the teacher's window tell each other. Both are pages of one browser, so no server is needed. */
 
@@ -26,8 +26,8 @@ export interface SlideNews {
 export type SlideRequest = 'news' | 'next' | 'back';
 
 /** One channel for requests and one for answers: a window does not hear itself, but it would hear another one. */
-export const newsChannel = (): BroadcastChannel => new BroadcastChannel(inCourse('swarmbox:slides'));
-export const requestChannel = (): BroadcastChannel => new BroadcastChannel(inCourse('swarmbox:slide-requests'));
+export const newsChannel = (): BroadcastChannel => new BroadcastChannel(acrossProfiles('swarmbox:slides'));
+export const requestChannel = (): BroadcastChannel => new BroadcastChannel(acrossProfiles('swarmbox:slide-requests'));
 
 /** Calls back when a key turns the slides: arrows, or Page Up and Page Down as presenters' remote controls send them. */
 export function whenTurned(then: (way: 'next' | 'back') => void): void {

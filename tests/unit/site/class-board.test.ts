@@ -116,13 +116,3 @@ test('keys that wait for a slow request reach the learner and the terminal that 
     { to: ['bo'], deed: { input: { terminal: 'worker', data: 'id' } } },
   ]);
 });
-
-test('a learner who joins again in the same browser is known, also after leaving', async () => {
-  const { knownIn, leave, remember } = await import('../../../src/site/state/class/membership.ts');
-  remember({ code: 'calm-otter-47', id: 'a', token: 't', name: 'Ann', heard: 0 });
-  expect(knownIn('calm-otter-47', '')?.token).toBe('t');
-  leave();
-  expect(knownIn('calm-otter-47', 'Ann')?.token).toBe('t');
-  expect(knownIn('calm-otter-47', 'Ben')).toBeUndefined();
-  expect(knownIn('bold-owl-11', 'Ann')).toBeUndefined();
-});

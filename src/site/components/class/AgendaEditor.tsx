@@ -1,4 +1,4 @@
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { startTimes, withoutItem, withSwap } from '../../../classroom/agenda.ts';
 import { agendaLimits, type Agenda, type AgendaItem } from '../../../classroom/protocol.ts';
@@ -36,11 +36,32 @@ const others: readonly AgendaItem[] = [
   { kind: 'pause', title: { ko: planWords.ko.pauses.lunch, en: planWords.en.pauses.lunch }, minutes: 60 },
 ];
 
+const outlineOf = ({ items, at }: Agenda): string => JSON.stringify([at, items.map(({ title }) => title.en)]);
+
 /** The items of a plan, which the teacher can add, drop, reorder and give more or less time. */
-export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange }: Props): JSX.Element {
+export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: save }: Props): JSX.Element {
   const w = agendaWords[locale];
   const { items } = agenda;
   const list = useRef<HTMLOListElement>(null);
+  const undoButton = useRef<HTMLButtonElement>(null);
+  const [dropped, setDropped] = useState<{ index: number; title: string; before: Agenda }>();
+  useEffect(() => undoButton.current?.focus(), [dropped]);
+  const onChange = (changed: Agenda): void => {
+    setDropped(undefined);
+    save(changed);
+  };
+  const drop = (index: number, title: string): void => {
+    save(withoutItem(agenda, index));
+    setDropped({ index, title, before: agenda });
+  };
+  // Undo is offered until the plan changes again, here or on another board.
+  const canUndo = dropped !== undefined && outlineOf(withoutItem(dropped.before, dropped.index)) === outlineOf(agenda);
+  const undo = ({ index, before }: NonNullable<typeof dropped>): void => {
+    const restored = items.toSpliced(index, 0, before.items[index]!);
+    // If it was the current item, learners have to be sent back to it.
+    onChange(index === before.at ? { items: restored, at: index } : { ...agenda, items: restored, at: before.at });
+    list.current?.focus();
+  };
   const isLive = now !== undefined;
   const starts = startTimes(agenda, now ?? 0);
   const timeOf = (i: number): string => {
@@ -64,7 +85,7 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange }: 
   };
   return (
     <div class="agenda-editor">
-      <ol ref={list}>
+      <ol ref={list} tabIndex={-1}>
         {items.map((item, i) => {
           const title = lessons.find(({ folder }) => folder === item.folder)?.title ?? item.title[locale];
           const change = (changes: Partial<AgendaItem>): void =>
@@ -111,7 +132,7 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange }: 
                   type="button"
                   class="btn s quiet"
                   aria-label={fill(w.drop, { title })}
-                  onClick={() => onChange(withoutItem(agenda, i))}
+                  onClick={() => drop(i, title)}
                 >
                   <Icon name="minus" />
                 </button>
@@ -120,6 +141,14 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange }: 
           );
         })}
       </ol>
+      <p class="row wrap">
+        <span role="status">{canUndo && fill(w.dropped, { title: dropped.title })}</span>
+        {canUndo && (
+          <button type="button" class="btn s" ref={undoButton} onClick={() => undo(dropped)}>
+            {classWords[locale].undo}
+          </button>
+        )}
+      </p>
       <div class="row">
         <select
           aria-label={w.add}

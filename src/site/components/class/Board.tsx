@@ -1,9 +1,8 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { Teacher } from '../../state/class/own-classes.ts';
-import { classFromAddress } from '../../state/class/own-classes.ts';
-import type { Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { readBoardAddress, writeBoardAddress, type BoardAddress } from '../../state/class/board-address.ts';
+import { fill, type Locale } from '../../words/index.ts';
+import { classWords, commonWords } from '../../words/sections.ts';
 import type { PlanChoice } from './AgendaEditor.tsx';
 import { HandInBoard } from './HandInBoard.tsx';
 import { LiveBoard } from './LiveBoard.tsx';
@@ -21,12 +20,33 @@ export default function Board({
   plans: readonly PlanChoice[];
   hasShifts: boolean;
 }): JSX.Element {
-  const [teacher, setTeacher] = useState<Teacher | undefined | 'unknown'>('unknown');
-  useEffect(() => setTeacher(classFromAddress()), []);
-  if (teacher === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
-  return teacher ? (
-    <LiveBoard {...{ locale, lessons, plans, teacher, hasShifts }} t={commonWords[locale]} />
-  ) : (
-    <HandInBoard {...{ locale, lessons }} />
+  const [address, setAddress] = useState<BoardAddress | undefined | 'unknown'>('unknown');
+  const shown = address === 'unknown' ? undefined : address;
+  const show = (next: BoardAddress | undefined): void => {
+    if (next) writeBoardAddress(next);
+    setAddress(next);
+  };
+  useEffect(() => show(readBoardAddress()), []);
+  useEffect(() => {
+    // A skip link changes the fragment too, but stays with the class.
+    const follow = (): void => show(readBoardAddress() ?? (location.hash === '' ? undefined : shown));
+    for (const type of ['hashchange', 'pageshow']) addEventListener(type, follow);
+    return () => {
+      for (const type of ['hashchange', 'pageshow']) removeEventListener(type, follow);
+    };
+  }, [shown]);
+  const { code, key } = shown ?? {};
+  const teacher = useMemo(() => (code && key ? { code, key } : undefined), [code, key]);
+  if (address === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
+  if (!address) return <HandInBoard {...{ locale, lessons }} />;
+  if (!teacher) return <p role="status">{fill(classWords[locale].noKey, { code: address.code })}</p>;
+  return (
+    <LiveBoard
+      key={code}
+      {...{ locale, lessons, plans, teacher, hasShifts }}
+      t={commonWords[locale]}
+      isProjected={address.isProjected}
+      onProject={(isProjected) => show({ ...address, isProjected })}
+    />
   );
 }

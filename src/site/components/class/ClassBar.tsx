@@ -22,14 +22,16 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
   const { code, name } = learner.member;
   const w = classWords[locale];
   const [aside, setAside] = useState(false);
+  const [cannotLeave, setCannotLeave] = useState(false);
+  const isRemoved = learner.isRemoved.value;
   const dismiss = (n: number): void => {
     notes.value = notes.value.filter((note) => note.n !== n);
   };
   return (
     <section class="class-bar" aria-label={fill(w.inClass, { code, name })}>
       <div class="row">
-        <span class="grow">{hasEnded.value ? w.ended : fill(w.inClass, { code, name })}</span>
-        {!hasEnded.value && (
+        <span class="grow">{fill(w.inClass, { code, name })}</span>
+        {!hasEnded.value && !isRemoved && (
           <button
             type="button"
             class="btn s"
@@ -39,11 +41,22 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             {isHandRaised.value ? w.raised : w.raise}
           </button>
         )}
-        <button type="button" class="btn s quiet" onClick={() => learner.leave()}>
+        <button
+          type="button"
+          class="btn s quiet"
+          onClick={() => void learner.leave().then((hasLeft) => setCannotLeave(!hasLeft))}
+        >
           {w.leave}
         </button>
       </div>
       <div class="notes" role="status">
+        {hasEnded.value && (
+          <p>
+            {w.ended} {learner.member.profile && w.leaveWhenDone}
+          </p>
+        )}
+        {isRemoved && <p class="note">{w.youWereRemoved}</p>}
+        {cannotLeave && <p class="warn">{w.noStorage}</p>}
         {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />

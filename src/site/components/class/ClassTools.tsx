@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Input } from '../../../lab/index.ts';
 import type { BoardState } from '../../state/class/board.ts';
-import { remember } from '../../state/class/membership.ts';
+import { switchTo } from '../../state/class/people.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { ShowButton } from './ShowButton.tsx';
@@ -32,7 +32,7 @@ export function ClassTools(props: {
   const shown = board.lastingAction('look')?.learner ?? board.rows.value.find((row) => row.teacher)?.id;
   const openOwn = async (): Promise<void> => {
     const { id, token, name, last } = await board.joinAsTeacher(w.teacher);
-    remember({ code: board.teacher.code, id, token, name, heard: last });
+    switchTo({ profile: '', name, member: { code: board.teacher.code, id, token, name, heard: last } });
     window.open(`../${lesson?.folder ?? 'lab'}/`);
   };
   const send = async (): Promise<void> => {

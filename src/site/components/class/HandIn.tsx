@@ -5,6 +5,7 @@ import { writeHandIn } from '../../../classroom/hand-in-file.ts';
 import { SharingError, toText } from '../../../sharing/index.ts';
 import { solutionsOf } from '../../../client/storage/solutions.ts';
 import { useLab } from '../lab/context.tsx';
+import { pagePerson } from '../../state/class/people.ts';
 import type { Locale, Messages } from '../../words/index.ts';
 import { classWords } from '../../words/sections.ts';
 import { copyText } from '../clipboard.ts';
@@ -13,7 +14,7 @@ import { saveFile } from '../save-file.ts';
 /** A code and a file that tell a teacher how far the learner came in the lesson. */
 export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
   const w = classWords[locale];
-  const [name, setName] = useState('');
+  const [name, setName] = useState(() => pagePerson()?.name ?? '');
   const [copied, setCopied] = useState(false);
   const [problem, setProblem] = useState('');
   const { lab, lesson: runner, store } = useLab();

@@ -7,12 +7,13 @@ import { EncodingError } from '../../../lab/text-file.ts';
 import { inEachRevision } from '../../state/class/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../../state/class/handed-in.ts';
 import { ShiftGrading } from '../../state/class/shift-grading.ts';
-import { inCourse } from '../../state/course-storage.ts';
+import { acrossProfiles } from '../../state/course-storage.ts';
 import { loadGrader } from '../../state/load-grader.ts';
 import { textIn } from '../../state/text-in.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
 import { saveFile } from '../save-file.ts';
+import { ConfirmButton } from './ConfirmButton.tsx';
 import { LessonTable } from './LessonTable.tsx';
 import { loadLesson } from '../../state/load-lesson.ts';
 import { takeShiftFiles } from './shift-files.ts';
@@ -47,7 +48,8 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
   const [shifts] = useState(
-    () => new ShiftGrading({ loadGrader, storage: () => localStorage, storageKey: inCourse('swarmbox:shift-marks') }),
+    () =>
+      new ShiftGrading({ loadGrader, storage: () => localStorage, storageKey: acrossProfiles('swarmbox:shift-marks') }),
   );
   const rows = handIns.rows.value;
   const revisions = lessons.flatMap(inEachRevision);
@@ -88,7 +90,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         <span>{w.chat}</span>
         <textarea rows={3} value={chat} onInput={(event) => setChat(event.currentTarget.value)} />
       </label>
-      <div class="row">
+      <div class="row wrap">
         <button type="button" class="btn" onClick={takeChat}>
           {w.codes}
         </button>
@@ -102,9 +104,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           </button>
         )}
         {rows.length + shifts.files.length > 0 && (
-          <button type="button" class="btn quiet" onClick={clear}>
-            {w.clear}
-          </button>
+          <ConfirmButton w={w} label={w.clear} question={w.clearSure} onConfirm={clear} />
         )}
       </div>
       <div role="alert">

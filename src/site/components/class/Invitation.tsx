@@ -8,7 +8,7 @@ import { QrCode } from './QrCode.tsx';
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);
 
 /** Where learners join: a link with the code in it, and a short address to type. */
-export function useInvitation(code: string): { link: string; address: string; isOnlyHere: boolean } {
+export function useInvitation(code: string): { root: URL; link: string; address: string; isOnlyHere: boolean } {
   const [root, setRoot] = useState(siteRoot());
   useEffect(() => {
     const here = siteRoot();
@@ -22,7 +22,7 @@ export function useInvitation(code: string): { link: string; address: string; is
       );
   }, []);
   const link = new URL(`${document.documentElement.lang}/join/#${code}`, root).href;
-  return { link, address: `${root.host}${root.pathname}join`, isOnlyHere: isOnlyHere(root) };
+  return { root, link, address: `${root.host}${root.pathname}join`, isOnlyHere: isOnlyHere(root) };
 }
 
 /** The address at which learners join. While the class is empty, it comes with a QR code. */

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../../classroom/server-connection.ts';
 import { codeFrom } from '../../../classroom/class-code.ts';
-import type { JoinAnswer } from '../../../classroom/protocol.ts';
-import { shiftPath } from '../../../incidents/shift/id.ts';
-import { knownIn, remember, siteRoot } from '../../state/class/membership.ts';
-import { lookUp, type Locale } from '../../words/index.ts';
+import { joinAgain, joinAsNew } from '../../state/class/join.ts';
+import { pageAddress, siteRoot } from '../../state/class/membership.ts';
+import { people, personNamed, switchTo, type Person } from '../../state/class/people.ts';
+import { fill, lookUp, type Locale } from '../../words/index.ts';
 import { classWords } from '../../words/sections.ts';
 import { inBrowser } from '../in-browser.tsx';
 
@@ -13,43 +13,67 @@ import { inBrowser } from '../in-browser.tsx';
 function Join({ locale }: { locale: Locale }): JSX.Element {
   const w = classWords[locale];
   const [code, setCode] = useState('');
-  useEffect(() => setCode(decodeURIComponent(location.hash.slice(1))), []);
   const [name, setName] = useState('');
   const [problem, setProblem] = useState('');
   const [joining, setJoining] = useState(false);
-  /** Joins as the same person as before in this browser, if there was one of that name in the class. */
-  const enter = async (): Promise<JoinAnswer> => {
-    const { post } = connectToClass(siteRoot());
-    const known = knownIn(codeFrom(code), name.trim());
-    const again = known && (await post<JoinAnswer>('rejoin', { token: known.token }).catch(() => undefined));
-    return again ?? post<JoinAnswer>('join', { code, name, language: locale });
-  };
-  const join = async (): Promise<void> => {
+  const [known, setKnown] = useState(people);
+  useEffect(() => {
+    const readCode = (): void => setCode(decodeURIComponent(location.hash.slice(1)));
+    // Back returns to the form as the last person left it.
+    const reset = ({ persisted }: PageTransitionEvent): void => {
+      if (!persisted) return;
+      setName('');
+      setJoining(false);
+      setKnown(people());
+    };
+    readCode();
+    addEventListener('hashchange', readCode);
+    addEventListener('pageshow', reset);
+    return () => {
+      removeEventListener('hashchange', readCode);
+      removeEventListener('pageshow', reset);
+    };
+  }, []);
+  const join = async (as: Person | undefined): Promise<void> => {
+    if (joining) return;
     setJoining(true);
+    const { post } = connectToClass(siteRoot());
     try {
-      const joined = await enter();
-      const { id, token, last } = joined;
-      const hand = knownIn(joined.code, joined.name)?.hand ?? false;
-      remember({ code: joined.code, id, token, name: joined.name, heard: last, hand });
-      // The class may have gone on since it began.
-      const next = joined.actions.findLast(({ deed }) => deed.type === 'lesson')?.deed;
-      const folder = next?.type === 'lesson' ? next.lesson : joined.settings.lesson;
-      const exam = joined.actions.findLast(({ deed }) => deed.type === 'shift')?.deed;
-      location.href = `../${exam?.type === 'shift' && exam.shift ? shiftPath(exam.shift) : `${folder ?? 'lab'}/`}`;
+      const { person, path } = await (as ? joinAgain(post, as, locale) : joinAsNew(post, code, name, locale));
+      if (switchTo(person)) return location.assign(pageAddress(path));
+      setProblem(w.noStorage);
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
       setProblem(lookUp(w.refused, reason) ?? w.refused.other);
-      setJoining(false);
     }
+    setJoining(false);
   };
+  const inClass = known.filter(({ member }) => member?.code === codeFrom(code));
+  const others = known.filter((person) => !inClass.includes(person));
+  const continueButton = (person: Person): JSX.Element => (
+    <button type="button" class="btn" aria-disabled={joining} onClick={() => void join(person)}>
+      {fill(w.continueAs, { name: person.name })}
+    </button>
+  );
+  const keyOf = ({ profile, member }: Person): string => `${profile} ${member?.id}`;
   return (
     <form
       class="fields"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!joining) void join();
+        void join(personNamed(name, codeFrom(code)));
       }}
     >
+      {inClass.length > 0 && (
+        <div class="people">
+          <p>{w.joinedBefore}</p>
+          <ul>
+            {inClass.map((person) => (
+              <li key={keyOf(person)}>{continueButton(person)}</li>
+            ))}
+          </ul>
+        </div>
+      )}
       <label>
         <span>{w.code}</span>
         <input
@@ -75,10 +99,23 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         />
         <small id="name-help">{w.nameHelp}</small>
       </label>
+      <p>{w.freshStart}</p>
       <p role="alert">{problem}</p>
       <button class="btn primary" aria-disabled={joining}>
         {w.join}
       </button>
+      {others.length > 0 && (
+        <details class="people">
+          <summary>{w.otherClasses}</summary>
+          <ul>
+            {others.map((person) => (
+              <li key={keyOf(person)}>
+                {continueButton(person)} <small class="mono">{person.member?.code}</small>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
     </form>
   );
 }

@@ -17,11 +17,12 @@ interface Props {
   readonly row: LearnerRow;
   /** All learners who are stuck on the same condition, this one included. */
   readonly alike: readonly LearnerRow[];
+  readonly onRemove: () => void;
   readonly onClose: () => void;
 }
 
 /** One learner: their cluster live, the condition that they are stuck on, and the teacher's ways to help. */
-export function LearnerPanel({ w, locale, board, row, alike, onClose }: Props): JSX.Element {
+export function LearnerPanel({ w, locale, board, row, alike, onRemove, onClose }: Props): JSX.Element {
   const { id, name, standing, agreed } = row;
   const [hint, setHint] = useState('');
   const [asked, setAsked] = useState(false);
@@ -90,10 +91,12 @@ export function LearnerPanel({ w, locale, board, row, alike, onClose }: Props): 
           </button>
         )}
         <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />
-        <button type="button" class="btn s danger" onClick={() => void board.removeLearner(id)}>
+      </div>
+      <footer>
+        <button type="button" class="btn s danger" onClick={onRemove}>
           {w.remove}
         </button>
-      </div>
+      </footer>
     </aside>
   );
 }

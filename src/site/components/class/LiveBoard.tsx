@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { LearnerRow } from '../../../classroom/protocol.ts';
+import type { LearnerRow, RemovedLearner } from '../../../classroom/protocol.ts';
 import { connectToClass } from '../../../classroom/server-connection.ts';
 import { areHeldAlike, inBoardOrder, isAway, isStuck } from '../../state/class/board-order.ts';
 import { BoardState } from '../../state/class/board.ts';
 import { siteRoot } from '../../state/class/membership.ts';
-import { hideKey, type Teacher } from '../../state/class/own-classes.ts';
+import type { Teacher } from '../../state/class/own-classes.ts';
 import { revisionWith, inEachRevision } from '../../state/class/revisions.ts';
 import { commonest } from '../../state/class/tally.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
@@ -21,9 +21,11 @@ import { Invitation } from './Invitation.tsx';
 import { LearnerPanel } from './LearnerPanel.tsx';
 import { LessonTable } from './LessonTable.tsx';
 import { Projector } from './Projector.tsx';
+import { RemovedLearners } from './RemovedLearners.tsx';
 import { ShiftPanel } from './ShiftPanel.tsx';
 import { useClassShifts } from './use-class-shifts.ts';
 import { StepCells, type StepState } from './StepCells.tsx';
+import { TeacherLink } from './TeacherLink.tsx';
 import type { LessonChoice } from './LessonOptions.tsx';
 
 /** Milliseconds without news after which the board says how old it is. The server sends an event every five seconds. */
@@ -37,24 +39,35 @@ interface Props {
   readonly t: Messages;
   /** Whether the site has the on-call page, without which there are no shifts. */
   readonly hasShifts: boolean;
+  readonly isProjected: boolean;
+  readonly onProject: (isProjected: boolean) => void;
 }
 
 /** The board of a live class: each learner's step, who is stuck on which condition, and one learner's cluster. */
-export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Props): JSX.Element {
+export function LiveBoard({
+  locale,
+  lessons,
+  plans,
+  teacher,
+  t,
+  hasShifts,
+  isProjected,
+  onProject,
+}: Props): JSX.Element {
   const w = classWords[locale];
   const [chosen, setChosen] = useState('');
   const [ending, setEnding] = useState(false);
-  const [big, setBig] = useState(false);
+  const [lastRemoved, setLastRemoved] = useState<RemovedLearner>();
   const board = useMemo(() => new BoardState(teacher, connectToClass(siteRoot())), [teacher]);
   useEffect(() => board.follow(), [board]);
-  useEffect(() => hideKey(teacher, big), [teacher, big]);
   const shifts = useClassShifts(board);
   if (board.hasEnded.value) return <p role="status">{w.ended}</p>;
   const now = board.serverTime.value;
   const learners = inBoardOrder(board.rows.value, now);
   const busiest = commonest(learners.map(({ standing }) => standing?.lesson));
   const current = lessons.find(({ folder }) => folder === board.lesson) ?? lessons.find(({ id }) => id === busiest);
-  if (big) return <Projector {...{ locale, board, learners }} lesson={current} onClose={() => setBig(false)} />;
+  if (isProjected)
+    return <Projector {...{ locale, board, learners }} lesson={current} onClose={() => onProject(false)} />;
   const stuck = learners.filter((row) => isStuck(row, now));
   const hands = learners.filter(({ hand }) => hand);
   const age = board.secondsWithoutNews.value;
@@ -67,6 +80,13 @@ export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Pro
     );
   const isOnShift = Boolean(board.lastingAction('shift')?.shift);
   const taught = [...new Set(learners.map(lessonOf))];
+  const project = (): void => {
+    setLastRemoved(undefined);
+    onProject(true);
+  };
+  const remove = async ({ id, name }: LearnerRow): Promise<void> => {
+    if (await board.removeLearner(id)) setLastRemoved({ id, name });
+  };
   return (
     <div class="live-board">
       <header class="row">
@@ -79,7 +99,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Pro
           </button>
         )}
         <span class="grow" />
-        <button type="button" class="btn s" onClick={() => setBig(true)}>
+        <button type="button" class="btn s" onClick={project}>
           {w.big}
         </button>
         <button type="button" class="btn s danger" onClick={() => setEnding(true)}>
@@ -113,6 +133,7 @@ export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Pro
       <Invitation w={w} code={teacher.code} empty={learners.length === 0} />
       {hasShifts && <ShiftPanel {...{ locale, board, ...shifts }} />}
       {current && <Guesses {...{ locale, lessons, learners }} lesson={current} />}
+      <RemovedLearners {...{ w, board }} latest={lastRemoved} />
       <div class={`lessons ${panel ? 'with-panel' : ''}`}>
         <div>
           {taught.map((lesson) => (
@@ -144,11 +165,13 @@ export function LiveBoard({ locale, lessons, plans, teacher, t, hasShifts }: Pro
             {...{ w, board, locale }}
             row={panel}
             alike={learners.filter((row) => areHeldAlike(panel, row))}
+            onRemove={() => void remove(panel)}
             onClose={() => setChosen('')}
           />
         )}
       </div>
       <ClassRecord {...{ locale, lessons }} code={teacher.code} learners={learners} shifts={shifts.rows} />
+      <TeacherLink {...{ w, teacher }} />
     </div>
   );
 }

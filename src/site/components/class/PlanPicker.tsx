@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { AgendaItem } from '../../../classroom/protocol.ts';
-import { inCourse } from '../../state/course-storage.ts';
+import { acrossProfiles } from '../../state/course-storage.ts';
 import { present, slidesOf } from '../../state/class/presentation.ts';
 import type { Locale } from '../../words/index.ts';
 import { agendaWords, planWords } from '../../words/sections.ts';
@@ -21,7 +21,7 @@ const place = 'swarmbox:own-plan';
 /** The plan that the teacher last edited in this browser, without lessons that the course no longer has. */
 function ownPlan(lessons: readonly LessonChoice[]): readonly AgendaItem[] {
   try {
-    const items = JSON.parse(localStorage.getItem(inCourse(place)) ?? '[]') as AgendaItem[];
+    const items = JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as AgendaItem[];
     return items.filter(({ folder }) => folder === undefined || lessons.some((lesson) => lesson.folder === folder));
   } catch {
     return [];
@@ -30,7 +30,7 @@ function ownPlan(lessons: readonly LessonChoice[]): readonly AgendaItem[] {
 
 function saveOwnPlan(items: readonly AgendaItem[]): void {
   try {
-    localStorage.setItem(inCourse(place), JSON.stringify(items));
+    localStorage.setItem(acrossProfiles(place), JSON.stringify(items));
   } catch {
     // Without storage, the plan lasts as long as the page.
   }

@@ -3,8 +3,9 @@ import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../../classroom/server-connection.ts';
 import { actionsToReach, nextForLearners } from '../../../classroom/agenda.ts';
 import { classPath, type AgendaItem } from '../../../classroom/protocol.ts';
+import { teacherFragment } from '../../state/class/board-address.ts';
 import { siteRoot } from '../../state/class/membership.ts';
-import { boardFragment, ownClasses, type Teacher } from '../../state/class/own-classes.ts';
+import { keepClass, ownClasses, type Teacher } from '../../state/class/own-classes.ts';
 import { filesFrom, linkFragment } from '../../state/class/write-link.ts';
 import { fill, lookUp, type Locale } from '../../words/index.ts';
 import { classWords, type ClassWords } from '../../words/sections.ts';
@@ -49,7 +50,7 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
       const { post } = connectToClass(siteRoot());
       const teacher = await post<Teacher>('create', settings);
       if (items.length > 0) for (const deed of actionsToReach(items, 0)) await post('act', { ...teacher, deed });
-      location.href = `../board/${boardFragment(teacher)}`;
+      location.href = `../board/${keepClass(teacher) ? `#${teacher.code}` : teacherFragment(teacher)}`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
       setProblem(lookUp(w.refused, reason) ?? w.refused.other);

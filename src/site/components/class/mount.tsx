@@ -2,7 +2,9 @@ import { effect, untracked, type ReadonlySignal } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { connectToClass } from '../../../classroom/server-connection.ts';
 import { formatShiftId } from '../../../incidents/shift/id.ts';
+import { whenSaving } from '../../offline/reload.ts';
 import { Learner, type OpenIncident } from '../../state/class/learner.ts';
+import type { ClassLink } from '../../state/class/link.ts';
 import { siteRoot, type Membership } from '../../state/class/membership.ts';
 import { ShiftHandIns } from '../../state/class/shift-hand-ins.ts';
 import type { LabPage } from '../../state/lab-page.ts';
@@ -10,6 +12,7 @@ import type { ShiftProgress } from '../../state/shift-progress.ts';
 import type { Locale } from '../../words/index.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
+import { PersonBar } from './PersonBar.tsx';
 
 /** Shows a bar between the top bar and the page. Returns a function that removes it. */
 function showBar(bar: JSX.Element): () => void {
@@ -22,14 +25,19 @@ function showBar(bar: JSX.Element): () => void {
   };
 }
 
+/** Says whose work a page shows, outside a live class. Returns a function that removes the bar. */
+export const showPersonBar = (locale: Locale, isAssignment: boolean): (() => void) =>
+  showBar(<PersonBar {...{ locale, isAssignment }} />);
+
 /** Joins the live class that the learner is a member of, and shows the hints of a class link. */
-export function showClassBars(page: LabPage, member: Membership | undefined, hints: readonly string[]): void {
+export function showClassBars(page: LabPage, member: Membership | undefined, link: ClassLink | undefined): void {
+  const hints = link?.hints ?? [];
   if (member) {
     const learner = new Learner(page.locale, member);
     learner.attach(page);
     learner.start();
     showBar(<ClassBar locale={page.locale} learner={learner} />);
-  }
+  } else showPersonBar(page.locale, link !== undefined);
   if (hints.length > 0) showBar(<LinkBar locale={page.locale} hints={hints} />);
 }
 
@@ -52,14 +60,17 @@ export function showShiftBar(
     );
   });
   let wasAssigned = false;
-  const timer = setInterval(() => {
+  const handIn = async (): Promise<void> => {
     wasAssigned ||= learner.shift.value?.id === id;
-    if (wasAssigned) void handIns.send();
-  }, 1_000);
+    if (wasAssigned && !learner.isRemoved.value) await handIns.send();
+  };
+  const timer = setInterval(() => void handIn(), 1_000);
+  const stopSaving = whenSaving(handIn);
   learner.start();
   const hide = showBar(<ClassBar {...{ locale, learner }} openShift={{ id, handIns }} />);
   return () => {
     clearInterval(timer);
+    stopSaving();
     stopAttaching();
     learner.stop();
     hide();

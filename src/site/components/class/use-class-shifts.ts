@@ -3,14 +3,14 @@ import { parseShiftId } from '../../../incidents/shift/id.ts';
 import { isAway } from '../../state/class/board-order.ts';
 import type { BoardState } from '../../state/class/board.ts';
 import { ShiftGrading } from '../../state/class/shift-grading.ts';
-import { inCourse } from '../../state/course-storage.ts';
+import { acrossProfiles } from '../../state/course-storage.ts';
 import { loadGrader } from '../../state/load-grader.ts';
 import type { ShiftRow } from './ShiftTable.tsx';
 
 /** Grades what the learners of a live class hand in, and returns everyone's marks for each shift that the class has had. */
 export function useClassShifts(board: BoardState): { grading: ShiftGrading; rows: ShiftRow[] } {
   const grading = useMemo(() => {
-    const storageKey = inCourse(`swarmbox:shift-marks:${board.teacher.code}`);
+    const storageKey = acrossProfiles(`swarmbox:shift-marks:${board.teacher.code}`);
     return new ShiftGrading({ loadGrader, storage: () => sessionStorage, storageKey });
   }, [board]);
   const all = board.rows.value;

@@ -1,6 +1,7 @@
 import { effect } from '@preact/signals';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
 import { readFragment } from '../../state/class/link.ts';
+import { pageProfile } from '../../state/course-storage.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { loadFromCourse, type LoadedLesson } from '../../state/load-lesson.ts';
 import { readPageConfig } from '../../state/page-config.ts';
@@ -54,11 +55,12 @@ async function loadReview(name: string): Promise<PageLesson | undefined> {
 
 /** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */
 function rememberHomeLab({ lab }: LabPage): void {
+  const name = `front-lab${pageProfile()}`;
   lab.eachRun((run) => {
-    if (run.origin === 'new') removePreference('front-lab');
+    if (run.origin === 'new') removePreference(name);
     const stop = run.on('line', () => {
       if (!run.hasWork) return;
-      savePreference('front-lab', 'kept');
+      savePreference(name, 'kept');
       stop();
     });
   });

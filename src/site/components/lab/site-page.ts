@@ -3,6 +3,7 @@ import { openLab } from '../../../lab/open.ts';
 import { browserStore, tabChannel } from '../../state/browser-store.ts';
 import { readFragment } from '../../state/class/link.ts';
 import { membership } from '../../state/class/membership.ts';
+import { pageProfile } from '../../state/course-storage.ts';
 import { publishPage } from '../../state/current-page.ts';
 import { LabPage, type LabPageOptions } from '../../state/lab-page.ts';
 import { connectPage } from './connect-page.ts';
@@ -58,11 +59,11 @@ export function startSitePage(page: LabPage): void {
   markPrompt(page);
   // A class's board would take a review for the learner's progress in the lesson.
   if (page.lesson?.lesson.kind === 'review') return;
-  const [member, hints = []] = [membership(), readFragment(location.hash)?.hints];
+  const [member, link] = [membership(), readFragment(location.hash)];
   // `connectPage` reports code that cannot be fetched.
-  if (member || hints.length > 0)
+  if (member || link || pageProfile() !== '')
     import('../class/mount.tsx').then(
-      ({ showClassBars }) => showClassBars(page, member, hints),
+      ({ showClassBars }) => showClassBars(page, member, link),
       () => undefined,
     );
 }

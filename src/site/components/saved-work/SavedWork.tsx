@@ -5,7 +5,7 @@ import { textIn } from '../../state/text-in.ts';
 import { problemOf, StorageError } from '../../../client/storage/backend.ts';
 import { importWork, WorkFileError } from '../../../client/storage/work-file.ts';
 import { browserStore } from '../../state/browser-store.ts';
-import { storagePrefix } from '../../state/course-storage.ts';
+import { coursePrefix } from '../../state/course-storage.ts';
 import { fill, type Locale } from '../../words/index.ts';
 import { savedWorkWords } from '../../words/sections.ts';
 import { showProgress } from '../home/progress.ts';
@@ -28,7 +28,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
   const open = async (file: File): Promise<void> => {
     setSaid(w.reading);
     try {
-      const { skipped, ...added } = await importWork(store, await textIn(file), storagePrefix());
+      const { skipped, ...added } = await importWork(store, await textIn(file), coursePrefix());
       const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
         const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
         return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];

@@ -9,10 +9,11 @@ import {
   type HandInClaim,
   type TeacherAction,
   type LearnerRow,
+  type RemovedLearner,
   type SentLab,
 } from '../../../classroom/protocol.ts';
 import type { ClassConnection } from '../../../classroom/server-connection.ts';
-import { dropClass, type Teacher } from './own-classes.ts';
+import { dropClass, keepClass, type Teacher } from './own-classes.ts';
 import { present } from './presentation.ts';
 
 /** Milliseconds for which a failed action is reported, unless the board reconnects first. Then any news clears it. */
@@ -23,6 +24,8 @@ export class BoardState {
   readonly teacher: Teacher;
   /** The learners, in the order in which they joined. */
   readonly rows = signal<readonly LearnerRow[]>([]);
+  /** The learners who can be brought back, starting with the one who was removed last. */
+  readonly removed = signal<readonly RemovedLearner[]>([]);
   readonly doorOpen = signal(true);
   /** The server's time, estimated from its last message, and the age of that message. */
   readonly serverTime = signal(Date.now());
@@ -64,12 +67,13 @@ export class BoardState {
       onNews: (news) => {
         last = { at: performance.now(), serverTime: news.now };
         if (news.whole || performance.now() - this.#failedAt > unsentFor) this.isUnsent.value = false;
+        if (news.whole) keepClass(this.teacher);
         tick();
         this.#apply(news);
       },
       onEnded: () => {
         this.hasEnded.value = true;
-        dropClass(this.teacher.code);
+        dropClass(this.teacher);
       },
     });
     return () => {
@@ -164,6 +168,15 @@ export class BoardState {
     return this.#tell('remove', { learner });
   }
 
+  restoreLearner(learner: string): Promise<boolean> {
+    return this.#tell('restore', { learner });
+  }
+
+  /** Deletes the work of a learner who has been removed. */
+  eraseLearner(learner: string): Promise<boolean> {
+    return this.#tell('erase', { learner });
+  }
+
   endClass(): Promise<boolean> {
     return this.#tell('end', {});
   }
@@ -190,6 +203,7 @@ export class BoardState {
 
   #apply(news: BoardNews): void {
     this.doorOpen.value = news.doorOpen;
+    this.removed.value = news.removed ?? [];
     this.#firstLesson.value = news.settings?.lesson;
     this.#setLasting(news.lasting);
     const known = news.whole ? [] : this.rows.value;
@@ -197,7 +211,7 @@ export class BoardState {
     this.rows.value = [
       ...known.filter(({ id }) => !news.gone.includes(id)).map((row) => changed.get(row.id) ?? row),
       ...news.rows.filter(({ id }) => !known.some((row) => row.id === id)),
-    ];
+    ].sort((a, b) => a.joined - b.joined);
   }
 
   /** Posts a request to the server. Resolves to whether it succeeded. */

@@ -9,7 +9,7 @@ import type { Lesson } from '../../../lessons/schema.ts';
 import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../sharing/index.ts';
 import type { ClassWords } from '../../words/sections.ts';
 import { fill } from '../../words/index.ts';
-import { inCourse } from '../course-storage.ts';
+import { acrossProfiles } from '../course-storage.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */
 
@@ -51,7 +51,7 @@ const place = 'swarmbox:hand-ins';
 
 function stored(): readonly HandIn[] {
   try {
-    const all = (JSON.parse(localStorage.getItem(inCourse(place)) ?? '[]') as readonly HandIn[] | null) ?? [];
+    const all = (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as readonly HandIn[] | null) ?? [];
     // The files are not stored: what was not checked yet needs its file again.
     return all.map((each) => (each.state === 'checking' ? { ...each, state: 'notChecked' } : each));
   } catch {
@@ -184,7 +184,7 @@ export class HandIns {
   #set(all: readonly HandIn[]): void {
     this.rows.value = all;
     try {
-      localStorage.setItem(inCourse(place), JSON.stringify(all));
+      localStorage.setItem(acrossProfiles(place), JSON.stringify(all));
     } catch {
       // Without storage, the board lasts as long as the page.
     }

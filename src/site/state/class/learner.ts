@@ -9,18 +9,31 @@ import type {
   TeacherAction,
 } from '../../../classroom/protocol.ts';
 import { Sender, type LearnerState } from '../../../classroom/sender.ts';
-import { connectToClass } from '../../../classroom/server-connection.ts';
+import { connectToClass, RefusedByServer } from '../../../classroom/server-connection.ts';
 import { headerOf, topologyOf } from '../../../lab/header.ts';
+import { savePage, whenSaving } from '../../offline/reload.ts';
+import { reopenPage } from '../course-storage.ts';
 import type { IncidentAttempt } from '../incident.ts';
 import type { LabPage } from '../lab-page.ts';
 import { redirectWayOn } from '../way-on.ts';
 import type { Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
-import { forget, leave, pageAddress, remember, siteRoot, type Membership, type TeacherMessage } from './membership.ts';
+import {
+  membershipKey,
+  pageAddress,
+  siteRoot,
+  storedMembership,
+  updateMembership,
+  type Membership,
+  type TeacherMessage,
+} from './membership.ts';
 import { keepEmulator } from './offline.ts';
+import { switchTo } from './people.ts';
 
 /** Milliseconds between two batches, and after which the page mentions a batch that the server has not acknowledged. */
 const [sendEvery, lateAfter] = [1_000, 10_000];
+/** Milliseconds between two checks whether the teacher has brought a removed learner back. */
+const checkEvery = 3_000;
 
 /** What the server gets while the page has no lab, as between two incidents of a shift. */
 const emptyLab = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'none');
@@ -46,6 +59,8 @@ export class Learner {
   /** The server does not have the latest inputs yet, because the connection is lost. */
   readonly isLate = signal(false);
   readonly hasEnded = signal(false);
+  /** The teacher has removed the learner. The page carries on if the teacher undoes that. */
+  readonly isRemoved = signal(false);
   /** The shift that the teacher has started, and the number of that action. */
   readonly shift = signal<{ readonly id: string; readonly n: number } | undefined>(undefined);
   readonly #locale: Locale;
@@ -58,6 +73,7 @@ export class Learner {
   #runNumber = 0;
   #stopFollowing: (() => void) | undefined;
   #stopSending: (() => void) | undefined;
+  #stopWaiting: (() => void) | undefined;
 
   constructor(locale: Locale, member: Membership) {
     this.#locale = locale;
@@ -75,7 +91,7 @@ export class Learner {
         for (const { deed, n } of actions) this.#carryOut(deed, n);
         this.#heard.value = actions.at(-1)!.n;
       },
-      onEnded: () => this.#end(),
+      onEnded: () => this.#onShutOut(),
     });
   }
 
@@ -98,7 +114,12 @@ export class Learner {
     const { member } = this;
     const sender = this.#sender;
     const stopRemembering = effect(() =>
-      remember({ ...member, heard: this.#heard.value, notes: this.notes.value, hand: this.isHandRaised.value }),
+      updateMembership(member, {
+        ...member,
+        heard: this.#heard.value,
+        notes: this.notes.value,
+        hand: this.isHandRaised.value,
+      }),
     );
     let waitingSince: number | undefined;
     const timer = setInterval(() => {
@@ -108,7 +129,16 @@ export class Learner {
     }, sendEvery);
     const follow = (): void => this.#follow();
     document.addEventListener('visibilitychange', follow);
+    // The first call may only wait for a batch that was already on its way.
+    const stopSaving = whenSaving(() => sender.send().then(() => sender.send()));
+    // Another tab has left the class, joined as somebody else, or heard first that the class has ended.
+    const leaveToo = ({ key }: StorageEvent): void => {
+      if (key === membershipKey() && storedMembership()?.token !== member.token) this.#onShutOut();
+    };
+    addEventListener('storage', leaveToo);
     this.#stopSending = () => {
+      stopSaving();
+      removeEventListener('storage', leaveToo);
       clearInterval(timer);
       stopRemembering();
       document.removeEventListener('visibilitychange', follow);
@@ -125,12 +155,21 @@ export class Learner {
   stop(): void {
     this.#stopSending?.();
     this.#stopFollowing?.();
+    this.#stopWaiting?.();
+    this.#stopWaiting = undefined;
   }
 
-  /** Leaves the class in this browser. The teacher keeps what was sent until the class is deleted. */
-  leave(): void {
-    leave();
-    location.reload();
+  /**
+   * Hands the browser back to its owner. The learner's work stays in their profile, and the teacher keeps what was sent.
+   * @returns false if the browser couldn't store that
+   */
+  async leave(): Promise<boolean> {
+    await savePage();
+    if (!switchTo(undefined)) return false;
+    this.stop();
+    // The page for joining has the way back in, for this learner and for the next.
+    location.replace(pageAddress(`join/#${this.member.code}`));
+    return true;
   }
 
   /** Requests the cluster that the teacher shows to the class. */
@@ -144,23 +183,48 @@ export class Learner {
     const sender = this.#sender;
     this.#stopFollowing?.();
     this.#stopFollowing = undefined;
-    if (document.hidden || this.hasEnded.value) return;
+    if (document.hidden) return;
     this.#stopFollowing = this.#connection.follow<readonly Action[]>({
       stream: 'actions',
       query: () => ({ token, heard: String(sender.heard) }),
       poll: () => this.#connection.post('actions', { token, heard: sender.heard }),
       onNews: (actions) => sender.hear(actions),
-      onEnded: () => this.#end(),
+      onEnded: () => this.#onShutOut(),
     });
   }
 
-  #end(): void {
-    this.hasEnded.value = true;
+  /** The learner is out of the class. Finds out why, and waits for as long as the teacher can undo it. */
+  #onShutOut(): void {
+    if (this.#stopWaiting) return;
     this.stop();
     this.shift.value = undefined;
-    this.isPausedByTeacher.value = this.isWatching.value = false;
+    if (this.isPausedByTeacher.value) this.#page?.lab.time.setPaused(false);
+    this.isPausedByTeacher.value = this.isWatching.value = this.isLate.value = false;
     if (this.#page?.lesson) this.#page.lesson.openSteps.value = undefined;
-    forget();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stopWaiting = (this.#stopWaiting = () => clearTimeout(timer));
+    const check = async (): Promise<void> => {
+      const { member } = this;
+      const answer = await this.#connection.post('rejoin', { token: member.token }).then(
+        () => 'accepted',
+        (error: unknown) => (error instanceof RefusedByServer ? (error.isRemoved ? 'removed' : error.reason) : 'lost'),
+      );
+      if (this.#stopWaiting !== stopWaiting) return;
+      if (answer === 'no such learner') {
+        this.isRemoved.value = false;
+        this.hasEnded.value = true;
+        updateMembership(member, undefined);
+      } else if (answer !== 'accepted') {
+        if (answer === 'removed') this.isRemoved.value = true;
+        this.isLate.value = !this.isRemoved.value;
+        timer = setTimeout(() => void check(), checkEvery);
+      } else if (storedMembership()?.token === member.token) {
+        this.#stopWaiting = undefined;
+        this.isRemoved.value = false;
+        this.start();
+      } else reopenPage();
+    };
+    void check();
   }
 
   #carryOut(action: TeacherAction, n: number): void {

@@ -1,4 +1,4 @@
-import { inCourse } from '../course-storage.ts';
+import { acrossProfiles, pageProfile } from '../course-storage.ts';
 
 /* The class that this browser takes part in. */
 
@@ -22,49 +22,35 @@ export interface Membership {
   /** The notes that the learner has not closed. */
   readonly notes?: readonly TeacherMessage[];
   readonly hand?: boolean;
+  /** The profile that holds the learner's work. By default it's the browser owner's, as for a teacher's own lab. */
+  readonly profile?: string;
 }
 
-/** Where the present membership is stored, and the last one that the learner has left. */
-const [key, leftKey] = ['swarmbox:class', 'swarmbox:class-left'];
+export const membershipKey = (): string => acrossProfiles('swarmbox:class');
 
-export function membership(from = key): Membership | undefined {
+/** The browser's current membership, which may be that of somebody who has joined since the page was loaded. */
+export function storedMembership(key = membershipKey()): Membership | undefined {
   try {
-    return (JSON.parse(localStorage.getItem(inCourse(from)) ?? 'null') as Membership | null) ?? undefined;
+    return (JSON.parse(localStorage.getItem(key) ?? 'null') as Membership | null) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Stores the membership. Without storage it lasts as long as the page. */
-export function remember(member: Membership): void {
-  try {
-    localStorage.setItem(inCourse(key), JSON.stringify(member));
-  } catch {
-    // Without storage, the learner has to join again after a reload.
-  }
+/** The membership of the person whose work the page shows. */
+export function membership(): Membership | undefined {
+  const member = storedMembership();
+  return (member?.profile ?? '') === pageProfile() ? member : undefined;
 }
 
-/** The learner leaves the class. They can join it again as the same person. */
-export function leave(): void {
+/** Changes or ends a membership, unless the learner has left or somebody else has joined in another tab. */
+export function updateMembership({ token }: Membership, changed: Membership | undefined): void {
+  if (storedMembership()?.token !== token) return;
   try {
-    localStorage.setItem(inCourse(leftKey), localStorage.getItem(inCourse(key)) ?? 'null');
+    if (changed) localStorage.setItem(membershipKey(), JSON.stringify(changed));
+    else localStorage.removeItem(membershipKey());
   } catch {
-    // Without storage, they join as somebody else.
-  }
-  forget();
-}
-
-/** This browser's membership of a class, if the learner wants to join it under that name. */
-export function knownIn(code: string, name: string): Membership | undefined {
-  const known = [membership(), membership(leftKey)];
-  return known.find((member) => member?.code === code && (name === '' || member.name === name));
-}
-
-export function forget(): void {
-  try {
-    localStorage.removeItem(inCourse(key));
-  } catch {
-    // Without storage, there is nothing to remove.
+    // If storage is full, the teacher's latest messages are shown again after a reload.
   }
 }
 

@@ -1,7 +1,7 @@
 import { actionsToReach } from '../../../classroom/agenda.ts';
 import type { Agenda, AgendaItem, BoardNews } from '../../../classroom/protocol.ts';
 import { connectToClass } from '../../../classroom/server-connection.ts';
-import { inCourse } from '../course-storage.ts';
+import { acrossProfiles } from '../course-storage.ts';
 import { pageAddress, siteRoot } from './membership.ts';
 import { ownClasses } from './own-classes.ts';
 
@@ -17,7 +17,7 @@ const place = 'swarmbox:presentation';
 
 export function presentation(): Presentation | undefined {
   try {
-    return (JSON.parse(localStorage.getItem(inCourse(place)) ?? 'null') as Presentation | null) ?? undefined;
+    return (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? 'null') as Presentation | null) ?? undefined;
   } catch {
     return undefined;
   }
@@ -25,7 +25,7 @@ export function presentation(): Presentation | undefined {
 
 export function present(shown: Presentation): void {
   try {
-    localStorage.setItem(inCourse(place), JSON.stringify(shown));
+    localStorage.setItem(acrossProfiles(place), JSON.stringify(shown));
   } catch {
     // Without storage, slides follow the order of the course.
   }
@@ -34,7 +34,7 @@ export function present(shown: Presentation): void {
 /** Calls back when another window changes the presentation. Returns a function that stops it. */
 export function whenPresented(then: (shown: Presentation) => void): () => void {
   const listener = ({ key }: StorageEvent): void => {
-    const shown = key === inCourse(place) && presentation();
+    const shown = key === acrossProfiles(place) && presentation();
     if (shown) then(shown);
   };
   addEventListener('storage', listener);

@@ -33,7 +33,7 @@ export class ShiftHandIns {
     return this.#answers.value.includes(false);
   }
 
-  /** Sends what hasn't been answered yet. Call it regularly, since it gives up when the server can't be reached. */
+  /** Sends what hasn't been answered yet. Call it regularly, since it gives up when the server can't be reached, or while the learner is removed. */
   send(): Promise<void> {
     return (this.#sending ??= this.#sendAll().finally(() => (this.#sending = undefined)));
   }
@@ -44,6 +44,7 @@ export class ShiftHandIns {
       try {
         await this.#post('hand-in', { token: this.#token, ...(await this.#handInFor(this.#answers.value.length)) });
       } catch (error) {
+        if (error instanceof RefusedByServer && error.isRemoved) return;
         if (!(error instanceof RefusedByServer || error instanceof SharingError)) return;
         isTaken = false;
       }

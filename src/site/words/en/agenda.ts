@@ -12,6 +12,7 @@ export const agenda = {
   up: 'Move up: {title}',
   down: 'Move down: {title}',
   drop: 'Remove: {title}',
+  dropped: 'Removed from the plan: {title}',
   goTo: 'Take the class to: {title}',
   formatOf: 'Format: {title}',
   minutesOf: 'Length: {title}',

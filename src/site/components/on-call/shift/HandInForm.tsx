@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { cleanName } from '../../../../classroom/clean-name.ts';
 import { membership } from '../../../state/class/membership.ts';
+import { pagePerson } from '../../../state/class/people.ts';
 import type { ShiftProgress } from '../../../state/shift-progress.ts';
 import type { Locale } from '../../../words/index.ts';
 import { shiftWords } from '../../../words/sections.ts';
@@ -10,7 +11,7 @@ import { saveFile } from '../../save-file.ts';
 /** Saves the hand-in file, with the incidents that have ended so far. */
 export function HandInForm({ locale, progress }: { locale: Locale; progress: ShiftProgress }): JSX.Element {
   const w = shiftWords[locale];
-  const [name, setName] = useState(() => membership()?.name ?? '');
+  const [name, setName] = useState(() => (membership() ?? pagePerson())?.name ?? '');
   const save = (event: Event): void => {
     event.preventDefault();
     const words = cleanName(name).match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -13,10 +13,10 @@ export function useClass(locale: Locale, progress: ShiftProgress): (incident: Op
   const [open] = useState(() => signal<OpenIncident | undefined>(undefined));
   useEffect(() => {
     const member = membership();
-    if (!member) return;
     // Without the class's code, the shift still works and can be handed in as a file.
     const joined = import('../../class/mount.tsx').then(
-      ({ showShiftBar }) => showShiftBar(locale, member, progress, open),
+      ({ showShiftBar, showPersonBar }) =>
+        member ? showShiftBar(locale, member, progress, open) : showPersonBar(locale, true),
       () => undefined,
     );
     return () => void joined.then((leave) => leave?.());
