@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { RefusedByServer, type ClassConnection } from '../../../src/classroom/server-connection.ts';
+import { RefusedByServer } from '../../../src/classroom/server-connection.ts';
 import { joinAgain } from '../../../src/site/state/class/join.ts';
 import { membership, storedMembership, updateMembership } from '../../../src/site/state/class/membership.ts';
 import { people, personNamed, switchTo, type Person } from '../../../src/site/state/class/people.ts';
@@ -60,7 +60,7 @@ test.each([
   ['can’t be reached', new Error('offline'), ['rejoin']],
 ])('a learner gets back to their work if the class %s', async (_, error, routes) => {
   const post = vi.fn<(route: string) => Promise<never>>().mockRejectedValue(error);
-  const arrival = await joinAgain(post as ClassConnection['post'], learner('Ann'), 'en');
+  const arrival = await joinAgain(post, learner('Ann'), 'en');
   expect(arrival).toEqual({ person: learner('Ann'), path: '' });
   expect(post.mock.calls.map(([route]) => route)).toEqual(routes);
 });

@@ -141,7 +141,7 @@ export function AgendaEditor({ locale, lessons, plans, agenda, now, onChange: sa
           );
         })}
       </ol>
-      <p class="row wrap">
+      <p class="row wrapping">
         <span role="status">{canUndo && fill(w.dropped, { title: dropped.title })}</span>
         {canUndo && (
           <button type="button" class="btn s" ref={undoButton} onClick={() => undo(dropped)}>

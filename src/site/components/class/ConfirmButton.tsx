@@ -15,7 +15,7 @@ export function ConfirmButton({ w, label, question, onConfirm }: Props): JSX.Ele
   const [isAsking, setAsking] = useState(false);
   const id = useId();
   return (
-    <span class="row confirm">
+    <span class="row wrapping">
       <button type="button" class="btn quiet" onClick={() => setAsking(!isAsking)}>
         {isAsking ? w.cancel : label}
       </button>

@@ -90,7 +90,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
         <span>{w.chat}</span>
         <textarea rows={3} value={chat} onInput={(event) => setChat(event.currentTarget.value)} />
       </label>
-      <div class="row wrap">
+      <div class="row wrapping">
         <button type="button" class="btn" onClick={takeChat}>
           {w.codes}
         </button>

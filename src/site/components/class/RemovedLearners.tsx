@@ -42,7 +42,7 @@ export function RemovedLearners({ w, board, latest }: Props): JSX.Element {
           <summary>{fill(w.removedCount, { n: removed.length })}</summary>
           <ul>
             {removed.map(({ id, name }) => (
-              <li key={id} class="row wrap">
+              <li key={id} class="row wrapping">
                 <b>{name}</b>
                 <button
                   type="button"

@@ -12,7 +12,7 @@ export function TeacherLink({ w, teacher }: { w: ClassWords; teacher: Teacher })
   const [isCopied, setCopied] = useState<boolean>();
   const link = new URL(`${document.documentElement.lang}/board/${teacherFragment(teacher)}`, root).href;
   return (
-    <div class="row wrap">
+    <div class="row wrapping">
       <button type="button" class="btn s" onClick={() => void copyText(link).then(setCopied)}>
         {w.copyTeacherLink}
       </button>

@@ -32,7 +32,7 @@ export const classroom = {
   nameHelp: 'Leave this blank to get a random name. Others in the class can see your name.',
   join: 'Join',
   freshStart:
-    "You start each class with no lessons done. Anything that was done in this browser before is kept apart, and it's back when you leave the class.",
+    "You start each class from scratch. If you've studied on your own in this browser, that work is kept separately and comes back when you leave the class.",
   joinedBefore: "If you've already joined this class in this browser, pick up where you left off:",
   continueAs: 'Continue as {name}',
   otherClasses: 'Work from other classes in this browser',

@@ -13,7 +13,7 @@ export const agenda: typeof en.agenda = {
   up: '위로 옮기기: {title}',
   down: '아래로 옮기기: {title}',
   drop: '빼기: {title}',
-  dropped: '계획에서 뺐어요: {title}',
+  dropped: '진행안에서 뺐어요: {title}',
   goTo: '이 순서로 넘어가기: {title}',
   formatOf: '방식: {title}',
   minutesOf: '시간: {title}',
