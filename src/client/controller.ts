@@ -180,12 +180,15 @@ export class LabController {
     this.#begin();
   }
 
-  /** Replaces the script with its first lines, and replays them up to a time. */
-  rewind(lineCount: number, until: Micros): void {
+  /** Replaces the script with its first lines, and replays them up to a time. A copy becomes an earlier lab. */
+  rewind(lineCount: number, until: Micros, { keepsCopy = false } = {}): void {
     if (!this.#run || this.phase.is === 'closed') return;
     void this.save();
+    const lines = this.lines.slice(0, lineCount);
+    // If no work is left, saving keeps the copy.
+    if (keepsCopy && lines.some(isByLearner)) this.autosave.keepCopy();
     this.queue.dropSeeks();
-    this.#replay('rewind', { header: this.header, lines: this.lines.slice(0, lineCount), now: until });
+    this.#replay('rewind', { header: this.header, lines, now: until });
     void this.save();
   }
 

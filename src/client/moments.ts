@@ -1,5 +1,7 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
+import type { Micros } from './phase.ts';
 import { hostOf } from './script.ts';
+import { typedCommands, type ShellReport } from './typed-commands.ts';
 
 /* The moments of a script that a learner can go back to. */
 
@@ -13,6 +15,10 @@ export interface Moment {
   host: string;
   /** The number of requests, if one press of a button made several. */
   times?: number;
+  /** The index of the last script line that was typed into a command. */
+  lastLine?: number;
+  /** When the command's shell had finished the previous one. That is after the first key if the command was typed ahead. */
+  promptAt?: Micros;
 }
 
 const actions: ReadonlySet<Input['type']> = new Set([
@@ -65,12 +71,12 @@ function placeOf(input: Input): string {
 }
 
 /**
- * The moments before each command and each action on the map, and the beginnings of the steps; oldest first. Typed text is a
- * command once Enter or Ctrl-C follows it.
+ * The moments before each command and each action on the map, and the beginnings of the steps; oldest first.
+ * @param reports what the shells reported when the script ran. Without them, commands are guessed from the keys.
  */
-export function moments(lines: readonly ScriptLine[]): Moment[] {
+export function moments(lines: readonly ScriptLine[], reports?: readonly ShellReport[]): Moment[] {
   let found: Moment[] = [];
-  const typed = new Map<string, { from: number; text: string }>();
+  const commands = new Map(typedCommands(lines, reports).map((command) => [command.enterLine, command]));
   let press: Input[] = [];
   /** The latest request, as long as repeats of it may follow. */
   let request: { id: string; moment: Moment } | undefined;
@@ -95,38 +101,36 @@ export function moments(lines: readonly ScriptLine[]): Moment[] {
         found.push({ lineCount: i, kind: 'action', ...actionOf(input, lines[i + 1]?.input) });
         if (input.type === 'request') request = { id: input.id.split('/')[0]!, moment: found.at(-1)! };
       }
-    } else if (input.type === 'terminal.input') {
-      const { terminal, data } = input;
-      const line = typed.get(terminal) ?? { from: i, text: '' };
-      line.text = afterKeys(line.text, data);
-      if (/[\r\x03]/.test(data)) {
-        typed.delete(terminal);
-        const text = line.text.trim();
-        if (text !== '') found.push({ lineCount: line.from, kind: 'command', text, host: hostOf(terminal) });
-      } else typed.set(terminal, line);
+    } else if (input.type === 'terminal.input' && commands.has(i)) {
+      const { firstLine, lastLine, promptAt, text } = commands.get(i)!;
+      found.push({ lineCount: firstLine, kind: 'command', text, host: hostOf(input.terminal), lastLine, promptAt });
     }
   }
   return found;
 }
 
-/** The text of a line after more keys: Backspace erases, and control keys are ignored. */
-function afterKeys(before: string, keys: string): string {
-  let text = before;
-  for (const key of keys.replaceAll(/\x1b\[?[\d;]*[A-Za-z~]?/g, '')) {
-    if (key === '\x7f') text = text.slice(0, -1);
-    else if (key === '\x15') text = '';
-    else if (key === '\x03') text = text === '' ? '^C' : text;
-    else if (key === '\r') text += ' ';
-    else if (key >= ' ') text += key;
-  }
-  return text;
+/** A moment that undo returns to. */
+export interface UndoTarget extends Moment {
+  /** The number of other commands and actions that are undone with it, because they happened in the meantime. */
+  more: number;
 }
 
+const lastLineOf = ({ lastLine, lineCount }: Moment): number => lastLine ?? lineCount;
+
 /**
- * The moment that undo returns to: before the last command or action of this step. Undefined where there is nothing to
- * undo.
+ * The moment before the command or action of this step that got the learner's last input. Undefined if there is nothing
+ * to undo. It is never between the keys of one command: that would bring back a command that the learner has
+ * interrupted, answered or finished typing.
  */
-export function lastMoment(all: readonly Moment[]): Moment | undefined {
-  const last = all.at(-1);
-  return last?.kind === 'step' ? undefined : last;
+export function undoTarget(all: readonly Moment[]): UndoTarget | undefined {
+  const inStep = all.slice(all.findLastIndex(({ kind }) => kind === 'step') + 1);
+  const [latest, ...others] = inStep.sort((a, b) => lastLineOf(b) - lastLineOf(a));
+  if (!latest) return undefined;
+  let [target, more] = [latest, 0];
+  for (const other of others) {
+    if (lastLineOf(other) < target.lineCount) break;
+    if (other.lineCount < target.lineCount) target = other;
+    more++;
+  }
+  return { ...target, more };
 }

@@ -1,5 +1,5 @@
 import type { ScriptLine, View } from '../lab/index.ts';
-import { moments } from './moments.ts';
+import { moments, type Moment } from './moments.ts';
 import type { Micros } from './phase.ts';
 
 /* What a timeline shows: marks at the learner's actions and at events of the cluster, on a line that shortens waits. */
@@ -16,10 +16,13 @@ export interface TimelineMark {
 }
 
 /** The learner's commands and actions, each just before it began, the beginnings of steps, and goals that were met. */
-export function marksIn(lines: readonly ScriptLine[]): TimelineMark[] {
-  const own = moments(lines).map(({ lineCount, ...moment }): TimelineMark => ({
-    at: moment.kind === 'step' ? lines[lineCount - 1]!.at : lines[lineCount]!.at - 1,
-    ...moment,
+export function marksIn(lines: readonly ScriptLine[], all: readonly Moment[] = moments(lines)): TimelineMark[] {
+  const own = all.map(({ lineCount, kind, text, host, times }): TimelineMark => ({
+    at: kind === 'step' ? lines[lineCount - 1]!.at : lines[lineCount]!.at - 1,
+    kind,
+    text,
+    host,
+    ...(times !== undefined && { times }),
   }));
   const goals = lines.flatMap(({ at, input }): TimelineMark[] =>
     input.type === 'mark' && input.name.startsWith('goal ')

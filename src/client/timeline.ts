@@ -1,9 +1,11 @@
+import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
 import type { LabController } from './controller.ts';
-import { lastMoment, moments, type Moment } from './moments.ts';
+import { moments, undoTarget, type Moment, type UndoTarget } from './moments.ts';
 import { scriptEnd, type Micros } from './phase.ts';
 import type { LabRun } from './run.ts';
-import { markedStep, sameHeader } from './script.ts';
+import { isByLearner, markedStep, sameHeader } from './script.ts';
+import { ShellLog } from './shell-log.ts';
 import type { EarlierLab } from './storage/saved-lab.ts';
 import { createWatch, marksIn, type TimelineMark } from './timeline-marks.ts';
 
@@ -21,7 +23,10 @@ const maxSamples = 5000;
 export class Timeline {
   /** The time from which the clock and the timeline count: the lab's start, or the moment of an incident's report. */
   origin: Micros;
+  /** What was just undone. It stays until the learner does something else. */
+  readonly undone = signal<UndoTarget | undefined>(undefined);
   readonly #lab: LabController;
+  readonly #shells: ShellLog;
   /** The samples of the current run, in order. */
   #samples: Sample[] = [];
   /** The samples from before the learner went back. They cover the part of the script that the run has yet to reach. */
@@ -29,6 +34,7 @@ export class Timeline {
 
   constructor(lab: LabController) {
     this.#lab = lab;
+    this.#shells = new ShellLog(lab);
     this.origin = lab.header.start;
     lab.eachRun((run) => this.#follow(run));
   }
@@ -49,7 +55,7 @@ export class Timeline {
 
   /** The marks in order, from just before the learner's first action. */
   marks(): TimelineMark[] {
-    const own = marksIn(this.#lab.lines);
+    const own = marksIn(this.#lab.lines, this.moments());
     const prepared = this.#preparedAt();
     const first = own.find(({ kind, at }) => (kind === 'command' || kind === 'action') && at + 1 >= prepared);
     return [...own, ...this.#allSamples().flatMap(({ marks }) => marks)]
@@ -82,14 +88,23 @@ export class Timeline {
 
   /** The moments that the learner can go back to, oldest first. */
   moments(): Moment[] {
-    return moments(this.#lab.lines);
+    return moments(this.#lab.lines, this.#shells.reports);
+  }
+
+  /** Where undo would go; undefined if the current step has nothing to undo. */
+  undoTarget(): UndoTarget | undefined {
+    return undoTarget(this.moments());
   }
 
   /** Undoes the last command or action of the current step. Returns it, or undefined if there is none. */
-  undo(): Moment | undefined {
-    const last = lastMoment(this.moments());
-    if (last) this.#lab.rewind(last.lineCount, this.#lab.lines[last.lineCount]!.at);
-    return last;
+  undo(): UndoTarget | undefined {
+    const target = this.undoTarget();
+    if (!target) return undefined;
+    const { lineCount, promptAt = 0, more } = target;
+    const until = Math.max(this.#lab.lines[lineCount]!.at, promptAt);
+    // The learner may not have meant to lose the others.
+    this.#lab.rewind(lineCount, until, { keepsCopy: more > 0 });
+    return (this.undone.value = target);
   }
 
   /** The earlier labs that this page can open, newest first. */
@@ -111,6 +126,10 @@ export class Timeline {
   }
 
   #follow(run: LabRun): void {
+    this.undone.value = undefined;
+    run.on('line', (line) => {
+      if (!run.recording && isByLearner(line)) this.undone.value = undefined;
+    });
     this.#ahead = run.origin === 'rewind' ? this.#allSamples() : [];
     const samples: Sample[] = (this.#samples = []);
     let watch: ReturnType<typeof createWatch> | undefined;

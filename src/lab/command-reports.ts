@@ -18,8 +18,17 @@ export function reportCommands(cluster: Cluster, terminals: Terminals, output: S
       if (running !== undefined) output.emit({ type: 'command.done', id: running, at, exit: report.exit });
       return;
     }
-    const { host, container, command: text } = report;
+    const { host, container, command: text, keys } = report;
     known.set(report.terminal, { name, running: count });
-    output.emit({ type: 'command', id: count++, at, terminal: name, host, ...(container && { container }), text });
+    output.emit({
+      type: 'command',
+      id: count++,
+      at,
+      terminal: name,
+      host,
+      ...(container && { container }),
+      text,
+      keys,
+    });
   });
 }

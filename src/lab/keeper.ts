@@ -159,7 +159,7 @@ function isOnTheWay({ lab }: Run, { header, lines }: Script): boolean {
 
 /** Whether a command or another action of the user is complete with this line. */
 const completes = ({ input }: ScriptLine): boolean =>
-  input.type === 'terminal.input' ? /[\r\x03]/.test(input.data) : !/^(terminal\.|mark$)/.test(input.type);
+  input.type === 'terminal.input' ? input.data.includes('\r') : !/^(terminal\.|mark$)/.test(input.type);
 
 /** When the last command or action began: there `undo` goes back to. */
 function lastCommand(lines: readonly ScriptLine[]): Micros | undefined {

@@ -214,9 +214,19 @@ export type FromLab =
   | { type: 'terminal.output'; terminal: string; data: string }
   /**
    * A shell starts to run a command line that was entered in a terminal. Behind `ssh` or `docker exec`, `host` is where
-   * that shell runs, and `container` the host name of its container. IDs count up from 0.
+   * that shell runs, and `container` the host name of its container. IDs count up from 0. `keys` is the input that
+   * the shell read for the command, including editing keys and continuation lines.
    */
-  | { type: 'command'; id: number; at: Micros; terminal: string; host: string; container?: string; text: string }
+  | {
+      type: 'command';
+      id: number;
+      at: Micros;
+      terminal: string;
+      host: string;
+      container?: string;
+      text: string;
+      keys: string;
+    }
   /** The shell is done with a command line. Not sent if the shell itself ends first. */
   | { type: 'command.done'; id: number; at: Micros; exit: number }
   | { type: 'exec.done'; id: string; stdout: string; stderr: string; exit: number }

@@ -181,7 +181,8 @@ class Prompt {
       line += text.split('\n').length;
       const [terminal, { host, space }] = [this.#terminal, sh.self];
       const container = space === host.root ? undefined : space.hostname;
-      if (terminal) host.reportCommand({ terminal, command: text, container });
+      const keys = this.#editor?.keys.typed ?? '';
+      if (terminal) host.reportCommand({ terminal, command: text, keys, container });
       yield* this.#runCommand(text);
       if (terminal) host.reportCommand({ terminal, exit: sh.status });
     }
@@ -231,6 +232,7 @@ class Prompt {
     let text = '';
     let entry = '';
     let literal = false;
+    this.#editor?.keys.beginCommand();
     for (;;) {
       const ps = text === '' ? (sh.vars.get('PS1') ?? '') : (sh.vars.get('PS2') ?? '> ');
       const outcome = yield* this.#readLine(prompt(sh, ps));

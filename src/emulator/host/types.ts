@@ -121,7 +121,7 @@ export interface TerminalMaster {
 
 /** What an interactive shell says about a command line: that it starts to run, or its exit status. */
 export type ShellReport = { readonly terminal: Terminal } & (
-  | { readonly command: string; readonly container: string | undefined }
+  | { readonly command: string; readonly keys: string; readonly container: string | undefined }
   | { readonly exit: number }
 );
 

@@ -61,7 +61,10 @@ export class Announcer {
       this.#pending = [];
       this.#isScheduled = false;
       // If nothing changed, the last announcement stays, so that it can be read again.
-      if (all.length > 0) this.text.value = all.join('. ');
+      if (all.length === 0) return;
+      // A live region is read only when it changes, so a repeated announcement must differ from the last one.
+      const text = all.join('. ');
+      this.text.value = text === this.text.peek() ? `${text}\u00a0` : text;
     }, interval);
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastMoment, moments, repeatedRequestId } from '../../../src/client/moments.ts';
+import { moments, repeatedRequestId, undoTarget } from '../../../src/client/moments.ts';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
 
 const script = (...inputs: Input[]): ScriptLine[] => inputs.map((input, seq) => ({ at: seq * 10, seq, input }));
@@ -18,7 +18,14 @@ test('commands typed by turns on two hosts are two commands, and an empty line i
   expect(momentsOf(keys('a'), keys('b', 'tab:w'), keys('\r', 'tab:w'), keys('\r'), keys('\r'), keys('\x03'))).toEqual([
     '1 command w b',
     '0 command m a',
-    '5 command m ^C',
+  ]);
+});
+
+test('in a script that has not run, Ctrl-C and a continuation line belong to the command before them', () => {
+  const all = moments(script(keys('sleep \\\r'), keys('9\r'), keys('\x03'), keys('ls\r')));
+  expect(all).toMatchObject([
+    { lineCount: 0, lastLine: 2, text: 'sleep 9' },
+    { lineCount: 3, lastLine: 3, text: 'ls' },
   ]);
 });
 
@@ -66,6 +73,6 @@ test('repeats of a request belong to it, whereas a reload is another action', ()
 
 test('an undo never goes back beyond the beginning of the step', () => {
   const all = moments(script(keys('a\r'), { type: 'mark', name: 'step two' }));
-  expect(lastMoment(all)).toBeUndefined();
-  expect(lastMoment(all.slice(0, 1))?.text).toBe('a');
+  expect(undoTarget(all)).toBeUndefined();
+  expect(undoTarget(all.slice(0, 1))?.text).toBe('a');
 });

@@ -27,13 +27,13 @@ export type Outcome = { kind: 'line'; text: string } | { kind: 'interrupted' } |
 
 /** A line editor with the keys of readline (emacs mode). Keys typed ahead are kept for the next line. */
 export class Editor {
+  readonly keys: Keys;
   readonly #options: EditorOptions;
-  readonly #keys: Keys;
   readonly #screen: Screen;
 
   constructor(options: EditorOptions) {
     this.#options = options;
-    this.#keys = new Keys(options.input);
+    this.keys = new Keys(options.input);
     this.#screen = new Screen(options.output, options.terminal);
   }
 
@@ -55,7 +55,7 @@ export class Editor {
     const walk = new HistoryPosition(this.#options.history);
     let tabs = 0;
     for (;;) {
-      const key = yield* this.#keys.next();
+      const key = yield* this.keys.next();
       if (!key) return { kind: 'end' };
       tabs = key.name === 'Tab' ? tabs + 1 : 0;
       if (key.name === 'Enter') {
@@ -81,7 +81,7 @@ export class Editor {
         if (buffer.text !== before) tabs = 0;
       } else if (key.name === 'C-r') {
         const rest = yield* this.#search(buffer, walk, prompt);
-        if (rest) this.#keys.unread(rest);
+        if (rest) this.keys.unread(rest);
       } else this.#apply(buffer, walk, key);
       if (key.name === 'C-l') {
         yield* this.#screen.write('\x1b[H\x1b[2J');
@@ -91,7 +91,7 @@ export class Editor {
         // The lines of a paste run one after the other; the text after the last newline can be edited.
         const [first = '', ...others] = buffer.text.split('\n');
         buffer.set(first);
-        this.#keys.unread(`\r${others.join('\r')}`);
+        this.keys.unread(`\r${others.join('\r')}`);
       }
       yield* this.#screen.show(buffer.text, buffer.cursor);
     }
@@ -132,7 +132,7 @@ export class Editor {
       yield* this.#screen.write('\r\x1b[J');
       yield* this.#screen.begin(`(${failed ? 'failed ' : ''}reverse-i-search)\`${query}': `);
       yield* this.#screen.show(found, Math.max(0, found.indexOf(query)));
-      const key = yield* this.#keys.next();
+      const key = yield* this.keys.next();
       if (!key) break;
       let from = at;
       if (key.name === 'Insert') query += key.text;
@@ -179,7 +179,7 @@ export class Editor {
     if (labels.length > 100) {
       yield* this.#screen.finish();
       yield* this.#screen.write(`Display all ${labels.length} possibilities? (y or n)`);
-      const answer = yield* this.#keys.next();
+      const answer = yield* this.keys.next();
       yield* this.#screen.write('\r\n');
       if (!answer || (answer.name !== 'Tab' && !/^[yY ]/.test(answer.text))) return;
       return yield* this.#screen.write(text.replace(/\n/g, '\r\n'));

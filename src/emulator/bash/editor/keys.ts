@@ -39,6 +39,7 @@ const PASTE_END = '\x1b[201~';
 export class Keys {
   readonly #input: OpenFile;
   #buffer = '';
+  #typed = '';
 
   /** @param input the terminal, in raw mode */
   constructor(input: OpenFile) {
@@ -49,7 +50,18 @@ export class Keys {
   *#fill(): Co<boolean> {
     const data = yield* this.#input.read(1);
     this.#buffer += data;
+    this.#typed += data;
     return data !== '';
+  }
+
+  /** The input that was read since `beginCommand`. */
+  get typed(): string {
+    return this.#typed;
+  }
+
+  /** Forgets what was typed, unless the next command continues a paste. */
+  beginCommand(): void {
+    if (this.#buffer === '') this.#typed = '';
   }
 
   /** The next key; undefined when the terminal has hung up. */

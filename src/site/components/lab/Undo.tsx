@@ -2,14 +2,14 @@ import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../icons.tsx';
-import { lastMoment, moments } from '../../../client/moments.ts';
+import { moments } from '../../../client/moments.ts';
 import { stepsIn } from '../../../client/script.ts';
 import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
 import { branchOf } from '../../derived/branches.ts';
 import { elapsed } from '../../derived/elapsed.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { useLab } from './context.tsx';
-import { momentInWords, stepTitle, undo } from './moment-words.ts';
+import { momentInWords, stepTitle, undo, undoInWords } from './moment-words.ts';
 import { timelineWords } from '../../words/sections.ts';
 import Timeline from './Timeline.tsx';
 
@@ -20,9 +20,9 @@ import Timeline from './Timeline.tsx';
 export default function Undo({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
   const { lab, timeline } = page;
-  const last = lastMoment(timeline.moments());
+  const last = timeline.undoTarget();
   const labBefore = last ? undefined : timeline.earlierLabs[0];
-  const what = last ? momentInWords(page, last) : labBefore && earlierInWords(page, labBefore);
+  const what = last ? undoInWords(page, last) : labBefore && earlierInWords(page, labBefore);
   const off = what === undefined || lab.phase.is === 'replaying' || lab.phase.is === 'past';
   const label = what === undefined ? t.nothingToUndo : fill(t.undoWhat, { what });
   return (

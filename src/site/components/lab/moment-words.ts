@@ -1,4 +1,4 @@
-import type { Moment } from '../../../client/moments.ts';
+import type { Moment, UndoTarget } from '../../../client/moments.ts';
 import { gradedStep } from '../../../lessons/revisions.ts';
 import type { LabPage } from '../../state/lab-page.ts';
 import { fill, lookUp } from '../../words/index.ts';
@@ -14,8 +14,14 @@ export function momentInWords(page: LabPage, { kind, text, host, times }: Omit<M
   return fill(lookUp(page.t.actions, text) ?? text, { host }) + (times === undefined ? '' : ` ×${times}`);
 }
 
+/** What an undo takes back. */
+export function undoInWords(page: LabPage, target: UndoTarget): string {
+  const what = momentInWords(page, target);
+  return target.more === 0 ? what : fill(page.t.andLater, { what, n: target.more });
+}
+
 /** Undoes the last command or action, and announces that. */
 export function undo(page: LabPage): void {
   const undone = page.timeline.undo();
-  if (undone) page.announcer.say(fill(page.t.wentBack, { what: momentInWords(page, undone) }));
+  if (undone) page.announcer.say(fill(page.t.wentBack, { what: undoInWords(page, undone) }));
 }

@@ -12,6 +12,7 @@ import { Transcript } from './Transcript.tsx';
 import { Troubles } from './Troubles.tsx';
 import { typedText } from './typed-text.ts';
 import { Unanswered } from './Unanswered.tsx';
+import { UndoNotice } from './UndoNotice.tsx';
 import { VersionNotice } from './VersionNotice.tsx';
 
 const sizes = { min: 9, max: 24 };
@@ -87,6 +88,7 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
         <Troubles t={t} />
       </div>
       <Unanswered host={active} t={t} />
+      <UndoNotice t={t} />
       <VersionNotice t={t} />
       {children}
     </section>

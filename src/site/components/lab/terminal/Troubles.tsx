@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { lastMoment } from '../../../../client/moments.ts';
 import type { LabPage } from '../../../state/lab-page.ts';
 import { reloadPage } from '../../../state/reload-page.ts';
 import { fill, type Messages } from '../../../words/index.ts';
@@ -26,7 +25,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (!trouble || trouble.text === closed) return null;
-  const last = trouble.offersUndo && !page.isIncident ? lastMoment(page.timeline.moments()) : undefined;
+  const last = trouble.offersUndo && !page.isIncident ? page.timeline.undoTarget() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
     <div class="stopped" role="alert">
