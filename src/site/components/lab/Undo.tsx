@@ -11,6 +11,7 @@ import type { LabPage } from '../../state/lab-page.ts';
 import { useLab } from './context.tsx';
 import { momentInWords, stepTitle, undo, undoInWords } from './moment-words.ts';
 import { timelineWords } from '../../words/sections.ts';
+import { UndoNotice } from './terminal/UndoNotice.tsx';
 import Timeline from './Timeline.tsx';
 
 /**
@@ -44,6 +45,7 @@ export default function Undo({ t }: { t: Messages }): JSX.Element {
         <span class="hide-m">{t.undo}</span>
       </button>
       {timeline.earlierLabs.length > 0 && <EarlierLabs />}
+      <UndoNotice t={t} />
     </>
   );
 }

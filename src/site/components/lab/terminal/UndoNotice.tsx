@@ -4,7 +4,7 @@ import { Icon } from '../../icons.tsx';
 import { useLab } from '../context.tsx';
 import { undoInWords } from '../moment-words.ts';
 
-/** Says, below the terminal, what was just undone. Screen readers hear it from the page's live region. */
+/** Says what was just undone. Screen readers hear it from the page's live region. */
 export function UndoNotice({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const undone = page.timeline.undone.value;
