@@ -325,8 +325,8 @@ export class LabController {
   }
 
   #startRun(origin: RunOrigin, recording: SavedLab | undefined, message: () => Parameters<Transport['start']>[0]) {
-    const { phase } = this;
-    const isDead = this.watchdog.isSilent.value || (phase.is === 'failed' && phase.failure.kind === 'not-loaded');
+    // A worker that failed before its first message may never send one, and the watchdog would wait for its download.
+    const isDead = this.watchdog.isSilent.value || (this.phase.is === 'failed' && this.#transport.messageCount === 0);
     if (isDead) this.#transport.disconnect();
     this.watchdog.clear();
     this.#run?.end();
@@ -397,6 +397,7 @@ export class LabController {
     if (this.phase.is === 'opening') return this.#transport.disconnect();
     this.#dispatch({ type: 'fail', failure });
     this.#run?.abandonAnswers();
+    this.queue.abandonAnswers();
     this.#sendRate();
   }
 

@@ -58,6 +58,11 @@ export class InputQueue {
     this.#requests.value = this.#requests.peek().filter(({ type }) => type !== 'seek');
   }
 
+  /** Tells everyone who waits that no answer will come. Only the inputs stay in the queue. */
+  abandonAnswers(): void {
+    this.prepend(this.drain());
+  }
+
   /** Empties the queue, tells everyone who waits that no answer will come, and returns the inputs. */
   drain(): Input[] {
     const requests = this.#requests.peek();

@@ -71,7 +71,10 @@ export class Watchdog {
     const hasAnswered = messageCount !== last.messageCount;
     if (hasAnswered) this.isSilent.value = false;
     if (hasAnswered || messageCount === 0 || isExcused || checkedAt - last.checkedAt > longGap) this.#silentChecks = 0;
-    else if (++this.#silentChecks === patience && !this.#recover()) this.isSilent.value = true;
+    else if (++this.#silentChecks === patience) {
+      if (this.#recover()) this.#silentChecks = 0;
+      else this.isSilent.value = true;
+    }
     this.#stuckChecks = isBusy && hasAnswered && !isExcused && now === last.now ? this.#stuckChecks + 1 : 0;
     this.isStuck.value = this.#stuckChecks >= patience;
   }

@@ -11,6 +11,8 @@ import { earlierKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 export interface Version {
   readonly key: string;
   readonly saved: number | undefined;
+  /** Tells an earlier lab from one that another tab saved in the same millisecond, and that took its key. */
+  readonly fingerprint?: string;
 }
 
 export interface LabWrite {
@@ -26,10 +28,15 @@ export interface LabWrite {
 const maxEarlier = 5;
 
 /** The version that a write stores. */
-export const versionOf = ({ name, as, lab: { saved } }: LabWrite): Version => ({
-  key: as === 'earlier' ? earlierKey(name, saved) : name,
-  saved,
-});
+export const versionOf = ({ name, as, lab }: LabWrite): Version =>
+  as === 'earlier'
+    ? { key: earlierKey(name, lab.saved), saved: lab.saved, fingerprint: fingerprintOf(lab) }
+    : { key: name, saved: lab.saved };
+
+const fingerprintOf = ({ now, lines }: SavedLab): string => `${now} ${lines.length} ${lines.at(-1)?.at}`;
+
+const isVersion = (lab: SavedLab, { saved, fingerprint }: Version): boolean =>
+  lab.saved === saved && (fingerprint === undefined || fingerprint === fingerprintOf(lab));
 
 /** The keys of a name's earlier labs, newest first. */
 export async function earlierKeys(labs: LabReader, name: string): Promise<string[]> {
@@ -45,7 +52,7 @@ export async function earlierKeys(labs: LabReader, name: string): Promise<string
 export async function applyWrite(labs: LabTransaction, write: LabWrite, isLate = false): Promise<boolean> {
   const { name, lab, replaces } = write;
   const replaced = replaces && (await labs.get(replaces.key));
-  const obsolete = replaced && replaced.saved === replaces.saved ? replaces.key : undefined;
+  const obsolete = replaced && isVersion(replaced, replaces) ? replaces.key : undefined;
   const other = write.as === 'current' && obsolete !== name ? await labs.get(name) : undefined;
   const isOutdated = isLate && other !== undefined && (other.saved ?? 0) >= lab.saved;
 

@@ -36,6 +36,11 @@ it('reports five seconds without an answer once, and again after the learner has
   expect([isSilentAfter(29), isSilentAfter(1)]).toEqual([false, true]);
 });
 
+it('reports a silence that continues after a recovery', () => {
+  recover.mockReturnValueOnce(true);
+  expect([isSilentAfter(9), isSilentAfter(1)]).toEqual([false, true]);
+});
+
 it('counts no time in which the page is hidden or asleep, or the emulator is being fetched', () => {
   pulse.isExcused = true;
   expect(isSilentAfter(60)).toBe(false);
@@ -76,5 +81,17 @@ it('watches a lab’s emulator only while its tab is visible', async () => {
   lab.time.setHidden(false);
   vi.advanceTimersByTime(5000);
   expect(lab.watchdog.isSilent.value).toBe(true);
+  lab.close();
+});
+
+it('is not needed for a worker that failed before its first message: starting over replaces it', async () => {
+  const emulator = new StubEmulator();
+  const connect = vi.fn(emulator.connect);
+  const header = headerOf({ hosts: [{ name: 'a', address: '192.168.99.101' }] }, 'watchdog');
+  const lab = new LabController({ header, name: 'watchdog', connect, store: new LabStore(new MemoryBackend()) });
+  await lab.open();
+  emulator.tell({ type: 'failed', message: 'SyntaxError' });
+  lab.restart();
+  expect(connect).toHaveBeenCalledTimes(2);
   lab.close();
 });
