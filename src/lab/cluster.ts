@@ -61,7 +61,7 @@ export function createCluster(
   };
   const registry = createRegistry(images, hub, header.own, header.twin?.images);
   const machines = new Map<string, Machine>();
-  const programs = userland();
+  let programs: ReturnType<typeof userland> | undefined;
   const ids = new Map(Object.entries(header.twin?.ids ?? {}));
   const processors = new Processors(clock, header.topology.hosts.length);
   const hostAdded = new Signal<Machine>();
@@ -71,7 +71,7 @@ export function createCluster(
     const chance = new Chance(`${header.seed}/${spec.name}`, ids);
     const onCommand = (report: ShellReport): void => shellReports.emit({ ...report, host: spec.name });
     const host = createHost({ ...spec, clock, chance, fabric, processors, onCommand });
-    install(host.root.files, programs);
+    install(host.root.files, (programs ??= userland()));
     install(host.root.files, dockerClient);
     host.root.files.writeFile('/etc/hosts', hostsFile);
     if (spec.engine !== undefined)

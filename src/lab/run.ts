@@ -1,7 +1,7 @@
 import type { Micros } from '../emulator/sim/index.ts';
-import { Lab, type LabOptions } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { Pace } from './pace.ts';
-import type { FromLab, LabHeader } from './port.ts';
+import type { FromLab } from './port.ts';
 
 /**
  * The most that is kept of what a lab has told, in characters of its terminals. A line of the script, which the lab has
@@ -33,13 +33,8 @@ export class Run {
    * @param onWorked called after each slice of work
    * @param onError called with errors of the emulator, after which time stands still, and of missing code (`true`)
    */
-  constructor(
-    header: LabHeader,
-    options: LabOptions,
-    onWorked: (run: Run) => void,
-    onError: (run: Run, error: unknown, missing?: true) => void,
-  ) {
-    const lab = (this.lab = new Lab(header, options));
+  constructor(lab: Lab, onWorked: (run: Run) => void, onError: (run: Run, error: unknown, missing?: true) => void) {
+    this.lab = lab;
     this.#view = lab.view();
     lab.output.subscribe((message) => this.#add(message));
     this.pace = new Pace(

@@ -1,5 +1,5 @@
 import type { Micros } from '../emulator/sim/index.ts';
-import type { LabOptions } from './lab.ts';
+import { Lab, type LabOptions } from './lab.ts';
 import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from './port.ts';
 import { Run } from './run.ts';
@@ -28,7 +28,7 @@ export interface LabKeeper {
 export class LabSession {
   keeper: LabKeeper | undefined;
   readonly #send: (message: FromLab) => void;
-  readonly #options: LabOptions;
+  readonly #createLab: (header: LabHeader) => Lab;
   #run: Run | undefined;
   /** A lab that waits at its start for the first request. */
   #anticipated: Run | undefined;
@@ -37,8 +37,12 @@ export class LabSession {
   /** The number that the latest `create` or `replay` has given its lab. */
   #id: { run?: number } = {};
 
-  constructor(options: LabOptions, send: (message: FromLab) => void) {
-    this.#options = options;
+  constructor(
+    options: LabOptions,
+    send: (message: FromLab) => void,
+    createLab = (header: LabHeader) => new Lab(header, options),
+  ) {
+    this.#createLab = createLab;
     this.#send = send;
   }
 
@@ -139,8 +143,7 @@ export class LabSession {
   /** Makes a lab that nobody sees yet. */
   create(header: LabHeader): Run {
     const run = new Run(
-      header,
-      this.#options,
+      this.#createLab(header),
       (worked) => {
         if (worked === this.#run) this.#flush();
         this.keeper?.worked(worked);

@@ -9,18 +9,23 @@ import { Journal } from '../../src/client/storage/journal.ts';
 import type { LabWrite } from '../../src/client/storage/lab-write.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from '../../src/client/storage/saved-lab.ts';
-import type { FromLab, LabPort, ToLab } from '../../src/lab/index.ts';
-import { LabSession } from '../../src/lab/session.ts';
+import type { LabHeader } from '../../src/lab/index.ts';
+import { Lab } from '../../src/lab/lab.ts';
 import { numbersIn } from './lesson.ts';
+import { ModelLab } from './model-lab.ts';
 import type { Random } from './random.ts';
+import type { Situation } from './situations.ts';
 
-/** `flaky`: half of all transactions fail; `full`: nothing can be put, but deleting works; `blocked`: nothing works. */
-export type StorageState = 'working' | 'flaky' | 'full' | 'blocked';
+/**
+ * `flaky`: half of all transactions fail; `full`: nothing can be put, but deleting works; `unreadable`: only transactions
+ * that write work; `blocked`: nothing works.
+ */
+export type StorageState = 'working' | 'flaky' | 'full' | 'unreadable' | 'blocked';
 
 /** How many earlier labs the store promises to keep, and how many writes the journal does. */
 const [earlierLabsKept, journalWritesKept] = [5, 8];
 
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** What the tabs of one browser share: a slow database, the key-value store and a broadcast channel. */
 export class Browser {
@@ -28,6 +33,8 @@ export class Browser {
   /** The longest delays of a message and of a transaction, in milliseconds. */
   readonly delays: { readonly message: number; readonly storage: number };
   storage: StorageState = 'working';
+  /** How many of the next workers cannot be fetched. */
+  failingLoads = 0;
   /** Whether a page has told the learner that storage fails. */
   wasFailureReported = false;
   /** Whether a page is handing its writes to the journal right now. */
@@ -38,17 +45,26 @@ export class Browser {
   readonly expendable = new Set<number>();
   /** The invariants that were broken. Throwing would not do, because the code under test catches errors. */
   readonly violations: string[] = [];
+  readonly reached = new Set<Situation>();
+  readonly #hasRealHosts: boolean;
   readonly #memory = new MemoryBackend();
   readonly #listeners = new Map<TabChannel, (event: { data: unknown }) => void>();
+  /** The labs that a full journal has dropped. */
+  readonly #dropped: SavedLab[] = [];
   #lastTransaction: Promise<void> = Promise.resolve();
 
-  constructor(random: Random) {
+  constructor(random: Random, hasRealHosts: boolean) {
+    this.#hasRealHosts = hasRealHosts;
     this.random = random;
     this.delays = { message: random.pick([2, 40, 250]), storage: random.pick([2, 60, 900]) };
   }
 
   check(holds: boolean, violation: string): void {
     if (!holds) this.violations.push(violation);
+  }
+
+  reach(situation: Situation): void {
+    this.reached.add(situation);
   }
 
   /** One page's access to storage. When the page is gone, its transactions neither start nor report back. */
@@ -65,7 +81,8 @@ export class Browser {
         });
       });
     return {
-      read: transact,
+      read: (work) =>
+        transact((labs) => (this.storage === 'unreadable' ? Promise.reject(new StorageError('blocked')) : work(labs))),
       write: transact,
       values: {
         ...values,
@@ -86,41 +103,8 @@ export class Browser {
     return channel;
   }
 
-  /** Starts a worker, which may load late. Messages are delayed in both directions, but keep their order. */
-  worker(onPost: (message: ToLab) => void): LabPort {
-    let listener: ((message: FromLab) => void) | undefined;
-    let isClosed = false;
-    const toPage = this.#pipe<FromLab>(0, (message) => {
-      if (!isClosed) listener?.(message);
-    });
-    const session = new LabSession({ images: [] }, toPage);
-    const toWorker = this.#pipe<ToLab>(this.random.pick([0, 0, 300, 2000]), (message) => {
-      if (!isClosed) session.receive(message);
-    });
-    return {
-      post: (message) => {
-        onPost(message);
-        toWorker(structuredClone(message));
-      },
-      listen: (added) => {
-        listener = added;
-        return () => (listener = undefined);
-      },
-      close: () => {
-        isClosed = true;
-        session.receive({ type: 'rate', rate: 0 });
-      },
-    };
-  }
-
-  #pipe<T>(opensIn: number, deliver: (message: T) => void): (message: T) => void {
-    const waiting: T[] = [];
-    let due = Date.now() + opensIn;
-    return (message) => {
-      waiting.push(message);
-      due = Math.max(due, Date.now() + this.random.below(this.delays.message));
-      setTimeout(() => deliver(waiting.shift()!), due - Date.now());
-    };
+  createLab(header: LabHeader): Lab {
+    return this.#hasRealHosts ? new Lab(header, { images: [] }) : new ModelLab(header);
   }
 
   async #commit<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {
@@ -145,6 +129,9 @@ export class Browser {
   }
 
   async #checkNothingLost(labs: LabReader): Promise<void> {
+    const times = (await labs.keys()).flatMap((key) => parseEarlierKey(key)?.saved ?? []);
+    for (const lab of this.#dropped)
+      if (times.filter((time) => time > lab.saved!).length >= earlierLabsKept) this.#giveUp(lab);
     const stored = new Set<number>();
     for (const key of await labs.keys())
       if (!isSolutionKey(key)) for (const n of numbersIn((await labs.get(key))!.lines)) stored.add(n);
@@ -153,12 +140,18 @@ export class Browser {
     this.stored = stored;
   }
 
-  /** A full journal drops its oldest write. That is acceptable only after the learner was told that storage fails. */
+  /**
+   * A full journal drops its oldest write. That is acceptable only after the learner was told that storage fails, or if
+   * newer earlier labs would have displaced it anyway.
+   */
   #deleteValue(key: string): void {
     const { values } = this.#memory;
     const writes = new Journal(values).writeKeys();
-    if (this.isSuspending && this.wasFailureReported && writes.length >= journalWritesKept && writes[0] === key)
-      this.#giveUp((JSON.parse(values.get(key)!) as LabWrite).lab);
+    if (this.isSuspending && writes.length >= journalWritesKept && writes[0] === key) {
+      const { lab } = JSON.parse(values.get(key)!) as LabWrite;
+      if (this.wasFailureReported) this.#giveUp(lab);
+      else this.#dropped.push(lab);
+    }
     values.delete(key);
   }
 

@@ -1,12 +1,19 @@
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../src/lab/index.ts';
 import { header } from './lesson.ts';
 import { Simulation } from './simulation.ts';
+import { situations } from './situations.ts';
 
-/* Random orders of events around a lab. `SEED=n` repeats one order, and `ORDERS=n` runs the first n. */
+/*
+ * Random orders of events around a lab. `SEED=n` repeats one order, and `ORDERS=n` runs the first n. Most orders use
+ * model hosts; `HOSTS=real` gives all of them the emulator's own, which is several times slower.
+ */
 
-const { SEED, ORDERS = '250' } = process.env;
-const seeds = SEED === undefined ? Array.from({ length: Number(ORDERS) }, (_, i) => i + 1) : [Number(SEED)];
+const defaultOrders = 150;
+const { SEED, ORDERS = defaultOrders, HOSTS } = process.env;
+const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+const seeds = SEED === undefined ? firstSeeds(Number(ORDERS)) : [Number(SEED)];
+const hasRealHosts = (seed: number): boolean => HOSTS === 'real' || seed % 100 === 0;
 
 // An import takes real time, which would make an order unrepeatable. So the emulator loads all that it needs first.
 beforeAll(async () => {
@@ -23,21 +30,31 @@ beforeAll(async () => {
   }
 });
 
-beforeEach(() => {
+/** Runs an order, fails if it breaks an invariant, and returns the situations that it has reached. */
+async function simulate(seed: number): Promise<string[]> {
   vi.useFakeTimers({
     now: Date.UTC(2026, 10, 2),
     toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
   });
-});
-
-afterEach(() => {
+  const simulation = new Simulation(seed, hasRealHosts(seed));
+  const violations = await simulation.run().catch((error: unknown) => [(error as Error).stack]);
   vi.clearAllTimers();
   vi.useRealTimers();
-});
+  const variables = `SEED=${seed}${HOSTS === undefined ? '' : ` HOSTS=${HOSTS}`}`;
+  const report = [violations[0], ...simulation.events, `Repeat with: ${variables} npx vitest run --project simulation`];
+  expect(violations, `${report.join('\n')}\n`).toEqual([]);
+  return [...simulation.reached];
+}
+
+const reachedBy = new Map<number, string[]>();
 
 test.each(seeds)('the invariants hold with seed %i', async (seed) => {
-  const simulation = new Simulation(seed);
-  const violations = await simulation.run().catch((error: unknown) => [(error as Error).stack]);
-  const report = [violations[0], ...simulation.events, `Repeat with: SEED=${seed} npx vitest run --project simulation`];
-  expect(violations, `${report.join('\n')}\n`).toEqual([]);
+  reachedBy.set(seed, await simulate(seed));
 });
+
+if (seeds.length >= defaultOrders)
+  test('the default seeds reach every rare situation at least twice', async () => {
+    const reached: string[] = [];
+    for (const seed of firstSeeds(defaultOrders)) reached.push(...(reachedBy.get(seed) ?? (await simulate(seed))));
+    expect(situations.filter((situation) => reached.indexOf(situation) === reached.lastIndexOf(situation))).toEqual([]);
+  });

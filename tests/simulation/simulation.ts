@@ -1,10 +1,12 @@
 import { vi } from 'vitest';
 import { terminalOf } from '../../src/client/script.ts';
-import type { FromLab, Input } from '../../src/lab/index.ts';
+import type { Input } from '../../src/lab/index.ts';
 import { Browser, type StorageState } from './browser.ts';
 import { hostOfStep, hosts, lesson } from './lesson.ts';
 import { Random } from './random.ts';
+import type { Situation } from './situations.ts';
 import { Tab, type Handover } from './tab.ts';
+import { fatalCommands, workerFaults } from './worker.ts';
 
 /** Something that the learner or the browser does. It returns details for the event list. */
 type Action = (tab: Tab) => unknown;
@@ -12,10 +14,10 @@ type Action = (tab: Tab) => unknown;
 const eventsPerOrder = 30;
 /** Milliseconds within which every page must come to rest. */
 const patience = 60_000;
+/** How often the learner reacts to an error before the page must work again, and how often that may be by undo. */
+const [maxRecoveries, maxUndos] = [12, 4];
 /** After these events, a moment that was requested earlier must still be reached. */
 const keepsMoment = /^(drag|rest|save|query|storage|take over|second tab|close)$/;
-
-const isFile = (message: FromLab): message is Extract<FromLab, { type: 'file' }> => message.type === 'file';
 
 /** One random order of events in one browser. It needs fake timers. */
 export class Simulation {
@@ -28,9 +30,13 @@ export class Simulation {
   /** The number of the last numbered input. */
   #inputs = 0;
 
-  constructor(seed: number) {
+  constructor(seed: number, hasRealHosts: boolean) {
     this.#random = new Random(seed);
-    this.#browser = new Browser(this.#random);
+    this.#browser = new Browser(this.#random, hasRealHosts);
+  }
+
+  get reached(): ReadonlySet<Situation> {
+    return this.#browser.reached;
   }
 
   /** Resolves to the invariants that were broken first. */
@@ -41,6 +47,7 @@ export class Simulation {
       name === 'keys' || random.percent(70) ? Array.from({ length: weight }, () => ({ name, action })) : [],
     );
     this.#log(`delays ${JSON.stringify(delays)}`);
+    if (random.percent(10)) this.#browser.failingLoads = 1;
     this.#open();
     for (let i = 0; i < eventsPerOrder && violations.length === 0; i++) {
       const [{ name, action }, tab] = [random.pick(actions), random.pick(this.#tabs)];
@@ -49,6 +56,7 @@ export class Simulation {
       const details: unknown = await action(tab);
       if (details !== undefined) this.events[line] = `${this.events[line]!} ${JSON.stringify(details)}`;
       if (random.percent(75)) await vi.advanceTimersByTimeAsync(random.below(random.pick([10, 200, 1200])));
+      for (const each of this.#tabs) if (each.health.trouble && random.percent(40)) this.#recover(each, true);
     }
     if (violations.length === 0) await this.#finish();
     return violations;
@@ -64,7 +72,7 @@ export class Simulation {
       go();
       return tab.runner.shownStep;
     };
-    const states: StorageState[] = ['working', 'flaky', 'flaky', 'full', 'blocked'];
+    const states: StorageState[] = ['working', 'flaky', 'flaky', 'full', 'unreadable', 'blocked'];
     return [
       ['keys', 10, (tab) => this.#type(tab, random.pick(hosts), '', random.pick(['\r', '\r', ' ']))],
       ['solve', 4, (tab) => this.#solve(tab)],
@@ -73,7 +81,10 @@ export class Simulation {
       ['pause', 1, ({ lab }) => lab.time.setPaused(!lab.time.isPaused)],
       ['speed', 2, ({ lab }) => lab.time.setSpeed(random.pick([1, 10]))],
       ['save', 1, (tab) => tab.track('save', tab.lab.save())],
-      ['query', 1, (tab) => tab.track('ask', tab.lab.ask({ type: 'file.get', host: 'left', path: '/a' }, isFile))],
+      ['query', 2, (tab) => tab.track('ask', tab.health.ask())],
+      ['break', 3, (tab) => this.#break(tab)],
+      ['fatal command', 1, (tab) => this.#type(tab, random.pick(hosts), random.pick(fatalCommands), '\r')],
+      ['offline', 1, () => (this.#browser.failingLoads = 1 + random.below(2))],
       ['undo', 2, (tab) => tab.undo()],
       ['reset', 1, (tab) => navigate(tab, () => tab.reset())],
       ['drag', 4, (tab) => this.#drag(tab)],
@@ -101,6 +112,47 @@ export class Simulation {
   #solve(tab: Tab): string {
     const step = this.#random.percent(85) ? tab.runner.shownStep : this.#random.pick(lesson.steps).id;
     return this.#type(tab, hostOfStep(step), `\x15docker volume create ${step} `, '\r');
+  }
+
+  /** Breaks the worker, now or in its next run. Often, the learner does something before the page has noticed. */
+  async #break(tab: Tab): Promise<string> {
+    const random = this.#random;
+    const [fault, when] = [random.pick(workerFaults), random.pick(['now', 'now', 'in the past', 'in the next run'])];
+    const meanwhile = random.pick(['nothing', 'query', 'query', 'undo', 'undo and query', 'reset']);
+    if (when === 'in the past') {
+      await this.#drag(tab);
+      await this.#rest();
+      tab.wanted = undefined;
+    }
+    // The learner may have reloaded the page in the meantime.
+    const { worker } = tab.health;
+    if (!worker || !this.#tabs.includes(tab)) return 'nothing';
+    if (when === 'in the next run') worker.faultOfNextRun = fault;
+    else worker.break(fault);
+    if (meanwhile.includes('undo')) tab.undo();
+    if (meanwhile === 'reset') tab.reset();
+    if (meanwhile.includes('query')) tab.track('ask', tab.health.ask());
+    if (random.percent(40)) await this.#rest();
+    return `${fault} ${when}, then ${meanwhile}`;
+  }
+
+  /** Takes one of the ways out that the page's error message offers. */
+  #recover(tab: Tab, mayUndo: boolean): void {
+    const { lab, timeline, health } = tab;
+    const { trouble } = health;
+    const ways = [
+      trouble === 'not-loaded' ? 'reloading' : 'starting over',
+      ...(trouble === 'silent' && mayUndo ? (['waiting', 'waiting', 'waiting'] as const) : []),
+      ...(mayUndo && timeline.undoTarget() ? (['undo', 'undo', 'undo'] as const) : []),
+    ] as const;
+    const way = this.#random.pick(ways);
+    this.#log(`tab ${this.#tabs.indexOf(tab)} (${trouble}): recover by ${way}`);
+    tab.wanted = undefined;
+    if (way === 'reloading') this.#reload(tab);
+    else if (way === 'undo') tab.undo();
+    else if (way === 'waiting') lab.watchdog.keepWaiting();
+    else tab.reset(() => lab.restart());
+    (way === 'reloading' ? this.#tabs.at(-1)! : tab).health.recovery = `recovery by ${way}`;
   }
 
   async #drag(tab: Tab): Promise<string> {
@@ -143,11 +195,17 @@ export class Simulation {
     this.#open();
   }
 
-  /** Waits until every page has finished what it was asked to do, and checks the result. */
+  /** Waits until every page has finished what it was asked to do and has recovered, and checks the result. */
   async #rest(): Promise<void> {
     const unfinished = (): string[] => this.#tabs.flatMap((tab) => tab.unfinished);
-    for (const until = Date.now() + patience; unfinished().length > 0 && Date.now() < until;)
+    let [until, recoveries] = [Date.now() + patience, 0];
+    while (unfinished().length > 0 && Date.now() < until && recoveries <= maxRecoveries) {
       await vi.advanceTimersByTimeAsync(100);
+      for (const tab of this.#tabs.filter(({ health }) => health.trouble)) {
+        this.#recover(tab, recoveries++ < maxUndos);
+        until = Date.now() + patience;
+      }
+    }
     const left = unfinished();
     this.#browser.check(left.length === 0, `a page never finishes: ${left.join(', ')}`);
     if (left.length === 0) for (const tab of this.#tabs) tab.checkAtRest();

@@ -11,12 +11,13 @@ import { Terminals } from '../../src/client/terminals.ts';
 import { Timeline } from '../../src/client/timeline.ts';
 import type { Input, LabPort, ToLab } from '../../src/lab/index.ts';
 import type { Browser } from './browser.ts';
+import { Health } from './health.ts';
 import { header, hosts, isGoalMet, lesson, numberOf, numbersIn } from './lesson.ts';
 
 /** The numbered inputs that a lab must consist of. */
 interface ExpectedLab {
   readonly numbers: number[];
-  /** Cut off by a branch. While the past is played back, the worker may have applied some of them already. */
+  /** Cut off by a branch, or sent to a broken worker. The worker may have applied some of them anyway. */
   readonly optional: Set<number>;
 }
 
@@ -36,6 +37,7 @@ export class Tab {
   readonly terminals: Terminals;
   readonly timeline: Timeline;
   readonly runner: LessonRunner;
+  readonly health: Health;
   /** Whether no other tab has been open at the same time. */
   isAlone = true;
   /** The last moment that was asked for, until the learner does something else. Infinity is the present. */
@@ -59,9 +61,10 @@ export class Tab {
     this.#handover = handover;
     this.#pending = handover.unsent.splice(0);
     const store = new LabStore(browser.backend(() => this.#isAlive));
-    const connect = (): LabPort => browser.worker((message) => this.#checkPost(message));
+    const connect = (): LabPort => this.health.startWorker((message) => this.#checkPost(message));
     const lab = (this.lab = new LabController({ header, name: lesson.id, store, tabs: browser.channel(), connect }));
     lab.eachRun((run) => this.#checkRun(run));
+    this.health = new Health(browser, lab, () => this.#giveUpInFlight());
     this.terminals = new Terminals(lab);
     this.timeline = new Timeline(lab);
     const progress = new ProgressStore(store.values);
@@ -89,6 +92,7 @@ export class Tab {
     const { isReady, phase, run, queue } = this.lab;
     return [
       ...(isReady ? [] : [`phase ${JSON.stringify(phase)}`]),
+      ...this.health.unfinished,
       ...(queue.first ? [`queued ${queue.first.type}`] : []),
       ...(run?.isInSync ? [] : ['inputs in flight']),
       ...this.#pending.map((input) => `accepted input ${JSON.stringify(input)}`),
@@ -107,13 +111,16 @@ export class Tab {
 
   /** @param send passes the input to the page, and returns whether it was accepted */
   input(input: Input, send: () => boolean): void {
-    this.#pending.push(input);
-    this.#browser.check(send(), `${JSON.stringify(input)} was refused`);
+    const isFailed = this.lab.phase.is === 'failed';
+    if (!isFailed) this.#pending.push(input);
+    else this.#browser.expendable.add(numberOf(input) ?? 0);
+    this.#browser.check(send() !== isFailed, `${JSON.stringify(input)} was ${isFailed ? 'accepted' : 'refused'}`);
   }
 
-  reset(): void {
+  /** Starts over with the lesson's button, or with that of an error message. */
+  reset(restart = () => this.runner.restartStep()): void {
     this.#resets++;
-    this.runner.restartStep();
+    restart();
   }
 
   undo(): void {
@@ -149,7 +156,7 @@ export class Tab {
     this.#suspend();
     this.#isAlive = false;
     this.#handover.unsent.push(...this.#pending);
-    const hasWork = this.#expected.numbers.length > 0;
+    const hasWork = this.#expected.numbers.some((n) => !this.#expected.optional.has(n));
     // A page that could not read the stored lab, and has none of its own, leaves that lab in place.
     if (!this.isAlone || (this.#hasLoadFailed && !hasWork)) this.#handover.left = undefined;
     else if (run) this.#handover.left = { ...this.#expected, now: hasWork && phase.is === 'live' ? run.now : 0 };
@@ -212,6 +219,17 @@ export class Tab {
     this.#browser.check(sent === next, `${sent} was sent, but ${next} was next`);
     const number = numberOf(input);
     if (number !== undefined) this.#expected.numbers.push(number);
+    if (this.health.isBroken) this.#giveUpInFlight();
+  }
+
+  /** Input that a broken worker has not confirmed may be lost. */
+  #giveUpInFlight(): void {
+    const { lines = [], recording } = this.lab.run ?? {};
+    const confirmed = numbersIn(recording?.lines ?? lines);
+    for (const n of this.#expected.numbers.filter((each) => !confirmed.includes(each))) {
+      this.#expected.optional.add(n);
+      this.#browser.expendable.add(n);
+    }
   }
 
   #checkRun(run: LabRun): void {
@@ -226,7 +244,8 @@ export class Tab {
     const isNext = this.runner.indexOf(this.runner.shownStep) <= this.runner.indexOf(step) + 1;
     // The set-up of the next step fails on a host that is off.
     const isConflict = Object.values(previous.view?.hosts ?? {}).some(({ powered }) => !powered);
-    const mustStay = step !== undefined && isGoalMet(step, previous.view) && isNext && !isConflict;
+    const mustStay =
+      step !== undefined && isGoalMet(step, previous.view) && isNext && !isConflict && !this.health.hasRunFailed;
     this.#browser.check(!mustStay, `the cluster was replaced although step ${step} was solved`);
   }
 
@@ -234,6 +253,7 @@ export class Tab {
   #checkOpened(run: LabRun, numbers: number[]): void {
     const { left } = this.#handover;
     this.#hasLoadFailed = this.lab.autosave.problem.value !== undefined;
+    if (this.#hasLoadFailed && this.#browser.stored.size > 0) this.#browser.reach('stored lab not read');
     this.#expected = labOf(numbers);
     if (!left || !this.isAlone || this.#hasLoadFailed) return;
     this.#checkLab(numbers, left, 'the reopened lab');
