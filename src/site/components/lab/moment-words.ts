@@ -17,7 +17,7 @@ export function momentInWords(page: LabPage, { kind, text, host, times }: Omit<M
 /** What an undo takes back. */
 export function undoInWords(page: LabPage, target: UndoTarget): string {
   const what = momentInWords(page, target);
-  return target.more === 0 ? what : fill(page.t.andLater, { what, n: target.more });
+  return target.more === 0 ? what : fill(page.t.severalActions, { what, n: target.more + 1 });
 }
 
 /** Undoes the last command or action, and announces that. */

@@ -234,7 +234,7 @@ export const common = {
   before: 'before: {what}',
   toStep: 'start of the step: {what}',
   wentBack: 'Undone: {what}',
-  andLater: '{what} (and {n} later {n|action|actions})',
+  severalActions: '{n} actions, starting with {what}',
   earlierLab: 'your earlier lab, {n} {n|command|commands}: {what}',
   elsewhereInLab: 'Your cluster is still set up for the step “{step}”.',
   bringHere: 'Start this step',

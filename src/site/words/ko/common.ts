@@ -236,7 +236,7 @@ export const common: typeof en.common = {
   before: '{what} 이전으로',
   toStep: '단계 시작으로: {what}',
   wentBack: '취소했어요: {what}',
-  andLater: '{what} (이후 작업 {n}개 포함)',
+  severalActions: '작업 {n}개 (첫 작업: {what})',
   earlierLab: '이전 실습, 명령 {n}개: {what}',
   elsewhereInLab: '지금 클러스터는 ‘{step}’ 단계의 상태예요.',
   bringHere: '이 단계 시작하기',
