@@ -41,7 +41,7 @@ async function simulate(seed: number): Promise<string[]> {
   vi.clearAllTimers();
   vi.useRealTimers();
   const variables = `SEED=${seed}${HOSTS === undefined ? '' : ` HOSTS=${HOSTS}`}`;
-  const report = [violations[0], ...simulation.events, `Repeat with: ${variables} npx vitest run --project simulation`];
+  const report = [violations[0], ...simulation.events, `Repeat with: ${variables} npm test -- simulation`];
   expect(violations, `${report.join('\n')}\n`).toEqual([]);
   return [...simulation.reached];
 }
