@@ -24,6 +24,7 @@ export default {
         'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
         'tests/conformance/course/{run,write-coverage}.ts',
+        'tests/promises/released-types.ts', // for the type checker
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
       ],
