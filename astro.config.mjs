@@ -13,7 +13,7 @@ import { publish } from './src/publish/astro/integration.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
-import { wordSections } from './src/site/words/plugin.ts';
+import { wordSections } from './src/ui/words/plugin.ts';
 
 // The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/hosting.md).
 const site = process.env['SITE']?.replace(/\/*$/, '/');

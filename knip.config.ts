@@ -4,22 +4,23 @@ export default {
   workspaces: {
     '.': {
       entry: [
-        'src/{lab,lessons,rehearsal,emulator/*}/index.ts', // what other layers import
+        'src/{lab,lessons,features/rehearsal/model,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
         'lint/plugin.js', // loaded by oxlint.config.ts
         'src/bin/*.ts',
-        'content/pages/**/*.mdx',
+        '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker.ts',
-        'src/site/words/from-page.ts', // put in place by src/site/words/plugin.ts
-        'src/embed/{element/index.ts,frame/{exercise,frame,incident-poster,missing,preview,recorded}.ts,incident/index.tsx,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/ui/words/from-page.ts', // put in place by src/ui/words/plugin.ts
+        'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/features/{on-call/embed/{index.tsx,incident-poster.ts},workshop/embed/preview.ts}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
-        'src/site/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
+        'src/ui/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/publish/recordings/worker.ts', // started by recorder.ts
-        'src/{site/render/entry.ts,site/components/layout/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
+        'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks}.ts',
         'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal,incident}.ts',
-        'tests/{fuzz,browsers,incidents}/run.ts',
+        'tests/{fuzz,browsers,on-call,differential}/run.ts',
         'tests/conformance/*.ts',
         'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
@@ -28,13 +29,16 @@ export default {
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
       ],
-      project: ['{src,content,tests,scripts,bench,lint}/**/*.{ts,tsx,astro,js,mjs}', 'content/pages/**/*.mdx'],
+      project: [
+        '{src,content,tests,scripts,bench,lint}/**/*.{ts,tsx,astro,js,mjs}',
+        '{content,src/features/*}/pages/**/*.{mdx,astro}',
+      ],
     },
   },
   ignoreWorkspaces: ['scripts/node'], // brings programs, no code
   ignoreDependencies: [
     '@astrojs/check', // behind scripts/astro.mjs check
-    'scorm-again', // served to the browser by tests/e2e/scorm.test.ts
+    'scorm-again', // served to the browser by tests/e2e/embed/scorm.test.ts
     'pretendard', // imported by a style sheet
     'typescript-native', // run by its path, because TypeScript 6 has a tsc too
   ],

@@ -50,8 +50,11 @@ export default defineConfig({
   },
   overrides: [
     {
-      files: ['{src/{emulator,lab,lessons,incidents},content}/**/*.ts'],
-      excludeFiles: ['src/lab/{keeper,pace,worker,worker-lab,open}.ts'],
+      files: ['{src/{emulator,lab,lessons,features/on-call/model},content}/**/*.ts'],
+      excludeFiles: [
+        'src/lab/{checkpoint-pool,pace,worker,worker-lab,open}.ts',
+        'src/features/on-call/model/shift/grader.ts',
+      ],
       env: { browser: true, node: true, worker: true },
       rules: {
         'project/determinism': 'error',

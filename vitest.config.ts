@@ -2,7 +2,9 @@ import { defineConfig } from 'vitest/config';
 import { lessonIds } from './scripts/test/subjects.ts';
 
 /** The emulator runs faster when Node imports it than after Vite's transform, which only coverage needs. */
-const nativeImports = process.argv.includes('--coverage') ? [] : [/\/src\/(emulator|lab|lessons|incidents)\//];
+const nativeImports = process.argv.includes('--coverage')
+  ? []
+  : [/\/src\/(emulator|lab|lessons|features\/on-call\/model)\//];
 
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
 const unloaded = 'tests/unit/lab/not-loaded.test.ts';

@@ -5,7 +5,7 @@
 import { catalogue, hub } from '../src/emulator/images/index.ts';
 import { second } from '../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Script } from '../src/lab/index.ts';
-import { Keeper } from '../src/lab/keeper.ts';
+import { Keeper } from '../src/lab/checkpoint-pool.ts';
 import type { Run } from '../src/lab/run.ts';
 import { LabSession } from '../src/lab/session.ts';
 import { median } from './measure.ts';

@@ -1,12 +1,12 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Classes } from '../src/classroom/server/classes.ts';
-import { statement } from '../src/classroom/server/database.ts';
-import { createClassServer } from '../src/classroom/server/http.ts';
-import { openPostgres } from '../src/classroom/server/postgres.ts';
-import { readBody } from '../src/classroom/server/requests.ts';
-import { openSqlite } from '../src/classroom/server/sqlite.ts';
-import { Watchers } from '../src/classroom/server/watchers.ts';
+import { Classes } from '../src/features/classroom/server/classes.ts';
+import { statement } from '../src/features/classroom/server/database.ts';
+import { createClassServer } from '../src/features/classroom/server/http.ts';
+import { openPostgres } from '../src/features/classroom/server/postgres.ts';
+import { readBody } from '../src/features/classroom/server/requests.ts';
+import { openSqlite } from '../src/features/classroom/server/sqlite.ts';
+import { Watchers } from '../src/features/classroom/server/watchers.ts';
 
 /*
  * A server for bench/class.ts in a separate process: `class`, or `bare`, which only commits the rows that it receives.

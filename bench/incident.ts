@@ -10,7 +10,7 @@ import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser.ts';
 import { serveDist } from '../scripts/dist-server.ts';
 import { timeToPrompt } from '../scripts/first-load.ts';
-import { difficulties, formatIncidentId, generatorVersion } from '../src/incidents/id.ts';
+import { difficulties, formatIncidentId, generatorVersion } from '../src/features/on-call/model/id.ts';
 import { median } from './measure.ts';
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '5' } } });

@@ -12,7 +12,11 @@ rmSync('lib/esm', { recursive: true, force: true });
 
 await build({
   // A rehearsal's threads load the file of their module, so it must not be merged with the command's.
-  input: { swarmbox: 'src/bin/swarmbox.ts', library: 'src/library/index.ts', threads: 'src/bin/trial-threads.ts' },
+  input: {
+    swarmbox: 'src/bin/swarmbox.ts',
+    library: 'src/library/index.ts',
+    threads: 'src/features/rehearsal/cli/trial-threads.ts',
+  },
   plugins: [coursePlugin({ withOutputs: true })],
   platform: 'node',
   transform: { target: 'node20' },

@@ -1,6 +1,6 @@
 import type { CommandRow, Family } from 'virtual:emulated';
 import type { Plugin } from 'vite';
-import { dockerCommands } from '../src/bin/docker-commands.ts';
+import { dockerCommands } from './docker-commands.ts';
 import type { Flag } from '../src/emulator/docker/flags/declare.ts';
 import { refused } from '../src/emulator/docker/groups.ts';
 import { shortcuts } from '../src/emulator/docker/shortcuts.ts';

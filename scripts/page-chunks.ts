@@ -6,7 +6,7 @@ import type { Rolldown } from 'vite';
  * requested only after others have arrived.
  */
 
-const source = (path: string): string => fileURLToPath(new URL(`../src/site/${path}`, import.meta.url));
+const source = (path: string): string => fileURLToPath(new URL(`../src/ui/${path}`, import.meta.url));
 
 /**
  * The files of a page with a lab, each with its first modules; the imports of these belong to the file too. A module
@@ -16,17 +16,17 @@ const files: Readonly<Record<string, readonly string[]>> = {
   /** What pages without a lab need too. */
   common: [
     'words/from-page.ts',
-    'state/preferences.ts',
-    'state/class/membership.ts',
-    'components/lesson/go-to-step.ts',
-    'components/clipboard.ts',
-    'derived/challenge-result.ts',
+    'storage/preferences.ts',
+    '../features/classroom/ui/state/membership.ts',
+    'lesson/go-to-step.ts',
+    'controls/clipboard.ts',
+    'challenge/challenge-result.ts',
     '../client/storage/progress-store.ts',
   ],
   /** All that the prompt needs. */
-  first: ['components/lab/boot.ts', '../lessons/data.ts'],
+  first: ['lab/boot.ts', '../lessons/formats/data.ts'],
   /** The components around the terminal. */
-  components: ['components/lab/UpperPanes.tsx', 'components/lab/terminal/Terminals.tsx'],
+  components: ['lab/UpperPanes.tsx', 'lab/terminal/Terminals.tsx'],
 };
 
 export function pageChunks(): Rolldown.CodeSplittingOptions {

@@ -1,5 +1,5 @@
 import { challenges, lessons } from '../src/course/loaders.ts';
-import type { Challenge } from '../src/lessons/challenge.ts';
+import type { Challenge } from '../src/lessons/model/challenge.ts';
 import type { Lesson } from '../src/lessons/index.ts';
 
 /** Reads one lesson from `content/`, for tests that don't need the whole course. */

@@ -3,9 +3,9 @@ import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { second } from '../../src/emulator/sim/index.ts';
 import { createLab, runCommand } from '../../src/lab/index.ts';
-import { folderBeside } from '../../src/bin/folder-beside.ts';
-import { diagnose, hasNoImage, notUp } from '../../src/rehearsal/standing.ts';
-import { headerFor } from '../../src/rehearsal/swarm.ts';
+import { folderBeside } from '../../src/features/rehearsal/cli/disk-files.ts';
+import { diagnose, hasNoImage, notUp } from '../../src/features/rehearsal/model/standing.ts';
+import { headerFor } from '../../src/features/rehearsal/model/swarm.ts';
 import {
   documentOf,
   filledIn,
@@ -15,7 +15,7 @@ import {
   supplyNamedFile,
   variablesOf,
   withoutPlugins,
-} from '../../src/rehearsal/supply/index.ts';
+} from '../../src/features/rehearsal/model/supply/index.ts';
 
 /** The result of deploying one stack file. */
 export interface Attempt {

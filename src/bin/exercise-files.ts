@@ -1,9 +1,9 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { advanceTo } from '../lab/index.ts';
-import { readExercise } from '../lessons/exercise/index.ts';
-import { prove } from '../lessons/exercise/prove.ts';
-import { markdownWarnings } from '../lessons/exercise/warnings.ts';
+import { readExercise } from '../lessons/formats/exercise/index.ts';
+import { prove } from '../lessons/formats/exercise/prove.ts';
+import { markdownWarnings } from '../lessons/formats/exercise/warnings.ts';
 import { fail } from './options.ts';
 
 /* What `prove` and `scorm` both do with JSON exercises. */

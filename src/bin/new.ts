@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { filesIn } from '../course/files-in.ts';
 import { isTextFile } from '../course/names.ts';
 import { slugOf } from '../embed/scorm/names.ts';
-import { localeOf } from '../lessons/text.ts';
+import { localeOf } from '../lessons/model/text.ts';
 import { siteFolder } from '../publish/toolkit.ts';
 import { writeFiles } from '../publish/write-site.ts';
 import { installSource } from './install-source.ts';

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { DiskFolder } from '../course/disk-folder.ts';
 import { CourseError, type Course } from '../course/index.ts';
 import { proveLesson } from '../course/prove.ts';
-import { withHealthyClaims } from '../lessons/challenge.ts';
+import { withHealthyClaims } from '../lessons/model/challenge.ts';
 import { CourseReader } from '../publish/course-reader.ts';
 
 const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));

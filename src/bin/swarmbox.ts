@@ -7,14 +7,20 @@ import { fail } from './options.ts';
 const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown> }>> = {
   serve: { is: "Expose a lab's engines to a real docker client", run: () => import('./serve.ts') },
   lab: { is: 'Run commands in a fresh lab', run: () => import('./lab.ts') },
-  class: { is: "Host a class and watch every learner's cluster live", run: () => import('./class.ts') },
-  grade: { is: 'Grade the hand-in files of on-call shifts', run: () => import('./grade.ts') },
+  class: {
+    is: "Host a class and watch every learner's cluster live",
+    run: () => import('../features/classroom/cli/class.ts'),
+  },
+  grade: { is: 'Grade the hand-in files of on-call shifts', run: () => import('../features/on-call/cli/grade.ts') },
   new: { is: 'Create your own course', run: () => import('./new.ts') },
   dev: { is: 'Preview your course as you write it', run: () => import('./dev.ts') },
   build: { is: 'Build your course as a static site', run: () => import('./build.ts') },
   prove: { is: 'Check that a course or <swarm-lab> exercise can be solved', run: () => import('./prove.ts') },
   scorm: { is: 'Package a course or exercises for an LMS', run: () => import('./scorm.ts') },
-  rehearse: { is: 'Show what `docker stack deploy` would do with a stack file', run: () => import('./rehearse.ts') },
+  rehearse: {
+    is: 'Show what `docker stack deploy` would do with a stack file',
+    run: () => import('../features/rehearsal/cli/rehearse.ts'),
+  },
   replay: { is: 'Replay recordings of a real swarm', run: () => import('./replay.ts') },
 };
 

@@ -3,7 +3,7 @@ import { hostsAfter } from '../lab/added-hosts.ts';
 import { isOfOtherVersion } from '../lab/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/valid.ts';
-import type { Walkthrough } from '../lessons/walkthrough.ts';
+import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
 import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, type PhaseEvent } from './phase.ts';
 import { Preparation } from './preparation.ts';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
-import { unsettled } from '../lessons/waiting.ts';
+import { unsettled } from '../lessons/run/waiting.ts';
 import type { LabController } from './controller.ts';
 import type { Micros } from './phase.ts';
 import type { LabRun } from './run.ts';

@@ -1,9 +1,16 @@
 import { signal } from '@preact/signals-core';
-import { allRevisions, furthestRevision } from '../lessons/revisions.ts';
-import { hintLevels } from '../lessons/hints.ts';
-import { withAnswer, withHint, withPrediction, withStep, type Answer, type Progress } from '../lessons/progress.ts';
-import type { Question } from '../lessons/question.ts';
-import type { Lesson } from '../lessons/schema.ts';
+import { allRevisions, furthestRevision } from '../lessons/model/revisions.ts';
+import { hintLevels } from '../lessons/model/hints.ts';
+import {
+  withAnswer,
+  withHint,
+  withPrediction,
+  withStep,
+  type Answer,
+  type Progress,
+} from '../lessons/model/progress.ts';
+import type { Question } from '../lessons/model/question.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
 import type { ProgressStore } from './storage/progress-store.ts';
 
 /** What the learner has achieved in a lesson. Every change is stored at once. */

@@ -1,6 +1,6 @@
 import type { FromLab, View } from '../lab/index.ts';
-import { runWalkthrough, type WalkthroughRun } from '../lessons/run-walkthrough.ts';
-import type { Walkthrough } from '../lessons/walkthrough.ts';
+import { runWalkthrough, type WalkthroughRun } from '../lessons/run/run-walkthrough.ts';
+import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import type { Micros } from './phase.ts';
 import type { LabRun } from './run.ts';
 

@@ -1,6 +1,6 @@
 import type { CheckCall } from '../lessons/checks/index.ts';
-import type { ChallengeData } from '../lessons/data.ts';
-import { languages } from '../lessons/text.ts';
+import type { ChallengeData } from '../lessons/formats/data.ts';
+import { languages } from '../lessons/model/text.ts';
 import type { Folder } from './folder.ts';
 import { readTopology } from './lab/hosts.ts';
 import { labFile, openYaml } from './lab/lab-file.ts';

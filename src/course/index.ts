@@ -1,10 +1,10 @@
 /* Reads courses from their folders. This needs Node, so pages get the result through `plugin.ts`. */
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Challenge } from '../lessons/challenge.ts';
-import type { PublishedLesson } from '../lessons/data.ts';
-import type { LessonDocument } from '../lessons/document.ts';
-import type { Lesson } from '../lessons/schema.ts';
+import type { Challenge } from '../lessons/model/challenge.ts';
+import type { PublishedLesson } from '../lessons/formats/data.ts';
+import type { LessonDocument } from '../lessons/model/document.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
 import { CourseFolder } from './course-folder.ts';
 import { loadChallenge, loadLesson } from './load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';

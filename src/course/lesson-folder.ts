@@ -1,7 +1,7 @@
 import type { OwnRegistries } from '../lab/index.ts';
 import { ownProblem } from '../lab/own-images.ts';
-import type { LessonData } from '../lessons/data.ts';
-import type { LessonDocument } from '../lessons/document.ts';
+import type { LessonData } from '../lessons/formats/data.ts';
+import type { LessonDocument } from '../lessons/model/document.ts';
 import { hasFile, type Folder } from './folder.ts';
 import { readRevisions } from './lab/revisions.ts';
 import { hostProblem, readTopology } from './lab/hosts.ts';

@@ -1,6 +1,6 @@
-import type { LessonBuilder } from '../lessons/data.ts';
-import type { Lesson, Step } from '../lessons/schema.ts';
-import { startOf } from '../lessons/starts.ts';
+import type { LessonBuilder } from '../lessons/formats/data.ts';
+import type { Lesson, Step } from '../lessons/model/schema.ts';
+import { startOf } from '../lessons/model/starts.ts';
 import type { Folder } from './folder.ts';
 import { lessonTests } from './lab/schemas.ts';
 import type { StepSource } from './step.ts';

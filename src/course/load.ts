@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { asLesson, type Challenge } from '../lessons/challenge.ts';
+import { asLesson, type Challenge } from '../lessons/model/challenge.ts';
 import * as library from '../lessons/checks/library.ts';
-import { LessonBuilder, type LessonLogic } from '../lessons/data.ts';
-import type { Lesson } from '../lessons/schema.ts';
-import { startOf } from '../lessons/starts.ts';
+import { LessonBuilder, type LessonLogic } from '../lessons/formats/data.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
+import { startOf } from '../lessons/model/starts.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
 import { DiskFolder, logicPath } from './disk-folder.ts';
 import { challengeTests } from './lab/schemas.ts';

@@ -2,8 +2,8 @@
  * Loads single lessons of our own course. In Node they are read from `content/`. Bundlers replace this module with one
  * that imports them ready-made, without outputs and tests: see `plugin.ts`.
  */
-import type { Challenge } from '../lessons/challenge.ts';
-import type { Lesson } from '../lessons/schema.ts';
+import type { Challenge } from '../lessons/model/challenge.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
 import { contentFolder } from './index.ts';
 import { loadChallenge, loadLesson } from './load.ts';
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { namesIn, type CheckCall } from '../lessons/checks/index.ts';
-import type { ActionData, ChallengeData, LessonData } from '../lessons/data.ts';
+import type { ActionData, ChallengeData, LessonData } from '../lessons/formats/data.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
 import { logicPath } from './disk-folder.ts';
 import type { LessonSource } from './lesson-folder.ts';
@@ -31,7 +31,7 @@ function moduleCode(folder: string, method: string, data: LessonData | Challenge
   const names = [...new Set(calls.flatMap(namesIn))].filter((name) => name !== 'custom').join(', ');
   const logic = logicPath(folder);
   return [
-    `import { LessonBuilder } from ${inLessons('data.ts')};`,
+    `import { LessonBuilder } from ${inLessons('formats/data.ts')};`,
     `import { ${names} } from ${inLessons('checks/library.ts')};`,
     logic === undefined ? 'const logic = {};' : `import * as logic from ${quote(logic)};`,
     `export default new LessonBuilder({ ${names} }, logic).${method}(${quote(data)});`,

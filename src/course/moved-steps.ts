@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
-import { stepFor } from '../lessons/revisions.ts';
-import type { Lesson } from '../lessons/schema.ts';
+import { stepFor } from '../lessons/model/revisions.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
 import type { Mistake } from './mistakes.ts';
 
 /** The removed steps whose `movedTo` names no step of the course. A lesson included from another course is excused. */

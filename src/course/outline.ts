@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, resolve } from 'node:path';
-import { languages as interfaceLanguages, type Text } from '../lessons/text.ts';
+import { languages as interfaceLanguages, type Text } from '../lessons/model/text.ts';
 import { DiskFolder } from './disk-folder.ts';
 import { hasFile } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';

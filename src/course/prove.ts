@@ -1,8 +1,8 @@
 import { advanceTo } from '../lab/index.ts';
-import { StepLabs } from '../lessons/checkpoints.ts';
-import { prove, type Problem } from '../lessons/exercise/prove.ts';
-import type { LabWork } from '../lessons/local-lab.ts';
-import type { Lesson, Step } from '../lessons/schema.ts';
+import { StepLabs } from '../lessons/run/checkpoints.ts';
+import { prove, type Problem } from '../lessons/formats/exercise/prove.ts';
+import type { LabWork } from '../lessons/run/local-lab.ts';
+import type { Lesson, Step } from '../lessons/model/schema.ts';
 import type { Folder } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';
 import { Mistakes } from './mistakes.ts';

@@ -1,7 +1,7 @@
 import type { CheckCall } from '../lessons/checks/index.ts';
-import type { OutputData, StepData } from '../lessons/data.ts';
-import { commandsOfStep } from '../lessons/document.ts';
-import { languages, type Text } from '../lessons/text.ts';
+import type { OutputData, StepData } from '../lessons/formats/data.ts';
+import { commandsOfStep } from '../lessons/model/document.ts';
+import { languages, type Text } from '../lessons/model/text.ts';
 import type { LabFile } from './lab/lab-file.ts';
 import type { StepEntry } from './lab/schemas.ts';
 import type { StepText } from './text/lesson-text.ts';

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../site/words/index.ts';
+import { fill, type Messages } from '../ui/words/index.ts';
 import type { View } from '../lab/index.ts';
-import { Glyph, Hex, Status } from '../site/components/status.tsx';
-import { hostRows } from '../site/derived/hosts.ts';
-import type { Palette } from '../site/derived/services.ts';
-import type { EmbedWords } from '../site/words/sections.ts';
+import { Glyph, Hex, Status } from '../ui/controls/status.tsx';
+import { hostRows } from '../ui/lab/map/model/hosts.ts';
+import type { Palette } from '../ui/lab/map/model/services.ts';
+import type { EmbedWords } from '../ui/words/sections.ts';
 
 /** The most tasks that a card lists: more would push the other hosts out of view. */
 const tasksShown = 12;

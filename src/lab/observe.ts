@@ -6,7 +6,7 @@ import { Cached } from './cached.ts';
 import { containerChangesOf } from './container-changes.ts';
 import { peek } from './peek.ts';
 import { withoutLeader } from './leaderless.ts';
-import type { Follower } from './follower.ts';
+import type { Follower } from './view-differ.ts';
 import { diff } from './patch.ts';
 import type { LabHeader } from './port.ts';
 import * as present from './present.ts';
@@ -23,7 +23,7 @@ interface Outside {
   readonly traffic: () => View['traffic'];
 }
 
-const follower = () => import('./follower.ts');
+const follower = () => import('./view-differ.ts');
 
 /** With more containers than these, comparing whole views costs more than following what changes. */
 const few = 50;

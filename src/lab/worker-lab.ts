@@ -15,7 +15,7 @@ const session = new LabSession({ images: catalogue(), hub }, (message) => {
   scope.postMessage(message);
   if (message.type === 'script.line' && message.line.input.type === 'terminal.input' && !used) {
     used = true;
-    import('./keeper.ts').then(
+    import('./checkpoint-pool.ts').then(
       ({ Keeper }) => (session.keeper = new Keeper((header) => session.create(header))),
       () => undefined,
     );

@@ -3,11 +3,11 @@
 export {
   /** @deprecated Use `describeMapAction`. */
   describeMapAction as deedOf,
-} from './map-actions.ts';
+} from './model/map-actions.ts';
 export {
   /** @deprecated Use `validateLesson`. */
   validateLesson as faultsOf,
-} from './validate.ts';
+} from './model/validate.ts';
 export {
   /** @deprecated Use `walkthroughTo`. */
   walkthroughTo as journeyTo,
@@ -15,14 +15,14 @@ export {
   type Walkthrough as Journey,
   /** @deprecated Use `Instruction`. */
   type Instruction as Leg,
-} from './walkthrough.ts';
+} from './run/walkthrough.ts';
 export {
   /** @deprecated Use `runWalkthrough`. */
   runWalkthrough as travel,
   /** @deprecated Use `WalkthroughRun`. */
   type WalkthroughRun as Traveller,
-} from './run-walkthrough.ts';
+} from './run/run-walkthrough.ts';
 export {
   /** @deprecated Use `FinishedCommand`. */
   type FinishedCommand as Ended,
-} from './diagnosis.ts';
+} from './diagnose/diagnosis.ts';

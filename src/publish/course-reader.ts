@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
 import { Mistakes } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/outline.ts';
-import { languages as interfaceLanguages } from '../lessons/text.ts';
+import { languages as interfaceLanguages } from '../lessons/model/text.ts';
 import { manualPages, planPages } from '../site/render/built-in-pages.ts';
-import { brokenReferences, withoutDeadLinks } from '../site/render/references.ts';
-import type { SiteSource } from '../site/render/site.ts';
+import { brokenReferences, withoutDeadLinks } from '../ui/render/references.ts';
+import type { SiteSource } from '../ui/render/site.ts';
 
 /** A course in all of its languages. */
 export type Editions = Pick<SiteSource, 'course' | 'translations'>;

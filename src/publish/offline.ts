@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { isHashed, isPage, releaseTag, workerFile, type Release } from '../site/offline/protocol.ts';
+import { isHashed, isPage, releaseTag, workerFile, type Release } from '../ui/offline/protocol.ts';
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Course } from '../course/index.ts';
-import type { SearchEntry } from '../site/derived/search.ts';
+import type { SearchEntry } from '../ui/search/search.ts';
 import { entriesOf } from './searchable.ts';
 
 /** A page's position in the course; pages that are no lessons follow it. */

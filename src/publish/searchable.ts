@@ -1,5 +1,5 @@
 import { NodeType, parse, type HTMLElement, type Node } from 'node-html-parser';
-import type { SearchEntry } from '../site/derived/search.ts';
+import type { SearchEntry } from '../ui/search/search.ts';
 
 /* Reads from a built page what the search finds. */
 

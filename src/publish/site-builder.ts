@@ -5,7 +5,7 @@ import { finishFrame } from '../embed/build/finish-frame.ts';
 import { lessonScript } from '../embed/build/lesson-script.ts';
 import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
-import type { SiteSource } from '../site/render/site.ts';
+import type { SiteSource } from '../ui/render/site.ts';
 import { readPage } from './html.ts';
 import { addTranslation } from './not-found-page.ts';
 import { addPreloads } from './preloads.ts';

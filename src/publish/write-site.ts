@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { workerFile } from '../site/offline/protocol.ts';
+import { workerFile } from '../ui/offline/protocol.ts';
 import { makeRelease } from './offline.ts';
 import type { Content, SiteBuilder } from './site-builder.ts';
 import type { ToolkitManifest } from './toolkit.ts';

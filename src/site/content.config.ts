@@ -2,13 +2,18 @@ import { defineCollection } from 'astro:content';
 import { glob } from 'astro/loaders';
 import { z } from 'astro/zod';
 
-/** The pages without a lesson: `content/pages/real/ko.mdx` is `/ko/real/`. Lessons are read by `src/course`. */
+/**
+ * The pages written in MDX, in `content/pages` and each feature's `pages`: `real/ko.mdx` is `/ko/real/`. Lessons are read
+ * by `src/course`.
+ */
 const pages = defineCollection({
   loader: glob({
-    base: './content/pages',
-    pattern: '{,*/}{ko,en}.mdx',
+    base: '.',
+    pattern: '{content,src/features/*}/pages/{,*/}{ko,en}.mdx',
     generateId: ({ entry }) =>
-      entry.replace(/^(.*?)\/?(ko|en)\.mdx$/, (_, folder, language) => [language, folder].filter(Boolean).join('/')),
+      entry.replace(/^.*?\/pages\/(.*?)\/?(ko|en)\.mdx$/, (_, folder, language) =>
+        [language, folder].filter(Boolean).join('/'),
+      ),
   }),
   schema: z.strictObject({
     title: z.string(),

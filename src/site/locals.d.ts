@@ -1,7 +1,7 @@
-import type { Lesson } from '../lessons/schema.ts';
-import type { Edition } from './render/edition.ts';
-import type { Site } from './render/site.ts';
-import type { Locale } from './words/index.ts';
+import type { Lesson } from '../lessons/model/schema.ts';
+import type { Edition } from '../ui/render/edition.ts';
+import type { Site } from '../ui/render/site.ts';
+import type { Locale } from '../ui/words/index.ts';
 
 declare global {
   namespace App {

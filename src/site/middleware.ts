@@ -1,5 +1,5 @@
 import { defineMiddleware } from 'astro:middleware';
-import { notFound } from './render/addresses.ts';
+import { notFound } from '../ui/render/addresses.ts';
 
 /**
  * Tells a page's components which language it is in. Pages outside the languages' folders are in the one that the query

@@ -8,7 +8,7 @@ import { isSameTask } from './stored-spec.ts';
 
 /*
  * The parts of an imported swarm that labs, links and reports may contain. A service must lose the same fields here as in
- * `src/rehearsal/hiding/stack-file.ts`, or replaying a deployment would update it for no reason.
+ * `src/features/rehearsal/model/hiding/stack-file.ts`, or replaying a deployment would update it for no reason.
  */
 
 const fileTarget = keep('Name UID GID Mode');

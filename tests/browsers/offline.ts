@@ -1,4 +1,4 @@
-import { OfflineServer } from '../e2e/offline-server.ts';
+import { OfflineServer } from '../e2e/offline/offline-server.ts';
 import { until, type Tab } from './tab.ts';
 import { rows, terminal, walk } from './walk.ts';
 

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import { perform, type Action, type Lesson } from '../../src/lessons/index.ts';
-import type { CommandResult, LocalLab } from '../../src/lessons/local-lab.ts';
+import type { CommandResult, LocalLab } from '../../src/lessons/run/local-lab.ts';
 import { runWork, second } from './lesson-lab.ts';
 
 /**

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { begin, perform } from '../../src/lessons/index.ts';
-import { recordOutputs, type StepOutputs } from '../../src/lessons/outputs.ts';
+import { recordOutputs, type StepOutputs } from '../../src/lessons/run/outputs.ts';
 import { attempt } from './attempt.ts';
 import { describeLessons } from './lessons.ts';
 import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';

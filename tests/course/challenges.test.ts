@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asLesson, type Challenge } from '../../src/lessons/challenge.ts';
+import { asLesson, type Challenge } from '../../src/lessons/model/challenge.ts';
 import {
   languages,
   perform,
@@ -8,7 +8,7 @@ import {
   type Lesson,
   type Step,
 } from '../../src/lessons/index.ts';
-import type { LocalLab } from '../../src/lessons/local-lab.ts';
+import type { LocalLab } from '../../src/lessons/run/local-lab.ts';
 import { attempt } from './attempt.ts';
 import { challenges } from './challenges.ts';
 import { allHold, checkResults, labAt, rulesFor, runWork, second, sharedLabs, solveStep } from './lesson-lab.ts';

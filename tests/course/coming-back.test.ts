@@ -3,7 +3,7 @@ import { LabStore } from '../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { ProgressStore } from '../../src/client/storage/progress-store.ts';
 import type { SavedLab } from '../../src/client/storage/saved-lab.ts';
-import { asLesson } from '../../src/lessons/challenge.ts';
+import { asLesson } from '../../src/lessons/model/challenge.ts';
 import { newProgress, type Lesson } from '../../src/lessons/index.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { challenges } from './challenges.ts';

@@ -1,6 +1,6 @@
 import { finish as runWork } from '../../src/course/prove.ts';
 import type { View } from '../../src/lab/index.ts';
-import { StepLabs } from '../../src/lessons/checkpoints.ts';
+import { StepLabs } from '../../src/lessons/run/checkpoints.ts';
 import {
   asCommand,
   diagnose,
@@ -10,8 +10,8 @@ import {
   type Lesson,
   type Step,
 } from '../../src/lessons/index.ts';
-import { localLabFor } from '../../src/lessons/outputs.ts';
-import type { CommandResult, LocalLab } from '../../src/lessons/local-lab.ts';
+import { localLabFor } from '../../src/lessons/run/outputs.ts';
+import type { CommandResult, LocalLab } from '../../src/lessons/run/local-lab.ts';
 
 export const second = 1_000_000;
 

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { stepsIn } from '../../src/client/script.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
-import { Advice } from '../../src/site/state/advice.ts';
-import { Transcript } from '../../src/site/state/transcript.ts';
+import { Advice } from '../../src/ui/lab/terminal/advice.ts';
+import { Transcript } from '../../src/ui/lab/terminal/transcript.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { lessons } from './lessons.ts';
 

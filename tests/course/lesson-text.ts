@@ -1,5 +1,5 @@
-import { allNodes, commandsOfStep, type DocumentNode, type StepDocument } from '../../src/lessons/document.ts';
-import { parseText } from '../../src/lessons/exercise/markup.ts';
+import { allNodes, commandsOfStep, type DocumentNode, type StepDocument } from '../../src/lessons/model/document.ts';
+import { parseText } from '../../src/lessons/formats/exercise/markup.ts';
 import type { Language, Step } from '../../src/lessons/index.ts';
 
 /* The parts of a lesson's text that the tests check. */

@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { codeOf } from '../../src/classroom/hand-in-code.ts';
-import { readHandIn, writeHandIn } from '../../src/classroom/hand-in-file.ts';
-import { checkScript } from '../../src/classroom/check-script.ts';
+import { codeOf } from '../../src/features/classroom/model/hand-in-code.ts';
+import { readHandIn, writeHandIn } from '../../src/features/classroom/model/hand-in-file.ts';
+import { checkScript } from '../../src/features/classroom/model/check-script.ts';
 import { LessonProgress } from '../../src/client/lesson-progress.ts';
 import { markedStep } from '../../src/client/script.ts';
 import { LabStore } from '../../src/client/storage/lab-store.ts';
@@ -10,16 +10,16 @@ import { progressKey, ProgressStore } from '../../src/client/storage/progress-st
 import type { SavedLab } from '../../src/client/storage/saved-lab.ts';
 import { resultOf } from '../../src/embed/scorm/progress.ts';
 import { emulatorVersion } from '../../src/lab/index.ts';
-import { allRevisions, gradedStep, stepFor } from '../../src/lessons/revisions.ts';
+import { allRevisions, gradedStep, stepFor } from '../../src/lessons/model/revisions.ts';
 import { fromText, toText } from '../../src/sharing/index.ts';
-import { revisionsAsText, isDone, solvedIn, storedLesson } from '../../src/site/derived/course-progress.ts';
-import { scheduleOf } from '../../src/site/derived/plan.ts';
-import { revisionWith, inEachRevision, scoreIn } from '../../src/site/state/class/revisions.ts';
-import { HandIns, rowsByLesson, stepStatesOf } from '../../src/site/state/class/handed-in.ts';
+import { revisionsAsText, isDone, solvedIn, storedLesson } from '../../src/ui/storage/course-progress.ts';
+import { scheduleOf } from '../../src/features/plans/model/schedule.ts';
+import { revisionWith, inEachRevision, scoreIn } from '../../src/features/classroom/ui/state/revisions.ts';
+import { HandIns, rowsByLesson, stepStatesOf } from '../../src/features/classroom/ui/state/handed-in.ts';
 import { readLesson } from '../content.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { openLocalLab } from '../../src/lab/local-port.ts';
-import { memoryStorage } from '../unit/site/memory-storage.ts';
+import { memoryStorage } from '../unit/ui/memory-storage.ts';
 /** What the site stored and handed in for someone who finished the first revision, the last step with its solution. */
 import old from './first-swarm-revision-1.json' with { type: 'json' };
 

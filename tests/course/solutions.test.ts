@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { begin, perform, type Lesson } from '../../src/lessons/index.ts';
-import { localLabFor } from '../../src/lessons/outputs.ts';
+import { localLabFor } from '../../src/lessons/run/outputs.ts';
 import type { View } from '../../src/lab/index.ts';
 import { describeLessons } from './lessons.ts';
 import { allHold, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';

@@ -12,7 +12,7 @@ import {
   type Step,
   type Text,
 } from '../../src/lessons/index.ts';
-import { repairMessages } from '../../src/lessons/challenge.ts';
+import { repairMessages } from '../../src/lessons/model/challenge.ts';
 import { describeLessons } from './lessons.ts';
 import { hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';

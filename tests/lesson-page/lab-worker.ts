@@ -1,7 +1,7 @@
 import { parentPort, type MessagePort } from 'node:worker_threads';
 import { catalogue, hub } from '../../src/emulator/images/index.ts';
 import type { ToLab } from '../../src/lab/index.ts';
-import { Keeper } from '../../src/lab/keeper.ts';
+import { Keeper } from '../../src/lab/checkpoint-pool.ts';
 import { LabSession } from '../../src/lab/session.ts';
 
 /*

@@ -11,9 +11,9 @@ import { Terminals } from '../../src/client/terminals.ts';
 import { Timeline } from '../../src/client/timeline.ts';
 import type { FromLab, LabPort, View } from '../../src/lab/index.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
-import { headerFor } from '../../src/lessons/starts.ts';
-import type { Screen } from '../../src/site/state/screen.ts';
-import { takeSnapshot } from '../../src/site/state/snapshot.ts';
+import { headerFor } from '../../src/lessons/model/starts.ts';
+import type { Screen } from '../../src/ui/lab/terminal/screen.ts';
+import { takeSnapshot } from '../../src/ui/lab/snapshot.ts';
 import { textScreen } from './screen.ts';
 
 /* A lesson's page without a browser: the objects of src/client, with storage in memory and the emulator in a thread. */

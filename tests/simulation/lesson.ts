@@ -1,6 +1,6 @@
 import { headerOf, type Input, type LabHeader, type ScriptLine, type View } from '../../src/lab/index.ts';
 import { stateless } from '../../src/lessons/predicates/predicate.ts';
-import type { Lesson, Step } from '../../src/lessons/schema.ts';
+import type { Lesson, Step } from '../../src/lessons/model/schema.ts';
 
 /* The simulation's lesson. Each step is solved by creating a volume that has the step's name. */
 

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals-core';
-import { mergeProgress, newProgress, parseProgress, serialize, type Progress } from '../../lessons/progress.ts';
-import type { Lesson } from '../../lessons/schema.ts';
+import { mergeProgress, newProgress, parseProgress, serialize, type Progress } from '../../lessons/model/progress.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
 import { problemOf, type KeyValueStore, type StorageProblem } from './backend.ts';
 
 export const progressPrefix = 'swarmbox:progress:';

@@ -1,6 +1,6 @@
 import { isPlain } from '../../lab/checks.ts';
 import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
-import { mergeProgress } from '../../lessons/progress.ts';
+import { mergeProgress } from '../../lessons/model/progress.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
 import { mergeHistories, parseHistory } from '../review-schedule.ts';
 import { startsWith, stepsIn } from '../script.ts';

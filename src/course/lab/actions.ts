@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import { isPlain } from '../../lab/checks.ts';
 import { isInput } from '../../lab/valid.ts';
-import type { ActionData } from '../../lessons/data.ts';
-import type { Command } from '../../lessons/schema.ts';
+import type { ActionData } from '../../lessons/formats/data.ts';
+import type { Command } from '../../lessons/model/schema.ts';
 import { suggest } from '../suggest.ts';
 import type { Path, YamlFile } from '../yaml-file.ts';
 import { actionSchemas } from './action-schemas.ts';

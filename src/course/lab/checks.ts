@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { isPlain } from '../../lab/checks.ts';
 import { readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
-import type { QuestionData } from '../../lessons/data.ts';
-import type { Text } from '../../lessons/text.ts';
+import type { QuestionData } from '../../lessons/formats/data.ts';
+import type { Text } from '../../lessons/model/text.ts';
 import type { Path, YamlFile } from '../yaml-file.ts';
 
 /** The author's own words for a check. */

@@ -1,4 +1,4 @@
-import type { ActionData } from '../../lessons/data.ts';
+import type { ActionData } from '../../lessons/formats/data.ts';
 import { isClutter, type Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../source-file.ts';

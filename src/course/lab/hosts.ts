@@ -1,5 +1,5 @@
 import type { HostSpec, Topology } from '../../lab/index.ts';
-import { starts } from '../../lessons/starts.ts';
+import { starts } from '../../lessons/model/starts.ts';
 import { suggest } from '../suggest.ts';
 import type { YamlFile } from '../yaml-file.ts';
 import type { HostEntry } from './schemas.ts';

@@ -1,4 +1,4 @@
-import type { LessonData } from '../../lessons/data.ts';
+import type { LessonData } from '../../lessons/formats/data.ts';
 import { suggest } from '../suggest.ts';
 import type { LabFile } from './lab-file.ts';
 import type { LessonEntry } from './schemas.ts';

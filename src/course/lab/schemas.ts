@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { controlNames } from '../../lessons/controls.ts';
+import { controlNames } from '../../lessons/model/controls.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in

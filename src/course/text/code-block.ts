@@ -1,5 +1,5 @@
 import type { Code } from 'mdast';
-import type { CommandNode, ListingNode } from '../../lessons/document.ts';
+import type { CommandNode, ListingNode } from '../../lessons/model/document.ts';
 import { suggest } from '../suggest.ts';
 import type { MdxFile } from './mdx-file.ts';
 

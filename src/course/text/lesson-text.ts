@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/document.ts';
+import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/model/document.ts';
 import { components } from './components.ts';
 import { hintText } from './hint-text.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';

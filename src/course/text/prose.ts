@@ -1,7 +1,7 @@
 import type { List, Nodes, RootContent, Table } from 'mdast';
 import remarkSmartypants from 'remark-smartypants';
 import { unified } from 'unified';
-import { noteKinds, type DocumentNode, type ElementNode } from '../../lessons/document.ts';
+import { noteKinds, type DocumentNode, type ElementNode } from '../../lessons/model/document.ts';
 import { suggest } from '../suggest.ts';
 import { readCodeBlock } from './code-block.ts';
 import { components, htmlTags, type ComponentSpec } from './components.ts';

@@ -1,4 +1,4 @@
-import { languages, localeOf, type Language, type Text } from '../../lessons/text.ts';
+import { languages, localeOf, type Language, type Text } from '../../lessons/model/text.ts';
 import type { Folder } from '../folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { isTextFile } from '../names.ts';

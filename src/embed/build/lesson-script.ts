@@ -1,4 +1,4 @@
-import type { LessonData } from '../../lessons/data.ts';
+import type { LessonData } from '../../lessons/formats/data.ts';
 
 /** The content of `lessons/LESSON.js` for a lesson of another author's course. The lab's script has what it refers to. */
 export const lessonScript = (lesson: LessonData): string =>

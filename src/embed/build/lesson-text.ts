@@ -1,8 +1,8 @@
-import { allNodes, type DocumentNode, type LessonDocument } from '../../lessons/document.ts';
-import type { ShownLine } from '../../lessons/shown.ts';
-import type { Text } from '../../lessons/text.ts';
-import { termNamed } from '../../site/words/glossary.ts';
-import { locales, type Locale } from '../../site/words/index.ts';
+import { allNodes, type DocumentNode, type LessonDocument } from '../../lessons/model/document.ts';
+import type { ShownLine } from '../../lessons/run/shown.ts';
+import type { Text } from '../../lessons/model/text.ts';
+import { termNamed } from '../../ui/words/glossary.ts';
+import { locales, type Locale } from '../../ui/words/index.ts';
 import type { EmbeddedDocument, LessonText } from '../lab/lesson-text.ts';
 
 /** Returns an output of a step, as recorded from a lab. */

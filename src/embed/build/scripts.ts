@@ -12,6 +12,7 @@ import { coursePlugin, moduleName } from '../../course/plugin.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const inEmbed = (file: string): string => `${root}src/embed/${file}`;
+const inFeatures = (file: string): string => `${root}src/features/${file}`;
 
 /** Files by their path below `embed/v1/`. */
 export type BuiltFiles = ReadonlyMap<string, string | Uint8Array>;
@@ -40,7 +41,7 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
 }
 
 /** A style sheet with its imports, and the files that it refers to. */
-async function styles(name: string): Promise<(readonly [string, string | Uint8Array])[]> {
+async function styles(input: string): Promise<(readonly [string, string | Uint8Array])[]> {
   const built = await build({
     configFile: false,
     root,
@@ -49,7 +50,7 @@ async function styles(name: string): Promise<(readonly [string, string | Uint8Ar
       write: false,
       assetsInlineLimit: 0,
       reportCompressedSize: false,
-      rolldownOptions: { input: inEmbed(`styles/${name}.css`), output: { assetFileNames: '[name][extname]' } },
+      rolldownOptions: { input, output: { assetFileNames: '[name][extname]' } },
     },
     experimental: { renderBuiltUrl: () => ({ relative: true }) },
   });
@@ -67,8 +68,8 @@ const sharedModules = {
   hooks: /^preact\/hooks$/,
   jsx: /^preact\/jsx-runtime$/,
   signals: /^@preact\/signals(-core)?$/,
-  context: /\/src\/site\/components\/lab\/context\.tsx$/,
-  richText: /\/src\/site\/components\/RichText\.tsx$/,
+  context: /\/src\/ui\/lab\/context\.tsx$/,
+  richText: /\/src\/ui\/controls\/RichText\.tsx$/,
   layout: /\/src\/embed\/lab\/FrameLayout\.tsx$/,
 };
 const sharedGlobalOf = (path: string): string =>
@@ -84,14 +85,20 @@ export async function buildScripts(): Promise<BuiltFiles> {
     await script(inEmbed('frame/recorded.ts'), { name: 'swarmboxRecorded', exports: 'default' }),
   );
   files.set('missing.js', await script(inEmbed('frame/missing.ts')));
-  files.set('preview.js', await script(inEmbed('frame/preview.ts')));
+  files.set('preview.js', await script(inFeatures('workshop/embed/preview.ts')));
   files.set('lab.js', await script(inEmbed('lab/index.ts'), { name: 'swarmboxLab', exports: 'default' }));
   files.set(
     'incident-poster.js',
-    await script(inEmbed('frame/incident-poster.ts'), { name: 'swarmboxIncidentPoster', exports: 'default' }),
+    await script(inFeatures('on-call/embed/incident-poster.ts'), {
+      name: 'swarmboxIncidentPoster',
+      exports: 'default',
+    }),
   );
   const asIncident = { name: 'swarmboxIncident', exports: 'default', globals: sharedGlobalOf } as const;
-  files.set('incident.js', await script(inEmbed('incident/index.tsx'), asIncident, Object.values(sharedModules)));
+  files.set(
+    'incident.js',
+    await script(inFeatures('on-call/embed/index.tsx'), asIncident, Object.values(sharedModules)),
+  );
   files.set('player.js', await script(inEmbed('scorm/player.ts')));
   files.set('package.js', await script(inEmbed('scorm/make.ts'), { name: 'swarmboxPackage', exports: 'default' }));
   files.set('tools.js', await script(inEmbed('tools/worker.ts')));
@@ -101,8 +108,9 @@ export async function buildScripts(): Promise<BuiltFiles> {
   const asLesson = { name: 'swarmboxLesson', exports: 'default', globals: globalOf } as const;
   for (const id of contentFolder.outline().lessons)
     files.set(`lessons/${id}.js`, await script(moduleName('lesson', id), asLesson, [lessonParts]));
-  for (const name of ['frame', 'lab', 'incident', 'fonts'])
-    for (const [file, content] of await styles(name)) files.set(file, content);
+  const sheets = ['frame', 'lab', 'fonts'].map((name) => inEmbed(`styles/${name}.css`));
+  for (const sheet of [...sheets, inFeatures('on-call/embed/incident.css')])
+    for (const [file, content] of await styles(sheet)) files.set(file, content);
   return files;
 }
 

@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { notFound } from '../../site/render/addresses.ts';
+import { notFound } from '../../ui/render/addresses.ts';
 import { lessonText, textScript } from './lesson-text.ts';
 
 /*

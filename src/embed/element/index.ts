@@ -1,5 +1,5 @@
-import type { Locale } from '../../site/words/index.ts';
-import { elementWords } from '../../site/words/sections.ts';
+import type { Locale } from '../../ui/words/index.ts';
+import { elementWords } from '../../ui/words/sections.ts';
 import { incidentFolder } from '../frame/page.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../messages.ts';
 import { addProperties, attributes, setAttribute, takeEarlierProperties } from './attributes.ts';

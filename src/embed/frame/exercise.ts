@@ -1,5 +1,5 @@
-import { hostCounts, hostNames } from '../../lessons/exercise/hosts.ts';
-import { fill } from '../../site/words/index.ts';
+import { hostCounts, hostNames } from '../../lessons/formats/exercise/hosts.ts';
+import { fill } from '../../ui/words/index.ts';
 import type { FramePage } from './page.ts';
 
 /*

@@ -1,12 +1,12 @@
 import { packedIn, windowNameOf } from '../fragment.ts';
-import type { Lesson } from '../../lessons/schema.ts';
-import { fill } from '../../site/words/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { fill } from '../../ui/words/index.ts';
 import type { LessonText } from '../lab/lesson-text.ts';
 import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../lab/options.ts';
 import { textLimit } from '../messages.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
-import type showIncident from './incident-poster.ts';
+import type showIncident from '../../features/on-call/embed/incident-poster.ts';
 import { loadScript, loadStyles } from './load.ts';
 import { framePageId, incidentFolder, type FramePage } from './page.ts';
 import type exerciseOf from './recorded.ts';

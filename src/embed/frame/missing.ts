@@ -1,5 +1,5 @@
-import { fill } from '../../site/words/index.ts';
-import { embedWords } from '../../site/words/sections.ts';
+import { fill } from '../../ui/words/index.ts';
+import { embedWords } from '../../ui/words/sections.ts';
 import { nearestLesson } from './nearest-lesson.ts';
 import { framePageId, type FramePage } from './page.ts';
 

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
-import type { Exercise } from '../../lessons/exercise/index.ts';
-import { useLab } from '../../site/components/lab/context.tsx';
-import { TimeBar } from '../../site/components/lab/TimeBar.tsx';
-import { ShareButton } from '../../site/components/sharing/ShareButton.tsx';
-import { commonWords } from '../../site/words/sections.ts';
+import type { Exercise } from '../../lessons/formats/exercise/index.ts';
+import { useLab } from '../../ui/lab/context.tsx';
+import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
+import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
+import { commonWords } from '../../ui/words/sections.ts';
 import { FrameLayout } from './FrameLayout.tsx';
 import { shareLab } from './full-size.ts';
 import type { ViewName } from './options.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../site/words/index.ts';
-import { useLab } from '../../site/components/lab/context.tsx';
+import { fill, type Messages } from '../../ui/words/index.ts';
+import { useLab } from '../../ui/lab/context.tsx';
 
 /**
  * An editor for the file that `vi` or `nano` has opened. The site's editor would double the size of an embedded lab.

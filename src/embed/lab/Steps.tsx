@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import type { Exercise } from '../../lessons/exercise/index.ts';
-import type { Step } from '../../lessons/schema.ts';
-import { Icon } from '../../site/components/icons.tsx';
-import { useLesson } from '../../site/components/lab/context.tsx';
-import { GoalBox } from '../../site/components/lesson/GoalBox.tsx';
-import { richText } from '../../site/components/RichText.tsx';
-import { condition } from '../../site/words/conditions/index.ts';
-import { fill } from '../../site/words/index.ts';
-import { commonWords, embedWords, recallWords } from '../../site/words/sections.ts';
+import type { Exercise } from '../../lessons/formats/exercise/index.ts';
+import type { Step } from '../../lessons/model/schema.ts';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { useLesson } from '../../ui/lab/context.tsx';
+import { GoalBox } from '../../ui/lesson/GoalBox.tsx';
+import { richText } from '../../ui/controls/RichText.tsx';
+import { condition } from '../../ui/words/conditions/index.ts';
+import { fill } from '../../ui/words/index.ts';
+import { commonWords, embedWords, recallWords } from '../../ui/words/sections.ts';
 import { TextNodes, type TextScope } from './TextNodes.tsx';
 
 interface Props {

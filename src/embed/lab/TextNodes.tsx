@@ -1,17 +1,17 @@
 import { createContext, h, type ComponentChildren, type JSX, type TargetedMouseEvent } from 'preact';
 import { useContext, useId } from 'preact/hooks';
-import { firstHost } from '../../lessons/actions.ts';
-import type { DocumentNode, ElementNode, OutputNode, TermNode } from '../../lessons/document.ts';
-import { parseInline } from '../../lessons/exercise/markup.ts';
-import type { Lesson } from '../../lessons/schema.ts';
-import { isHeader } from '../../lessons/table.ts';
-import { CommandWords } from '../../site/components/CommandWords.tsx';
-import { useLesson } from '../../site/components/lab/context.tsx';
-import { CommandBlock } from '../../site/components/lesson/CommandBlock.tsx';
-import { PredictBox } from '../../site/components/lesson/PredictBox.tsx';
-import { richText } from '../../site/components/RichText.tsx';
-import type { Locale } from '../../site/words/index.ts';
-import { commonWords } from '../../site/words/sections.ts';
+import { firstHost } from '../../lessons/model/actions.ts';
+import type { DocumentNode, ElementNode, OutputNode, TermNode } from '../../lessons/model/document.ts';
+import { parseInline } from '../../lessons/formats/exercise/markup.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { isHeader } from '../../lessons/model/table.ts';
+import { CommandWords } from '../../ui/controls/CommandWords.tsx';
+import { useLesson } from '../../ui/lab/context.tsx';
+import { CommandBlock } from '../../ui/lesson/CommandBlock.tsx';
+import { PredictBox } from '../../ui/lesson/PredictBox.tsx';
+import { richText } from '../../ui/controls/RichText.tsx';
+import type { Locale } from '../../ui/words/index.ts';
+import { commonWords } from '../../ui/words/sections.ts';
 import type { LessonText } from './lesson-text.ts';
 
 /** What the nodes of a text refer to. */

@@ -1,8 +1,8 @@
 import * as checks from '../../lessons/checks/library.ts';
-import { readExercise, type Exercise } from '../../lessons/exercise/index.ts';
+import { readExercise, type Exercise } from '../../lessons/formats/exercise/index.ts';
 import * as parts from '../../lessons/index.ts';
 import { SharingError } from '../../sharing/index.ts';
-import { mistakeInWords } from '../../site/words/mistakes.ts';
+import { mistakeInWords } from '../../ui/words/mistakes.ts';
 import { unpack } from '../fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from './options.ts';
 import { run } from './run.tsx';

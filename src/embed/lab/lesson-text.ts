@@ -1,9 +1,9 @@
-import type { DocumentNode } from '../../lessons/document.ts';
-import type { Exercise } from '../../lessons/exercise/index.ts';
-import { parseText } from '../../lessons/exercise/markup.ts';
-import type { ShownLine } from '../../lessons/shown.ts';
-import type { Text } from '../../lessons/text.ts';
-import type { Locale } from '../../site/words/index.ts';
+import type { DocumentNode } from '../../lessons/model/document.ts';
+import type { Exercise } from '../../lessons/formats/exercise/index.ts';
+import { parseText } from '../../lessons/formats/exercise/markup.ts';
+import type { ShownLine } from '../../lessons/run/shown.ts';
+import type { Text } from '../../lessons/model/text.ts';
+import type { Locale } from '../../ui/words/index.ts';
 
 /** What an embed shows of a step's text. */
 export interface StepText {

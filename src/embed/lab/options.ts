@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
-import type { Lesson } from '../../lessons/schema.ts';
-import type { LabPage } from '../../site/state/lab-page.ts';
-import type { Locale } from '../../site/words/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { LabPage } from '../../ui/lab/lab-page.ts';
+import type { Locale } from '../../ui/words/index.ts';
 import type { LabEvent } from '../messages.ts';
 import type { LessonText } from './lesson-text.ts';
 import type { PageRequests } from './page-requests.ts';

@@ -1,9 +1,9 @@
 import { effect } from '@preact/signals';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { firstHost } from '../../lessons/actions.ts';
-import type { Exercise } from '../../lessons/exercise/index.ts';
-import { hintLevels } from '../../lessons/hints.ts';
-import type { LabPage } from '../../site/state/lab-page.ts';
+import { firstHost } from '../../lessons/model/actions.ts';
+import type { Exercise } from '../../lessons/formats/exercise/index.ts';
+import { hintLevels } from '../../lessons/model/hints.ts';
+import type { LabPage } from '../../ui/lab/lab-page.ts';
 import type { LabEvent } from '../messages.ts';
 import { leftBeside } from './page-requests.ts';
 

@@ -7,6 +7,6 @@ export * as signals from '@preact/signals';
 export * as preact from 'preact';
 export * as hooks from 'preact/hooks';
 export * as jsx from 'preact/jsx-runtime';
-export * as context from '../../site/components/lab/context.tsx';
-export * as richText from '../../site/components/RichText.tsx';
+export * as context from '../../ui/lab/context.tsx';
+export * as richText from '../../ui/controls/RichText.tsx';
 export * as layout from './FrameLayout.tsx';

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../lessons/schema.ts';
-import type { Locale } from '../../site/words/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Locale } from '../../ui/words/index.ts';
 import { escapeTitle, pageOf } from './names.ts';
 
 /** What a learning system calls a package: `id` in its records, `title` on its pages. */

@@ -1,9 +1,9 @@
 import { zipSync, type Zippable } from 'fflate';
-import { formerIds } from '../../lessons/revisions.ts';
-import { readExercise } from '../../lessons/exercise/index.ts';
-import type { Lesson } from '../../lessons/schema.ts';
-import type { Locale } from '../../site/words/index.ts';
-import { scormWords } from '../../site/words/sections.ts';
+import { formerIds } from '../../lessons/model/revisions.ts';
+import { readExercise } from '../../lessons/formats/exercise/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Locale } from '../../ui/words/index.ts';
+import { scormWords } from '../../ui/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
 import { manifest, type PackageName } from './manifest.ts';
 import { escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';

@@ -1,4 +1,4 @@
-import { hasWorkedOn } from '../../lessons/revisions.ts';
+import { hasWorkedOn } from '../../lessons/model/revisions.ts';
 
 /* A learner's progress in a lesson, as the learning system stores and shows it. */
 

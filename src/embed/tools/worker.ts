@@ -3,4 +3,6 @@
  * script for the two saves 2 MB in the package and in the offline copy.
  */
 
-void (self.name === 'prove' ? import('../prove/worker.ts') : import('../../rehearsal/worker.ts'));
+void (self.name === 'prove'
+  ? import('../../features/workshop/worker/worker.ts')
+  : import('../../features/rehearsal/model/worker.ts'));

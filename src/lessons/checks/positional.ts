@@ -3,9 +3,9 @@ import type { ServiceModeName } from '../../lab/index.ts';
 import { oneOf } from '../../lab/schema.ts';
 import type { Comparison } from '../predicates/predicate.ts';
 import { specFields } from '../predicates/spec.ts';
-import type { Question } from '../question.ts';
-import type { Text } from '../text.ts';
-import { quoted, Reader } from '../exercise/reader.ts';
+import type { Question } from '../model/question.ts';
+import type { Text } from '../model/text.ts';
+import { quoted, Reader } from '../formats/exercise/reader.ts';
 import type { CheckCall } from './call.ts';
 
 /* The first notation for checks, which keeps working: a name and its arguments, such as `["conv", "web", 6]`. */

@@ -1,5 +1,5 @@
-import { rightAnswer } from '../answers.ts';
-import type { Question } from '../question.ts';
+import { rightAnswer } from '../model/answers.ts';
+import type { Question } from '../model/question.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate } from './predicate.ts';
 

@@ -1,5 +1,5 @@
 import { filesInArchive } from '../../lab/archive.ts';
-import type { Text } from '../text.ts';
+import type { Text } from '../model/text.ts';
 import { met, unmet, type Predicate } from './predicate.ts';
 
 /* Only lessons on backups import this file: it contains a reader of archives. */

@@ -1,4 +1,4 @@
-import type { Text } from '../text.ts';
+import type { Text } from '../model/text.ts';
 
 const text = (ko: string, en: string): Text => ({ ko, en });
 

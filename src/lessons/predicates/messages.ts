@@ -1,4 +1,4 @@
-import type { Text } from '../text.ts';
+import type { Text } from '../model/text.ts';
 
 /*
  * Messages of checks that do not hold yet. Placeholders: S service, H host, N network, V volume, secret, config, stack or

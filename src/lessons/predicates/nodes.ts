@@ -1,5 +1,5 @@
 import type { NodeView, View } from '../../lab/index.ts';
-import type { Text } from '../text.ts';
+import type { Text } from '../model/text.ts';
 import { nodeOf } from './lookup.ts';
 import { messages, none } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';

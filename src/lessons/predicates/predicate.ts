@@ -1,6 +1,6 @@
 import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
-import type { Question } from '../question.ts';
-import { say, type Text, type Values } from '../text.ts';
+import type { Question } from '../model/question.ts';
+import { say, type Text, type Values } from '../model/text.ts';
 
 /** The result of a check. */
 export interface Verdict {

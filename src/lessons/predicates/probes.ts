@@ -1,5 +1,5 @@
 import type { Probe, ProbeResult, View } from '../../lab/index.ts';
-import { say, type Text } from '../text.ts';
+import { say, type Text } from '../model/text.ts';
 import { StepPolling } from './polling.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 

@@ -4,7 +4,7 @@ import { messages } from './messages.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';
 import { watchRequests } from './requests.ts';
 import { conv } from './services.ts';
-import type { Text } from '../text.ts';
+import type { Text } from '../model/text.ts';
 
 /* Checks on a swarm that the learner repairs: their messages tell what is still wrong, and never why. */
 

@@ -3,7 +3,7 @@ import { serviceNamed } from './lookup.ts';
 import { fieldWords } from './fields.ts';
 import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate, type Verdict } from './predicate.ts';
-import { say, type Text } from '../text.ts';
+import { say, type Text } from '../model/text.ts';
 
 type Value = string | number | undefined;
 type Spec = ServiceView['spec'];

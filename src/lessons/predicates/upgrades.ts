@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import { say, type Text } from '../text.ts';
+import { say, type Text } from '../model/text.ts';
 import { isReady, runningTasks } from './lookup.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';
 

@@ -22,7 +22,7 @@ export class BuiltScripts implements ScriptGraph {
       generateBundle: (_, bundle) => {
         for (const { fileName, facadeModuleId, imports } of chunksOf(bundle)) {
           this.imports[fileName] = imports;
-          if (facadeModuleId?.endsWith('/lessons/full-builder.ts')) this.lessonBuilder = fileName;
+          if (facadeModuleId?.endsWith('/lessons/formats/full-builder.ts')) this.lessonBuilder = fileName;
           const [, , lesson] = modulePattern.exec(facadeModuleId ?? '') ?? [];
           if (lesson !== undefined) this.lessons[lesson] = fileName;
         }

@@ -1,7 +1,7 @@
 /* Gives the pages of `npm run dev` our own course. Vite runs this module again whenever `content/` changes. */
 import { defineMiddleware } from 'astro:middleware';
 import { course } from '../../course/built-in.ts';
-import { Site } from '../../site/render/site.ts';
+import { Site } from '../../ui/render/site.ts';
 import { readManual } from '../manual/read-manual.ts';
 import { LocalRecorder } from '../recordings/local.ts';
 

@@ -1,11 +1,10 @@
-import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, rmSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { AstroIntegration } from 'astro';
+import type { AstroIntegration, InjectedRoute } from 'astro';
 import { contentFolder } from '../../course/index.ts';
-import { textPages } from '../../course/site-pages.ts';
 import { buildScripts, type BuiltFiles } from '../../embed/build/scripts.ts';
-import type { LabRecordings } from '../../site/render/site.ts';
+import type { LabRecordings } from '../../ui/render/site.ts';
 import { CourseReader } from '../course-reader.ts';
 import { readManual } from '../manual/read-manual.ts';
 import { clusterOf } from '../recordings/record.ts';
@@ -26,15 +25,19 @@ interface Options {
 }
 
 /**
- * The folders of `content/pages`. Each needs a route of its own, or it would be taken for a lesson.
- * @throws Error if the table of pages lacks one
+ * The routes besides those in `src/site/pages`. The pages written in MDX need one each, or they would be taken for
+ * lessons. A feature's other pages are named like Astro's own, but from the folder of a language.
  */
-function pageFolders(): string[] {
-  const entries = readdirSync(join(contentFolder.root, 'pages'), { withFileTypes: true });
-  const folders = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
-  const unlisted = folders.find((name) => !Object.hasOwn(textPages, name));
-  if (unlisted) throw new Error(`Add "${unlisted}" to textPages in src/course/site-pages.ts.`);
-  return folders;
+function routes(): InjectedRoute[] {
+  const texts = globSync('{content,src/features/*}/pages/*/en.mdx').map((file) => basename(dirname(file)));
+  const ofFeatures = globSync('src/features/*/pages/**/*.astro').map((file) => file.replaceAll('\\', '/'));
+  return [
+    ...['', ...texts].map((page) => ({ pattern: `/[language]/${page}`, entrypoint: './src/site/ContentPage.astro' })),
+    ...ofFeatures.map((file) => ({
+      pattern: `/[language]/${file.replace(/^.*?\/pages\/|(\/index)?\.astro$/g, '')}`,
+      entrypoint: `./${file}`,
+    })),
+  ];
 }
 
 /**
@@ -50,8 +53,7 @@ export function publish({ address, licenses }: Options): AstroIntegration {
     name,
     hooks: {
       'astro:config:setup': ({ command, config, logger, addMiddleware, injectRoute, updateConfig }) => {
-        for (const page of ['', ...pageFolders()])
-          injectRoute({ pattern: `/[language]/${page}`, entrypoint: './src/site/components/layout/ContentPage.astro' });
+        for (const route of routes()) injectRoute(route);
         updateConfig({
           output: 'server',
           build: { client: pathToFileURL(`${siteFolder}/`), server: rendererFolder },

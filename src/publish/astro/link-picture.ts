@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
-import { linkPicture } from '../../site/render/link-picture.ts';
+import { linkPicture } from '../../ui/render/link-picture.ts';
 
 /*
  * The picture that other sites show beside a link to a page: the logo above a swarm. It has no text, which would look
@@ -15,7 +15,7 @@ const hosts = [
 ] as const;
 
 const logo = readFileSync('public/favicon.svg', 'utf8');
-const tokens = readFileSync('src/site/styles/tokens.css', 'utf8');
+const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
 /** The light theme's value, which is the first in the style sheet. */
 export const colour = (name: string): string => new RegExp(`--${name}: (#\\w+)`).exec(tokens)![1]!;

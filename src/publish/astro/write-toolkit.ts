@@ -5,7 +5,7 @@ import { rolldown } from 'rolldown';
 import { filesIn } from '../../course/files-in.ts';
 import { frameFiles } from '../../embed/build/frame-files.ts';
 import type { BuiltFiles } from '../../embed/build/scripts.ts';
-import { linkPicture } from '../../site/render/link-picture.ts';
+import { linkPicture } from '../../ui/render/link-picture.ts';
 import { manifestFile, siteFolder, type ToolkitManifest } from '../toolkit.ts';
 import { writeFiles } from '../write-site.ts';
 import { drawAppIcons } from './app-icons.ts';
@@ -14,7 +14,7 @@ import { colour, drawLinkPicture } from './link-picture.ts';
 
 async function bundleServiceWorker(): Promise<string> {
   const built = await rolldown({
-    input: fileURLToPath(new URL('../../site/offline/worker/index.ts', import.meta.url)),
+    input: fileURLToPath(new URL('../../ui/offline/worker/index.ts', import.meta.url)),
     platform: 'browser',
     transform: {
       define: { 'process.env.NODE_ENV': '"production"' },
@@ -31,7 +31,7 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
   writeFiles(siteFolder, [
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
-    // For pages that keep the whole emulator: see site/state/class/offline.ts.
+    // For pages that keep the whole emulator: see features/classroom/ui/state/offline.ts.
     ['emulator-files.json', JSON.stringify([...scripts.emulator].sort())],
     ['licenses.txt', licenses],
   ]);

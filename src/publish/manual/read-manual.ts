@@ -8,7 +8,7 @@ import {
   manualRoot,
   type Manual,
   type ManualPage,
-} from '../../site/render/manual.ts';
+} from '../../ui/render/manual.ts';
 import { renderPage, type Picture } from './render-page.ts';
 
 /** Renders the manual from the Markdown files in a folder. */

@@ -6,7 +6,7 @@ import { parse, type HTMLElement } from 'node-html-parser';
 import remarkGfm from 'remark-gfm';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
-import type { ManualPage } from '../../site/render/manual.ts';
+import type { ManualPage } from '../../ui/render/manual.ts';
 
 export interface Picture {
   readonly src: string;

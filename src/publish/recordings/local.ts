@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { DiskFolder } from '../../course/disk-folder.ts';
 import type { Course } from '../../course/index.ts';
 import { proveLesson } from '../../course/prove.ts';
-import type { LabRecordings } from '../../site/render/site.ts';
+import type { LabRecordings } from '../../ui/render/site.ts';
 import { clusterOf, record, type RecordingKind, type Recordings } from './record.ts';
 
 /** Whether a value is a `Text`. Words have no effect on a lab. */

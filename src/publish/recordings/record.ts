@@ -1,9 +1,9 @@
 import { advanceTo, createLab, runCommand, type View } from '../../lab/index.ts';
-import type { LabWork } from '../../lessons/local-lab.ts';
-import { localLabFor, recordOutputs, type StepOutputs } from '../../lessons/outputs.ts';
-import type { Lesson } from '../../lessons/schema.ts';
-import { walkthroughTo, type Walkthrough } from '../../lessons/walkthrough.ts';
-import type { LabRecordings } from '../../site/render/site.ts';
+import type { LabWork } from '../../lessons/run/local-lab.ts';
+import { localLabFor, recordOutputs, type StepOutputs } from '../../lessons/run/outputs.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { walkthroughTo, type Walkthrough } from '../../lessons/run/walkthrough.ts';
+import type { LabRecordings } from '../../ui/render/site.ts';
 
 /** What the pages show of a lesson's lab, each by the ID of the step. */
 export interface Recordings {

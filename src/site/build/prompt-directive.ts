@@ -1,5 +1,5 @@
 import type { ClientDirective } from 'astro';
-import { currentPage } from '../state/current-page.ts';
+import { currentPage } from '../../ui/lab/current-page.ts';
 
 /** Resolves when the page no longer has the class `starting`: see Head.astro. */
 function started(): Promise<void> {

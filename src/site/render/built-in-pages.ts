@@ -1,5 +1,5 @@
-import { plans } from '../../../content/plans/plans.ts';
-import { manualNames } from './manual.ts';
+import { plans } from '../../features/plans/content/plans.ts';
+import { manualNames } from '../../ui/render/manual.ts';
 
 /* Pages that only our own site has. They're kept out of optional-pages.ts, so that the workshop doesn't load the plans. */
 

@@ -2,7 +2,7 @@
 import { createApp } from 'astro/app/entrypoint';
 import { pathsOf } from './paths.ts';
 import type { CreateRenderer } from './renderer.ts';
-import { Site } from './site.ts';
+import { Site } from '../../ui/render/site.ts';
 
 export const createRenderer: CreateRenderer = (source) => {
   const app = createApp({ streaming: false });

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../lessons/schema.ts';
-import { localeOf } from '../../lessons/text.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { localeOf } from '../../lessons/model/text.ts';
 
 const size = { width: 720, height: 420 };
 

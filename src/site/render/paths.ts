@@ -1,7 +1,7 @@
-import { locales } from '../words/index.ts';
+import { locales } from '../../ui/words/index.ts';
 import { planPages } from './built-in-pages.ts';
-import { manualPath } from './manual.ts';
-import type { Site } from './site.ts';
+import { manualPath } from '../../ui/render/manual.ts';
+import type { Site } from '../../ui/render/site.ts';
 
 /** The files that the routes render for a site, from its root. A path that ends in a slash is a page. */
 export function pathsOf(site: Site): string[] {

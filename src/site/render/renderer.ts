@@ -1,4 +1,4 @@
-import type { SiteSource } from './site.ts';
+import type { SiteSource } from '../../ui/render/site.ts';
 
 /** Renders the pages of one site. `src/publish` loads it from the built `entry.ts`, which needs neither Astro nor Vite. */
 export interface Renderer {

@@ -1,6 +1,6 @@
-import { asCommand } from '../../../src/lessons/actions.ts';
+import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
-import { startOf } from '../../../src/lessons/starts.ts';
+import { startOf } from '../../../src/lessons/model/starts.ts';
 import { conditionFor, updatesOver } from './conditions.ts';
 import { omissionOf, type Plan, type Scope } from './plan.ts';
 import type { Entry, Script } from './script.ts';

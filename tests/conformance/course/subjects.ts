@@ -1,5 +1,5 @@
 import { loadCourse as loadContent } from '../../../src/course/index.ts';
-import { withHealthyClaims } from '../../../src/lessons/challenge.ts';
+import { withHealthyClaims } from '../../../src/lessons/model/challenge.ts';
 import type { Lesson } from '../../../src/lessons/index.ts';
 import { withTextCommands } from './text-commands.ts';
 

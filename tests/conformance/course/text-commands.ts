@@ -1,5 +1,10 @@
 import { groupBy } from '../../../src/emulator/swarm/group.ts';
-import { allNodes, type DocumentNode, type LessonDocument, type StepDocument } from '../../../src/lessons/document.ts';
+import {
+  allNodes,
+  type DocumentNode,
+  type LessonDocument,
+  type StepDocument,
+} from '../../../src/lessons/model/document.ts';
 import type { Action, Command, Lesson, Step } from '../../../src/lessons/index.ts';
 import { firstAttempts } from './first-attempts.ts';
 import { textsOf } from './generate.ts';

@@ -1,4 +1,4 @@
-import { asCommand, firstHost } from '../../../src/lessons/actions.ts';
+import { asCommand, firstHost } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson } from '../../../src/lessons/index.ts';
 import { inPlace, waitFor, type Condition } from './conditions.ts';
 import type { Entry, Operation } from './script.ts';
@@ -14,7 +14,7 @@ const backgroundLog = '/tmp/background.log';
 const taskNodes = (service: string, filter = ''): string =>
   `docker service ps ${filter}--format '{{.Node}}' ${service} | grep .`;
 
-/** Commands that find the hosts that lessons name by a service (see `src/lessons/places.ts`). */
+/** Commands that find the hosts that lessons name by a service (see `src/lessons/model/places.ts`). */
 const places: Readonly<Record<string, (service: string) => string>> = {
   node: (service) => `${taskNodes(service, '-f desired-state=running ')} | head -1`,
   before: (service) => `${taskNodes(service, '-f desired-state=shutdown ')} | head -1`,

@@ -1,8 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { folderBeside } from '../../../src/bin/folder-beside.ts';
-import { rehearse, type Rehearsal, type ServiceChange, type Stack } from '../../../src/rehearsal/index.ts';
-import type { Unknown } from '../../../src/rehearsal/types.ts';
+import { folderBeside } from '../../../src/features/rehearsal/cli/disk-files.ts';
+import {
+  rehearse,
+  type Rehearsal,
+  type ServiceChange,
+  type Stack,
+} from '../../../src/features/rehearsal/model/index.ts';
+import type { Unknown } from '../../../src/features/rehearsal/model/types.ts';
 
 /* Compares a rehearsal with what `docker stack deploy` did on a real swarm. README.md describes the cases. */
 

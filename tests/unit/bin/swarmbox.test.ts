@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Rehearsal } from '../../../src/rehearsal/index.ts';
+import type { Rehearsal } from '../../../src/features/rehearsal/model/index.ts';
 
 /** Runs the package's command from this checkout. */
 function swarmbox(...args: string[]): { status: number | null; stdout: string; stderr: string } {

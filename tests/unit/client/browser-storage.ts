@@ -2,7 +2,7 @@ import * as fakeIndexedDB from 'fake-indexeddb';
 import { vi, type MockInstance } from 'vitest';
 import { BrowserBackend } from '../../../src/client/storage/browser.ts';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
-import { memoryStorage } from '../site/memory-storage.ts';
+import { memoryStorage } from '../ui/memory-storage.ts';
 
 /** Replaces the storage globals with those of an empty browser. Call `restoreBrowser` afterwards. */
 export function newBrowser(): LabStore {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { localValues } from '../../../src/client/storage/browser.ts';
 import { progressKey, ProgressStore } from '../../../src/client/storage/progress-store.ts';
-import { newProgress, withStep, type Progress } from '../../../src/lessons/progress.ts';
-import { memoryStorage } from '../site/memory-storage.ts';
+import { newProgress, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
+import { memoryStorage } from '../ui/memory-storage.ts';
 
 let store: ProgressStore;
 

@@ -10,7 +10,7 @@ import {
   type History,
   type Schedule,
 } from '../../../src/client/review-schedule.ts';
-import { hintLevels } from '../../../src/lessons/hints.ts';
+import { hintLevels } from '../../../src/lessons/model/hints.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -6,7 +6,7 @@ import { MemoryBackend } from '../../../src/client/storage/memory.ts';
 import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
 import { hour } from '../../../src/emulator/sim/index.ts';
 import { headerOf, topologyOf, type Input, type ScriptLine } from '../../../src/lab/index.ts';
-import type { Walkthrough } from '../../../src/lessons/walkthrough.ts';
+import type { Walkthrough } from '../../../src/lessons/run/walkthrough.ts';
 import { fillDatabase, keysIn, newBrowser, openStore, restoreBrowser } from './browser-storage.ts';
 import { StubEmulator } from './stub-emulator.ts';
 

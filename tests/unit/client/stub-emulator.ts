@@ -1,5 +1,5 @@
 import type { FromLab, LabPort, ScriptLine, ToLab } from '../../../src/lab/index.ts';
-import { viewOf } from '../site/view.ts';
+import { viewOf } from '../ui/view.ts';
 
 /** An emulator that runs nothing, and answers only when a test tells it to. */
 export class StubEmulator {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Input, ScriptLine } from '../../../src/lab/index.ts';
 import { createWatch, marksIn, mergeMarks, scaleOf, type TimelineMark } from '../../../src/client/timeline-marks.ts';
-import { node, service, task, viewOf } from '../site/view.ts';
+import { node, service, task, viewOf } from '../ui/view.ts';
 
 const second = 1_000_000;
 const line = (at: number, input: Input): ScriptLine => ({ at, seq: at, input });

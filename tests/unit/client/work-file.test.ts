@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import type { LabStore } from '../../../src/client/storage/lab-store.ts';
-import { NamedLabs } from '../../../src/client/storage/named-labs.ts';
+import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
-import { solutionsOf } from '../../../src/client/storage/solutions.ts';
+import { solutionsOf } from '../../../src/features/classroom/model/solutions.ts';
 import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
 import { headerOf, topologyOf, type Input } from '../../../src/lab/index.ts';
-import { newProgress, withHint, withStep, type Progress } from '../../../src/lessons/progress.ts';
+import { newProgress, withHint, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
 import { fillDatabase, keysIn, newBrowser, restoreBrowser } from './browser-storage.ts';
 
 afterEach(restoreBrowser);

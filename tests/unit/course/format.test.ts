@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { loadCourse } from '../../../src/course/index.ts';
 import { jsonSchemas } from '../../../src/course/json-schemas.ts';
 import { lessonModule } from '../../../src/course/module-code.ts';
-import { allNodes } from '../../../src/lessons/document.ts';
-import { parseText } from '../../../src/lessons/exercise/markup.ts';
-import { hintAsMessage } from '../../../src/lessons/hints.ts';
+import { allNodes } from '../../../src/lessons/model/document.ts';
+import { parseText } from '../../../src/lessons/formats/exercise/markup.ts';
+import { hintAsMessage } from '../../../src/lessons/model/hints.ts';
 import { lab, readSample, sample, text, writeCourse } from './sample.ts';
 
 const inStep = (more: string): string => text.replace('</Step>', `${more}\n\n</Step>`);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { furthestRevision } from '../../../src/lessons/revisions.ts';
-import { mergeProgress, newProgress } from '../../../src/lessons/progress.ts';
+import { furthestRevision } from '../../../src/lessons/model/revisions.ts';
+import { mergeProgress, newProgress } from '../../../src/lessons/model/progress.ts';
 import { lab, mistakesOf, readSample } from './sample.ts';
 
 const changed = `${lab}revisions:

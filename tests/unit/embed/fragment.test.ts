@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { packedIn, unpack } from '../../../src/embed/fragment.ts';
 import { headerFor } from '../../../src/lessons/index.ts';
-import { readExercise } from '../../../src/lessons/exercise/index.ts';
+import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
 import { toBase64 } from '../../../src/sharing/base64.ts';
 import { exerciseFragment, exerciseIn } from '../../../src/sharing/exercise-address.ts';
 import { toText } from '../../../src/sharing/index.ts';

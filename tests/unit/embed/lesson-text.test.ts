@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { lessonText, textScript } from '../../../src/embed/build/lesson-text.ts';
-import type { DocumentNode, LessonDocument } from '../../../src/lessons/document.ts';
-import { termNamed } from '../../../src/site/words/glossary.ts';
+import type { DocumentNode, LessonDocument } from '../../../src/lessons/model/document.ts';
+import { termNamed } from '../../../src/ui/words/glossary.ts';
 
 const document = (term: string): LessonDocument => {
   const output: DocumentNode = { type: 'note', kind: 'note', children: [{ type: 'output', of: 'nodes' }] };

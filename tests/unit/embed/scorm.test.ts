@@ -4,7 +4,7 @@ import { findApi } from '../../../src/embed/scorm/api.ts';
 import { identifierOf } from '../../../src/embed/scorm/names.ts';
 import { makePackage, packedExercise, type Packed } from '../../../src/embed/scorm/package.ts';
 import { readProgress, scoreOf, stepToOpen, timespan, writeProgress } from '../../../src/embed/scorm/progress.ts';
-import { readExercise, type Exercise } from '../../../src/lessons/exercise/index.ts';
+import { readExercise, type Exercise } from '../../../src/lessons/formats/exercise/index.ts';
 
 const steps = ['a', 'b', 'c', 'd'];
 

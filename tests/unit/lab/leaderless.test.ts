@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, type Lab, type NodeView } from '../../../src/lab/index.ts';
-import { starts } from '../../../src/lessons/starts.ts';
+import { starts } from '../../../src/lessons/model/starts.ts';
 
 /* Tests the nodes in the view while the swarm has no leader. */
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 import { diagnose } from '../../../src/lessons/index.ts';
-import { latinKeys } from '../../../src/lessons/keyboard.ts';
+import { latinKeys } from '../../../src/lessons/model/keyboard.ts';
 
 /*
  * Learners' mistakes, typed one after another in a real lab: the rule for each must explain it. Lines run on the

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findStuckCommand } from '../../../src/lessons/diagnose-running.ts';
+import { findStuckCommand } from '../../../src/lessons/diagnose/running.ts';
 import { service, task, view } from './views.ts';
 
 /* Commands that wait for tasks which never start. */

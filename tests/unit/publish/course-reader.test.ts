@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/disk-folder.ts';
 import { CourseError } from '../../../src/course/index.ts';
 import { proveLesson } from '../../../src/course/prove.ts';
-import { allNodes } from '../../../src/lessons/document.ts';
+import { allNodes } from '../../../src/lessons/model/document.ts';
 import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
 import { LocalRecorder, revisionOf } from '../../../src/publish/recordings/local.ts';
-import { Site } from '../../../src/site/render/site.ts';
+import { Site } from '../../../src/ui/render/site.ts';
 import { writeCourse } from '../course/sample.ts';
 
 type Files = NonNullable<Parameters<typeof writeCourse>[0]>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { drawLinkPicture } from '../../../src/publish/astro/link-picture.ts';
-import { linkPicture } from '../../../src/site/render/link-picture.ts';
+import { linkPicture } from '../../../src/ui/render/link-picture.ts';
 
 test('links have a small picture of the announced size', async () => {
   const png = await drawLinkPicture();

@@ -30,7 +30,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 it.each([
   ['one/en.mdx', []],
   ['one/tests.yaml', []],
-  ['src/site/styles/map.css', []],
+  ['src/ui/lab/map/map.css', []],
   ['one/lab.yaml', ['one']],
   ['two/files/app/.env', ['two']],
   ['cache/two.outputs', ['two']],

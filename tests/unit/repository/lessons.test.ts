@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
-import { allRevisions } from '../../../src/lessons/revisions.ts';
+import { allRevisions } from '../../../src/lessons/model/revisions.ts';
 import publishedSteps from './published-steps.json' with { type: 'json' };
 
 /** In the order of their numbers in hand-in codes, beginning with 1: learners have such codes. A new lesson follows. */

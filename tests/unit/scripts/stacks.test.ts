@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { attempt, type Attempt } from '../../../scripts/stacks/attempt.ts';
-import { folderBeside } from '../../../src/bin/folder-beside.ts';
-import { filledIn, givenBy, isOwn, variablesOf } from '../../../src/rehearsal/supply/index.ts';
+import { folderBeside } from '../../../src/features/rehearsal/cli/disk-files.ts';
+import { filledIn, givenBy, isOwn, variablesOf } from '../../../src/features/rehearsal/model/supply/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-stacks-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,9 +4,9 @@ import { course } from '../../../src/course/built-in.ts';
 import type { Course } from '../../../src/course/index.ts';
 import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
 import { manualPages, planPages } from '../../../src/site/render/built-in-pages.ts';
-import { brokenReferences } from '../../../src/site/render/references.ts';
-import { linkGroups } from '../../../src/site/render/site-links.ts';
-import { Site, type SiteSource } from '../../../src/site/render/site.ts';
+import { brokenReferences } from '../../../src/ui/render/references.ts';
+import { linkGroups } from '../../../src/ui/render/site-links.ts';
+import { Site, type SiteSource } from '../../../src/ui/render/site.ts';
 
 const namesIn = (folder: string): string[] => readdirSync(folder).map((name) => name.replace('.astro', ''));
 

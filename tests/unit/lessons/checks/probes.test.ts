@@ -1,12 +1,12 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkScript } from '../../../../src/classroom/check-script.ts';
+import { checkScript } from '../../../../src/features/classroom/model/check-script.ts';
 import { advanceTo, type Probe, type Script } from '../../../../src/lab/index.ts';
 import { runProbes } from '../../../../src/lab/probe.ts';
-import { readExercise, type Exercise } from '../../../../src/lessons/exercise/index.ts';
-import { prove } from '../../../../src/lessons/exercise/prove.ts';
-import type { LabWork } from '../../../../src/lessons/local-lab.ts';
-import { localLabFor } from '../../../../src/lessons/outputs.ts';
-import { perform } from '../../../../src/lessons/walkthrough.ts';
+import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
+import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
+import type { LabWork } from '../../../../src/lessons/run/local-lab.ts';
+import { localLabFor } from '../../../../src/lessons/run/outputs.ts';
+import { perform } from '../../../../src/lessons/run/walkthrough.ts';
 import { connect, eventually, Page, stopEmulator } from '../../../lesson-page/page.ts';
 
 async function finish<T>(work: LabWork<T>): Promise<T> {

@@ -8,7 +8,7 @@ import { checkSchema, makeCheck, namesIn, readNamedCheck } from '../../../../src
 import * as library from '../../../../src/lessons/checks/library.ts';
 import { signatures } from '../../../../src/lessons/checks/positional.ts';
 import { combinators, modifiers, subjects } from '../../../../src/lessons/checks/table.ts';
-import { condition } from '../../../../src/site/words/conditions/index.ts';
+import { condition } from '../../../../src/ui/words/conditions/index.ts';
 import { view } from '../views.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { advanceTo } from '../../../../src/lab/index.ts';
-import { checks } from '../../../../src/lessons/exercise/checks.ts';
-import { readExercise, type Exercise } from '../../../../src/lessons/exercise/index.ts';
-import { prove } from '../../../../src/lessons/exercise/prove.ts';
-import { syntaxMistake } from '../../../../src/lessons/exercise/syntax.ts';
+import { checks } from '../../../../src/lessons/formats/exercise/checks.ts';
+import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
+import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
+import { syntaxMistake } from '../../../../src/lessons/formats/exercise/syntax.ts';
 
 const scaling = {
   title: 'Scale the shop',

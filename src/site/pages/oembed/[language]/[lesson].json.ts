@@ -1,5 +1,5 @@
 import type { APIRoute } from 'astro';
-import { notFound } from '../../../render/addresses.ts';
+import { notFound } from '../../../../ui/render/addresses.ts';
 import { oembed } from '../../../render/oembed.ts';
 
 /** Frames need an absolute address, so these files exist only if the site's address is known. */

@@ -1,0 +1,266 @@
+import type { Ending } from '../../on-call/model/shift/attempt.ts';
+import type { Input, LabHeader } from '../../../lab/index.ts';
+import type { Discussion, Who } from '../../plans/model/plan.ts';
+import type { Text } from '../../../lessons/model/text.ts';
+
+/* Messages between the pages of a class and its server: JSON, described in docs/classroom.md. */
+
+/** The folder of the server's addresses, from the root of the site. */
+export const classPath = 'class/';
+/** The cookie in which a board's stream sends the key of its class, which would end up in access logs as a query. */
+export const keyCookie = (code: string): string => `swarmbox-key-${code}`;
+/** Raise this when a page of an older release could misread an answer. */
+export const protocolVersion = 1;
+/**
+ * The most bytes of a lab that a page sends to the board. A file of 1 MB always fits, even if JSON escapes each of its
+ * characters as six.
+ */
+export const maxLabBytes = 8_000_000;
+
+/** Learners in one class: more than any classroom holds. */
+export const maxLearners = 500;
+
+/** Settings that a teacher chooses for a class. */
+export interface ClassSettings {
+  /** The folder of the lesson or challenge that learners start with; without one they get a free lab. */
+  readonly lesson?: string;
+  /** Days after the last input until everything is deleted. */
+  readonly keepDays: number;
+}
+
+/** One part of the plan that a class follows. */
+export interface AgendaItem {
+  /** `lesson` includes challenges, and `joining` is the time for learners to join. */
+  readonly kind: 'lesson' | 'talk' | 'joining' | 'pause';
+  readonly title: Text;
+  readonly minutes: number;
+  /** The folder of the lesson or challenge. */
+  readonly folder?: string;
+  /** By default all steps of the lesson. */
+  readonly steps?: readonly string[];
+  readonly who?: Who;
+  readonly asks?: readonly Discussion[];
+}
+
+/** The plan that a class follows, as its teacher has arranged it, and where the class is in it. */
+export interface Agenda {
+  readonly items: readonly AgendaItem[];
+  /** The index of the current item; the number of items once the class is over. */
+  readonly at: number;
+  /** When the current item began. If a teacher leaves this out, the server fills in its own time. */
+  readonly since?: number;
+}
+
+export const agendaLimits = { items: 100, minutes: 600, title: 200 } as const;
+
+/** How far a learner is in a lesson, as their own page sees it. */
+export interface LearnerProgress {
+  readonly lesson: string;
+  /** The current step, and all that are solved. */
+  readonly step: string;
+  readonly solved: readonly string[];
+  /** The steps that were solved only after their solution was shown. */
+  readonly shown?: readonly string[];
+  /** The first condition of the step that does not hold: its name, and what is missing. */
+  readonly unmet?: { readonly name: string; readonly text: Text };
+  readonly hints: number;
+  /** The last command that the learner ran. */
+  readonly command?: string;
+  /** Changes with each command, even if the same one is run again. */
+  readonly commandId?: number;
+  /** What the learner expects: for `STEP/PREDICTION`, the option. */
+  readonly guesses?: Readonly<Record<string, string>>;
+  /** The teacher has paused the class, but this lab's time runs. */
+  readonly runs?: boolean;
+  /** The incident of a shift that the learner is working on, counted from 0, and about how long it has taken so far. */
+  readonly shift?: { readonly id: string; readonly index: number; readonly seconds: number };
+}
+
+/** How an incident of a shift ended, according to the learner's page. */
+export interface HandInClaim extends Ending {
+  readonly shift: string;
+  /** The incident's position in the shift, from 0. */
+  readonly index: number;
+}
+
+/** The whole script of an attempt. Its lines are written by `linesToText`, from the lab's start. */
+export interface HandedInLab {
+  readonly header: LabHeader;
+  readonly lines: string;
+}
+
+/** What a learner's page sends when an incident of the class's shift has ended. Only the first one for each incident counts. */
+export type IncidentHandIn = HandInClaim & HandedInLab;
+
+/** The `lesson` of a hand-in's record. No lesson has a slash in its name. */
+export const handInName = (shift: string, index: number): string => `shift/${shift}/${index}`;
+
+/** The most characters of a condition's name and of other texts in `LearnerProgress`, and the most hints. */
+export const progressLimits = { name: 500, text: 1000, hints: 1000 } as const;
+
+/** How far a learner came in a lesson or challenge, in all of their labs and browsers together. */
+export interface LessonRecord {
+  readonly lesson: string;
+  readonly solved: readonly string[];
+  readonly hints: number;
+  /** As in `LearnerProgress`. Both are left out while they are empty. */
+  readonly shown?: readonly string[];
+  readonly guesses?: Readonly<Record<string, string>>;
+  /** Set in the record of an incident that was handed in. */
+  readonly handIn?: HandInClaim;
+}
+
+/**
+ * What a learner's page sends: the lines that their lab's script has gained. The server recognizes a batch that comes
+ * twice by its number.
+ */
+export interface Batch {
+  /** Grows with each batch of a learner. */
+  readonly batch: number;
+  /** Grows with each lab of a learner: a reset, a rewind and a reload start another one. */
+  readonly lab: number;
+  /** The lab's header, with its first batch. */
+  readonly header?: LabHeader;
+  /** Number of the first line, and how many there are. */
+  readonly first: number;
+  readonly count: number;
+  /** The lab's time at the line before, and now. */
+  readonly since: number;
+  readonly now: number;
+  /** The lines, written by `linesToText`. */
+  readonly lines: string;
+  /** The lab is too large for the board, so the page sends an empty one in its place. */
+  readonly tooLarge?: boolean;
+  readonly standing?: LearnerProgress;
+  readonly hand: boolean;
+  /** The learner lets the teacher type in their terminals. */
+  readonly agreed: boolean;
+}
+
+/** What a teacher does to a class. */
+export type TeacherAction =
+  /** Learners may go as far as this step of the lesson (from 1); null: as far as they like. */
+  | { readonly type: 'open'; readonly steps: number | null }
+  | { readonly type: 'pause'; readonly paused: boolean }
+  /** The class goes on with the lesson or challenge in this folder of the site. */
+  | { readonly type: 'lesson'; readonly lesson: string; readonly title?: Text }
+  | ({ readonly type: 'agenda' } & Agenda)
+  /** Starts the shift with this ID for everyone; null ends it. */
+  | { readonly type: 'shift'; readonly shift: string | null }
+  /** Lowers raised hands, as a hint does too. */
+  | { readonly type: 'lower' }
+  | { readonly type: 'hint' | 'message'; readonly text: string }
+  | { readonly type: 'fault'; readonly input: Input }
+  /** All learners see this learner's cluster, or the teacher's; null: their own again. */
+  | { readonly type: 'look'; readonly learner: string | null }
+  /** Asks whether the teacher may type along. */
+  | { readonly type: 'ask' }
+  /** An input by the teacher into a learner's lab. */
+  | { readonly type: 'input'; readonly input: Input };
+
+export interface Action {
+  readonly n: number;
+  /** The learners that it is for; absent: the whole class. */
+  readonly to?: readonly string[];
+  /** What the teacher did. Released pages and stored actions use this name for the field. */
+  readonly deed: TeacherAction;
+}
+
+/** A learner on the board. Times are milliseconds of the server's clock. */
+export interface LearnerRow {
+  readonly id: string;
+  readonly name: string;
+  readonly teacher: boolean;
+  readonly joined: number;
+  /** When the server last heard from the learner's page. */
+  readonly seen: number;
+  readonly hand: boolean;
+  /** Since when the hand is raised. */
+  readonly handSince?: number;
+  readonly agreed: boolean;
+  readonly standing?: LearnerProgress;
+  /** When the server first heard of `standing.command`. */
+  readonly commandSince?: number;
+  /** All lessons that the learner has opened in this class, in that order. */
+  readonly records: readonly LessonRecord[];
+  /** Since when the condition in `standing.unmet` has not held. */
+  readonly heldSince?: number;
+  readonly lab: number;
+  readonly inputs: number;
+  /** The learner's lab is too large to show. All other fields are up to date. */
+  readonly tooLarge?: boolean;
+}
+
+/** A learner whom the teacher has removed, and can bring back. */
+export type RemovedLearner = Pick<LearnerRow, 'id' | 'name'>;
+
+/** What the server sends to a board: first all learners, then those who have changed or left. */
+export interface BoardNews {
+  readonly now: number;
+  /** `rows` has all learners; otherwise only those that have changed. */
+  readonly whole: boolean;
+  readonly rows: readonly LearnerRow[];
+  readonly gone: readonly string[];
+  /** Everyone who can be brought back, starting with the latest. Earlier releases leave this out. */
+  readonly removed?: readonly RemovedLearner[];
+  readonly doorOpen: boolean;
+  /** Earlier releases leave this out. */
+  readonly settings?: ClassSettings;
+  /** The teacher's actions that are still in effect, such as a pause. */
+  readonly lasting: readonly TeacherAction[];
+}
+
+/** How the server introduces itself. */
+export interface ServerInfo {
+  readonly swarmbox: 'class';
+  readonly version: number;
+  /** The site's address for other devices in the room. */
+  readonly address?: string;
+}
+
+export interface JoinAnswer {
+  readonly code: string;
+  readonly id: string;
+  readonly token: string;
+  readonly name: string;
+  readonly settings: ClassSettings;
+  /** The teacher's actions that are still in effect, such as a pause. */
+  readonly actions: readonly Action[];
+  /** The number of the last action. */
+  readonly last: number;
+}
+
+/** The answer to a batch. `resend`: lines before this batch are missing, from this number on. */
+export interface BatchAnswer {
+  /** The highest number of a batch that the server has stored for this learner. */
+  readonly batch: number;
+  /** The batch was not stored because its number was too low. Earlier releases leave this out. */
+  readonly ignored?: boolean;
+  readonly resend?: number;
+  readonly actions: readonly Action[];
+}
+
+/** A learner's lab as far as the server has it, or what was added to it from a line on. */
+export interface SentLab {
+  readonly lab: number;
+  readonly header: LabHeader;
+  readonly lesson?: string;
+  readonly now: number;
+  readonly parts: readonly { readonly first: number; readonly since: number; readonly lines: string }[];
+}
+
+/** Why the server refuses something, as `{ "error": … }`. */
+export type Refusal =
+  | 'no such class'
+  /** The answer also has `"removed": true` for as long as the teacher can bring the learner back. */
+  | 'no such learner'
+  | 'door closed'
+  | 'class full'
+  /** The hand-in is for another shift than the one that the class is on. */
+  | 'shift over'
+  | 'not allowed'
+  /** A proxy in front names another host than the page's address does. */
+  | 'other host'
+  | 'not understood'
+  | 'too large'
+  | 'busy';

@@ -1,0 +1,31 @@
+import type { Refusal } from '../model/protocol.ts';
+
+const statuses: Readonly<Record<Refusal, number>> = {
+  'no such class': 404,
+  'no such learner': 410,
+  'door closed': 403,
+  'class full': 403,
+  'shift over': 409,
+  'not allowed': 403,
+  'other host': 403,
+  'not understood': 400,
+  'too large': 413,
+  busy: 503,
+};
+
+/** A request that the server does not carry out. */
+export class Refused extends Error {
+  readonly reason: Refusal;
+  /** The learner was removed from a class that still exists, so the teacher may bring them back. */
+  readonly isRemoved: boolean;
+
+  constructor(reason: Refusal, { isRemoved = false } = {}) {
+    super(reason);
+    this.reason = reason;
+    this.isRemoved = isRemoved;
+  }
+
+  get status(): number {
+    return statuses[this.reason];
+  }
+}

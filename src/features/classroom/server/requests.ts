@@ -1,0 +1,170 @@
+import type { IncomingMessage } from 'node:http';
+import { outcomes } from '../../on-call/model/shift/attempt.ts';
+import { formatShiftId, parseShiftId, shiftLengths } from '../../on-call/model/shift/id.ts';
+import { isPlain, type Plain } from '../../../lab/checks.ts';
+import type { Input, LabHeader } from '../../../lab/index.ts';
+import {
+  anything,
+  count,
+  entries,
+  like,
+  list,
+  matching,
+  oneOf,
+  optional,
+  read,
+  record,
+  text,
+  truth,
+  variants,
+  whole,
+  type Fields,
+  type ReadFields,
+  type Schema,
+} from '../../../lab/schema.ts';
+import { isHeader } from '../../../lab/valid-header.ts';
+import { isInput } from '../../../lab/valid.ts';
+import { agendaLimits, maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';
+import { Refused } from './refused.ts';
+
+/* Reads every field of a request's body by a schema, since any program can send requests. */
+
+/** The most bytes of a body. */
+const maxBody = 1_000_000;
+/** The most bytes of a batch. One input can be as large as a whole lab, and base64 adds a third. */
+export const maxBatchBody = 1.5 * maxLabBytes;
+
+/** @throws Refused */
+export async function readBody(request: IncomingMessage, limit = maxBody): Promise<Plain> {
+  // Browsers let other sites' pages post forms, but JSON only after a preflight request, which this server refuses.
+  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) throw new Refused('not understood');
+  const parts: Buffer[] = [];
+  let size = 0;
+  for await (const part of request as AsyncIterable<Buffer>) {
+    size += part.length;
+    if (size > limit) throw new Refused('too large');
+    parts.push(part);
+  }
+  try {
+    const body: unknown = JSON.parse(Buffer.concat(parts).toString('utf8'));
+    if (isPlain(body)) return body;
+  } catch {
+    // Refused below.
+  }
+  throw new Refused('not understood');
+}
+
+/**
+ * The fields of a body.
+ *
+ * @throws Refused where one is missing or wrong
+ */
+export function fieldsOf<F extends Fields>(fields: F, body: Plain): ReadFields<F> {
+  const found = read(record(fields), body);
+  if (found === undefined) throw new Refused('not understood');
+  return found;
+}
+
+const short = text(200);
+const name = matching(/^[a-z\d-]{1,60}$/, 'the name of a lesson or step');
+/** The folder of a lesson or challenge, below that of the language. */
+const folder = matching(/^(challenges\/)?[a-z\d-]{1,60}$/, 'the folder of a lesson or challenge');
+const orNull =
+  <T>(of: Schema<T>): Schema<T | null> =>
+  (value, place, mistakes) =>
+    value === null ? null : of(value, place, mistakes);
+
+/** The fields of a learner's request, and of a teacher's. */
+export const learner = { token: short };
+export const teacher = { code: short, key: short };
+
+export const settings = { lesson: optional(folder), keepDays: optional(whole(0, 7)) };
+
+export const joining = {
+  code: short,
+  name: optional(short),
+  language: optional(anything),
+  key: optional(short),
+};
+
+/** From which line on a lab is wanted, and which lab is known. */
+export const part = { from: count, lab: optional(count) };
+
+const shiftId = like<string>((value) => {
+  const id = typeof value === 'string' && value.length < 40 ? parseShiftId(value) : 'malformed';
+  return typeof id === 'object' && formatShiftId(id) === value;
+}, 'the ID of a shift');
+/** An incident of a shift. */
+export const incident = { shift: shiftId, index: whole(0, shiftLengths.max - 1) };
+
+const sentence = text(progressLimits.text);
+const paragraph = record({ ko: sentence, en: sentence });
+const standing = record({
+  lesson: name,
+  step: name,
+  solved: list(name, 50),
+  shown: optional(list(name, 50)),
+  unmet: optional(record({ name: text(progressLimits.name), text: paragraph })),
+  hints: whole(0, progressLimits.hints),
+  command: optional(sentence),
+  commandId: optional(count),
+  guesses: optional(entries(text(60))),
+  runs: optional(truth),
+  shift: optional(record({ id: shiftId, index: incident.index, seconds: count })),
+});
+
+/** Pages of earlier releases go on sending past the most lines that a board shows, and must not be refused for it. */
+const lines = whole(0, 1_000_000_000);
+
+const header = like<LabHeader>(isHeader, "a lab's header");
+const encodedLines = matching(/^[\w-]*$/, 'lines as text');
+
+export const handIn = { ...incident, outcome: oneOf(...outcomes), seconds: count, header, lines: encodedLines };
+
+export const batch = {
+  batch: count,
+  lab: count,
+  header: optional(header),
+  first: lines,
+  count: lines,
+  since: count,
+  now: count,
+  lines: encodedLines,
+  tooLarge: optional(truth),
+  standing: optional(standing),
+  hand: truth,
+  agreed: truth,
+} satisfies { readonly [K in keyof Batch]-?: Schema<unknown> };
+
+const faults = ['power', 'engine', 'link', 'link.quality', 'disk', 'clock', 'registry'];
+const input = like<Input>(isInput, 'an input');
+const fault = like<Input>((value) => isInput(value) && faults.includes(value.type), 'a fault');
+
+const title = record({ ko: text(agendaLimits.title), en: text(agendaLimits.title) });
+const agendaItem = record({
+  kind: oneOf('lesson', 'talk', 'joining', 'pause'),
+  title,
+  minutes: whole(1, agendaLimits.minutes),
+  folder: optional(folder),
+  steps: optional(list(name, 50)),
+  who: optional(oneOf('shown', 'everybody', 'pairs', 'teams')),
+  asks: optional(list(record({ asks: paragraph, answer: paragraph }), 10)),
+});
+
+const teacherAction = variants({
+  open: { steps: orNull(whole(0, 50)) },
+  pause: { paused: truth },
+  lesson: { lesson: folder, title: optional(title) },
+  agenda: { items: list(agendaItem, agendaLimits.items), at: whole(0, agendaLimits.items), since: optional(count) },
+  shift: { shift: orNull(shiftId) },
+  lower: {},
+  hint: { text: text(2000) },
+  message: { text: text(2000) },
+  fault: { input: fault },
+  input: { input },
+  look: { learner: orNull(short) },
+  ask: {},
+} satisfies { readonly [K in TeacherAction['type']]: Fields });
+
+/** What a teacher does, and the learners that it is for; undefined: the whole class. */
+export const action = { deed: teacherAction, to: optional(list(text(20), 500)) };

@@ -1,0 +1,133 @@
+import type { Action, BoardNews, LearnerRow } from '../model/protocol.ts';
+import type { Classes } from './classes.ts';
+import type { Change, Database } from './database.ts';
+
+/** Milliseconds between two reads of a class for its boards. */
+const boardInterval = 250;
+
+/** The callbacks of one board's or learner's stream. */
+export interface Watcher<News> {
+  readonly send: (news: News) => void;
+  /** The class has ended, or the learner was removed. */
+  readonly end: () => void;
+}
+
+interface LearnerWatcher extends Watcher<readonly Action[]> {
+  readonly learner: { readonly id: string; readonly class: string };
+  readonly token: string;
+  heard: number;
+}
+
+/** What a board was last sent: each learner's row as JSON, by ID. */
+type SentRows = Map<string, string>;
+
+/**
+ * The boards and learners that are connected to this server. Each change in the database is read once and sent to them.
+ */
+export class Watchers {
+  readonly #classes: Classes;
+  readonly #boards = new Map<string, Map<Watcher<BoardNews>, SentRows>>();
+  readonly #learners = new Map<string, Set<LearnerWatcher>>();
+  readonly #due = new Map<string, ReturnType<typeof setTimeout>>();
+  /** The classes that are being read for their boards. */
+  readonly #reading = new Set<string>();
+
+  constructor(classes: Classes, database: Database) {
+    this.#classes = classes;
+    database.listen((changes) => this.#changed(changes ?? this.#all()));
+  }
+
+  /** Sends a board all learners, then each change. Returns a function that stops it. */
+  watchBoard(code: string, watcher: Watcher<BoardNews>): () => void {
+    const boards = this.#boards.get(code) ?? new Map<Watcher<BoardNews>, SentRows>();
+    this.#boards.set(code, boards.set(watcher, new Map()));
+    this.#lookSoon(code, 0);
+    return () => {
+      boards.delete(watcher);
+      if (boards.size === 0 && this.#boards.get(code) === boards) this.#boards.delete(code);
+    };
+  }
+
+  /** Sends a learner the teacher's actions after number `heard`. Returns a function that stops it. */
+  async watchActions(token: string, heard: number, watcher: Watcher<readonly Action[]>): Promise<() => void> {
+    const learner = await this.#classes.whoIs(token);
+    const entry: LearnerWatcher = { ...watcher, learner, token, heard };
+    const learners = this.#learners.get(learner.class) ?? new Set();
+    this.#learners.set(learner.class, learners.add(entry));
+    await this.#tellActions(entry);
+    return () => {
+      learners.delete(entry);
+      if (learners.size === 0 && this.#learners.get(learner.class) === learners) this.#learners.delete(learner.class);
+    };
+  }
+
+  #all(): Change[] {
+    return [
+      ...[...this.#boards.keys()].map((code): Change => ({ code, what: 'rows' })),
+      ...[...this.#learners.keys()].map((code): Change => ({ code, what: 'actions' })),
+    ];
+  }
+
+  #changed(changes: readonly Change[]): void {
+    for (const { code, what } of changes) {
+      if (this.#boards.has(code)) this.#lookSoon(code, boardInterval);
+      if (what === 'actions') for (const learner of this.#learners.get(code) ?? []) void this.#tellActions(learner);
+    }
+  }
+
+  #lookSoon(code: string, delay: number): void {
+    if (this.#due.has(code)) return;
+    this.#due.set(
+      code,
+      setTimeout(() => {
+        this.#due.delete(code);
+        void this.#look(code);
+      }, delay),
+    );
+  }
+
+  async #look(code: string): Promise<void> {
+    const boards = this.#boards.get(code);
+    if (!boards) return;
+    // Two reads at once could finish in the wrong order, and leave the older rows on the board.
+    if (this.#reading.has(code)) return this.#lookSoon(code, boardInterval);
+    this.#reading.add(code);
+    try {
+      const found = await this.#classes.rows(code);
+      if (!found) {
+        for (const { end } of boards.keys()) end();
+        return;
+      }
+      const texts = new Map(found.rows.map((row) => [row, JSON.stringify(row)]));
+      for (const [board, told] of boards) board.send({ ...found, ...newsFor(told, texts) });
+    } catch {
+      // The database is unavailable for a moment: try again. The board shows how old its rows are.
+      this.#lookSoon(code, 4 * boardInterval);
+    } finally {
+      this.#reading.delete(code);
+    }
+  }
+
+  async #tellActions(watcher: LearnerWatcher): Promise<void> {
+    try {
+      const after = watcher.heard;
+      await this.#classes.whoIs(watcher.token);
+      const actions = (await this.#classes.actionsFor(watcher.learner, after)).filter(({ n }) => n > watcher.heard);
+      watcher.heard = Math.max(watcher.heard, ...actions.map(({ n }) => n));
+      if (actions.length > 0) watcher.send(actions);
+    } catch (error) {
+      if ((error as { reason?: string }).reason === 'no such learner') watcher.end();
+      // Otherwise the database is unavailable for a moment: the learner's next batch brings the actions.
+    }
+  }
+}
+
+function newsFor(told: SentRows, texts: ReadonlyMap<LearnerRow, string>): Omit<BoardNews, 'doorOpen' | 'lasting'> {
+  const rows = [...texts].filter(([row, text]) => told.get(row.id) !== text).map(([row]) => row);
+  const whole = told.size === 0;
+  const present = new Set([...texts.keys()].map(({ id }) => id));
+  const gone = [...told.keys()].filter((id) => !present.has(id));
+  for (const id of gone) told.delete(id);
+  for (const row of rows) told.set(row.id, texts.get(row)!);
+  return { now: Date.now(), whole, rows, gone };
+}

@@ -1,0 +1,52 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { readBoardAddress, writeBoardAddress, type BoardAddress } from '../state/board-address.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { classWords, commonWords } from '../../../../ui/words/sections.ts';
+import type { PlanChoice } from '../teach/AgendaEditor.tsx';
+import { HandInBoard } from './HandInBoard.tsx';
+import { LiveBoard } from './LiveBoard.tsx';
+import type { LessonChoice } from '../teach/LessonOptions.tsx';
+
+/** The board of the live class that the address names; without one, the board for handed-in work. */
+export default function Board({
+  locale,
+  lessons,
+  plans,
+  hasShifts,
+}: {
+  locale: Locale;
+  lessons: readonly LessonChoice[];
+  plans: readonly PlanChoice[];
+  hasShifts: boolean;
+}): JSX.Element {
+  const [address, setAddress] = useState<BoardAddress | undefined | 'unknown'>('unknown');
+  const shown = address === 'unknown' ? undefined : address;
+  const show = (next: BoardAddress | undefined): void => {
+    if (next) writeBoardAddress(next);
+    setAddress(next);
+  };
+  useEffect(() => show(readBoardAddress()), []);
+  useEffect(() => {
+    // A skip link changes the fragment too, but stays with the class.
+    const follow = (): void => show(readBoardAddress() ?? (location.hash === '' ? undefined : shown));
+    for (const type of ['hashchange', 'pageshow']) addEventListener(type, follow);
+    return () => {
+      for (const type of ['hashchange', 'pageshow']) removeEventListener(type, follow);
+    };
+  }, [shown]);
+  const { code, key } = shown ?? {};
+  const teacher = useMemo(() => (code && key ? { code, key } : undefined), [code, key]);
+  if (address === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
+  if (!address) return <HandInBoard {...{ locale, lessons }} />;
+  if (!teacher) return <p role="status">{fill(classWords[locale].noKey, { code: address.code })}</p>;
+  return (
+    <LiveBoard
+      key={code}
+      {...{ locale, lessons, plans, teacher, hasShifts }}
+      t={commonWords[locale]}
+      isProjected={address.isProjected}
+      onProject={(isProjected) => show({ ...address, isProjected })}
+    />
+  );
+}

@@ -1,0 +1,155 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { toCsv } from '../../model/csv.ts';
+import type { LearnerRow, LessonRecord } from '../../model/protocol.ts';
+import { scoreOf, type ShiftMarks } from '../../../on-call/model/shift/marks.ts';
+import { scoreIn } from '../state/revisions.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { classShiftWords, classWords } from '../../../../ui/words/sections.ts';
+import { saveFile } from '../../../../ui/controls/save-file.ts';
+import type { LessonChoice } from '../teach/LessonOptions.tsx';
+
+interface Props {
+  readonly locale: Locale;
+  readonly code: string;
+  readonly learners: readonly LearnerRow[];
+  readonly lessons: readonly LessonChoice[];
+  readonly shifts: readonly ShiftMarks[];
+}
+
+const recordOf = ({ records }: LearnerRow, { id }: LessonChoice): LessonRecord | undefined =>
+  records.find(({ lesson }) => lesson === id);
+
+/** A line for each learner and lesson, and for each learner and shift, whose incidents count as steps. */
+function csvOf({ locale, learners, lessons, shifts }: Props): string {
+  const w = classWords[locale];
+  return toCsv([
+    [w.learner, w.lesson, w.solvedCount, w.stepCount, w.hintsUsed, w.shownCount],
+    ...byName(learners, locale).flatMap((row) => {
+      const lines = lessons.flatMap((lesson) => {
+        const record = recordOf(row, lesson);
+        return record
+          ? [
+              [
+                row.name,
+                lesson.title,
+                ...scoreIn(lesson, record.solved),
+                record.hints,
+                record.shown?.length ?? 0,
+              ] as const,
+            ]
+          : [];
+      });
+      return lines.length > 0 ? lines : [[row.name, w.freeLab, 0, 0, 0, 0] as const];
+    }),
+    ...shifts.map((marks) => {
+      const { name, shift, file, grades } = marks;
+      const title = fill(classShiftWords[locale].caption, { id: shift }) + (file === undefined ? '' : ` (${file})`);
+      return [name, title, grades.includes(null) ? '' : scoreOf(marks), grades.length, 0, 0];
+    }),
+  ]);
+}
+
+/** The most lessons in one table: as many as fit across a sheet of A4 or Letter. */
+const maxColumns = 12;
+
+const byName = (learners: readonly LearnerRow[], locale: Locale): LearnerRow[] =>
+  learners.toSorted((a, b) => a.name.localeCompare(b.name, locale));
+
+/** What everybody has done in the class. Columns are headed by numbers, which a legend explains. */
+export function ClassRecord(props: Props): JSX.Element {
+  const { locale, code, learners, lessons } = props;
+  const w = classWords[locale];
+  const details = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    const open = (): void => void details.current?.toggleAttribute('open', true);
+    addEventListener('beforeprint', open);
+    return () => removeEventListener('beforeprint', open);
+  }, []);
+  const taught = lessons.filter((lesson) => learners.some((row) => recordOf(row, lesson)));
+  const tables = Array.from({ length: Math.max(1, Math.ceil(taught.length / maxColumns)) }, (_, i) =>
+    taught.slice(i * maxColumns, (i + 1) * maxColumns),
+  );
+  const caption = fill(w.recordOf, { code, date: new Date().toLocaleDateString(locale, { dateStyle: 'long' }) });
+  return (
+    <details class="record" ref={details}>
+      <summary>{w.record}</summary>
+      {tables.map((columns, i) => (
+        <RecordTable key={i} {...{ locale, caption }} lessons={columns} learners={byName(learners, locale)} />
+      ))}
+      <RecordButtons {...props} />
+    </details>
+  );
+}
+
+function RecordTable(props: {
+  locale: Locale;
+  caption: string;
+  lessons: readonly LessonChoice[];
+  learners: readonly LearnerRow[];
+}): JSX.Element {
+  const { locale, caption, lessons, learners } = props;
+  const w = classWords[locale];
+  const headingOf = ({ id, folder, place }: LessonChoice): string =>
+    id === folder ? `${place}` : fill(w.challengeColumn, { n: place });
+  const wasShown = (record: LessonRecord | undefined): boolean => (record?.shown?.length ?? 0) > 0;
+  return (
+    <div class="sheet">
+      <div class="scroll">
+        <table class="board">
+          <caption>{caption}</caption>
+          <thead>
+            <tr>
+              <th scope="col">{w.learner}</th>
+              {lessons.map((lesson) => (
+                <th scope="col" key={lesson.id} title={lesson.title} aria-label={lesson.title}>
+                  {headingOf(lesson)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {learners.map((row) => (
+              <tr key={row.id}>
+                <th scope="row">{row.name}</th>
+                {lessons.map((lesson) => {
+                  const record = recordOf(row, lesson);
+                  const [solved, all] = scoreIn(lesson, record?.solved ?? []);
+                  return (
+                    <td key={lesson.id} class={`num ${record && solved === all && !wasShown(record) ? 'solved' : ''}`}>
+                      {record ? `${solved} / ${all}${wasShown(record) ? '*' : ''}` : '–'}
+                    </td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <ul class="columns">
+        {lessons.map((lesson) => (
+          <li key={lesson.id}>
+            <b>{headingOf(lesson)}</b> {lesson.name[locale]}
+          </li>
+        ))}
+        {learners.some((row) => lessons.some((lesson) => wasShown(recordOf(row, lesson)))) && <li>{w.shownNote}</li>}
+      </ul>
+    </div>
+  );
+}
+
+/** Saves or prints the record. */
+export function RecordButtons(props: Props): JSX.Element {
+  const w = classWords[props.locale];
+  const save = (): void => saveFile(`${props.code}.csv`, csvOf(props), 'text/csv');
+  return (
+    <div class="row">
+      <button type="button" class="btn s" onClick={save}>
+        {w.csv}
+      </button>
+      <button type="button" class="btn s" onClick={() => print()}>
+        {w.print}
+      </button>
+    </div>
+  );
+}

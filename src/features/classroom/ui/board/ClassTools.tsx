@@ -1,0 +1,133 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Input } from '../../../../lab/index.ts';
+import type { BoardState } from '../state/board.ts';
+import { switchTo } from '../state/people.ts';
+import { fill, type Messages } from '../../../../ui/words/index.ts';
+import type { ClassWords } from '../../../../ui/words/sections.ts';
+import { ShowButton } from './ShowButton.tsx';
+import { itemOf, LessonOptions, type LessonChoice } from '../teach/LessonOptions.tsx';
+
+const faults: Readonly<Record<keyof ClassWords['faults'], Input>> = {
+  workerOff: { type: 'power', host: 'swarm-worker1', on: false },
+  workerOn: { type: 'power', host: 'swarm-worker1', on: true },
+  registryCut: { type: 'registry', reachable: false, slowness: 1 },
+  registryGood: { type: 'registry', reachable: true, slowness: 1 },
+};
+
+/** The teacher's controls for the whole class. */
+export function ClassTools(props: {
+  w: ClassWords;
+  t: Messages;
+  board: BoardState;
+  lessons: readonly LessonChoice[];
+  /** The lesson that the class is on. */
+  lesson: LessonChoice | undefined;
+}): JSX.Element {
+  const { w, board, lessons, lesson } = props;
+  const [text, setText] = useState('');
+  const paused = board.lastingAction('pause')?.paused ?? false;
+  const paces = Array.from({ length: Math.max(...lessons.map(({ steps }) => steps.length)) }, (_, i) => i + 1);
+  /** The learner whose cluster is shown to the class; by default the teacher's own lab. */
+  const shown = board.lastingAction('look')?.learner ?? board.rows.value.find((row) => row.teacher)?.id;
+  const openOwn = async (): Promise<void> => {
+    const { id, token, name, last } = await board.joinAsTeacher(w.teacher);
+    switchTo({ profile: '', name, member: { code: board.teacher.code, id, token, name, heard: last } });
+    window.open(`../${lesson?.folder ?? 'lab'}/`);
+  };
+  const send = async (): Promise<void> => {
+    // If the message was not sent, it stays in the field.
+    if (await board.act({ type: 'message', text: text.trim() })) setText('');
+  };
+  return (
+    <div class="row tools-row">
+      <label>
+        <input
+          type="checkbox"
+          checked={board.doorOpen.value}
+          onChange={(event) => void board.setDoor(event.currentTarget.checked)}
+        />{' '}
+        {w.door}
+      </label>
+      <label>
+        <span>{w.pace}</span>{' '}
+        <select
+          value={board.lastingAction('open')?.steps ?? ''}
+          onChange={({ currentTarget: { value } }) =>
+            void board.act({ type: 'open', steps: value === '' ? null : Number(value) })
+          }
+        >
+          <option value="">{w.allSteps}</option>
+          {paces.map((n) => (
+            <option key={n} value={n}>
+              {fill(w.step, { n })}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label>
+        <span>{w.goOnWith}</span>{' '}
+        <select
+          value={board.lastingAction('lesson')?.lesson ?? ''}
+          onChange={({ currentTarget: { value } }) => {
+            const next = lessons.find(({ folder }) => folder === value);
+            if (next) void board.goToLesson(itemOf(next));
+          }}
+        >
+          <option value="">–</option>
+          <LessonOptions w={w} lessons={lessons} />
+        </select>
+      </label>
+      <button
+        type="button"
+        class="btn s"
+        aria-pressed={paused}
+        onClick={() => void board.act({ type: 'pause', paused: !paused })}
+      >
+        {paused ? w.resumeAll : w.pauseAll}
+      </button>
+      <label>
+        <span class="vh">{w.faultForAll}</span>
+        <select
+          value=""
+          onChange={(event) => {
+            const chosen = event.currentTarget.value as keyof typeof faults | '';
+            event.currentTarget.value = '';
+            if (chosen !== '') void board.act({ type: 'fault', input: faults[chosen] });
+          }}
+        >
+          <option value="">{w.faultForAll}</option>
+          {(Object.keys(faults) as (keyof typeof faults)[]).map((fault) => (
+            <option key={fault} value={fault}>
+              {w.faults[fault]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {shown ? (
+        <ShowButton {...{ w, board }} learner={shown} word={w.showOwn} />
+      ) : (
+        <button type="button" class="btn s" onClick={() => void openOwn()}>
+          {w.ownLab}
+        </button>
+      )}
+      <form
+        class="row grow"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (text.trim() !== '') void send();
+        }}
+      >
+        <input
+          class="grow"
+          aria-label={w.toAll}
+          placeholder={w.toAll}
+          maxLength={2000}
+          value={text}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+        <button class="btn s">{w.send}</button>
+      </form>
+    </div>
+  );
+}

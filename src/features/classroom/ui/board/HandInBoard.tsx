@@ -1,0 +1,132 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { mistypedIn } from '../../model/chat-log.ts';
+import { maxFile, readHandIn, type ReceivedFile } from '../../model/hand-in-file.ts';
+import { openLab } from '../../../../lab/open.ts';
+import { EncodingError } from '../../../../lab/text-file.ts';
+import { inEachRevision } from '../state/revisions.ts';
+import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../state/handed-in.ts';
+import { ShiftGrading } from '../state/shift-grading.ts';
+import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { loadGrader } from '../../../on-call/ui/shift/load-grader.ts';
+import { textIn } from '../../../../ui/controls/read-text-file.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { classWords, type ClassWords } from '../../../../ui/words/sections.ts';
+import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { ConfirmButton } from './ConfirmButton.tsx';
+import { LessonTable } from './LessonTable.tsx';
+import { loadLesson } from '../../../../ui/lab/load-lesson.ts';
+import { takeShiftFiles } from './shift-files.ts';
+import { ShiftTables } from './ShiftTable.tsx';
+import { StepCells } from './StepCells.tsx';
+import type { LessonChoice } from '../teach/LessonOptions.tsx';
+
+/** Reads dropped files. Those that are no hand-in get a message each. */
+async function readFiles(files: Iterable<File>, lessons: readonly LessonChoice[], w: ClassWords) {
+  const found: { file: ReceivedFile; name: string }[] = [];
+  const problems: string[] = [];
+  for (const file of files) {
+    if (file.size > maxFile) {
+      problems.push(fill(w.fileTooLarge, { name: file.name }));
+      continue;
+    }
+    const text = await textIn(file).catch((error: unknown) => error);
+    const read = typeof text === 'string' ? readHandIn(text) : undefined;
+    if (text instanceof EncodingError && text.encoding !== undefined)
+      problems.push(fill(w.otherEncoding, { name: file.name, encoding: text.encoding }));
+    else if (read && lessons.some(({ id }) => id === read.lesson))
+      found.push({ file: read, name: read.name || file.name });
+    else problems.push(read?.fault ? `${file.name}: ${w[read.fault]}` : fill(w.unreadable, { name: file.name }));
+  }
+  return { found, problems };
+}
+
+/** The board of a class without a server: shows what was handed in at once, and checks files by replaying them. */
+export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: readonly LessonChoice[] }): JSX.Element {
+  const w = classWords[locale];
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const [chat, setChat] = useState('');
+  const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
+  const [shifts] = useState(
+    () =>
+      new ShiftGrading({ loadGrader, storage: () => localStorage, storageKey: acrossProfiles('swarmbox:shift-marks') }),
+  );
+  const rows = handIns.rows.value;
+  const revisions = lessons.flatMap(inEachRevision);
+
+  const take = async (files: Iterable<File>): Promise<void> => {
+    const taken = await takeShiftFiles(files, shifts, locale);
+    const read = await readFiles(taken.others, lessons, w);
+    setProblems([...taken.problems, ...read.problems]);
+    await handIns.addFiles(read.found);
+  };
+  const clear = (): void => {
+    handIns.clear();
+    shifts.clearFiles();
+  };
+  const takeChat = (): void => {
+    handIns.addCodes(chat, (number) => revisions.filter((lesson) => lesson.number === number));
+    setProblems(mistypedIn(chat).map((code) => fill(w.mistyped, { code })));
+  };
+  return (
+    <div
+      class="fields wide"
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={(event) => {
+        event.preventDefault();
+        void take(event.dataTransfer?.files ?? []);
+      }}
+    >
+      <label class="btn file drop">
+        {w.drop}
+        <input
+          type="file"
+          multiple
+          class="vh"
+          onChange={(event) => void take([...(event.currentTarget.files ?? [])])}
+        />
+      </label>
+      <label>
+        <span>{w.chat}</span>
+        <textarea rows={3} value={chat} onInput={(event) => setChat(event.currentTarget.value)} />
+      </label>
+      <div class="row wrapping">
+        <button type="button" class="btn" onClick={takeChat}>
+          {w.codes}
+        </button>
+        {rows.length > 0 && (
+          <button
+            type="button"
+            class="btn"
+            onClick={() => saveFile('swarmbox-class.csv', csvOf(rows, revisions, w), 'text/csv')}
+          >
+            {w.csv}
+          </button>
+        )}
+        {rows.length + shifts.files.length > 0 && (
+          <ConfirmButton w={w} label={w.clear} question={w.clearSure} onConfirm={clear} />
+        )}
+      </div>
+      <div role="alert">
+        {problems.map((problem) => (
+          <p key={problem}>{problem}</p>
+        ))}
+      </div>
+      {rowsByLesson(rows, revisions).map(([lesson, own]) => (
+        <LessonTable key={`${lesson.id} ${lesson.revision}`} {...{ w, lesson }} last={w.result}>
+          {own.map((row) => (
+            <tr key={row.key}>
+              <th scope="row">{row.name}</th>
+              <StepCells w={w} states={stepStatesOf(row, lesson)} />
+              <td>
+                {resultOf(row, rows, w)}
+                {row.state === 'codeOnly' && <small class="mute"> · {w.claims}</small>}
+              </td>
+            </tr>
+          ))}
+        </LessonTable>
+      ))}
+      <ShiftTables locale={locale} rows={shifts.files} />
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+import type { JSX } from 'preact';
+import type { LearnerProgress } from '../../model/protocol.ts';
+import { toCsv } from '../../model/csv.ts';
+import {
+  clockText,
+  gradeText,
+  marksTable,
+  notesOn,
+  scoreOf,
+  type ShiftMarks,
+} from '../../../on-call/model/shift/marks.ts';
+import { isOrdinary, type IncidentGrade } from '../../../on-call/model/shift/verdict.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { classShiftWords, classWords } from '../../../../ui/words/sections.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+import { saveFile } from '../../../../ui/controls/save-file.ts';
+
+export interface ShiftRow extends ShiftMarks {
+  /** The incident that the learner has open, in a live class. */
+  readonly working?: LearnerProgress['shift'] | undefined;
+}
+
+/** A table of marks for each shift, and a button that saves them all. */
+export function ShiftTables({ locale, rows }: { locale: Locale; rows: readonly ShiftRow[] }): JSX.Element | null {
+  const w = classShiftWords[locale];
+  if (rows.length === 0) return null;
+  const save = (): void => saveFile('swarmbox-shift-marks.csv', toCsv(marksTable(rows, locale)), 'text/csv');
+  return (
+    <>
+      {[...new Set(rows.map(({ shift }) => shift))].map((id) => (
+        <ShiftTable key={id} {...{ locale, id }} rows={rows.filter(({ shift }) => shift === id)} />
+      ))}
+      <div class="row">
+        <button type="button" class="btn s" onClick={save}>
+          {w.csv}
+        </button>
+      </div>
+    </>
+  );
+}
+
+function ShiftTable({ locale, id, rows }: { locale: Locale; id: string; rows: readonly ShiftRow[] }): JSX.Element {
+  const w = classShiftWords[locale];
+  const caption = fill(w.caption, { id });
+  return (
+    <div class="scroll">
+      <table class="board shift-marks">
+        <caption>{caption}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{classWords[locale].learner}</th>
+            <th scope="col">{w.marks}</th>
+            {rows[0]!.grades.map((_, i) => (
+              <th scope="col" key={i}>
+                {fill(w.incident, { i: i + 1 })}
+              </th>
+            ))}
+            <th scope="col">{w.notes}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, n) => (
+            <tr key={n}>
+              <th scope="row">{row.name}</th>
+              <td class="num">{`${scoreOf(row)} / ${row.grades.length}`}</td>
+              {row.grades.map((grade, i) => (
+                <GradeCell
+                  key={i}
+                  {...{ locale, grade }}
+                  working={row.working?.index === i ? row.working : undefined}
+                />
+              ))}
+              <td>{[...(row.file === undefined ? [] : [row.file]), ...notesOn(row, rows, locale)].join(' · ')}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function GradeCell(props: { locale: Locale; grade: IncidentGrade | null; working: ShiftRow['working'] }): JSX.Element {
+  const { locale, grade, working } = props;
+  const w = classShiftWords[locale];
+  if (!grade) return <td class="mute">{w.grading}</td>;
+  if (grade.verdict === 'unfinished' && working)
+    return (
+      <td>
+        <Icon name="play" size={14} /> {w.working} <span class="num">{clockText(working.seconds)}</span>
+      </td>
+    );
+  const isResolved = grade.verdict === 'resolved';
+  return (
+    <td class={isResolved ? 'solved' : isOrdinary(grade.verdict) ? 'mute' : 'stuck'}>
+      {isResolved && <Icon name="check" size={14} />} {gradeText(grade, locale)}{' '}
+      {grade.seconds !== undefined && <span class="num">{clockText(grade.seconds)}</span>}
+    </td>
+  );
+}

@@ -1,0 +1,154 @@
+import { useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { shiftPath } from '../../../on-call/model/shift/id.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { classShiftWords, classWords } from '../../../../ui/words/sections.ts';
+import type { Learner } from '../state/learner.ts';
+import { pageAddress } from '../state/membership.ts';
+import type { ShiftHandIns } from '../state/shift-hand-ins.ts';
+import { MirrorView } from '../board/MirrorView.tsx';
+import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
+
+interface Props {
+  locale: Locale;
+  learner: Learner;
+  /** The shift that the page is showing. */
+  openShift?: { readonly id: string; readonly handIns: ShiftHandIns } | undefined;
+}
+
+/** The learner's bar about their class, below the top bar of every page with a lab. */
+export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
+  const { notes, isHandRaised, isPausedByTeacher, isAskedToType, allowsTyping, isWatching, isLate, hasEnded } = learner;
+  const { code, name } = learner.member;
+  const w = classWords[locale];
+  const [aside, setAside] = useState(false);
+  const [cannotLeave, setCannotLeave] = useState(false);
+  const isRemoved = learner.isRemoved.value;
+  const dismiss = (n: number): void => {
+    notes.value = notes.value.filter((note) => note.n !== n);
+  };
+  return (
+    <section class="class-bar" aria-label={fill(w.inClass, { code, name })}>
+      <div class="row">
+        <span class="grow">{fill(w.inClass, { code, name })}</span>
+        {!hasEnded.value && !isRemoved && (
+          <button
+            type="button"
+            class="btn s"
+            aria-pressed={isHandRaised.value}
+            onClick={() => (isHandRaised.value = !isHandRaised.value)}
+          >
+            {isHandRaised.value ? w.raised : w.raise}
+          </button>
+        )}
+        <button
+          type="button"
+          class="btn s quiet"
+          onClick={() => void learner.leave().then((hasLeft) => setCannotLeave(!hasLeft))}
+        >
+          {w.leave}
+        </button>
+      </div>
+      <div class="notes" role="status">
+        {hasEnded.value && (
+          <p>
+            {w.ended} {learner.member.profile && w.leaveWhenDone}
+          </p>
+        )}
+        {isRemoved && <p class="note">{w.youWereRemoved}</p>}
+        {cannotLeave && <p class="warn">{w.noStorage}</p>}
+        {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
+        {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
+        <ShiftNotes {...{ locale, learner, openShift }} />
+        {isAskedToType.value && (
+          <Asked
+            text={w.asks}
+            onChosen={() => (isAskedToType.value = false)}
+            choices={[
+              [w.allow, () => (allowsTyping.value = true)],
+              [w.refuse, () => undefined],
+            ]}
+          />
+        )}
+        {allowsTyping.value && <Asked text={w.typing} choices={[[w.stopTyping, () => (allowsTyping.value = false)]]} />}
+        {notes.value.toReversed().map(({ n, type, text, title }) => (
+          <div class="row note" key={n}>
+            <p class="grow">
+              {type === 'lesson' ? (
+                <>
+                  {title === undefined ? w.goOn : fill(w.goOnTo, { title })}{' '}
+                  <a href={pageAddress(`${text}/`)}>{w.goThere}</a>
+                </>
+              ) : (
+                <>
+                  <b>{w[type]}</b> <TeacherText text={text} />
+                </>
+              )}
+            </p>
+            <button type="button" class="btn s quiet" onClick={() => dismiss(n)}>
+              {w.dismiss}
+            </button>
+          </div>
+        ))}
+      </div>
+      {isWatching.value && (
+        <div class={`looked ${aside ? 'aside' : ''}`}>
+          <div class="row">
+            <h2 class="grow">{w.looked}</h2>
+            <button type="button" class="btn s" aria-expanded={!aside} onClick={() => setAside(!aside)}>
+              {aside ? w.lookAgain : w.ownAgain}
+            </button>
+          </div>
+          <MirrorView
+            name={w.teacher}
+            w={w}
+            locale={locale}
+            ask={(from, lab) => learner.shownLab(from, lab)}
+            every={1000}
+          />
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** Leads to the class's shift, or says how much of it the teacher has. */
+function ShiftNotes({ locale, learner, openShift }: Props): JSX.Element {
+  const w = classShiftWords[locale];
+  const assigned = learner.shift.value?.id;
+  const { received = 0, isSending, wasRefused } = openShift?.handIns ?? {};
+  if (assigned !== undefined && assigned !== openShift?.id)
+    return (
+      <p class="note">
+        {w.started} <a href={pageAddress(shiftPath(assigned))}>{w.goThere}</a>
+      </p>
+    );
+  if (wasRefused) return <p class="warn">{w.refused}</p>;
+  if (isSending && assigned !== undefined) return <p>{w.sending}</p>;
+  return <>{received > 0 && <p>{fill(w.received, { n: received })}</p>}</>;
+}
+
+function Asked(props: {
+  text: ComponentChildren;
+  onChosen?: () => void;
+  choices: readonly (readonly [string, () => void])[];
+}): JSX.Element {
+  return (
+    <div class="row note">
+      <p class="grow">{props.text}</p>
+      {props.choices.map(([word, choose]) => (
+        <button
+          type="button"
+          class="btn s"
+          key={word}
+          onClick={() => {
+            props.onChosen?.();
+            choose();
+          }}
+        >
+          {word}
+        </button>
+      ))}
+    </div>
+  );
+}

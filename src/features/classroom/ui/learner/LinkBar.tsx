@@ -1,0 +1,23 @@
+import type { JSX } from 'preact';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { classWords } from '../../../../ui/words/sections.ts';
+import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
+
+/** The hints that a teacher prepared with a class link. */
+export function LinkBar({ locale, hints }: { locale: Locale; hints: readonly string[] }): JSX.Element {
+  const w = classWords[locale];
+  return (
+    <section class="class-bar" aria-label={w.hint}>
+      <details>
+        <summary>{w.hint}</summary>
+        <ol>
+          {hints.map((hint) => (
+            <li key={hint}>
+              <TeacherText text={hint} />
+            </li>
+          ))}
+        </ol>
+      </details>
+    </section>
+  );
+}

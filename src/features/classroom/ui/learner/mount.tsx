@@ -1,0 +1,78 @@
+import { effect, untracked, type ReadonlySignal } from '@preact/signals';
+import { render, type JSX } from 'preact';
+import { connectToClass } from '../../model/server-connection.ts';
+import { formatShiftId } from '../../../on-call/model/shift/id.ts';
+import { whenSaving } from '../../../../ui/offline/reload.ts';
+import { Learner, type OpenIncident } from '../state/learner.ts';
+import type { ClassLink } from '../../../../ui/lab/class-link.ts';
+import { siteRoot, type Membership } from '../state/membership.ts';
+import { ShiftHandIns } from '../state/shift-hand-ins.ts';
+import type { LabPage } from '../../../../ui/lab/lab-page.ts';
+import type { ShiftProgress } from '../../../on-call/ui/shift/shift-progress.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { ClassBar } from './ClassBar.tsx';
+import { LinkBar } from './LinkBar.tsx';
+import { PersonBar } from './PersonBar.tsx';
+
+/** Shows a bar between the top bar and the page. Returns a function that removes it. */
+function showBar(bar: JSX.Element): () => void {
+  const place = document.createElement('div');
+  document.querySelector('.stage')!.before(place);
+  render(bar, place);
+  return () => {
+    render(null, place);
+    place.remove();
+  };
+}
+
+/** Says whose work a page shows, outside a live class. Returns a function that removes the bar. */
+export const showPersonBar = (locale: Locale, isAssignment: boolean): (() => void) =>
+  showBar(<PersonBar {...{ locale, isAssignment }} />);
+
+/** Joins the live class that the learner is a member of, and shows the hints of a class link. */
+export function showClassBars(page: LabPage, member: Membership | undefined, link: ClassLink | undefined): void {
+  const hints = link?.hints ?? [];
+  if (member) {
+    const learner = new Learner(page.locale, member);
+    learner.attach(page);
+    learner.start();
+    showBar(<ClassBar locale={page.locale} learner={learner} />);
+  } else showPersonBar(page.locale, link !== undefined);
+  if (hints.length > 0) showBar(<LinkBar locale={page.locale} hints={hints} />);
+}
+
+/** Joins the live class from a shift, and hands its incidents in if it's the class's shift. Returns how to disconnect. */
+export function showShiftBar(
+  locale: Locale,
+  member: Membership,
+  progress: ShiftProgress,
+  open: ReadonlySignal<OpenIncident | undefined>,
+): () => void {
+  const id = formatShiftId(progress.shift);
+  const learner = new Learner(locale, member);
+  const handIns = new ShiftHandIns(progress, connectToClass(siteRoot()).post, member.token);
+  const stopAttaching = effect(() => {
+    if (!open.value) return;
+    const { index, attempt, page } = open.value;
+    // Each change of the time costs a request, so it's rounded down to ten seconds.
+    return untracked(() =>
+      learner.attach(page, () => ({ id, index, seconds: 10 * Math.floor(attempt.elapsed / 10e6) })),
+    );
+  });
+  let wasAssigned = false;
+  const handIn = async (): Promise<void> => {
+    wasAssigned ||= learner.shift.value?.id === id;
+    if (wasAssigned && !learner.isRemoved.value) await handIns.send();
+  };
+  const timer = setInterval(() => void handIn(), 1_000);
+  const stopSaving = whenSaving(handIn);
+  learner.start();
+  const hide = showBar(<ClassBar {...{ locale, learner }} openShift={{ id, handIns }} />);
+  return () => {
+    clearInterval(timer);
+    stopSaving();
+    stopAttaching();
+    learner.stop();
+    hide();
+  };
+}

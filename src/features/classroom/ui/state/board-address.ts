@@ -1,0 +1,51 @@
+import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { keepClass, ownClasses, type Teacher } from './own-classes.ts';
+
+/*
+ * The fragment of a live board's address is `#CODE`, or `#CODE/projector`. A teacher's link has `#CODE.KEY`, but any board may
+ * end up on a projector, so the key moves into the browser's storage as soon as the link is opened.
+ */
+
+export interface BoardAddress {
+  readonly code: string;
+  /** Undefined if this browser doesn't have the class's key. */
+  readonly key: string | undefined;
+  readonly isProjected: boolean;
+}
+
+/** The fragment of the link that makes whoever opens it a teacher of the class. */
+export const teacherFragment = ({ code, key }: Teacher): string => `#${code}.${key}`;
+
+/** The tab remembers that it's projected, because Back may lead to an earlier address of the same board. */
+const projectedKey = (code: string): string => acrossProfiles(`swarmbox:projector:${code}`);
+
+function isTabProjected(code: string): boolean {
+  try {
+    return sessionStorage.getItem(projectedKey(code)) !== null;
+  } catch {
+    return false;
+  }
+}
+
+/** Undefined if the address names no class. */
+export function readBoardAddress(): BoardAddress | undefined {
+  const [, code, linked, projector] = /^#([a-z]+-[a-z]+-\d+)(?:\.([\w-]*))?(\/projector)?/.exec(location.hash) ?? [];
+  if (code === undefined) return undefined;
+  const stored = ownClasses().find((own) => own.code === code);
+  // A link may be cut short, so it replaces a stored key only once the server has accepted it.
+  if (linked && !stored) keepClass({ code, key: linked });
+  const entry = history.state as Partial<Teacher> | null;
+  const key = linked || stored?.key || (entry?.code === code ? entry.key : undefined);
+  return { code, key, isProjected: projector !== undefined || isTabProjected(code) };
+}
+
+/** The key also goes into the history entry, so that a reload works where storage is blocked. */
+export function writeBoardAddress({ code, key, isProjected }: BoardAddress): void {
+  history.replaceState({ code, key }, '', `#${code}${isProjected ? '/projector' : ''}`);
+  try {
+    if (isProjected) sessionStorage.setItem(projectedKey(code), 'on');
+    else sessionStorage.removeItem(projectedKey(code));
+  } catch {
+    // Without storage, only the address says that the page is projected.
+  }
+}

@@ -1,0 +1,227 @@
+import { signal } from '@preact/signals';
+import { actionsToReach } from '../../../plans/model/agenda.ts';
+import {
+  keyCookie,
+  type Agenda,
+  type AgendaItem,
+  type BoardNews,
+  type HandedInLab,
+  type HandInClaim,
+  type TeacherAction,
+  type LearnerRow,
+  type RemovedLearner,
+  type SentLab,
+} from '../../model/protocol.ts';
+import type { ClassConnection } from '../../model/server-connection.ts';
+import { dropClass, keepClass, type Teacher } from './own-classes.ts';
+import { present } from '../../../plans/ui/slides/presentation.ts';
+
+/** Milliseconds for which a failed action is reported, unless the board reconnects first. Then any news clears it. */
+const unsentFor = 10_000;
+
+/** The teacher's side of a live class: what the server reports, and what the teacher can do. */
+export class BoardState {
+  readonly teacher: Teacher;
+  /** The learners, in the order in which they joined. */
+  readonly rows = signal<readonly LearnerRow[]>([]);
+  /** The learners who can be brought back, starting with the one who was removed last. */
+  readonly removed = signal<readonly RemovedLearner[]>([]);
+  readonly doorOpen = signal(true);
+  /** The server's time, estimated from its last message, and the age of that message. */
+  readonly serverTime = signal(Date.now());
+  readonly secondsWithoutNews = signal(0);
+  readonly hasEnded = signal(false);
+  /** The teacher's last action has not reached the server. */
+  readonly isUnsent = signal(false);
+  readonly #connection: ClassConnection;
+  readonly #lasting = signal<readonly TeacherAction[]>([]);
+  readonly #firstLesson = signal<string | undefined>(undefined);
+  /** The teacher's changes to the plan, until the server has reported them back. */
+  readonly #editedAgenda = signal<Agenda | undefined>(undefined);
+  #editing = Promise.resolve(true);
+  /** Keys that wait for the running request, because separate requests could arrive in another order. */
+  readonly #keys: { learner: string; terminal: string; data: string }[] = [];
+  #isTyping = false;
+  #failedAt = 0;
+
+  constructor(teacher: Teacher, connection: ClassConnection) {
+    this.teacher = teacher;
+    this.#connection = connection;
+  }
+
+  /** Follows the class. Returns a function that stops it. */
+  follow(): () => void {
+    // Unlike the date, `performance.now()` does not jump when somebody sets the clock.
+    let last = { at: performance.now(), serverTime: this.serverTime.peek() };
+    const tick = (): void => {
+      const elapsed = performance.now() - last.at;
+      this.serverTime.value = last.serverTime + elapsed;
+      this.secondsWithoutNews.value = Math.round(elapsed / 1000);
+    };
+    const clock = setInterval(tick, 1_000);
+    const stop = this.#connection.follow<BoardNews>({
+      stream: 'board',
+      query: () => ({ code: this.teacher.code }),
+      cookie: `${keyCookie(this.teacher.code)}=${this.teacher.key}`,
+      poll: () => this.#connection.post('board', this.teacher),
+      onNews: (news) => {
+        last = { at: performance.now(), serverTime: news.now };
+        if (news.whole || performance.now() - this.#failedAt > unsentFor) this.isUnsent.value = false;
+        if (news.whole) keepClass(this.teacher);
+        tick();
+        this.#apply(news);
+      },
+      onEnded: () => {
+        this.hasEnded.value = true;
+        dropClass(this.teacher);
+      },
+    });
+    return () => {
+      clearInterval(clock);
+      stop();
+    };
+  }
+
+  /** The teacher's last action of a type that is still in effect, such as a pause, on whichever board it was made. */
+  lastingAction<T extends TeacherAction['type']>(type: T): Extract<TeacherAction, { type: T }> | undefined {
+    return this.#lasting.value.find((action): action is Extract<TeacherAction, { type: T }> => action.type === type);
+  }
+
+  /** The plan that the class follows. Its times are the server's. */
+  get agenda(): Agenda | undefined {
+    const agenda = this.#editedAgenda.value ?? this.lastingAction('agenda');
+    return agenda?.items.length ? agenda : undefined;
+  }
+
+  /** The folder of the lesson that the teacher has chosen for the class. */
+  get lesson(): string | undefined {
+    const { agenda } = this;
+    return agenda?.items[agenda.at]?.folder ?? this.lastingAction('lesson')?.lesson ?? this.#firstLesson.value;
+  }
+
+  /** Changes the plan. An agenda without `since` starts its current item, and tells learners to open it. */
+  setAgenda(agenda: Agenda): Promise<boolean> {
+    const { items, at, since } = agenda;
+    const actions: TeacherAction[] =
+      since === undefined ? actionsToReach(items, at) : [{ type: 'agenda', items, at, since }];
+    const edited = { items, at, since: since ?? Math.round(this.serverTime.peek()) };
+    this.#editedAgenda.value = edited;
+    // One change after another, because separate requests could arrive in another order.
+    this.#editing = this.#editing.then(async () => {
+      let isSent = true;
+      for (const action of actions)
+        isSent &&= await this.act(action.type === 'agenda' ? { ...action, ...edited } : action);
+      if (this.#editedAgenda.peek() !== edited) return isSent;
+      if (isSent)
+        this.#setLasting([
+          ...this.#lasting.peek().filter(({ type }) => type !== 'agenda'),
+          { type: 'agenda', ...edited },
+        ]);
+      this.#editedAgenda.value = undefined;
+      return isSent;
+    });
+    return this.#editing;
+  }
+
+  /** Takes the class to a lesson. If the class has a plan without it, it's added after the current item. */
+  goToLesson(lesson: AgendaItem & { readonly folder: string }): Promise<boolean> {
+    const { agenda } = this;
+    if (!agenda) return this.act({ type: 'lesson', lesson: lesson.folder, title: lesson.title });
+    const { items, at } = agenda;
+    const coming = items.findIndex(({ folder }, i) => i >= at && folder === lesson.folder);
+    if (coming >= 0) return this.setAgenda({ items, at: coming });
+    const next = Math.min(at + 1, items.length);
+    return this.setAgenda({ items: items.toSpliced(next, 0, lesson), at: next });
+  }
+
+  /** Makes the slides in this browser follow the class. */
+  presentAgenda(): void {
+    const { agenda } = this;
+    if (agenda?.since === undefined) return;
+    const since = agenda.since + Date.now() - this.serverTime.peek();
+    present({ items: agenda.items, at: agenda.at, since, code: this.teacher.code });
+  }
+
+  act(action: TeacherAction, to?: readonly string[]): Promise<boolean> {
+    return this.#tell('act', { deed: action, ...(to ? { to } : {}) });
+  }
+
+  /** Types into the terminal of a learner who has agreed to it. */
+  async typeAlong(learner: string, terminal: string, data: string): Promise<void> {
+    const last = this.#keys.at(-1);
+    if (last?.learner === learner && last.terminal === terminal) last.data += data;
+    else this.#keys.push({ learner, terminal, data });
+    if (this.#isTyping) return;
+    this.#isTyping = true;
+    for (let next = this.#keys.shift(); next; next = this.#keys.shift()) {
+      const { learner: to, ...keys } = next;
+      await this.act({ type: 'input', input: { type: 'terminal.input', ...keys } }, [to]);
+    }
+    this.#isTyping = false;
+  }
+
+  setDoor(open: boolean): Promise<boolean> {
+    return this.#tell('door', { open });
+  }
+
+  removeLearner(learner: string): Promise<boolean> {
+    return this.#tell('remove', { learner });
+  }
+
+  restoreLearner(learner: string): Promise<boolean> {
+    return this.#tell('restore', { learner });
+  }
+
+  /** Deletes the work of a learner who has been removed. */
+  eraseLearner(learner: string): Promise<boolean> {
+    return this.#tell('erase', { learner });
+  }
+
+  endClass(): Promise<boolean> {
+    return this.#tell('end', {});
+  }
+
+  labOf(learner: string, from: number, lab?: number): Promise<SentLab> {
+    return this.#connection.post('lab', { ...this.teacher, learner, from, ...(lab === undefined ? {} : { lab }) });
+  }
+
+  /** Fetches an incident of a shift that a learner has handed in. */
+  handedIn(learner: string, { shift, index }: HandInClaim): Promise<HandedInLab> {
+    return this.#connection.post('handed-in', { ...this.teacher, learner, shift, index });
+  }
+
+  /** Adds the teacher's own lab to the class, which can be shown to all learners. */
+  joinAsTeacher(name: string): Promise<{ id: string; token: string; name: string; last: number }> {
+    return this.#connection.post('join', { ...this.teacher, name });
+  }
+
+  #setLasting(actions: readonly TeacherAction[]): void {
+    const before = JSON.stringify(this.lastingAction('agenda'));
+    this.#lasting.value = actions;
+    if (JSON.stringify(this.lastingAction('agenda')) !== before) this.presentAgenda();
+  }
+
+  #apply(news: BoardNews): void {
+    this.doorOpen.value = news.doorOpen;
+    this.removed.value = news.removed ?? [];
+    this.#firstLesson.value = news.settings?.lesson;
+    this.#setLasting(news.lasting);
+    const known = news.whole ? [] : this.rows.value;
+    const changed = new Map(news.rows.map((row) => [row.id, row]));
+    this.rows.value = [
+      ...known.filter(({ id }) => !news.gone.includes(id)).map((row) => changed.get(row.id) ?? row),
+      ...news.rows.filter(({ id }) => !known.some((row) => row.id === id)),
+    ].sort((a, b) => a.joined - b.joined);
+  }
+
+  /** Posts a request to the server. Resolves to whether it succeeded. */
+  async #tell(name: string, body: object): Promise<boolean> {
+    const isSent = await this.#connection.post(name, { ...this.teacher, ...body }).then(
+      () => true,
+      () => false,
+    );
+    this.isUnsent.value = !isSent;
+    if (!isSent) this.#failedAt = performance.now();
+    return isSent;
+  }
+}

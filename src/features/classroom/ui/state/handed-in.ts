@@ -1,0 +1,248 @@
+import { signal } from '@preact/signals';
+import { codesIn } from '../../model/chat-log.ts';
+import { checkScript, type CheckedScript } from '../../model/check-script.ts';
+import { toCsv } from '../../model/csv.ts';
+import type { ReceivedFile } from '../../model/hand-in-file.ts';
+import type { LabPort } from '../../../../lab/index.ts';
+import { allRevisions, revisionOf } from '../../../../lessons/model/revisions.ts';
+import type { Lesson } from '../../../../lessons/model/schema.ts';
+import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../../sharing/index.ts';
+import type { ClassWords } from '../../../../ui/words/sections.ts';
+import { fill } from '../../../../ui/words/index.ts';
+import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+
+/* What learners handed in to the board of a class without a server. The browser keeps the results. */
+
+/** Only `checked` and `differs` earn marks. Each state is also the key of its message in `classWords`. */
+export type HandInState =
+  | 'checked'
+  /** Checked, but the replay did not solve every step that the file claims. */
+  | 'differs'
+  | 'codeOnly'
+  | 'notChecked'
+  | 'checking'
+  | 'damaged'
+  | 'tooLarge'
+  | 'newer'
+  /** The lesson could not be loaded, or the emulator failed. */
+  | 'failed'
+  /** Claimed steps are missing, but the replay did not match the recording, so the learner may have solved them. */
+  | 'diverged';
+
+export interface HandIn {
+  /** The same for a file or code that comes twice. */
+  readonly key: string;
+  readonly name: string;
+  /** The lesson's ID. */
+  readonly lesson: string;
+  /** The revision of the lesson that was solved; absent for the first. */
+  readonly revision?: number;
+  /**
+   * The steps that the learner's page reported as solved, and those that were solved when the board replayed the labs.
+   */
+  readonly claimed: readonly string[];
+  readonly checked?: readonly string[];
+  readonly state: HandInState;
+  /** A digest of each lab in the file. Nobody types the same keys at the same moments as somebody else. */
+  readonly labs: readonly string[];
+}
+
+const place = 'swarmbox:hand-ins';
+
+function stored(): readonly HandIn[] {
+  try {
+    const all = (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as readonly HandIn[] | null) ?? [];
+    // The files are not stored: what was not checked yet needs its file again.
+    return all.map((each) => (each.state === 'checking' ? { ...each, state: 'notChecked' } : each));
+  } catch {
+    return [];
+  }
+}
+
+/** What the board needs to know about a lesson to show its rows. */
+interface LessonOutline {
+  readonly id: string;
+  /** The revision that has these steps; absent for the first. */
+  readonly revision?: number;
+  readonly steps: readonly { readonly id: string }[];
+}
+
+/**
+ * The rows that belong to each revision of each lesson, for those that have any. Work on a revision that the board doesn't
+ * know yet is listed under the newest one that it does.
+ */
+export function rowsByLesson<T extends LessonOutline>(rows: readonly HandIn[], lessons: readonly T[]): [T, HandIn[]][] {
+  const lessonOf = ({ lesson, revision = 1 }: HandIn): T | undefined =>
+    lessons.findLast((each) => each.id === lesson && (each.revision ?? 1) <= revision);
+  return lessons
+    .map((lesson): [T, HandIn[]] => [lesson, rows.filter((row) => lessonOf(row) === lesson)])
+    .filter(([, own]) => own.length > 0);
+}
+
+interface Options {
+  readonly openLab: () => LabPort;
+  /** Resolves to undefined if there is no such lesson. */
+  readonly loadLesson: (id: string) => Promise<Lesson | undefined>;
+}
+
+/** Milliseconds that the replay of one lab may take. Without a limit, one file could hold up all others for ever. */
+const replayLimit = 300_000;
+
+const stateOfFault: Readonly<Record<SharingFault, HandInState>> = {
+  damaged: 'damaged',
+  newer: 'newer',
+  large: 'tooLarge',
+};
+
+/** The rows of the board, starting with those that this browser has stored. */
+export class HandIns {
+  readonly rows = signal<readonly HandIn[]>(stored());
+  readonly #options: Options;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  clear(): void {
+    this.#set([]);
+  }
+
+  /** Adds files to the board, and checks one after another. */
+  async addFiles(files: readonly { readonly file: ReceivedFile; readonly name: string }[]): Promise<void> {
+    const found = files.map(({ file, name }) => {
+      const labs = file.labs.map(digest);
+      const { lesson, revision = 1, solved } = file;
+      const key = [lesson, name, ...labs].join(' ');
+      const row: HandIn = { key, name, lesson, revision, claimed: solved, state: 'checking', labs };
+      return { row, file };
+    });
+    this.#add(found.map(({ row }) => row));
+    for (const { row, file } of found) {
+      const result = await this.#check(file).catch((error: unknown) => ({
+        state: error instanceof SharingError ? stateOfFault[error.fault] : ('failed' as const),
+      }));
+      this.#set(this.rows.value.map((each) => (each.key === row.key ? { ...row, ...result } : each)));
+    }
+  }
+
+  /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */
+  addCodes(chat: string, revisionsOf: (number: number) => readonly LessonOutline[]): void {
+    this.#add(
+      codesIn(chat).flatMap(({ name, code, handedIn }): HandIn[] => {
+        const { revision, steps } = handedIn;
+        const revisions = revisionsOf(handedIn.lesson);
+        const [lesson, known] = [revisions[0]?.id, revisions[revision - 1]];
+        if (lesson === undefined) return [];
+        const claimed = known?.steps.flatMap(({ id }, i) => ((steps[i] ?? 'open') === 'open' ? [] : [id])) ?? [];
+        const writer = name || code;
+        const state = known ? 'codeOnly' : 'newer';
+        return [{ key: `${lesson} ${writer}`, name: writer, lesson, revision, claimed, state, labs: [] }];
+      }),
+    );
+  }
+
+  /** Replays all labs of a file. Rejects if any of them cannot be read or replayed. */
+  async #check(file: ReceivedFile): Promise<Pick<HandIn, 'state' | 'checked'>> {
+    if (file.fault) return { state: file.fault };
+    const labs = await Promise.all(file.labs.map((text) => fromText(text)));
+    const lesson = await this.#options.loadLesson(file.lesson);
+    if (!lesson) return { state: 'damaged' };
+    const { revision = 1 } = file;
+    if (revision > revisionOf(lesson)) return { state: 'newer' };
+    const replays: CheckedScript[] = [];
+    for (const lab of labs) replays.push(await this.#replay(lesson, lab));
+    // A lab may have been through several revisions.
+    const checked = allRevisions(lesson)[revision - 1]!.filter((id) =>
+      replays.some(({ solved }) => solved.includes(id)),
+    );
+    if (file.solved.every((step) => checked.includes(step))) return { state: 'checked', checked };
+    return replays.some(({ diverged }) => diverged) ? { state: 'diverged' } : { state: 'differs', checked };
+  }
+
+  async #replay(lesson: Lesson, lab: SharedLab): Promise<CheckedScript> {
+    const port = this.#options.openLab();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const tooLong = new Promise<never>((_, failed) => {
+      timer = setTimeout(() => failed(new SharingError('large')), replayLimit);
+    });
+    try {
+      return await Promise.race([checkScript(lesson, lab, port), tooLong]);
+    } finally {
+      clearTimeout(timer);
+      port.close();
+    }
+  }
+
+  /** Adds rows; a row whose key is there already takes the place of the other. */
+  #add(fresh: readonly HandIn[]): void {
+    const kept = new Map(this.rows.value.map((row) => [row.key, row]));
+    for (const row of fresh) kept.delete(row.key);
+    for (const row of fresh) kept.set(row.key, row);
+    this.#set([...kept.values()]);
+  }
+
+  #set(all: readonly HandIn[]): void {
+    this.rows.value = all;
+    try {
+      localStorage.setItem(acrossProfiles(place), JSON.stringify(all));
+    } catch {
+      // Without storage, the board lasts as long as the page.
+    }
+  }
+}
+
+/** A short digest of a text (FNV-1a, 32 bits twice). It tells labs apart; nobody gains from forging it. */
+function digest(text: string): string {
+  let [a, b] = [0x811c9dc5, 0x9747b28c];
+  for (let i = 0; i < text.length; i++) {
+    a = Math.imul(a ^ text.charCodeAt(i), 0x01000193);
+    b = Math.imul(b ^ text.charCodeAt(i), 0x01000193);
+  }
+  return [a, b].map((half) => (half >>> 0).toString(36)).join('.');
+}
+
+/** The names on other files with a lab that is also in this one. */
+export const sameWorkAs = (own: HandIn, all: readonly HandIn[]): string[] => [
+  ...new Set(
+    all
+      .filter(({ key, labs }) => key !== own.key && labs.some((lab) => own.labs.includes(lab)))
+      .map(({ name }) => name),
+  ),
+];
+
+/** How each step of the lesson appears in a row. Only a replay can show a step as `solved`. */
+export const stepStatesOf = (
+  { state, checked, claimed }: HandIn,
+  { steps }: LessonOutline,
+): ('solved' | 'open' | 'reported' | 'unknown')[] =>
+  steps.map(({ id }) => {
+    if (checked) return checked.includes(id) ? 'solved' : 'open';
+    if (state === 'codeOnly') return claimed.includes(id) ? 'reported' : 'open';
+    return 'unknown';
+  });
+
+/** What the board found out about a hand-in, in words. */
+export function resultOf(row: HandIn, all: readonly HandIn[], w: ClassWords): string {
+  const same = sameWorkAs(row, all);
+  return same.length > 0 ? `${w[row.state]} · ${fill(w.sameWork, { names: same.join(', ') })}` : w[row.state];
+}
+
+/** The board as CSV. What could not be checked has an empty cell, since a spreadsheet would take a zero for a grade. */
+export const csvOf = (
+  rows: readonly HandIn[],
+  lessons: readonly (LessonOutline & { readonly title: string })[],
+  w: ClassWords,
+): string =>
+  toCsv([
+    [w.learner, w.lesson, w.solvedCount, w.stepCount, w.result, w.reportedCount],
+    ...rowsByLesson(rows, lessons).flatMap(([{ title, steps }, own]) =>
+      own.map((row) => [
+        row.name,
+        title,
+        row.checked?.length ?? '',
+        steps.length,
+        resultOf(row, rows, w),
+        row.state === 'codeOnly' ? row.claimed.length : '',
+      ]),
+    ),
+  ]);

@@ -1,0 +1,65 @@
+import { acrossProfiles, pageProfile } from '../../../../ui/storage/course-storage.ts';
+
+/* The class that this browser takes part in. */
+
+/** A message to the learner, which is shown until they close it. */
+export interface TeacherMessage {
+  readonly n: number;
+  readonly type: 'hint' | 'message' | 'lesson';
+  /** The teacher's text, or the ID of the lesson that the class continues with. */
+  readonly text: string;
+  /** The title of that lesson. */
+  readonly title?: string | undefined;
+}
+
+export interface Membership {
+  readonly code: string;
+  readonly id: string;
+  readonly token: string;
+  readonly name: string;
+  /** The number of the teacher's last action that the page has received. */
+  readonly heard: number;
+  /** The notes that the learner has not closed. */
+  readonly notes?: readonly TeacherMessage[];
+  readonly hand?: boolean;
+  /** The profile that holds the learner's work. By default it's the browser owner's, as for a teacher's own lab. */
+  readonly profile?: string;
+}
+
+export const membershipKey = (): string => acrossProfiles('swarmbox:class');
+
+/** The browser's current membership, which may be that of somebody who has joined since the page was loaded. */
+export function storedMembership(key = membershipKey()): Membership | undefined {
+  try {
+    return (JSON.parse(localStorage.getItem(key) ?? 'null') as Membership | null) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The membership of the person whose work the page shows. */
+export function membership(): Membership | undefined {
+  const member = storedMembership();
+  return (member?.profile ?? '') === pageProfile() ? member : undefined;
+}
+
+/** Changes or ends a membership, unless the learner has left or somebody else has joined in another tab. */
+export function updateMembership({ token }: Membership, changed: Membership | undefined): void {
+  if (storedMembership()?.token !== token) return;
+  try {
+    if (changed) localStorage.setItem(membershipKey(), JSON.stringify(changed));
+    else localStorage.removeItem(membershipKey());
+  } catch {
+    // If storage is full, the teacher's latest messages are shown again after a reload.
+  }
+}
+
+/**
+ * The first folder of the site, which contains the class server's folder. The top bar links to the folder of the
+ * language.
+ */
+export const siteRoot = (): URL => new URL('../', document.querySelector<HTMLAnchorElement>('a.brand')!.href);
+
+/** The whole address of a page in the language of this one: `nodes/`. */
+export const pageAddress = (path: string): string =>
+  new URL(`${document.documentElement.lang}/${path}`, siteRoot()).href;

@@ -1,0 +1,203 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
+import { actionsToReach, nextForLearners } from '../../../plans/model/agenda.ts';
+import { classPath, type AgendaItem } from '../../model/protocol.ts';
+import { teacherFragment } from '../state/board-address.ts';
+import { siteRoot } from '../state/membership.ts';
+import { keepClass, ownClasses, type Teacher } from '../state/own-classes.ts';
+import { filesFrom, linkFragment } from '../state/write-link.ts';
+import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
+import { classWords, type ClassWords } from '../../../../ui/words/sections.ts';
+import { copyText } from '../../../../ui/controls/clipboard.ts';
+import type { PlanChoice } from './AgendaEditor.tsx';
+import { LessonOptions, type LessonChoice } from './LessonOptions.tsx';
+import { PlanPicker } from './PlanPicker.tsx';
+import { QrCode } from '../../../../ui/controls/QrCode.tsx';
+import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
+
+interface Props {
+  readonly locale: Locale;
+  readonly lessons: readonly LessonChoice[];
+  readonly plans: readonly PlanChoice[];
+  /** The label of the Copy button, before and after copying. */
+  readonly copy: readonly [copy: string, copied: string];
+}
+
+/** Days after the last input until a class is deleted. */
+const keepChoices = [7, 3, 1] as const;
+
+/** Starts a live class where the site has a class server, and makes class links anywhere. */
+function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
+  const w = classWords[locale];
+  const [lesson, setLesson] = useState(lessons[0]!.folder);
+  const [items, setItems] = useState<readonly AgendaItem[]>([]);
+  const [hasServer, setHasServer] = useState<boolean>();
+  const [keepDays, setKeepDays] = useState<number>(keepChoices[0]);
+  const [problem, setProblem] = useState('');
+  const running = ownClasses();
+  useEffect(() => {
+    void fetch(new URL(classPath, siteRoot())).then(
+      (response) => setHasServer(response.ok && /json/.test(response.headers.get('content-type') ?? '')),
+      () => setHasServer(false),
+    );
+  }, []);
+  const start = async (): Promise<void> => {
+    const first = items.length > 0 ? (nextForLearners(items)?.folder ?? '') : lesson;
+    const settings = { keepDays, ...(first === '' ? {} : { lesson: first }) };
+    setProblem('');
+    try {
+      const { post } = connectToClass(siteRoot());
+      const teacher = await post<Teacher>('create', settings);
+      if (items.length > 0) for (const deed of actionsToReach(items, 0)) await post('act', { ...teacher, deed });
+      location.href = `../board/${keepClass(teacher) ? `#${teacher.code}` : teacherFragment(teacher)}`;
+    } catch (error) {
+      const reason = error instanceof RefusedByServer ? error.reason : 'other';
+      setProblem(lookUp(w.refused, reason) ?? w.refused.other);
+    }
+  };
+  return (
+    <div class="fields">
+      <PlanPicker {...{ locale, lessons, plans, items }} onChange={setItems} />
+      <label>
+        <span>{items.length > 0 ? w.lessonOfLink : w.lesson}</span>
+        <select value={lesson} onChange={(event) => setLesson(event.currentTarget.value)}>
+          <LessonOptions w={w} lessons={lessons} />
+          <option value="">{w.freeLab}</option>
+        </select>
+      </label>
+      <section class="box">
+        <header>
+          <h2>{w.live}</h2>
+        </header>
+        <div class="in fields">
+          <p>{w.liveText}</p>
+          {hasServer && running.length > 0 && (
+            <>
+              <h3>{w.running}</h3>
+              <ul>
+                {running.map(({ code, started }) => (
+                  <li key={code}>
+                    <a class="mono" href={`../board/#${code}`}>
+                      {code}
+                    </a>{' '}
+                    <small class="mute">
+                      {new Date(started).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}
+                    </small>
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
+          {hasServer === false ? (
+            <p class="mute">{w.noServer}</p>
+          ) : (
+            <>
+              <label>
+                <span>{w.keep}</span>
+                <select value={keepDays} onChange={(event) => setKeepDays(Number(event.currentTarget.value))}>
+                  {keepChoices.map((n) => (
+                    <option key={n} value={n}>
+                      {fill(w.days, { n })}
+                    </option>
+                  ))}
+                </select>
+              </label>
+              <p role="alert">{problem}</p>
+              <button
+                type="button"
+                class="btn primary"
+                aria-disabled={!hasServer}
+                onClick={() => hasServer && void start()}
+              >
+                {w.startLive}
+              </button>
+            </>
+          )}
+        </div>
+      </section>
+      <LinkMaker
+        w={w}
+        copy={copy}
+        lesson={lesson}
+        steps={lessons.find(({ folder }) => folder === lesson)?.steps ?? []}
+      />
+    </div>
+  );
+}
+
+function LinkMaker(props: {
+  w: ClassWords;
+  copy: Props['copy'];
+  lesson: string;
+  steps: LessonChoice['steps'];
+}): JSX.Element {
+  const { w, copy, lesson, steps } = props;
+  const [open, setOpen] = useState('');
+  const [hints, setHints] = useState('');
+  const [files, setFiles] = useState('');
+  const [copied, setCopied] = useState(false);
+  const [seed] = useState(() => Math.random().toString(36).slice(2, 8));
+  const [page, setPage] = useState('');
+  useEffect(() => setPage(new URL(`../${lesson || 'lab'}/`, location.href).href.replace(/#.*/, '')), [lesson]);
+  const written = hints.split('\n').filter((hint) => hint.trim() !== '');
+  const made = filesFrom(files);
+  const link =
+    page +
+    linkFragment({
+      seed,
+      ...(open === '' ? {} : { steps: Number(open) }),
+      ...(written.length > 0 ? { hints: written } : {}),
+      ...(made.length > 0 ? { files: made } : {}),
+    });
+  /** The most characters for which a phone still reads the QR code from the back of a room. */
+  const fitsCode = link.length < 1000;
+  return (
+    <section class="box">
+      <header>
+        <h2>{w.link}</h2>
+      </header>
+      <div class="in fields">
+        <p>{w.linkText}</p>
+        {steps.length > 0 && (
+          <label>
+            <span>{w.steps}</span>
+            <select value={open} onChange={(event) => setOpen(event.currentTarget.value)}>
+              <option value="">{w.allSteps}</option>
+              {steps.map(({ id, title }, i) => (
+                <option key={id} value={i + 1}>
+                  {fill(w.step, { n: i + 1 })}: {title}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <label>
+          <span>{w.hints}</span>
+          <textarea rows={2} value={hints} onInput={(event) => setHints(event.currentTarget.value)} />
+        </label>
+        <label>
+          <span>{w.files}</span>
+          <textarea
+            class="mono"
+            rows={3}
+            spellcheck={false}
+            placeholder={'/root/stack.yml\nservices:\n  web:\n    image: nginx'}
+            value={files}
+            onInput={(event) => setFiles(event.currentTarget.value)}
+          />
+        </label>
+        <label>
+          <span>{w.link}</span>
+          <input class="mono" readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
+        </label>
+        <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
+          {copied ? copy[1] : copy[0]}
+        </button>
+        {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
+      </div>
+    </section>
+  );
+}
+
+export default inBrowser(Teach);

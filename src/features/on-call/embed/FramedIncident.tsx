@@ -1,0 +1,68 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { useLab } from '../../../ui/lab/context.tsx';
+import { announceIncident } from '../ui/announce-incident.ts';
+import { HintBox } from '../ui/HintBox.tsx';
+import { IncidentGoal } from '../ui/IncidentGoal.tsx';
+import { IncidentPanel } from '../ui/IncidentPanel.tsx';
+import { IncidentTimeBar } from '../ui/IncidentTimeBar.tsx';
+import type { IncidentAttempt } from '../ui/state/incident.ts';
+import { fill } from '../../../ui/words/index.ts';
+import { incidentPosterWords, incidentWords } from '../../../ui/words/sections.ts';
+import { FrameLayout } from '../../../embed/lab/FrameLayout.tsx';
+import type { LabOptions } from '../../../embed/lab/options.ts';
+import { FramedReview } from './FramedReview.tsx';
+
+interface Props extends Pick<LabOptions, 'locale' | 'controls' | 'lessonPage'> {
+  attempt: IncidentAttempt;
+  onReview: () => void;
+}
+
+/** An incident in a frame. Its review opens above the lab, which keeps running and answering the embedding page. */
+export function FramedIncident({ attempt, locale, controls, lessonPage, onReview }: Props): JSX.Element {
+  const page = useLab();
+  const { ended, status, incident } = attempt;
+  const { goal } = incidentWords[locale];
+  const [wantsReview, setWantsReview] = useState(false);
+  useEffect(() => announceIncident(page, attempt), [page, attempt, locale]);
+  useEffect(() => {
+    if (status === 'opening') setWantsReview(false);
+  }, [status]);
+  const showReview = (): void => {
+    onReview();
+    setWantsReview(true);
+  };
+  const giveUp = (): void => {
+    attempt.giveUp();
+    showReview();
+  };
+  const title = fill(incidentPosterWords[locale].titles[incident.id.difficulty], { n: incident.id.seed });
+  // The site's components take the language from the page, so only a new key makes them follow a change.
+  const timeBar = controls && <IncidentTimeBar key={locale} attempt={attempt} />;
+  return (
+    <>
+      <FrameLayout {...{ locale, title, timeBar }} view="split" hasLongText>
+        <div class="incident" key={locale}>
+          <IncidentPanel attempt={attempt} eyebrow="" time={() => attempt.elapsed} hasHints>
+            <HintBox attempt={attempt} />
+          </IncidentPanel>
+          <IncidentGoal
+            attempt={attempt}
+            canStartOver
+            labels={{ onward: goal.review, giveUp: goal.giveUp }}
+            onGiveUp={giveUp}
+            onContinue={showReview}
+          />
+        </div>
+      </FrameLayout>
+      {ended && wantsReview && (
+        <FramedReview
+          {...{ ended, locale }}
+          connect={page.lab.connect}
+          onCallPage={lessonPage}
+          onClose={() => setWantsReview(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { formatIncidentId } from '../model/id.ts';
+import type { LabPort } from '../../../lab/index.ts';
+import type { Text } from '../../../lessons/model/text.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { IncidentReview } from '../ui/debrief/IncidentReview.tsx';
+import type { EndedIncident } from '../ui/state/incident.ts';
+import type { Locale } from '../../../ui/words/index.ts';
+import { embedWords } from '../../../ui/words/sections.ts';
+import { lessonTitlesId } from '../../../embed/frame/page.ts';
+
+interface Props {
+  locale: Locale;
+  ended: EndedIncident;
+  connect: () => LabPort;
+  /** The address of the site's on-call page, beside which the lessons are. There is none during development. */
+  onCallPage: string | undefined;
+  onClose: () => void;
+}
+
+/** An incident's review, in a dialog that fills the frame. */
+export function FramedReview({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
+  const w = embedWords[locale];
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    // A lesson must not replace the frame.
+    for (const link of dialog.current!.querySelectorAll('a')) link.target = '_blank';
+    dialog.current!.showModal();
+  }, []);
+  const titles = JSON.parse(document.getElementById(lessonTitlesId)!.textContent) as Record<string, Text>;
+  const lessons = Object.fromEntries(
+    Object.entries(titles).map(([id, title]) => [
+      id,
+      { title: title[locale], href: new URL(`../${id}/`, onCallPage).href },
+    ]),
+  );
+  const link = new URL(`#incident=${formatIncidentId(ended.incident.id)}`, onCallPage).href;
+  return (
+    <dialog ref={dialog} class="framed-review" aria-label={w.review} onClose={onClose}>
+      <div class="frame-top">
+        <button type="button" class="btn quiet s" onClick={() => dialog.current!.close()}>
+          <Icon name="back" size={14} />
+          {w.backToLab}
+        </button>
+      </div>
+      <IncidentReview {...{ locale, ended, link, lessons, connect }} />
+    </dialog>
+  );
+}

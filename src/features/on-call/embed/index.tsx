@@ -1,0 +1,30 @@
+import { effect } from '@preact/signals';
+import { generateIncident } from '../model/generate.ts';
+import { parseIncidentId, type IncidentId } from '../model/id.ts';
+import { hintKinds } from '../ui/state/incident-hints.ts';
+import { IncidentAttempt } from '../ui/state/incident.ts';
+import type { EmbeddedIncident } from '../../../embed/lab/options.ts';
+import { FramedIncident } from './FramedIncident.tsx';
+
+/* The entry of incident.js, which runs after lab.js. The poster has already refused an ID that can't be read. */
+
+const incident = generateIncident(parseIncidentId(new URLSearchParams(location.search).get('incident')!) as IncidentId);
+
+export default {
+  lesson: incident.lesson,
+  attach: (page) => {
+    const attempt = new IncidentAttempt(incident, page.lab);
+    // Starting over doesn't make the reader forget a repair.
+    let isShown = false;
+    const markShown = (): void => void (isShown = true);
+    effect(() => {
+      if (attempt.status === 'gave up' || attempt.record.hints.some(({ level }) => level === hintKinds.length))
+        markShown();
+    });
+    return {
+      Screen: (props) => <FramedIncident {...props} attempt={attempt} onReview={markShown} />,
+      isSolutionShown: () => isShown,
+      start: () => attempt.start(),
+    };
+  },
+} satisfies EmbeddedIncident;

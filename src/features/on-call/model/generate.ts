@@ -1,0 +1,88 @@
+import { fill, say, type Text } from '../../../lessons/model/text.ts';
+import type { Cause, CauseDetails } from './cause.ts';
+import { conditionsFor } from './conditions.ts';
+import { formatIncidentId, type IncidentId } from './id.ts';
+import { incidentStep, type Fault, type Incident } from './incident.ts';
+import { namesOf, type Names } from './names.ts';
+import { planIncident, type IncidentPlan } from './plan.ts';
+import { briefingOf, reportOf } from './report.ts';
+import { actionsFor, commandOf, registriesFor } from './setup.ts';
+
+const goal: Text = { en: 'Restore the service.', ko: '서비스를 복구하세요.' };
+
+/**
+ * The incident that an ID defines. The same ID gives the same incident everywhere.
+ * @throws RangeError if there is no such version of the generator
+ */
+export const generateIncident = (id: IncidentId): Incident => incidentFrom(id, planIncident(id));
+
+/** The incident for a plan. Tests use this to try a combination of causes that they have chosen. */
+export function incidentFrom(id: IncidentId, { app, causes, oddities, dbHost }: IncidentPlan): Incident {
+  const names = namesOf(app, dbHost);
+  const details = causes.map((cause) => cause.details(app));
+  const faults = nonEmpty(causes.map((cause, i) => faultOf(cause, details[i]!, names)));
+  const { title, report } = reportOf(id, app, details, names);
+  const { deploy, inject } = actionsFor(app, details, oddities, names);
+  const conditions = conditionsFor(app);
+  return {
+    id,
+    title,
+    report,
+    briefing: briefingOf(app, names),
+    faults,
+    oddities: oddities.map(({ note }) => say(note, names)),
+    bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
+    deployment: commandOf('{deploy}', names),
+    conditions: conditions.map(({ words }) => words),
+    lesson: {
+      id: `incident-${formatIncidentId(id)}`,
+      number: id.seed,
+      title,
+      minutes: 5 * causes.reduce((sum, { level }) => sum + level, 0),
+      kind: 'incident',
+      start: 'S3',
+      own: registriesFor(app, details, names),
+      setup: deploy,
+      steps: [
+        {
+          id: incidentStep,
+          title,
+          goal,
+          setup: inject,
+          checks: conditions.map(({ check, words }) => ({ ...check, words })),
+          hint: faults[0].hints[0],
+          secondHint: faults[0].hints[1],
+          solution: faults.flatMap(({ repairs }) => repairs[0].commands),
+        },
+      ],
+    },
+  };
+}
+
+function faultOf({ id, lesson }: Cause, details: CauseDetails, names: Names): Fault {
+  const filled = (text: Text): Text => say(text, names);
+  return {
+    cause: id,
+    lesson,
+    title: filled(details.title),
+    event: filled(details.event),
+    explanation: filled(details.explanation),
+    prevention: filled(details.prevention),
+    hints: [filled(details.hints[0]), filled(details.hints[1])],
+    diagnosis: nonEmpty(
+      details.diagnosis.map(({ run, purpose }) => ({ ...commandOf(run, names), purpose: filled(purpose) })),
+    ),
+    evidence: new RegExp(commandOf(details.evidence, names).line),
+    repairs: nonEmpty(
+      details.repairs.map(({ name, commands }) => ({
+        name: filled(name),
+        commands: commands.map((line) => commandOf(line, names)),
+      })),
+    ),
+  };
+}
+
+function nonEmpty<T>([first, ...others]: readonly T[]): [T, ...T[]] {
+  if (first === undefined) throw new RangeError('The list is empty.');
+  return [first, ...others];
+}

@@ -1,0 +1,85 @@
+import type { JSX } from 'preact';
+import { clockTime } from './traffic-graph.ts';
+import type { IncidentAttempt } from './state/incident.ts';
+import { fill } from '../../../ui/words/index.ts';
+import { incidentWords } from '../../../ui/words/sections.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useLab } from '../../../ui/lab/context.tsx';
+import { richText } from '../../../ui/controls/RichText.tsx';
+import { ConfirmButton } from './ConfirmButton.tsx';
+
+interface Props {
+  attempt: IncidentAttempt;
+  canStartOver: boolean;
+  labels: { readonly onward: string; readonly giveUp: string };
+  onGiveUp: () => void;
+  onContinue: () => void;
+}
+
+/** Pinned below the panel: the conditions for resolving the incident, and the ways to leave it. */
+export function IncidentGoal({ attempt, canStartOver, labels, onGiveUp, onContinue }: Props): JSX.Element {
+  const { lab, lesson, locale } = useLab();
+  const { goal: w, confirm } = incidentWords[locale];
+  const { ended, status, incident } = attempt;
+  const verdicts = lesson?.results?.verdicts ?? [];
+  const count = { n: verdicts.filter(({ met }) => met).length, all: incident.conditions.length };
+  const title = ended ? fill(ended.resolved ? w.resolved : w.gaveUp, { time: clockTime(ended.took) }) : w.title;
+  return (
+    <section class={`incident-goal ${status === 'resolved' ? 'resolved' : ''}`} aria-label={w.title}>
+      <header class="row">
+        <Icon name={status === 'resolved' ? 'check' : 'flag'} />
+        <h2 class="grow">{title}</h2>
+        {!ended && <small class="num">{fill(w.count, count)}</small>}
+      </header>
+      {!ended && (
+        <ul class="checks">
+          {incident.conditions.map((condition, i) => {
+            const { met = false, message } = verdicts[i] ?? {};
+            return (
+              <li key={i} class={met ? 'ok' : 'no'}>
+                <Icon name={met ? 'check' : 'circle'} size={14} />
+                <span>
+                  <span class="vh">{met ? w.met : w.notMet} </span>
+                  {richText(condition[locale])}
+                  {!met && message && <small>{richText(message[locale])}</small>}
+                </span>
+              </li>
+            );
+          })}
+        </ul>
+      )}
+      <div class="row ways-out">
+        {canStartOver && (
+          <ConfirmButton
+            locale={locale}
+            question={confirm.startOver}
+            consequence={confirm.startOverText}
+            action={w.startOver}
+            onConfirm={() => lab.restart()}
+          >
+            <Icon name="reset" />
+            {w.startOver}
+          </ConfirmButton>
+        )}
+        <span class="grow" />
+        {ended ? (
+          <button type="button" class="btn primary" onClick={onContinue}>
+            {labels.onward}
+            <Icon name="next" size={14} />
+          </button>
+        ) : (
+          <ConfirmButton
+            locale={locale}
+            question={confirm.giveUp}
+            consequence={confirm.giveUpText}
+            action={confirm.giveUpAction}
+            isDisabled={status === 'opening'}
+            onConfirm={onGiveUp}
+          >
+            {labels.giveUp}
+          </ConfirmButton>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,113 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Micros } from '../../../client/phase.ts';
+import type { Incident } from '../model/incident.ts';
+import { clockTime, markersOf, percent, recentShare, type MarkerKind } from './traffic-graph.ts';
+import type { IncidentAttempt } from './state/incident.ts';
+import { fill } from '../../../ui/words/index.ts';
+import { incidentWords } from '../../../ui/words/sections.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useLab } from '../../../ui/lab/context.tsx';
+import { richText } from '../../../ui/controls/RichText.tsx';
+import { TrafficGraph } from './TrafficGraph.tsx';
+
+interface Props {
+  attempt: IncidentAttempt;
+  /** The line above the title. By default it has the incident's number and difficulty. */
+  eyebrow?: string | undefined;
+  /** Reads the time on the clock. */
+  time: () => Micros;
+  hasHints: boolean;
+  /** What follows the graph. */
+  children?: ComponentChildren;
+}
+
+/** What the learner knows about an incident: the report, the briefing, and the requests that fail. */
+export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Props): JSX.Element {
+  const { locale } = useLab();
+  const w = incidentWords[locale];
+  const { incident } = attempt;
+  const { seed, difficulty } = incident.id;
+  return (
+    <>
+      <h1 class="vh" id="_top">
+        {incident.title[locale]}
+      </h1>
+      {/* It can scroll without containing anything that takes the focus. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
+      <div class="body" id="text" role="region" aria-label={w.tab} tabIndex={0}>
+        <div class="incident-head">
+          <div class="grow">
+            <p class="faint">{eyebrow ?? `${fill(w.number, { n: seed })} · ${w.difficulties[difficulty]}`}</p>
+            <p class="incident-title" aria-hidden="true">
+              {incident.title[locale]}
+            </p>
+          </div>
+          <p class="incident-clock" role="timer">
+            <small>{w.elapsed}</small> <Clock time={time} />
+          </p>
+        </div>
+        <Report incident={incident} />
+        <details class="box briefing">
+          <summary>
+            <span class="grow">{w.briefing}</span>
+            <Icon name="down" size={14} />
+          </summary>
+          <div class="in">{paragraphs(incident.briefing[locale])}</div>
+        </details>
+        <Traffic attempt={attempt} legend={hasHints ? ['looked', 'changed', 'hint'] : ['looked', 'changed']} />
+        {children}
+      </div>
+    </>
+  );
+}
+
+/** A component of its own, because it's redrawn every second. */
+export const Clock = ({ time }: { time: () => Micros }): JSX.Element => <span class="num">{clockTime(time())}</span>;
+
+const paragraphs = (text: string): JSX.Element[] =>
+  text.split('\n\n').map((each, i) => <p key={i}>{richText(each)}</p>);
+
+function Report({ incident: { report } }: { incident: Incident }): JSX.Element {
+  const { locale } = useLab();
+  const author = report.author[locale];
+  const initials = author.split(' ').map(([first]) => first);
+  return (
+    <section class="box incident-report" aria-label={incidentWords[locale].report}>
+      <span class="avatar" aria-hidden="true">
+        {initials.slice(0, 2)}
+      </span>
+      <p class="row">
+        <b>{author}</b> <span class="faint grow">{report.team[locale]}</span> <small>{clockTime(0)}</small>
+      </p>
+      <div>{paragraphs(report.text[locale])}</div>
+    </section>
+  );
+}
+
+/** The share of requests that failed in the last 30 seconds. */
+export function RecentFailures({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
+  const share = recentShare(attempt.traffic?.periods ?? []);
+  if (share === undefined) return <b class="failure-rate">–</b>;
+  return <b class={`failure-rate ${share > 0 ? 'failing' : 'healthy'}`}>{percent(share)}%</b>;
+}
+
+function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readonly MarkerKind[] }): JSX.Element {
+  const { locale } = useLab();
+  const w = incidentWords[locale].traffic;
+  const { traffic, record } = attempt;
+  return (
+    <section class="box">
+      <header>
+        <h2 class="grow">{w.title}</h2>
+        <RecentFailures attempt={attempt} /> <span class="aside">{w.recently}</span>
+      </header>
+      <TrafficGraph
+        {...{ locale, legend }}
+        periods={traffic?.periods ?? []}
+        markers={traffic ? markersOf(record) : []}
+        origin={record.pagedAt ?? 0}
+        isLive
+      />
+    </section>
+  );
+}

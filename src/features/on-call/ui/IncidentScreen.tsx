@@ -1,0 +1,108 @@
+import { effect } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Micros } from '../../../client/phase.ts';
+import type { LabStore } from '../../../client/storage/lab-store.ts';
+import { generateIncident } from '../model/generate.ts';
+import type { IncidentId } from '../model/id.ts';
+import { forgetIncidentLab, pruneIncidentLabs } from './state/incident-labs.ts';
+import type { EndedIncident, IncidentAttempt } from './state/incident.ts';
+import type { LessonSteps } from './state/next-incident.ts';
+import { OnCallHistory } from './state/on-call-history.ts';
+import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
+import { incidentWords } from '../../../ui/words/sections.ts';
+import { IncidentReplay } from './IncidentReplay.tsx';
+import { IncidentWorkbench } from './IncidentWorkbench.tsx';
+import { useFocusOnChange } from './OnCallPage.tsx';
+import { PathWalk } from './debrief/PathWalk.tsx';
+import { ReviewScreen } from './debrief/ReviewScreen.tsx';
+
+interface Props {
+  t: Messages;
+  locale: Locale;
+  id: IncidentId;
+  store: LabStore;
+  lessons: LessonSteps;
+  lessonTitles: Readonly<Record<string, string>>;
+}
+
+/** Where the learner is within an incident. It's kept in the browser's history, so it survives a reload. */
+interface Place {
+  readonly isReview?: boolean;
+  readonly replayAt?: Micros;
+  /** The shortest path is being run. */
+  readonly isWatching?: boolean;
+}
+
+const currentPlace = (): Place => (history.state as Place | null) ?? {};
+
+/** One incident: its workbench, then its review and the replays that start from there. */
+export default function IncidentScreen({ locale, id, store, lessons, lessonTitles }: Props): JSX.Element {
+  const [incident] = useState(() => generateIncident(id));
+  const [ended, setEnded] = useState<EndedIncident>();
+  const [place, setPlace] = useState(currentPlace);
+  const name = incident.lesson.id;
+  const played = new OnCallHistory(store.values);
+  const go = (next: Place, how: 'pushState' | 'replaceState' = 'replaceState'): void => {
+    history[how](next, '');
+    setPlace(next);
+  };
+  useEffect(() => {
+    const { title } = document;
+    const follow = (): void => setPlace(currentPlace());
+    document.title = `${fill(incidentWords[locale].number, { n: incident.id.seed })} | ${title}`;
+    addEventListener('popstate', follow);
+    // If storage fails, the lab reports it.
+    pruneIncidentLabs(store, name).catch(() => undefined);
+    return () => {
+      document.title = title;
+      removeEventListener('popstate', follow);
+    };
+  }, [incident, locale, store, name]);
+  // After a reload, the workbench has to restore the result before there can be a review.
+  const reviewed = place.isReview ? ended : undefined;
+  useFocusOnChange(reviewed && place);
+
+  if (reviewed && place.replayAt !== undefined)
+    return (
+      <IncidentReplay
+        key={place.replayAt}
+        locale={locale}
+        ended={reviewed}
+        at={place.replayAt}
+        onBack={() => history.back()}
+      />
+    );
+
+  if (reviewed && place.isWatching) return <PathWalk locale={locale} ended={reviewed} onBack={() => history.back()} />;
+
+  if (reviewed) {
+    const onReplay = (at: Micros): void => go({ isReview: true, replayAt: at }, 'pushState');
+    const onRetry = (): void =>
+      void forgetIncidentLab(store, name)
+        .catch(() => undefined)
+        .then(() => go({}));
+    const onWatch = (): void => go({ isReview: true, isWatching: true }, 'pushState');
+    return <ReviewScreen {...{ locale, played, lessons, lessonTitles, onReplay, onWatch, onRetry }} ended={reviewed} />;
+  }
+
+  const follow = (attempt: IncidentAttempt): (() => void) =>
+    effect(() => {
+      const { status } = attempt;
+      if (status === 'working') played.begin(id, new Date());
+      if ((status === 'ready' || status === 'working') && currentPlace().isReview) go({});
+    });
+  const record = (result: EndedIncident): void => {
+    played.end(id, result, new Date());
+    setEnded(result);
+  };
+  return (
+    <IncidentWorkbench
+      {...{ locale, incident, store }}
+      hints
+      onOpen={follow}
+      onResult={record}
+      onEnd={() => go({ isReview: true })}
+    />
+  );
+}

@@ -1,0 +1,43 @@
+import type { JSX } from 'preact';
+import type { IncidentAttempt } from './state/incident.ts';
+import { incidentWords } from '../../../ui/words/sections.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useLab } from '../../../ui/lab/context.tsx';
+
+/** An incident's time can be paused or skipped, but not turned back. */
+export function IncidentTimeBar({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
+  const { lab, locale, t } = useLab();
+  const w = incidentWords[locale].time;
+  const { status, ended } = attempt;
+  const { isPaused } = lab.time;
+  const isWaiting = status === 'ready' || (status === 'opening' && isPaused);
+  const [label, note] = isWaiting
+    ? [w.start, w.notStarted]
+    : isPaused
+      ? [t.resume, w.paused]
+      : [t.pause, ended ? w.ended : w.running];
+  return (
+    <div class="time" role="group" aria-label={t.time}>
+      <button
+        type="button"
+        class="btn"
+        aria-disabled={!lab.isReady}
+        onClick={() => (isWaiting ? attempt.start() : lab.isReady && lab.time.setPaused(!isPaused))}
+      >
+        <Icon name={isPaused ? 'play' : 'pause'} />
+        {label}
+      </button>
+      <WaitButton attempt={attempt} />
+      <p class="mute grow">{note}</p>
+    </div>
+  );
+}
+
+export function WaitButton({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
+  const { lab, locale } = useLab();
+  return (
+    <button type="button" class="btn" aria-disabled={!lab.isReady} onClick={() => attempt.wait()}>
+      {incidentWords[locale].time.wait}
+    </button>
+  );
+}

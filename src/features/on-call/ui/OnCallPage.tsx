@@ -1,0 +1,22 @@
+import { useLayoutEffect } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
+
+/** The frame of a screen without a lab. Its content has the heading. */
+export function OnCallPage(props: { keywords?: string | undefined; children: ComponentChildren }): JSX.Element {
+  useLayoutEffect(() => {
+    const mounted = new AbortController();
+    handleSkipLinks(undefined, { signal: mounted.signal });
+    return () => mounted.abort();
+  }, []);
+  return (
+    <main class="on-call-page" id="text" tabIndex={-1} data-keywords={props.keywords}>
+      {props.children}
+    </main>
+  );
+}
+
+/** Moves the focus to a screen that has replaced another one, so that the next Tab doesn't start at the top bar. */
+export function useFocusOnChange(screen: unknown): void {
+  useLayoutEffect(() => () => void requestAnimationFrame(() => document.getElementById('text')?.focus()), [screen]);
+}

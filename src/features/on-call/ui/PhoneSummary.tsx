@@ -1,0 +1,33 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Micros } from '../../../client/phase.ts';
+import type { IncidentAttempt } from './state/incident.ts';
+import { incidentWords } from '../../../ui/words/sections.ts';
+import { useLab } from '../../../ui/lab/context.tsx';
+import { Clock, RecentFailures } from './IncidentPanel.tsx';
+
+interface Props {
+  attempt: IncidentAttempt;
+  time: () => Micros;
+  /** The button for what comes next. */
+  children: ComponentChildren;
+}
+
+/** On a phone, the incident in two lines above the terminal and the map. */
+export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
+  const { locale, layout } = useLab();
+  return (
+    <div class="sticky-step">
+      <div class="row">
+        <button type="button" class="what" onClick={() => layout.showView('text')}>
+          <span class="grow">
+            <b class="clip">{attempt.incident.title[locale]}</b>
+            <small>
+              <Clock time={time} /> · {incidentWords[locale].traffic.title} <RecentFailures attempt={attempt} />
+            </small>
+          </span>
+        </button>
+        {children}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,154 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { Fragment, type JSX } from 'preact';
+import type { Micros } from '../../../../client/phase.ts';
+import { formatIncidentId } from '../../model/id.ts';
+import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
+import { reviewOf, type Review } from '../../model/debrief/review.ts';
+import type { LabPort } from '../../../../lab/index.ts';
+import { looseEndText, reviewStats, reviewTitle } from './incident-events.ts';
+import { postMortem, type LessonLinks } from './post-mortem.ts';
+import type { EndedIncident } from '../state/incident.ts';
+import { findLooseEnds } from './loose-ends.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+import { richText } from '../../../../ui/controls/RichText.tsx';
+import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { ReviewTimeline } from './ReviewTimeline.tsx';
+import { ShortestPath } from './ShortestPath.tsx';
+import './incident-review.css';
+
+interface Props {
+  locale: Locale;
+  ended: EndedIncident;
+  /** The incident's full address. */
+  link: string;
+  lessons: LessonLinks;
+  /** Starts the emulator in which the review looks for loose ends. */
+  connect: () => LabPort;
+  /** Without these two, as in an embed, their buttons are left out. */
+  onReplay?: (at: Micros) => void;
+  onWatch?: () => void;
+  /** What follows the advice: sharing, and the ways on. */
+  children?: (review: Review) => JSX.Element;
+}
+
+/** The review of an incident that has ended. */
+export function IncidentReview({
+  locale,
+  ended,
+  link,
+  lessons,
+  connect,
+  onReplay,
+  onWatch,
+  children,
+}: Props): JSX.Element {
+  // An attempt ends after it was paged, when the simulated users have long been there.
+  const review = useMemo(() => reviewOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
+  const [looseEnds, setLooseEnds] = useState<readonly LooseEnd[]>([]);
+  useEffect(() => (ended.resolved ? findLooseEnds(ended, connect, setLooseEnds) : undefined), [ended, connect]);
+  const w = incidentReviewWords[locale];
+  const { id, faults, oddities } = review.incident;
+  const save = (): void =>
+    saveFile(
+      `post-mortem-${formatIncidentId(id)}.md`,
+      postMortem(review, { incident: link, lessons }, locale, looseEnds),
+      'text/markdown',
+    );
+  return (
+    <div class="incident-review">
+      <Heading {...{ review, locale }} />
+      <div class="columns">
+        <ReviewTimeline {...{ review, locale, onReplay }} />
+        <div class="advice">
+          {looseEnds.length > 0 && (
+            <section class="box">
+              <header>
+                <h2>{w.looseEnds.title}</h2>
+              </header>
+              <ul class="in oddities">
+                {looseEnds
+                  .map((each) => looseEndText(each, locale))
+                  .map((text) => (
+                    <li key={text}>{richText(text)}</li>
+                  ))}
+              </ul>
+            </section>
+          )}
+          <ShortestPath {...{ review, locale, onWatch }} />
+          <section class="box">
+            <header>
+              <h2>{w.prevention}</h2>
+            </header>
+            {faults.map(({ cause, prevention, lesson }) => (
+              <div class="in" key={cause}>
+                <p>{richText(prevention[locale])}</p>
+                {lessons[lesson] && <a href={lessons[lesson].href}>{lessons[lesson].title}</a>}
+              </div>
+            ))}
+            <div class="acts">
+              <button type="button" class="btn s" onClick={save}>
+                <Icon name="save" size={14} />
+                {w.save}
+              </button>
+            </div>
+          </section>
+          {oddities.length > 0 && (
+            <section class="box">
+              <header>
+                <h2>{w.oddities}</h2>
+              </header>
+              <ul class="in oddities">
+                {oddities.map((text) => (
+                  <li key={text.en}>{richText(text[locale])}</li>
+                ))}
+              </ul>
+            </section>
+          )}
+          {children?.(review)}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function Heading({ review, locale }: { review: Review; locale: Locale }): JSX.Element {
+  const w = incidentReviewWords[locale];
+  const { resolved, incident } = review;
+  const { id, faults } = incident;
+  return (
+    <header>
+      <div class="grow">
+        <div class="row">
+          <span class={resolved ? 'badge ok' : 'badge bad'}>
+            <Icon name={resolved ? 'check' : 'cross'} />
+            {resolved ? w.resolved : w.notResolved}
+          </span>
+          <span class="eyebrow">
+            {fill(w.eyebrow, { number: id.seed, difficulty: incidentWords[locale].difficulties[id.difficulty] })}
+          </span>
+        </div>
+        <h1 id="_top">{richText(reviewTitle(review, locale))}</h1>
+        {faults.map(({ cause, title, explanation }, index) => (
+          <Fragment key={cause}>
+            {faults.length > 1 && (
+              <h2>
+                {index + 1}. {richText(title[locale])}
+              </h2>
+            )}
+            <p>{richText(explanation[locale])}</p>
+          </Fragment>
+        ))}
+      </div>
+      <dl class="stats">
+        {reviewStats(review, locale).map(({ name, value }) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </header>
+  );
+}

@@ -1,0 +1,54 @@
+import type { JSX } from 'preact';
+import type { Micros } from '../../../../client/phase.ts';
+import { isDailyIncident } from '../../model/daily.ts';
+import { formatIncidentId } from '../../model/id.ts';
+import { shareText } from './incident-share.ts';
+import { pageAddress } from '../../../classroom/ui/state/membership.ts';
+import type { EndedIncident } from '../state/incident.ts';
+import type { LessonSteps } from '../state/next-incident.ts';
+import { calendarDay, type OnCallHistory } from '../state/on-call-history.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { connectWorker } from '../../../../ui/lab/site-page.ts';
+import { OnCallPage } from '../OnCallPage.tsx';
+import { IncidentReview } from './IncidentReview.tsx';
+import { ShareResult } from './ShareResult.tsx';
+import { WaysOn } from './WaysOn.tsx';
+
+interface Props {
+  locale: Locale;
+  ended: EndedIncident;
+  played: OnCallHistory;
+  lessons: LessonSteps;
+  /** By the lesson's ID. */
+  lessonTitles: Readonly<Record<string, string>>;
+  onReplay: (at: Micros) => void;
+  onWatch: () => void;
+  onRetry: () => void;
+}
+
+/** The review on the on-call page, where a result can be shared and another incident follows. */
+export function ReviewScreen({ played, lessons, lessonTitles, onRetry, ...props }: Props): JSX.Element {
+  const { locale, ended } = props;
+  const { id } = ended.incident;
+  const name = formatIncidentId(id);
+  const link = pageAddress(`on-call/#incident=${name}`);
+  const lessonLinks = Object.fromEntries(
+    Object.entries(lessonTitles).map(([lesson, title]) => [lesson, { title, href: pageAddress(`${lesson}/`) }]),
+  );
+  // There is none if storage is blocked.
+  const result = played.read()?.results.find((each) => formatIncidentId(each.id) === name && each.took === ended.took);
+  const days = result ? [result.began, result.ended] : [calendarDay(new Date())];
+  const context = { link, day: days.find((day) => isDailyIncident(id, day)), isFirstTry: result?.isFirstTry ?? true };
+  return (
+    <OnCallPage>
+      <IncidentReview {...props} connect={connectWorker} link={link} lessons={lessonLinks}>
+        {(review) => (
+          <>
+            <ShareResult locale={locale} text={shareText(review, context, locale)} />
+            <WaysOn {...{ locale, onRetry }} difficulty={id.difficulty} lessonSteps={lessons} />
+          </>
+        )}
+      </IncidentReview>
+    </OnCallPage>
+  );
+}

@@ -1,0 +1,29 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { copyText } from '../../../../ui/controls/clipboard.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+
+export function ShareResult({ locale, text }: { locale: Locale; text: string }): JSX.Element {
+  const w = incidentReviewWords[locale].share;
+  const [isCopied, setCopied] = useState<boolean>();
+  return (
+    <section class="box">
+      <header>
+        <h2 class="grow">{w.title}</h2>
+        <span class="aside">{w.noSpoilers}</span>
+      </header>
+      <div class="in share-result">
+        <pre>{text}</pre>
+        <button type="button" class="btn s" onClick={() => void copyText(text).then(setCopied)}>
+          <Icon name={isCopied ? 'check' : 'copy'} size={14} />
+          {w.copy}
+        </button>
+        <p role="status" class={isCopied === false ? undefined : 'vh'}>
+          {isCopied === undefined ? '' : isCopied ? w.copied : w.notCopied}
+        </p>
+      </div>
+    </section>
+  );
+}

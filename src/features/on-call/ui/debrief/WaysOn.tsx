@@ -1,0 +1,40 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { formatIncidentId, type Difficulty } from '../../model/id.ts';
+import { finishedLessons, pickIncident, type LessonSteps } from '../state/next-incident.ts';
+import { preference } from '../../../../ui/storage/preferences.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+
+interface Props {
+  locale: Locale;
+  difficulty: Difficulty;
+  lessonSteps: LessonSteps;
+  onRetry: () => void;
+}
+
+/** Try again, or go on to a new incident of the same difficulty. */
+export function WaysOn({ locale, difficulty, lessonSteps, onRetry }: Props): JSX.Element {
+  const w = incidentReviewWords[locale];
+  const [hasFailed, setFailed] = useState(false);
+  const next = async (): Promise<void> => {
+    const finished = finishedLessons(lessonSteps);
+    const isAnyCause = finished.size === 0 || preference('any-cause') === 'true';
+    const id = await pickIncident(difficulty, isAnyCause ? undefined : finished);
+    // If the finished lessons cover no such incident, the start screen offers what else there is.
+    location.assign(id ? `#incident=${formatIncidentId(id)}` : location.pathname);
+  };
+  return (
+    <div class="ways-on">
+      <button type="button" class="btn" onClick={onRetry}>
+        {w.tryAgain}
+      </button>
+      <button type="button" class="btn primary" onClick={() => void next().catch(() => setFailed(true))}>
+        {w.next}
+        <Icon name="next" size={14} />
+      </button>
+      {hasFailed && <p role="alert">{w.notLoaded}</p>}
+    </div>
+  );
+}

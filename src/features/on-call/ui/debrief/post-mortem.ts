@@ -1,0 +1,136 @@
+import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
+import { foldLooks, type PathStep, type Review, type ReviewRow } from '../../model/debrief/review.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import {
+  eventWords,
+  looseEndText,
+  neverShown,
+  printable,
+  requestCounts,
+  revealedLabel,
+  reviewStats,
+} from './incident-events.ts';
+import { clockTime } from '../traffic-graph.ts';
+import { fenceFor } from '../../../../ui/sharing/markdown.ts';
+
+/** The lessons' titles and full addresses, by ID. */
+export type LessonLinks = Readonly<Record<string, { readonly title: string; readonly href: string }>>;
+
+export interface PostMortemLinks {
+  readonly incident: string;
+  readonly lessons: LessonLinks;
+}
+
+const escaped = (text: string): string => text.replace(/[\\`*[\]<>|~&$]|(?<![a-z\d])_|_(?![a-z\d])/gi, '\\$&');
+
+/** One of our texts, in which only `code` is markup. */
+const prose = (text: string): string =>
+  text
+    .split('`')
+    .map((part, i) => (i % 2 === 1 ? part : escaped(part)))
+    .join('`');
+
+/** A block that nothing in its text can end. */
+function block(text: string, language: string): string {
+  const fence = fenceFor(text);
+  return `${fence}${language}\n${printable(text)}\n${fence}`;
+}
+
+/** A list item of several paragraphs or blocks. */
+function item(marker: string, parts: readonly string[]): string {
+  const indent = ' '.repeat(marker.length + 1);
+  return `${marker} ${parts.join('\n\n').replace(/\n(?!\n)/g, `\n${indent}`)}`;
+}
+
+const section = (title: string, parts: readonly string[]): string[] =>
+  parts.length === 0 ? [] : [`## ${title}`, ...parts];
+
+/** A review as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text. */
+export function postMortem(
+  review: Review,
+  links: PostMortemLinks,
+  locale: Locale,
+  looseEnds: readonly LooseEnd[] = [],
+): string {
+  const { id, title, faults, oddities } = review.incident;
+  const w = incidentReviewWords[locale];
+  const name = fill(w.postMortem.incident, {
+    number: id.seed,
+    difficulty: incidentWords[locale].difficulties[id.difficulty],
+  });
+  const timeline = foldLooks(review.events).map((row) => item('-', timelineItem(review, row, locale)));
+  const isSpelledOut = quotedTexts(review, locale).some((text) => printable(text) !== text);
+  const prevention = faults.map(({ prevention: text, lesson }) => {
+    const link = links.lessons[lesson];
+    return `- ${prose(text[locale])}${link ? ` [${escaped(link.title)}](${link.href})` : ''}`;
+  });
+  return `${[
+    `# ${fill(w.postMortem.title, { title: prose(title[locale]) })}`,
+    `[${name}](${links.incident}) · **${review.resolved ? w.resolved : w.notResolved}**`,
+    ...section(w.postMortem.summary, [
+      fill(w.postMortem.requests, requestCounts(review)),
+      reviewStats(review, locale)
+        .map((stat) => `- ${stat.name}: ${stat.value}`)
+        .join('\n'),
+    ]),
+    ...section(
+      fill(w.postMortem.causes, { n: faults.length }),
+      faults.flatMap((fault, i) => [
+        `### ${faults.length > 1 ? `${i + 1}. ` : ''}${prose(fault.title[locale])}`,
+        prose(fault.explanation[locale]),
+      ]),
+    ),
+    ...section(w.timeline, [
+      w.postMortem.times + (isSpelledOut ? ` ${w.postMortem.spelledOut}` : ''),
+      ...timeline,
+      ...neverShown(review, locale),
+    ]),
+    ...section(
+      w.path,
+      review.paths.flat().map((step, i) => item(`${i + 1}.`, pathItem(step, locale))),
+    ),
+    ...section(
+      w.looseEnds.title,
+      looseEnds.length === 0 ? [] : [looseEnds.map((each) => `- ${prose(looseEndText(each, locale))}`).join('\n')],
+    ),
+    ...section(w.prevention, [prevention.join('\n')]),
+    ...section(
+      w.oddities,
+      oddities.length === 0 ? [] : [oddities.map((text) => `- ${prose(text[locale])}`).join('\n')],
+    ),
+  ].join('\n\n')}\n`;
+}
+
+const quotedTexts = (review: Review, locale: Locale): string[] =>
+  review.events.flatMap((event) =>
+    event.kind === 'activity'
+      ? [eventWords(review, event, locale).typed ?? '', ...event.revealed.map(({ line }) => line)]
+      : [],
+  );
+
+function timelineItem(review: Review, row: ReviewRow, locale: Locale): string[] {
+  const w = incidentReviewWords[locale];
+  const time = `**${clockTime(row.at - review.pagedAt)}**`;
+  if (row.kind === 'looks') {
+    const typed = row.events.map((event) => eventWords(review, event, locale).typed);
+    return [`${time} ${fill(w.postMortem.looks, { n: typed.length })}`, block(typed.join('\n'), 'sh')];
+  }
+  const { lead, text, typed, place, note } = eventWords(review, row, locale);
+  if (row.kind !== 'activity') return [[time, lead, prose(text ?? '')].filter(Boolean).join(' ')];
+  const heading = place === undefined ? prose(text ?? '') : `${w.signs[row.activity.effect]} (${escaped(place)}):`;
+  return [
+    `${time} ${heading}`,
+    ...(typed === undefined ? [] : [block(typed, place === undefined ? 'text' : 'sh')]),
+    ...row.revealed.flatMap(({ fault, line }) => [`${revealedLabel(review, fault, locale)}:`, block(line, 'text')]),
+    ...(note === undefined ? [] : [note]),
+  ];
+}
+
+function pathItem({ commands, purpose, wasMissed }: PathStep, locale: Locale): string[] {
+  const w = incidentReviewWords[locale];
+  const lines = commands.flatMap(({ host, line }, i) =>
+    host === commands[i - 1]?.host ? [line] : [`# ${fill(w.onHost, { host })}`, line],
+  );
+  return [prose(purpose[locale]) + (wasMissed ? ` **${w.missed}**` : ''), block(lines.join('\n'), 'sh')];
+}

@@ -1,0 +1,54 @@
+import type { JSX } from 'preact';
+import { clockText } from '../../model/shift/marks.ts';
+import type { ShiftProgress } from './shift-progress.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { shiftWords } from '../../../../ui/words/sections.ts';
+import { OnCallPage } from '../OnCallPage.tsx';
+import { HandInForm } from './HandInForm.tsx';
+import { ShiftHeading } from './ShiftHeading.tsx';
+
+/** What comes before each incident: the rules before the first, and the previous result before the others. */
+export function ShiftBriefing(props: { locale: Locale; progress: ShiftProgress; onNext: () => void }): JSX.Element {
+  const { locale, progress, onNext } = props;
+  const w = shiftWords[locale];
+  const done = progress.finished.length;
+  const last = progress.finished.at(-1);
+  return (
+    <OnCallPage>
+      <div class="on-call-notice shift">
+        <ShiftHeading {...{ locale, progress }} />
+        {last ? (
+          <p>
+            {fill(last.outcome === 'resolved' ? w.wasResolved : w.wasGivenUp, {
+              i: done,
+              time: clockText(last.seconds),
+            })}
+          </p>
+        ) : (
+          <ul>
+            {Object.values(w.rules).map((rule) => (
+              <li key={rule}>{fill(rule, { n: progress.shift.length })}</li>
+            ))}
+          </ul>
+        )}
+        <button type="button" class="btn primary" onClick={onNext}>
+          {last ? fill(w.next, { i: done + 1 }) : w.begin}
+        </button>
+        {last ? (
+          <details>
+            <summary>{w.saveSoFar}</summary>
+            <HandInForm {...{ locale, progress }} />
+          </details>
+        ) : (
+          <div class="fields">
+            <label>
+              <span>{w.link}</span>
+              <input class="mono" readOnly value={location.href} onFocus={(event) => event.currentTarget.select()} />
+            </label>
+            <small>{w.homework}</small>
+          </div>
+        )}
+      </div>
+    </OnCallPage>
+  );
+}

@@ -1,0 +1,117 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { clockText, gradeText, scoreOf } from '../../model/shift/marks.ts';
+import type { Incident } from '../../model/incident.ts';
+import type { IncidentGrade } from '../../model/shift/verdict.ts';
+import { loadGrader } from './load-grader.ts';
+import type { ShiftProgress } from './shift-progress.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { shiftWords } from '../../../../ui/words/sections.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
+import { HandInForm } from './HandInForm.tsx';
+import { ShiftHeading } from './ShiftHeading.tsx';
+import { ShiftReview } from './ShiftReview.tsx';
+
+interface Props {
+  locale: Locale;
+  progress: ShiftProgress;
+  incidents: readonly Incident[];
+  /** By the lesson's ID. */
+  lessonTitles: Readonly<Record<string, string>>;
+}
+
+/** Grades the hand-in as a teacher's grader would, so that the learner sees the same marks. */
+function useGrades(progress: ShiftProgress): readonly (IncidentGrade | null)[] {
+  const [grades, setGrades] = useState<readonly (IncidentGrade | null)[]>(() => progress.sections.map(() => null));
+  useEffect(() => {
+    let isShown = true;
+    const gradeAll = async (): Promise<void> => {
+      for (const [i, section] of progress.sections.entries()) {
+        if (!isShown) return;
+        const grade = await loadGrader()
+          .then((grader) => grader.gradeSection(progress.shift, i, section))
+          .catch((): IncidentGrade => ({ verdict: 'failed' }));
+        setGrades((known) => known.with(i, grade));
+      }
+    };
+    void gradeAll();
+    return () => void (isShown = false);
+  }, [progress]);
+  return grades;
+}
+
+/** The end of a shift: marks and times, the reviews, the hand-in file, and what it proves. */
+export function ShiftResult({ locale, progress, incidents, lessonTitles }: Props): JSX.Element {
+  const w = shiftWords[locale];
+  const grades = useGrades(progress);
+  const [reviewed, setReviewed] = useState<number>();
+  useFocusOnChange(reviewed);
+  if (reviewed !== undefined)
+    return (
+      <ShiftReview
+        {...{ locale, lessonTitles }}
+        incident={incidents[reviewed]!}
+        lab={progress.finished[reviewed]!.lab}
+        onBack={() => setReviewed(undefined)}
+      />
+    );
+  return (
+    <OnCallPage>
+      <div class="on-call-notice shift">
+        <ShiftHeading {...{ locale, progress }} />
+        <p class="score" role="status">
+          {grades.includes(null) ? w.checking : fill(w.score, { marks: scoreOf({ grades }), n: grades.length })}
+        </p>
+        <table class="board">
+          <caption class="vh">{w.result}</caption>
+          <thead>
+            <tr>
+              {[w.incident, w.outcome, w.time, w.review].map((heading) => (
+                <th scope="col" key={heading}>
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {grades.map((grade, i) => (
+              <tr key={i}>
+                <th scope="row">{`${i + 1}. ${incidents[i]!.title[locale]}`}</th>
+                <td class={grade?.verdict === 'resolved' ? 'solved' : ''}>
+                  {grade?.verdict === 'resolved' && <Icon name="check" size={14} />}{' '}
+                  {grade ? gradeText(grade, locale) : '…'}
+                </td>
+                <td class="num">{clockText(progress.finished[i]!.seconds)}</td>
+                <td>
+                  <button
+                    type="button"
+                    class="btn s"
+                    aria-label={fill(w.reviewOf, { i: i + 1 })}
+                    onClick={() => setReviewed(i)}
+                  >
+                    {w.review}
+                  </button>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        <h2>{w.handIn}</h2>
+        <HandInForm {...{ locale, progress }} />
+        <h2>{w.proves}</h2>
+        <p>{w.provesText}</p>
+        <h2>{w.provesNot}</h2>
+        <ul>
+          {Object.values(w.limits).map((limit) => (
+            <li key={limit}>{limit}</li>
+          ))}
+        </ul>
+        <p>{w.supervise}</p>
+        <a class="btn" href={location.pathname}>
+          {w.toOnCall}
+        </a>
+      </div>
+    </OnCallPage>
+  );
+}

@@ -1,0 +1,67 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Micros } from '../../../../client/phase.ts';
+import { formatIncidentId } from '../../model/id.ts';
+import type { Incident } from '../../model/incident.ts';
+import { openLab } from '../../../../lab/open.ts';
+import { pageAddress } from '../../../classroom/ui/state/membership.ts';
+import type { EndedIncident } from '../state/incident.ts';
+import { restoreIncident } from '../state/restore-incident.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { commonWords, shiftWords } from '../../../../ui/words/sections.ts';
+import { Icon } from '../../../../ui/controls/icons.tsx';
+import { IncidentReplay } from '../IncidentReplay.tsx';
+import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
+import { IncidentReview } from '../debrief/IncidentReview.tsx';
+import { PathWalk } from '../debrief/PathWalk.tsx';
+
+interface Props {
+  locale: Locale;
+  incident: Incident;
+  /** The learner's attempt, as written by `toText`. */
+  lab: string;
+  /** By the lesson's ID. */
+  lessonTitles: Readonly<Record<string, string>>;
+  onBack: () => void;
+}
+
+/** The review of one incident of a shift that is over. It replays the stored attempt first. */
+export function ShiftReview({ locale, incident, lab, lessonTitles, onBack }: Props): JSX.Element {
+  const w = shiftWords[locale];
+  const [ended, setEnded] = useState<EndedIncident | 'failed'>();
+  /** The moment at which a replay is open, or the walk through the shortest path. */
+  const [detour, setDetour] = useState<Micros | 'path'>();
+  useEffect(
+    () => void restoreIncident(incident, lab, openLab).then(setEnded, () => setEnded('failed')),
+    [incident, lab],
+  );
+  useFocusOnChange(detour);
+
+  const toReview = (): void => setDetour(undefined);
+  if (typeof ended === 'object' && detour === 'path') return <PathWalk {...{ locale, ended }} onBack={toReview} />;
+  if (typeof ended === 'object' && typeof detour === 'number')
+    return <IncidentReplay {...{ locale, ended }} at={detour} onBack={toReview} />;
+  const lessons = Object.fromEntries(
+    Object.entries(lessonTitles).map(([id, title]) => [id, { title, href: pageAddress(`${id}/`) }]),
+  );
+  return (
+    <OnCallPage>
+      <div class="shift-review">
+        <button type="button" class="btn" onClick={onBack}>
+          <Icon name="back" size={14} />
+          {w.backToResult}
+        </button>
+        <p role="status">{ended === 'failed' ? w.noReview : !ended && commonWords[locale].loading}</p>
+      </div>
+      {typeof ended === 'object' && (
+        <IncidentReview
+          connect={openLab}
+          {...{ locale, ended, lessons }}
+          link={pageAddress(`on-call/#incident=${formatIncidentId(incident.id)}`)}
+          onReplay={setDetour}
+          onWatch={() => setDetour('path')}
+        />
+      )}
+    </OnCallPage>
+  );
+}

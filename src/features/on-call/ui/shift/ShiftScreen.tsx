@@ -1,0 +1,93 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { LabStore } from '../../../../client/storage/lab-store.ts';
+import { generateIncident } from '../../model/generate.ts';
+import type { IncidentId } from '../../model/id.ts';
+import type { Incident } from '../../model/incident.ts';
+import { formatShiftId, type ShiftId } from '../../model/shift/id.ts';
+import { incidentsOf } from '../../model/shift/incidents.ts';
+import { forgetIncidentLab } from '../state/incident-labs.ts';
+import type { EndedIncident } from '../state/incident.ts';
+import { ShiftProgress } from './shift-progress.ts';
+import { fill, type Locale, type Messages } from '../../../../ui/words/index.ts';
+import { incidentWords, shiftWords } from '../../../../ui/words/sections.ts';
+import { IncidentWorkbench } from '../IncidentWorkbench.tsx';
+import { useFocusOnChange } from '../OnCallPage.tsx';
+import { ShiftBriefing } from './ShiftBriefing.tsx';
+import { ShiftResult } from './ShiftResult.tsx';
+import { useClass } from './use-class.ts';
+import './shift.css';
+
+interface Props {
+  t: Messages;
+  locale: Locale;
+  shift: ShiftId;
+  store: LabStore;
+  /** By the lesson's ID. */
+  lessonTitles: Readonly<Record<string, string>>;
+}
+
+/** An incident without the advice that the terminal otherwise gives after a failed command. */
+function unaided(id: IncidentId): Incident {
+  const incident = generateIncident(id);
+  const steps = incident.lesson.steps.map((step) => ({ ...step, unaided: true as const }));
+  return { ...incident, lesson: { ...incident.lesson, steps } };
+}
+
+const labName = (shift: ShiftId, index: number): string => `shift-${formatShiftId(shift)}-${index + 1}`;
+
+/** A shift: its rules, each incident in turn, and the result. Give it a `key` that changes with the shift. */
+export default function ShiftScreen({ locale, shift, store, lessonTitles }: Props): JSX.Element {
+  const w = shiftWords[locale];
+  const [progress] = useState(() => new ShiftProgress(shift, store.values));
+  const incidents = useMemo(() => incidentsOf(progress.shift).map(unaided), [progress]);
+  // An incident that has ended stays on the screen until the learner goes on.
+  const [index, setIndex] = useState(progress.current);
+  const recording = useRef(Promise.resolve());
+  const reportToClass = useClass(locale, progress);
+  useFocusOnChange(index);
+  useEffect(() => {
+    const { title } = document;
+    document.title = `${fill(shiftWords[locale].title, { seed: progress.shift.seed })} | ${title}`;
+    return () => void (document.title = title);
+  }, [locale, progress]);
+  useEffect(() => {
+    // A finished incident's lab is part of the progress, so the autosaved copy only takes up room.
+    if (index !== undefined || progress.isUnstored.peek()) return;
+    for (const i of progress.finished.keys())
+      forgetIncidentLab(store, labName(progress.shift, i)).catch(() => undefined);
+  }, [index, progress, store]);
+
+  if (index === undefined) {
+    const openNext = (): void => {
+      progress.openNext();
+      setIndex(progress.current);
+    };
+    return progress.isOver ? (
+      <ShiftResult {...{ locale, progress, incidents, lessonTitles }} />
+    ) : (
+      <ShiftBriefing {...{ locale, progress }} onNext={openNext} />
+    );
+  }
+
+  const record = ({ lab }: EndedIncident): void => void (recording.current = progress.finish(index, lab));
+  return (
+    <IncidentWorkbench
+      key={index}
+      {...{ locale, store }}
+      incident={incidents[index]!}
+      name={labName(shift, index)}
+      hints={false}
+      canStartOver={false}
+      labels={{
+        // The incident's own number would let the learner open it with hints in another tab.
+        eyebrow: `${fill(w.title, { seed: shift.seed })} · ${fill(w.position, { i: index + 1, n: shift.length })}`,
+        onward: index + 1 < shift.length ? w.goOn : w.seeResult,
+        giveUp: incidentWords[locale].confirm.giveUpAction,
+      }}
+      onOpen={(attempt, page) => reportToClass({ index, attempt, page })}
+      onResult={record}
+      onEnd={() => void recording.current.then(() => setIndex(undefined))}
+    />
+  );
+}

@@ -1,0 +1,162 @@
+import { batch, computed, signal } from '@preact/signals';
+import type { LabController } from '../../../../client/controller.ts';
+import type { Micros } from '../../../../client/phase.ts';
+import type { LabRun } from '../../../../client/run.ts';
+import { isByLearner } from '../../../../client/script.ts';
+import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
+import type { Incident } from '../../model/incident.ts';
+import type { Outcome } from '../../model/result.ts';
+import { ActivityLog } from '../../model/debrief/activity-log.ts';
+import type { ActivityRecord } from '../../model/debrief/activity.ts';
+import type { TrafficView } from '../../../../lab/index.ts';
+
+/** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
+export interface EndedIncident extends Outcome {
+  readonly incident: Incident;
+  readonly record: ActivityRecord;
+  readonly traffic: TrafficView | undefined;
+  /** The script, up to the mark that ended the attempt. */
+  readonly lab: SavedLab;
+}
+
+/** `opening`: the lab is being set up or restored. `ready`: the clock waits for the learner's first input. */
+export type IncidentStatus = 'opening' | 'ready' | 'working' | 'resolved' | 'gave up';
+
+const second: Micros = 1_000_000;
+const waitTime = 30 * second;
+/** The time that a shell gets to print its prompt while the lab is paused. */
+const promptTime = second / 10;
+
+/**
+ * A learner's work on an incident, in a lab that runs `incident.lesson`. Everything is computed from the lab's script,
+ * so a reload brings back the time, the hints and the result. Construct it before the lab is opened.
+ */
+export class IncidentAttempt {
+  readonly incident: Incident;
+  readonly #lab: LabController;
+  readonly #record;
+  readonly #traffic = signal<TrafficView | undefined>(undefined);
+  readonly #ended = signal<EndedIncident | undefined>(undefined);
+  readonly #hasStarted = signal(false);
+  readonly #status = computed((): IncidentStatus => {
+    if (this.ended) return this.ended.resolved ? 'resolved' : 'gave up';
+    if (!this.#lab.isReady) return 'opening';
+    return this.#hasStarted.value ? 'working' : 'ready';
+  });
+  readonly #sinceReport = computed(() => {
+    const { phase, clock } = this.#lab;
+    const now = phase.is === 'replaying' ? phase.until : (clock.value?.now ?? 0);
+    return this.#hasStarted.value ? Math.floor(Math.max(0, now - (this.record.pagedAt ?? now)) / second) * second : 0;
+  });
+  /** The latest time that the lab was asked to run to. */
+  #target: Micros = 0;
+
+  constructor(incident: Incident, lab: LabController) {
+    this.incident = incident;
+    this.#lab = lab;
+    this.#record = signal(new ActivityLog(incident.faults).record);
+    lab.eachRun((run) => this.#follow(run));
+  }
+
+  get status(): IncidentStatus {
+    return this.#status.value;
+  }
+
+  /** What the learner has done so far, including the hints that they have opened. */
+  get record(): ActivityRecord {
+    return this.#record.value;
+  }
+
+  /** Undefined until the lab is ready. */
+  get traffic(): TrafficView | undefined {
+    return this.#traffic.value;
+  }
+
+  get ended(): EndedIncident | undefined {
+    return this.#ended.value;
+  }
+
+  /** The lab's time since the report, rounded down to a second. */
+  get sinceReport(): Micros {
+    return this.#sinceReport.value;
+  }
+
+  /** The time on the learner's clock, which stops at the end. */
+  get elapsed(): Micros {
+    return this.ended?.took ?? this.sinceReport;
+  }
+
+  /** Starts the clock, unless it has been started before. The learner's first input does this too. */
+  start(): void {
+    const { run, isReady, time } = this.#lab;
+    if (!run || !isReady || this.#hasStarted.peek()) return;
+    run.hasWork = true;
+    batch(() => {
+      this.#hasStarted.value = true;
+      time.setPaused(false);
+    });
+  }
+
+  /** Lets 30 seconds pass at once, on the clock and in the cluster. */
+  wait(): void {
+    const { run, isReady } = this.#lab;
+    if (!run || !isReady) return;
+    this.start();
+    this.#advanceTo(Math.max(run.now, this.#target) + waitTime);
+  }
+
+  /** @param level from 1 to 3 */
+  openHint(fault: number, level: number): void {
+    this.#mark(`hint ${fault}.${level}`);
+  }
+
+  giveUp(): void {
+    this.#mark('gave up');
+  }
+
+  #mark(name: string): void {
+    if (this.status !== 'ready' && this.status !== 'working') return;
+    this.start();
+    this.#lab.send({ type: 'mark', name });
+  }
+
+  #advanceTo(until: Micros): void {
+    this.#target = Math.max(this.#target, until);
+    this.#lab.advanceTo(this.#target);
+  }
+
+  #follow(run: LabRun): void {
+    const lab = this.#lab;
+    const log = new ActivityLog(this.incident.faults);
+    this.#target = 0;
+    batch(() => {
+      this.#record.value = log.record;
+      this.#traffic.value = this.#ended.value = undefined;
+      this.#hasStarted.value = run.origin !== 'new';
+      if (run.origin === 'new') lab.time.setPaused(true);
+    });
+    run.on('message', (message) => {
+      log.receive(message);
+      this.#update(run, log.record);
+    });
+    run.on('line', (line) => {
+      if (!lab.isReady) return;
+      if (isByLearner(line)) this.start();
+      else if (line.input.type === 'terminal.open' && lab.time.isPaused) this.#advanceTo(line.at + promptTime);
+    });
+    run.on('ready', () => this.#update(run, log.record));
+  }
+
+  #update(run: LabRun, record: ActivityRecord): void {
+    const { pagedAt, end, hints } = record;
+    const traffic = run.view?.traffic;
+    batch(() => {
+      this.#record.value = record;
+      if (this.#lab.isReady) this.#traffic.value = traffic;
+      if (!end || pagedAt === undefined || this.#ended.peek()) return;
+      const lab = { header: run.header, lines: [...run.lines], now: end.at };
+      const outcome = { resolved: end.resolved, took: end.at - pagedAt, hints: hints.length };
+      this.#ended.value = { ...outcome, incident: this.incident, record, traffic, lab };
+    });
+  }
+}

@@ -1,0 +1,132 @@
+import type { KeyValueStore } from '../../../../client/storage/backend.ts';
+import type { CalendarDay } from '../../model/daily.ts';
+import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
+import type { IncidentResult, Outcome } from '../../model/result.ts';
+import { count, number, read, record, truth, whole, type Read, type Schema } from '../../../../lab/schema.ts';
+
+/*
+ * The incidents that a learner has played. Each attempt has a key of its own, and a result is never rewritten, so two
+ * tabs can't overwrite each other's, and importing a file with saved work needs no merging:
+ *
+ *   swarmbox:on-call:ID        the attempt that is under way
+ *   swarmbox:on-call:ID:TOOK   an attempt that ended after TOOK virtual microseconds
+ */
+const prefix = 'swarmbox:on-call:';
+
+/** The range of a `Date`. */
+const time = whole(-8.64e15, 8.64e15);
+const day = whole(-1e8, 1e8);
+/** `attempt` counts from 1. Unlike `at`, it doesn't depend on the clock being right. */
+const begunFields = { attempt: count, began: day, at: time };
+const begun = record(begunFields);
+const ended = record({ ...begunFields, ended: day, resolved: truth, took: number(0, Infinity), hints: count });
+
+export const dayLength = 24 * 60 * 60 * 1000;
+
+/** Counted in UTC, where daylight saving time doesn't change the length of a day. */
+export const calendarDay = (date: Date): CalendarDay =>
+  Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / dayLength;
+
+export interface UnfinishedIncident {
+  readonly id: IncidentId;
+  /** When it began, in milliseconds since the Unix epoch. */
+  readonly at: number;
+}
+
+/** Both lists have the latest first. */
+export interface PlayedIncidents {
+  readonly results: readonly IncidentResult[];
+  readonly unfinished: readonly UnfinishedIncident[];
+}
+
+export class OnCallHistory {
+  readonly #values: KeyValueStore;
+
+  constructor(values: KeyValueStore) {
+    this.#values = values;
+  }
+
+  /** Leaves out damaged entries. Undefined if storage is blocked. */
+  read(): PlayedIncidents | undefined {
+    try {
+      const results: IncidentResult[] = [];
+      const unfinished: UnfinishedIncident[] = [];
+      for (const [name, keys] of this.#resultKeys()) {
+        const id = parseIncidentId(name);
+        if (typeof id === 'string') continue;
+        const attempts = keys.flatMap((key) => this.#get(key, ended) ?? []).sort((a, b) => a.at - b.at);
+        // After an import, each browser may have had a first attempt.
+        const first = attempts.find(({ attempt }) => attempt === 1);
+        for (const each of attempts) results.push({ ...each, id, isFirstTry: each === first });
+        const current = this.#current(name, keys);
+        if (current) unfinished.push({ id, at: current.at });
+      }
+      return { results: results.sort(latestFirst), unfinished: unfinished.sort(latestFirst) };
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Records that an attempt is under way, unless one already is. Returns false if storage is blocked or full. */
+  begin(id: IncidentId, now: Date): boolean {
+    return this.#change(id, (name, keys) => {
+      if (this.#current(name, keys)) return;
+      const attempt: Read<typeof begun> = { attempt: keys.length + 1, began: calendarDay(now), at: now.getTime() };
+      this.#values.set(prefix + name, JSON.stringify(attempt));
+    });
+  }
+
+  /**
+   * Records the end of an attempt. Recording the same one again, as after a reload, changes nothing. Returns false if
+   * storage is blocked or full.
+   */
+  end(id: IncidentId, { resolved, took, hints }: Outcome, now: Date): boolean {
+    return this.#change(id, (name, keys) => {
+      const key = `${prefix}${name}:${took}`;
+      const today = calendarDay(now);
+      const began = this.#current(name, keys)?.began ?? today;
+      const attempt = keys.length + 1;
+      const result: Read<typeof ended> = { attempt, began, ended: today, at: now.getTime(), resolved, took, hints };
+      if (!keys.includes(key)) this.#values.set(key, JSON.stringify(result));
+      this.#values.delete(prefix + name);
+    });
+  }
+
+  #change(id: IncidentId, work: (name: string, resultKeys: readonly string[]) => void): boolean {
+    try {
+      const name = formatIncidentId(id);
+      work(name, this.#resultKeys().get(name) ?? []);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /** The keys of each incident's results. Damaged ones are included, since the learner has still seen the review. */
+  #resultKeys(): Map<string, string[]> {
+    const all = new Map<string, string[]>();
+    for (const key of this.#values.keys()) {
+      if (!key.startsWith(prefix)) continue;
+      const [name = '', took] = key.slice(prefix.length).split(':');
+      all.set(name, [...(all.get(name) ?? []), ...(took === undefined ? [] : [key])]);
+    }
+    return all;
+  }
+
+  /** The attempt that is under way. An old backup can bring back one that has ended since. */
+  #current(name: string, resultKeys: readonly string[]): Read<typeof begun> | undefined {
+    const stored = this.#get(prefix + name, begun);
+    return stored && stored.attempt > resultKeys.length ? stored : undefined;
+  }
+
+  #get<T>(key: string, schema: Schema<T>): T | undefined {
+    const text = this.#values.get(key);
+    try {
+      return read(schema, JSON.parse(text ?? 'null'));
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+const latestFirst = (a: { at: number }, b: { at: number }): number => b.at - a.at;

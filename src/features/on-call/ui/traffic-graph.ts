@@ -1,0 +1,101 @@
+import type { Micros } from '../../../client/phase.ts';
+import type { ActivityRecord } from '../model/debrief/activity.ts';
+import type { TrafficPeriod } from '../../../lab/index.ts';
+
+/* The graph of an incident's failed requests. Positions are shares of its width, from 0 to 1. */
+
+/** Of several markers above one bar, the first in this list is drawn. */
+export const markerKinds = ['revealed', 'broke', 'resolved', 'gaveUp', 'report', 'hint', 'changed', 'looked'] as const;
+export type MarkerKind = (typeof markerKinds)[number];
+
+export interface TrafficMarker {
+  readonly at: Micros;
+  readonly kind: MarkerKind;
+}
+
+export interface TrafficChart {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The share of failed requests at the top of the graph. */
+  readonly top: number;
+  readonly barWidth: number;
+  /** Times without requests have no bar. */
+  readonly bars: readonly { readonly x: number; readonly at: Micros; readonly share: number }[];
+  readonly ticks: readonly { readonly x: number; readonly at: Micros }[];
+  readonly markers: readonly { readonly x: number; readonly kind: MarkerKind }[];
+}
+
+const second: Micros = 1_000_000;
+const period = 5 * second;
+/** A longer incident gets bars that span several periods. */
+const maxBars = 90;
+const maxTicks = 6;
+const tickMinutes = [1, 2, 5, 10, 15, 30];
+/** Markers that are closer than this would overlap. */
+const markerWidth = 1 / 36;
+
+/** `3:42`, `−1:00` or `1:02:03`: a time on the clock of an incident. */
+export function clockTime(time: Micros): string {
+  const seconds = Math.floor(Math.abs(time) / second);
+  const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  const pad = (n: number): string => String(n).padStart(2, '0');
+  return `${time < 0 && seconds > 0 ? '−' : ''}${h > 0 ? `${h}:${pad(m)}` : m}:${pad(s)}`;
+}
+
+/** The share of requests that failed; undefined if there were none. */
+export function failedShare(periods: readonly TrafficPeriod[]): number | undefined {
+  const requests = periods.reduce((sum, each) => sum + each.requests, 0);
+  return requests === 0 ? undefined : periods.reduce((sum, each) => sum + each.failed, 0) / requests;
+}
+
+/** The same for the last 30 seconds. */
+export const recentShare = (periods: readonly TrafficPeriod[]): number | undefined =>
+  failedShare(periods.slice((-30 * second) / period));
+
+/** Only none and all are rounded to 0 and 100. */
+export const percent = (share: number): number =>
+  share === 0 || share === 1 ? share * 100 : Math.min(99, Math.max(1, Math.round(share * 100)));
+
+/** The markers that give nothing away: the report, and what the learner did. */
+export const markersOf = ({ pagedAt, activities, hints }: ActivityRecord): TrafficMarker[] => [
+  ...(pagedAt === undefined ? [] : [{ at: pagedAt, kind: 'report' } as const]),
+  ...activities.map(({ at, effect }) => ({ at, kind: effect })),
+  ...hints.map(({ at }) => ({ at, kind: 'hint' }) as const),
+];
+
+/** @param origin time 0:00 */
+export function trafficChart(
+  periods: readonly TrafficPeriod[],
+  markers: readonly TrafficMarker[],
+  origin: Micros,
+): TrafficChart {
+  const from = periods[0]?.from ?? origin;
+  const last = Math.max(origin, (periods.at(-1)?.from ?? origin) + period);
+  const barTime = Math.ceil((last - from) / period / maxBars) * period;
+  // There is room for the bar that is still being counted, since markers come before their bar.
+  const to = from + (Math.floor((last - from) / barTime) + 1) * barTime;
+  const x = (at: Micros): number => Math.min(1, (at - from) / (to - from));
+
+  const groups = new Map<Micros, TrafficPeriod[]>();
+  for (const each of periods) {
+    const at = from + Math.floor((each.from - from) / barTime) * barTime;
+    groups.set(at, [...(groups.get(at) ?? []), each]);
+  }
+  const bars = [...groups].flatMap(([at, group]) => {
+    const share = failedShare(group);
+    return share === undefined ? [] : { x: x(at), at, share };
+  });
+
+  const minutes = (to - from) / (60 * second) / maxTicks;
+  const step = (tickMinutes.find((each) => each >= minutes) ?? Math.ceil(minutes / 60) * 60) * 60 * second;
+  const ticks = [];
+  for (let at = origin + Math.ceil((from - origin) / step) * step; at <= to; at += step) ticks.push({ x: x(at), at });
+
+  const drawn: { x: number; kind: MarkerKind }[] = [];
+  for (const kind of markerKinds)
+    for (const { at } of markers.filter((marker) => marker.kind === kind && marker.at >= from))
+      if (drawn.every((other) => Math.abs(other.x - x(at)) >= markerWidth)) drawn.push({ x: x(at), kind });
+
+  const top = bars.some(({ share }) => share > 0.5) ? 1 : 0.5;
+  return { from, to: last, top, barWidth: barTime / (to - from), bars, ticks, markers: drawn };
+}

@@ -1,0 +1,104 @@
+import type { Pause, Plan, Talk } from '../model/plan.ts';
+import { discussions } from './discussions.ts';
+
+const rest: Pause = { pause: 'short', minutes: 15 };
+const lunch: Pause = { pause: 'lunch', minutes: 60 };
+const why = { ko: '서버 한 대로는 왜 부족할까요?', en: "Why one server isn't enough" };
+const wrapUp = { ko: '돌아보기', en: 'Wrap-up' };
+
+const welcome = (minutes: number): Talk => ({
+  talk: { ko: '인사와 접속', en: 'Welcome and joining' },
+  joining: true,
+  minutes,
+  asks: [],
+});
+
+/** The plans of the page `teach/`, each with a page of its own. */
+export const plans: readonly Plan[] = [
+  {
+    id: 'hour',
+    title: { ko: '한 시간', en: 'An hour' },
+    aim: { ko: '장애가 나면 스웜이 어떻게 복구하는지 봐요.', en: 'See how a swarm repairs what breaks.' },
+    minutes: 60,
+    days: [
+      [
+        welcome(5),
+        { talk: why, minutes: 5, asks: [discussions.oneServer] },
+        { lesson: 'first-swarm', who: 'everybody' },
+        { lesson: 'services-and-tasks', steps: ['create', 'find-it'], who: 'everybody' },
+        { lesson: 'self-healing', steps: ['kill-one', 'how-it-died'], who: 'everybody' },
+        { lesson: 'rolling-updates', steps: ['before', 'update'], who: 'everybody', late: 'all' },
+        { talk: wrapUp, minutes: 5, asks: [discussions.repairs] },
+      ],
+    ],
+  },
+  {
+    id: 'half-day',
+    title: { ko: '반나절', en: 'Half a day' },
+    aim: {
+      ko: '서비스를 운영하고 안전하게 업데이트한 뒤, Compose 파일을 스택으로 배포해요.',
+      en: 'Run a service, update it safely, and deploy a Compose file as a stack.',
+    },
+    minutes: 240,
+    days: [
+      [
+        welcome(10),
+        { talk: why, minutes: 5, asks: [discussions.oneServer] },
+        { lesson: 'first-swarm', who: 'everybody' },
+        { lesson: 'services-and-tasks', who: 'everybody' },
+        { lesson: 'service-modes', who: 'everybody', late: ['switch-mode', 'on-your-own'], fast: 'stuck-at-zero' },
+        rest,
+        { lesson: 'self-healing', who: 'pairs' },
+        { lesson: 'node-failure', who: 'pairs', late: ['stop-engine', 'cut-cable'], fast: 'lazy-node' },
+        rest,
+        { lesson: 'rolling-updates', who: 'everybody' },
+        { lesson: 'failed-updates', steps: ['paused', 'rollback'], who: 'everybody', late: 'all' },
+        { lesson: 'stacks', who: 'everybody' },
+        { talk: wrapUp, minutes: 10, asks: [discussions.staying, discussions.repairs] },
+      ],
+    ],
+  },
+  {
+    id: 'two-days',
+    title: { ko: '이틀', en: 'Two days' },
+    aim: { ko: '스웜을 직접 운영해요.', en: 'Operate a swarm.' },
+    minutes: 390,
+    days: [
+      [
+        welcome(15),
+        { talk: why, minutes: 10, asks: [discussions.oneServer] },
+        { lesson: 'first-swarm', who: 'everybody' },
+        { lesson: 'services-and-tasks', who: 'everybody' },
+        { lesson: 'service-modes', who: 'everybody', fast: 'stuck-at-zero' },
+        rest,
+        { lesson: 'self-healing', who: 'pairs' },
+        { lesson: 'node-failure', who: 'pairs' },
+        { lesson: 'rebalancing', who: 'pairs' },
+        { challenge: 'lazy-node', who: 'pairs', late: 'all' },
+        lunch,
+        { lesson: 'rolling-updates', who: 'everybody' },
+        { lesson: 'failed-updates', who: 'everybody', late: ['canary', 'continue'] },
+        rest,
+        { lesson: 'health-checks', who: 'everybody' },
+        { lesson: 'stacks', who: 'everybody' },
+        { talk: wrapUp, minutes: 15, asks: [discussions.staying, discussions.repairs] },
+      ],
+      [
+        welcome(5),
+        { lesson: 'secrets', who: 'everybody' },
+        { lesson: 'volumes', who: 'everybody' },
+        { lesson: 'ingress', who: 'everybody' },
+        rest,
+        { lesson: 'overlay-networks', who: 'everybody' },
+        { lesson: 'nodes', who: 'pairs' },
+        { challenge: 'ghosts', who: 'pairs', late: 'all' },
+        lunch,
+        { lesson: 'placement', who: 'everybody', late: ['max', 'reserve'] },
+        { lesson: 'quorum', who: 'pairs' },
+        rest,
+        { lesson: 'voting-app', who: 'teams' },
+        { talk: wrapUp, minutes: 10, asks: [discussions.token, discussions.atNight] },
+      ],
+    ],
+  },
+];

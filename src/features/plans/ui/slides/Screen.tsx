@@ -1,0 +1,159 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { startTimes } from '../../model/agenda.ts';
+import type { Agenda } from '../../../classroom/model/protocol.ts';
+import { timeOfDay } from '../../model/clock.ts';
+import { siteRoot } from '../../../classroom/ui/state/membership.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { agendaWords, classWords, planWords } from '../../../../ui/words/sections.ts';
+import { richText } from '../../../../ui/controls/RichText.tsx';
+import { useInvitation } from '../../../classroom/ui/board/Invitation.tsx';
+import { QrCode } from '../../../../ui/controls/QrCode.tsx';
+import { TimeLeft } from './TimeLeft.tsx';
+import { useFit } from './use-fit.ts';
+
+/* What the projector view and the slides between lessons share. */
+
+interface Props {
+  readonly locale: Locale;
+  /** The code of the live class. */
+  readonly code: string | undefined;
+  readonly joined?: number;
+  readonly agenda: Agenda | undefined;
+  readonly now: number;
+  /** The line above the title. */
+  readonly label?: string;
+  readonly title: string;
+  readonly controls: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** One screen for the whole room, which scales with the window and never scrolls. */
+export function Screen({ locale, code, joined, agenda, now, label, title, controls, children }: Props): JSX.Element {
+  const w = agendaWords[locale];
+  return (
+    <div class="projector">
+      {code !== undefined && <JoinPanel {...{ locale, code, joined }} />}
+      <div class="now">
+        <div class="grow">
+          <p>{label}</p>
+          <h1>{title}</h1>
+        </div>
+        <div class="timer">
+          <p class="num">{fill(w.timeNow, { time: timeOfDay(now) })}</p>
+          {agenda && <TimeLeft {...{ locale, agenda, now }} />}
+        </div>
+      </div>
+      <div class="panels">{children}</div>
+      {agenda && <Coming {...{ locale, agenda, now }} />}
+      <div class="controls">{controls}</div>
+    </div>
+  );
+}
+
+function JoinPanel({
+  locale,
+  code,
+  joined,
+}: {
+  locale: Locale;
+  code: string;
+  joined: number | undefined;
+}): JSX.Element {
+  const [w, c] = [agendaWords[locale], classWords[locale]];
+  const { link, address, isOnlyHere } = useInvitation(code);
+  return (
+    <div class="join">
+      <p class="site-name">{document.querySelector('a.brand')?.textContent}</p>
+      <QrCode text={link} label={c.qr} />
+      <dl>
+        <dt>{w.joinAt}</dt>
+        <dd>{address}</dd>
+        <dt>{c.code}</dt>
+        <dd class="code mono">{code}</dd>
+      </dl>
+      {isOnlyHere && <p class="warn">{c.onlyHere}</p>}
+      {joined !== undefined && <p class="joined num">{fill(w.joined, { n: joined })}</p>}
+    </div>
+  );
+}
+
+/** The previous item of the plan, the current one, and the next two. */
+function Coming({ locale, agenda, now }: { locale: Locale; agenda: Agenda; now: number }): JSX.Element {
+  const w = agendaWords[locale];
+  const { items, at, since = now } = agenda;
+  const first = Math.max(0, Math.min(at - 1, items.length - 3));
+  const states = { [at - 1]: w.done, [at]: w.now, [at + 1]: w.next };
+  return (
+    <ol class="coming" aria-label={w.plan}>
+      {startTimes(agenda, now)
+        .slice(first, first + 4)
+        .map((start, offset) => {
+          const i = first + offset;
+          const item = items[i];
+          const done = i === at && item ? (now - since) / (item.minutes * 60_000) : Number(i <= at);
+          return (
+            <li
+              key={i}
+              aria-current={i === at ? 'step' : undefined}
+              style={{ '--done': `${Math.min(1, done) * 100}%` }}
+            >
+              <span class="num">
+                {start === undefined ? w.done : [timeOfDay(start), states[i]].filter(Boolean).join(' · ')}
+              </span>
+              {item?.title[locale] ?? planWords[locale].end}
+            </li>
+          );
+        })}
+    </ol>
+  );
+}
+
+/** What the room sees during an item without a lesson, and after the last item. */
+export function Interlude({
+  locale,
+  agenda,
+  now,
+  isLive,
+}: {
+  locale: Locale;
+  agenda: Agenda;
+  now: number;
+  isLive: boolean;
+}): JSX.Element {
+  const w = agendaWords[locale];
+  const { items, at } = agenda;
+  const item = items[at];
+  const lessons = items.filter(({ folder }) => folder !== undefined);
+  const card = useFit();
+  const listsLessons = !item || item.kind === 'joining';
+  return (
+    <section class="interlude" ref={card}>
+      {item?.kind === 'pause' && (
+        <p class="large">{fill(w.backAt, { time: timeOfDay(startTimes(agenda, now)[at + 1]!) })}</p>
+      )}
+      {item?.asks?.map(({ asks }) => (
+        <p class="question" key={asks.en}>
+          {richText(asks[locale])}
+        </p>
+      ))}
+      {item?.kind === 'joining' && (
+        <p class="question">{isLive ? w.howToJoin : fill(w.howToOpen, { address: siteAddress() })}</p>
+      )}
+      {listsLessons && lessons.length > 0 && (
+        <>
+          <h2>{item ? w.today : w.covered}</h2>
+          <ul>
+            {lessons.map(({ title }, i) => (
+              <li key={i}>{title[locale]}</li>
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}
+
+function siteAddress(): string {
+  const { host, pathname } = siteRoot();
+  return `${host}${pathname}`.replace(/\/$/, '');
+}

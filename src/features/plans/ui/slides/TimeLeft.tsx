@@ -1,0 +1,17 @@
+import type { JSX } from 'preact';
+import { minutesLeft } from '../../model/agenda.ts';
+import type { Agenda } from '../../../classroom/model/protocol.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { agendaWords } from '../../../../ui/words/sections.ts';
+
+/** How long the current item of a plan has left, or by how much it has run over. */
+export function TimeLeft({ locale, agenda, now }: { locale: Locale; agenda: Agenda; now: number }): JSX.Element | null {
+  const w = agendaWords[locale];
+  const left = minutesLeft(agenda, now);
+  if (left === undefined) return null;
+  return (
+    <b class={`time-left num ${left > 0 ? '' : 'over'}`} role="timer">
+      {left === 0 ? w.timeUp : fill(left > 0 ? w.left : w.over, { n: Math.abs(left) })}
+    </b>
+  );
+}

@@ -1,0 +1,109 @@
+import type { LabStore } from '../../../client/storage/lab-store.ts';
+import { namedLabKey, NamedLabs } from './named-labs.ts';
+import type { SavedLab } from '../../../client/storage/saved-lab.ts';
+import { headerOf } from '../../../lab/header.ts';
+import type { LabHeader } from '../../../lab/index.ts';
+import { starts, type StartName } from '../../../lessons/model/starts.ts';
+import {
+  fromText,
+  SharingError,
+  stackIn,
+  type LinkedStack,
+  type SharedLab,
+  type SharingFault,
+} from '../../../sharing/index.ts';
+import { isStartingPoint, labWith, stackLab, startingPoints, type StartingPoint } from './new-lab.ts';
+import { readFragment } from '../../../ui/lab/class-link.ts';
+
+/* The playground's address names the lab that is open, so that a reload, Back and a bookmark all lead to it. */
+
+export interface PlaygroundLab {
+  /** The key under which the work in it is saved. */
+  readonly key: string;
+  readonly header: LabHeader;
+  /** Absent for a class link, whose lab is set up from the link's files. */
+  readonly start?: SavedLab;
+  /** Its name among the user's labs. Labs from links have none until the user saves them. */
+  readonly name?: string;
+  /** The name that its link gave it. */
+  readonly title?: string | undefined;
+  /** The stack that its link deployed. */
+  readonly stack?: string;
+}
+
+/** What a link contains. The visitor sees it before anything runs. */
+export type LinkContent = { readonly shared: SharedLab } | { readonly stack: LinkedStack };
+
+/** Why the example is open instead of the lab that the address asks for. */
+export type AddressProblem =
+  | { readonly link: 'lab' | 'stack'; readonly fault: SharingFault }
+  | { readonly missing: string };
+
+export interface Destination {
+  readonly lab: PlaygroundLab;
+  /** Absent if the lab can start right away. */
+  readonly preview?: LinkContent;
+  readonly problem?: AddressProblem;
+}
+
+const example: StartingPoint = 'example-shop';
+/** The longest name of a lab. */
+export const maxNameLength = 60;
+/** The targets of the page's skip links. */
+const anchors = /^#?(|_top|text|screens|map)$/;
+
+/** Whether a fragment is meant to name a lab, rather than a place on the page. */
+export const isLabFragment = (hash: string): boolean => !anchors.test(hash);
+
+/** The start of a starting point, or of a lab with the hosts of a lesson (`M2`); undefined for any other name. */
+export function builtInStart(name: string): SavedLab | undefined {
+  if (isStartingPoint(name)) return startingPoints[name]();
+  return Object.hasOwn(starts, name) ? labWith(starts[name as StartName]) : undefined;
+}
+
+/** Finds the lab that an address leads to. Works without storage too. */
+export async function destinationOf(
+  { search, hash }: Pick<Location, 'search' | 'hash'>,
+  store: LabStore,
+): Promise<Destination> {
+  const named = async (name: string): Promise<PlaygroundLab | undefined> => {
+    const builtIn = builtInStart(name);
+    const start = await new NamedLabs(store).startOf(name, builtIn).catch(() => builtIn);
+    return start && { key: namedLabKey(name), header: start.header, start, name };
+  };
+  const fallBack = async (problem: AddressProblem): Promise<Destination> => ({ lab: (await named(example))!, problem });
+
+  const classLink = readFragment(hash);
+  if (classLink)
+    return { lab: { key: `class ${classLink.seed ?? ''}`, header: headerOf(starts.S3, classLink.seed ?? 'class') } };
+  if (isLabFragment(hash)) {
+    try {
+      const { lab, preview } = await readLink(hash);
+      // Someone who has opened the link before has already agreed to run it.
+      return (await store.load(lab.key).catch(() => undefined)) ? { lab } : { lab, preview };
+    } catch (error) {
+      if (!(error instanceof SharingError)) throw error;
+      return fallBack({ link: hash.startsWith('#stack=') ? 'stack' : 'lab', fault: error.fault });
+    }
+  }
+  const name = new URLSearchParams(search).get('lab') ?? example;
+  const lab = await named(name);
+  return lab ? { lab } : fallBack({ missing: name });
+}
+
+/** The keys contain the last characters of the compressed data, which are a checksum of all of it. */
+async function readLink(hash: string): Promise<{ lab: PlaygroundLab; preview: LinkContent }> {
+  const stack = await stackIn(hash);
+  if (stack) {
+    const start = stackLab(stack);
+    const key = `stack ${stack.name} ${hash.split('&')[0]!.slice(-16)}`;
+    return { lab: { key, header: start.header, start, title: stack.name, stack: stack.name }, preview: { stack } };
+  }
+  const shared = await fromText(hash.slice(1));
+  const start = { ...shared.script, now: shared.until };
+  const title = shared.name?.trim().slice(0, maxNameLength) || undefined;
+  return {
+    lab: { key: `shared ${hash.slice(1).slice(-16)}`, header: start.header, start, title },
+    preview: { shared },
+  };
+}

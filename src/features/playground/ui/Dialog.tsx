@@ -1,0 +1,26 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import type { Locale } from '../../../ui/words/index.ts';
+import { commonWords } from '../../../ui/words/sections.ts';
+
+interface Props {
+  locale: Locale;
+  title: string;
+  onClose: () => void;
+  children: ComponentChildren;
+}
+
+/** A modal dialog with a title and a Close button. It's open for as long as it's rendered. */
+export function Dialog({ locale, title, onClose, children }: Props): JSX.Element {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog ref={dialog} class="workbench-dialog" aria-label={title} onClose={onClose}>
+      <form method="dialog" class="row">
+        <h2 class="grow">{title}</h2>
+        <button class="btn">{commonWords[locale].close}</button>
+      </form>
+      {children}
+    </dialog>
+  );
+}

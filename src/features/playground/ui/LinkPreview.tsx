@@ -1,0 +1,98 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { moments, type Moment } from '../../../client/moments.ts';
+import { hostsAfter } from '../../../lab/added-hosts.ts';
+import type { LinkedStack, SharedLab } from '../../../sharing/index.ts';
+import { deployCommand } from '../model/new-lab.ts';
+import type { LinkContent, PlaygroundLab } from '../model/playground-address.ts';
+import { fill, lookUp, type Locale } from '../../../ui/words/index.ts';
+import { commonWords, playgroundWords, sharingWords } from '../../../ui/words/sections.ts';
+import { labTitle } from './lab-title.ts';
+import { LabPoster } from './LabPoster.tsx';
+
+/** The most commands and actions that the preview lists. */
+const maxMoments = 12;
+
+interface Props {
+  locale: Locale;
+  lab: PlaygroundLab;
+  content: LinkContent;
+  onOpen: () => void;
+}
+
+/** Shows what a link contains, so that the visitor can decide whether to run it. */
+export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Element {
+  const w = playgroundWords[locale];
+  const s = sharingWords[locale];
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  const isStack = 'stack' in content;
+  return (
+    <main class="link-preview" id="text" tabIndex={-1}>
+      <div>
+        <a class="breadcrumb" href={location.pathname}>
+          {w.title}
+        </a>
+        <h1 id="_top" ref={heading} tabIndex={-1}>
+          {isStack ? fill(w.stackPreviewTitle, { name: content.stack.name }) : labTitle(lab, locale)}
+        </h1>
+        <p>{isStack ? w.stackPreviewIntro : s.ask}</p>
+        <button type="button" class="btn primary" onClick={onOpen}>
+          {isStack ? w.deploy : s.open}
+        </button>
+        {isStack ? <StackPreview stack={content.stack} /> : <LabPreview locale={locale} lab={content.shared} />}
+      </div>
+    </main>
+  );
+}
+
+function StackPreview({ stack: { name, file } }: { stack: LinkedStack }): JSX.Element {
+  return (
+    <>
+      <pre>$ {deployCommand(name)}</pre>
+      <figure>
+        <figcaption class="mono">{name}.yml</figcaption>
+        <pre>{file}</pre>
+      </figure>
+    </>
+  );
+}
+
+function LabPreview({ locale, lab }: { locale: Locale; lab: SharedLab }): JSX.Element {
+  const { script, until, lesson, poster } = lab;
+  const s = sharingWords[locale];
+  const { header, lines } = script;
+  const hosts = hostsAfter(header.topology.hosts, lines);
+  const done = moments(lines).filter(({ kind }) => kind !== 'step');
+  const minutes = Math.max(1, Math.round((until - header.start) / 60_000_000));
+  const inWords = ({ kind, text, host }: Moment): string =>
+    kind === 'command' ? `${host}$ ${text}` : `# ${fill(lookUp(commonWords[locale].actions, text) ?? text, { host })}`;
+  const listed = done.slice(0, maxMoments).map(inWords);
+  if (done.length > maxMoments) listed.push(fill(s.andMore, { n: done.length - maxMoments }));
+  return (
+    <>
+      <ul class="facts">
+        <li>{fill(s.hosts, { n: hosts.length })}</li>
+        <li>{fill(s.inputs, { n: done.length })}</li>
+        <li>{fill(s.minutes, { n: minutes })}</li>
+      </ul>
+      {poster ? (
+        <LabPoster poster={poster} locale={locale} />
+      ) : (
+        <ul class="host-cards">
+          {hosts.map(({ name, address }) => (
+            <li key={name} class="mono">
+              <b>{name}</b> <small>{address}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+      {listed.length > 0 && <pre>{listed.join('\n')}</pre>}
+      {lesson && (
+        <p>
+          {s.fromLesson} <a href={`../${lesson}/`}>{s.toLesson}</a>
+        </p>
+      )}
+    </>
+  );
+}

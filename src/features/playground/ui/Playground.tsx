@@ -1,0 +1,56 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { browserStore } from '../../../ui/storage/browser-store.ts';
+import { destinationOf, isLabFragment, type Destination } from '../model/playground-address.ts';
+import type { Locale } from '../../../ui/words/index.ts';
+import { commonWords, playgroundWords } from '../../../ui/words/sections.ts';
+import { keepInLanguageLink } from './address.ts';
+import { labTitle } from './lab-title.ts';
+import { LinkPreview } from './LinkPreview.tsx';
+import { Workbench } from './Workbench.tsx';
+
+interface Props {
+  locale: Locale;
+  keywords: string | undefined;
+  rehearsalPage: string;
+}
+
+/** The page for labs without a lesson. It opens the lab that the address names, or shows a link's content first. */
+export default function Playground({ locale, keywords, rehearsalPage }: Props): JSX.Element {
+  const w = playgroundWords[locale];
+  const [destination, setDestination] = useState<Destination>();
+  useEffect(() => {
+    void destinationOf(location, browserStore()).then((found) => {
+      const title = labTitle(found.lab, locale);
+      if (title !== undefined) document.title = `${title} | ${document.title}`;
+      setDestination(found);
+    });
+    keepInLanguageLink();
+    // The visitor may open another link in the same tab.
+    const onHashChange = ({ oldURL, newURL }: HashChangeEvent): void => {
+      if ([oldURL, newURL].some((url) => isLabFragment(new URL(url).hash))) location.reload();
+    };
+    addEventListener('hashchange', onHashChange);
+    return () => removeEventListener('hashchange', onHashChange);
+  }, [locale]);
+
+  if (!destination)
+    return (
+      <div class="work workbench opening">
+        <main data-keywords={keywords}>
+          <h1 id="_top">{w.title}</h1>
+          <div class="body" id="text" tabIndex={-1}>
+            <p class="mute">{w.intro}</p>
+            <noscript>{w.noScript}</noscript>
+          </div>
+        </main>
+        <section class="lab" aria-label={commonWords[locale].lab}>
+          <div id="map" />
+          <div id="screens" />
+        </section>
+      </div>
+    );
+  const { lab, preview, problem } = destination;
+  if (preview) return <LinkPreview {...{ locale, lab }} content={preview} onOpen={() => setDestination({ lab })} />;
+  return <Workbench {...{ locale, lab, problem, rehearsalPage }} />;
+}

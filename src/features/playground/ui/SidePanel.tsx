@@ -1,0 +1,111 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { NamedLabs } from '../model/named-labs.ts';
+import type { SavedLab } from '../../../client/storage/saved-lab.ts';
+import { fileKind } from '../model/file-kind.ts';
+import type { SampleAppName } from '../model/sample-apps.ts';
+import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
+import { fill, type Locale } from '../../../ui/words/index.ts';
+import { playgroundWords, sharingWords } from '../../../ui/words/sections.ts';
+import { useLab } from '../../../ui/lab/context.tsx';
+import { lazy } from '../../../ui/controls/lazy.tsx';
+import { AboutLab } from './AboutLab.tsx';
+import { asksForImport, openNewLab, openShared } from './address.ts';
+import { OpenFile } from './FileField.tsx';
+import { HostsSection } from './HostsSection.tsx';
+import { ImagesSection } from './ImagesSection.tsx';
+import { labTitle } from './lab-title.ts';
+import { NewLabForm } from './NewLabForm.tsx';
+import { SavedLabs } from './SavedLabs.tsx';
+import { StartingPoints } from './StartingPoints.tsx';
+
+const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
+const ImportedSwarm = lazy(() => import('./ImportedSwarm.tsx'));
+const StackDialog = lazy(() => import('./StackDialog.tsx'));
+
+interface Props {
+  current: PlaygroundLab;
+  app: SampleAppName | undefined;
+  problem: AddressProblem | undefined;
+  rehearsalPage: string;
+}
+
+/** Everything around the running lab: what it is, the other labs, its hosts and images, and ways to start a new one. */
+export function SidePanel({ current, app, problem, rehearsalPage }: Props): JSX.Element {
+  const { store, locale, t } = useLab();
+  const w = playgroundWords[locale];
+  const [labs] = useState(() => new NamedLabs(store));
+  const [error, setError] = useState(problem ? problemInWords(problem, locale) : '');
+  /** The open dialog, and the text that it starts with. */
+  const [dialog, setDialog] = useState<{ kind: 'swarm' | 'stack'; text: string } | undefined>(() =>
+    asksForImport() ? { kind: 'swarm', text: '' } : undefined,
+  );
+  const title = labTitle(current, locale);
+  const onClose = (): void => setDialog(undefined);
+  const onStart = (name: string, start: SavedLab): void =>
+    void openNewLab(labs, name, start).catch(() => {
+      onClose();
+      setError(w.cannotStore);
+    });
+  const openFile = (text: string): void => {
+    const kind = fileKind(text);
+    if (kind !== 'lab') return setDialog({ kind, text });
+    // The file of a shared lab contains its link.
+    const fragment = text.replace(/^[^#]*#/, '').replaceAll(/\s+/g, '');
+    if (/^(\d[\w-]+|stack=.*)$/.test(fragment)) openShared(fragment);
+    else setError(w.unknownFile);
+  };
+  return (
+    <main>
+      {title !== undefined && (
+        <a class="breadcrumb" href={location.pathname}>
+          {w.title}
+        </a>
+      )}
+      <h1 id="_top">{title ?? w.title}</h1>
+      {error !== '' && (
+        <p class="mistake" role="alert">
+          {error}
+        </p>
+      )}
+      <div class="body" id="text" tabIndex={-1}>
+        {title === undefined && <p class="mute">{w.intro}</p>}
+        {title !== undefined && <AboutLab {...{ current, app, labs }} onError={setError} />}
+        {current.header.twin && <ImportedSwarm twin={current.header.twin} t={t} />}
+        <StartingPoints current={current.name}>
+          {title === undefined && <AboutLab {...{ current, app, labs }} onError={setError} />}
+        </StartingPoints>
+        <HostsSection />
+        <ImagesSection />
+        {/* This list appears with the first work in a lab, so it comes after the buttons that would otherwise move. */}
+        <SavedLabs labs={labs} current={current.name} />
+        <NewLabForm locale={locale} onStart={onStart} />
+      </div>
+      <footer class="foot">
+        <button type="button" class="btn s" onClick={() => setDialog({ kind: 'swarm', text: '' })}>
+          {w.importButton}
+        </button>
+        <button type="button" class="btn s" onClick={() => setDialog({ kind: 'stack', text: '' })}>
+          {w.stackButton}
+        </button>
+        <OpenFile label={w.openFile} onText={openFile} onUnreadable={() => setError(w.faults.encoding)} />
+      </footer>
+      {dialog?.kind === 'swarm' && (
+        <ImportDialog
+          {...{ locale, t, rehearsalPage, onStart, onClose }}
+          initialText={dialog.text}
+          onStackFile={(text) => setDialog({ kind: 'stack', text })}
+        />
+      )}
+      {dialog?.kind === 'stack' && (
+        <StackDialog {...{ locale, t, rehearsalPage, onStart, onClose }} initialText={dialog.text} />
+      )}
+    </main>
+  );
+}
+
+function problemInWords(problem: AddressProblem, locale: Locale): string {
+  const w = playgroundWords[locale];
+  if ('missing' in problem) return fill(w.missing, { name: problem.missing });
+  return (problem.link === 'stack' ? w.stackLinkFaults : sharingWords[locale].faults)[problem.fault];
+}

@@ -1,0 +1,84 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { sampleAppIn } from '../model/sample-apps.ts';
+import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
+import type { Locale } from '../../../ui/words/index.ts';
+import { playgroundWords } from '../../../ui/words/sections.ts';
+import { LabContext } from '../../../ui/lab/context.tsx';
+import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
+import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
+import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
+import { Shortcuts } from '../../../ui/lab/Shortcuts.tsx';
+import { createSitePage, startSitePage } from '../../../ui/lab/site-page.ts';
+import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
+import { Splitter } from '../../../ui/controls/Splitter.tsx';
+import { PhoneInput } from '../../../ui/lab/terminal/PhoneInput.tsx';
+import { TerminalFoot, Terminals } from '../../../ui/lab/terminal/Terminals.tsx';
+import { Tip } from '../../../ui/lab/terminal/Tip.tsx';
+import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
+import { UpperPanes } from '../../../ui/lab/UpperPanes.tsx';
+import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
+import { asksForImport } from './address.ts';
+import { SidePanel } from './SidePanel.tsx';
+import { SuggestedCommands } from './SuggestedCommands.tsx';
+import { displayName } from './lab-title.ts';
+
+interface Props {
+  locale: Locale;
+  lab: PlaygroundLab;
+  problem: AddressProblem | undefined;
+  rehearsalPage: string;
+}
+
+/** A running lab in a lesson's layout, with the side panel in place of the text. */
+export function Workbench({ locale, lab, problem, rehearsalPage }: Props): JSX.Element {
+  const [page] = useState(() => createSitePage({ locale, name: lab.key, header: lab.header, start: lab.start }));
+  const { t } = page;
+  const w = playgroundWords[locale];
+  const app = sampleAppIn(lab.start?.lines ?? []);
+  useLayoutEffect(() => {
+    // A phone shows one view at a time. A stack's deployment prints its errors in the terminal.
+    page.layout.showView(problem || asksForImport() ? 'text' : lab.stack === undefined ? 'map' : 'terminal');
+    startSitePage(page);
+    handleSkipLinks(page);
+    if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
+  }, [page, lab, problem]);
+  return (
+    <LabContext.Provider value={page}>
+      <div class="work workbench">
+        <SidePanel current={lab} {...{ app, problem, rehearsalPage }} />
+        <section class="lab" aria-label={t.lab}>
+          <Splitter
+            label={w.resizePanel}
+            property="--panel-w"
+            orientation="vertical"
+            min={240}
+            max={480}
+            initial={300}
+          />
+          <UpperPanes t={t} />
+          <Splitter
+            label={t.mapAndTerminal}
+            property="--term-h"
+            orientation="horizontal"
+            min={180}
+            max={720}
+            initial={352}
+          />
+          <Terminals t={t}>
+            <Tip t={t} />
+            <SuggestedCommands app={app} />
+            <TerminalFoot t={t} />
+            <PhoneInput t={t} />
+          </Terminals>
+          <TimeBar t={t}>
+            <ShareLab t={t} name={lab.name === undefined ? lab.title : displayName(lab.name, locale)} />
+          </TimeBar>
+          <PhoneBar t={t} textLabel={w.panelTab} />
+          <Shortcuts t={t} />
+          <LiveRegion />
+        </section>
+      </div>
+    </LabContext.Provider>
+  );
+}

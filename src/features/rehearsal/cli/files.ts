@@ -1,0 +1,65 @@
+import { statSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { parseDocument } from 'yaml';
+import { faultsOf } from '../../../lab/compose-files.ts';
+import { stackName, type Stack } from '../model/index.ts';
+import { terminalText } from '../model/report/escape.ts';
+import { folderBeside } from './disk-files.ts';
+import { fail } from '../../../bin/options.ts';
+import { readText } from '../../../bin/read-text.ts';
+
+/* Reads the files that `swarmbox rehearse` is given. One that can't be read ends the program with status 2. */
+
+/** The largest files that are read, in megabytes. */
+const limits = { 'stack file': 1, 'env file': 1, 'swarm description': 64 } as const;
+
+export function readInput(file: string, kind: keyof typeof limits): string {
+  const refuse = (why: string): never => fail(terminalText(`${file}: ${why}`));
+  const tooLarge = `This file is larger than ${limits[kind]} MB, the limit for ${kind}s.`;
+  const stats = statOf(file);
+  if (stats?.isDirectory()) refuse(`This is a folder. Give the path of the ${kind}.`);
+  if ((stats?.size ?? 0) > limits[kind] * 1e6) refuse(tooLarge);
+  // A pipe, as in `--before <(git show …)`, has no size until it has been read.
+  const text = readText(file);
+  return text.length > limits[kind] * 1e6 ? refuse(tooLarge) : text;
+}
+
+/** Undefined after any error, which reading the file then reports. */
+function statOf(file: string) {
+  try {
+    return statSync(file);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A stack, and the paths of its files by their names. Files with the same name in different folders are numbered. */
+export function readStack(files: readonly string[]): { stack: Stack; paths: Map<string, string> } {
+  const paths = new Map<string, string>();
+  for (const file of files) {
+    let name = basename(file);
+    for (let n = 2; paths.has(name); n++) name = `${n}-${basename(file)}`;
+    paths.set(name, file.replace(/^\.\//, ''));
+  }
+  const read = [...paths].map(([name, file]) => ({ name, text: readInput(file, 'stack file') }));
+  return { stack: { files: read, beside: folderBeside(dirname(files[0] ?? '')) }, paths };
+}
+
+/** The stack that is running. Invalid YAML can't be, and comparing with nothing would let any change pass. */
+export function readRunningStack(files: readonly string[]): Stack {
+  const { stack, paths } = readStack(files);
+  for (const { name, text } of stack.files) {
+    // The parser's own message would quote the file, which may contain passwords.
+    const [error] = parseDocument(text, { uniqueKeys: false }).errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
+    const place = `${paths.get(name) ?? name}:${error?.linePos?.[0].line ?? 1}`;
+    if (error && faultsOf(text).length > 0)
+      fail(terminalText(`${place}: This isn't valid YAML, so it can't be the version that is running.`));
+  }
+  return stack;
+}
+
+/** The default name of a stack: that of its file, or of the folder if the file has a generic name. */
+export function nameOf(file: string): string {
+  const own = basename(file).replace(/\.ya?ml$/, '');
+  return stackName(/^(docker-)?(compose|stack)/.test(own) ? basename(dirname(resolve(file))) : own);
+}

@@ -1,0 +1,139 @@
+import { appendFileSync } from 'node:fs';
+import { isAbsolute, resolve } from 'node:path';
+import { variablesIn } from '../model/env-file.ts';
+import { failsOn, rehearse, type RehearsalInput } from '../model/index.ts';
+import { annotationsOf } from '../model/report/annotations.ts';
+import { terminalText } from '../model/report/escape.ts';
+import { jsonOf } from '../model/report/json.ts';
+import { markdownOf } from '../model/report/markdown.ts';
+import { textOf } from '../model/report/text.ts';
+import { TwinError, twinLine } from '../../../twin/index.ts';
+import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../../bin/options.ts';
+import { nameOf, readInput, readRunningStack, readStack } from './files.ts';
+import { writePatch } from './patch.ts';
+import { ProgressDisplay } from './progress.ts';
+import { trialThreads } from './trial-threads.ts';
+
+const usage = `usage: rehearse [OPTIONS] STACK.yml …
+  A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
+  a failed node would cost. Several files are merged, as with \`-c\`. See docs/rehearsal.md.
+  --before OLD.yml   the version that is running now
+  --swarm FILE       a description of your real swarm; without it, the swarm is empty
+  --line             print the command that writes this description on a manager
+  --name NAME        the stack's name (default: the file's name)
+  --env-file FILE    variables to add to those of this shell
+  --prune            remove services that are no longer in the files
+  --changes          skip the trials with broken images and failed nodes
+  --fail-on LEVEL    error (default), warning, or any to include serious existing risks
+  --format FORMAT    text (default), markdown, github (text with annotations) or json
+  --json             the same as --format json
+  --patch FILE       write the rehearsed fixes to FILE, for \`git apply\`
+  --show-values      show environment values, commands, labels and file contents, which may contain passwords
+  --hosts N          hosts in the empty swarm (default: 3)
+  --managers N       how many of them are managers (default: 3)
+  --cpus N           CPUs per host (default: 8)
+  --memory N         gigabytes of memory per host (default: 16)
+  --starts-in N      seconds that your own images take to start (default: 2)
+  Exit status: 0 if the deployment passes, 1 if it fails, 2 if an option is wrong or a file can't be read.`;
+
+const { values, positionals } = readOptions(usage, {
+  allowPositionals: true,
+  options: {
+    swarm: { type: 'string' },
+    line: { type: 'boolean', default: false },
+    before: { type: 'string', multiple: true, default: [] },
+    name: { type: 'string' },
+    'env-file': { type: 'string', multiple: true, default: [] },
+    prune: { type: 'boolean', default: false },
+    changes: { type: 'boolean', default: false },
+    'fail-on': { type: 'string', default: 'error' },
+    format: { type: 'string' },
+    patch: { type: 'string' },
+    json: { type: 'boolean', default: false },
+    'show-values': { type: 'boolean', default: false },
+    hosts: { type: 'string', default: '3' },
+    managers: { type: 'string' },
+    cpus: { type: 'string', default: '8' },
+    memory: { type: 'string', default: '16' },
+    'starts-in': { type: 'string', default: '2' },
+  },
+});
+if (values.line) {
+  process.stdout.write(`${twinLine} > swarm.json\n`);
+  process.exit(0);
+}
+const [first] = positionals;
+if (first === undefined) fail(usage);
+
+const level = choiceOf('fail-on', values['fail-on'], ['error', 'warning', 'any']);
+const format = choiceOf('format', values.format ?? (values.json ? 'json' : 'text'), [
+  'text',
+  'markdown',
+  'github',
+  'json',
+]);
+if (values.json && format !== 'json') fail(`--json can't be combined with --format ${format}`);
+const inputs = [...positionals, ...values.before, ...values['env-file'], values.swarm ?? first].map((file) =>
+  resolve(file),
+);
+if (values.patch !== undefined && (inputs.includes(resolve(values.patch)) || /\.ya?ml$/.test(values.patch)))
+  fail(terminalText(`--patch would overwrite ${values.patch}. Give it a file of its own, such as fix.patch.`));
+const hosts = wholeOf('hosts', values.hosts, 1, 100);
+const name = values.name ?? nameOf(first);
+const { stack, paths: given } = readStack(positionals);
+// Absolute paths are too long to repeat on every line, so reports show only the names of those files.
+const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
+const progress = new ProgressDisplay(process, { name, paths, isText: format === 'text', isLong: !values.changes });
+
+const input: RehearsalInput = {
+  name,
+  isNameStated: values.name !== undefined,
+  stack,
+  ...(values.before.length > 0 ? { before: readRunningStack(values.before) } : {}),
+  ...(values.swarm === undefined ? {} : { swarm: readInput(values.swarm, 'swarm description') }),
+  variables: {
+    ...(process.env as Record<string, string>),
+    ...Object.fromEntries(
+      values['env-file'].flatMap((file) => Object.entries(variablesIn(readInput(file, 'env file')))),
+    ),
+  },
+  prune: values.prune,
+  onlyChanges: values.changes,
+  showValues: values['show-values'],
+  assumptions: {
+    hosts,
+    managers: wholeOf('managers', values.managers ?? String(Math.min(3, hosts)), 1, Math.min(7, hosts)),
+    cpus: wholeOf('cpus', values.cpus, 1, 1000),
+    memory: wholeOf('memory', values.memory, 1, 1000),
+    startsIn: secondsOf('starts-in', values['starts-in']),
+  },
+  ...progress.callbacks,
+};
+const rehearsal = await rehearse(input, trialThreads).catch((error: unknown) => {
+  progress.clear();
+  if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
+  // Status 1, which Node would use, means that the deployment fails.
+  const isAboutFile = error instanceof Error && 'path' in error;
+  return fail(isAboutFile ? terminalText(error.message) : `The rehearsal crashed: ${(error as Error).stack ?? ''}`);
+});
+progress.clear();
+
+const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
+const hints: string[] = [];
+if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal.fix, given));
+else if (rehearsal.fix) hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
+if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
+
+const reports: Record<typeof format, () => string> = {
+  text: () => textOf(rehearsal, { paths, hints, afterChanges: progress.hasPrintedChanges }),
+  markdown: () => markdownOf(rehearsal, { paths }),
+  github: () => textOf(rehearsal, { paths, hints }) + annotationsOf(rehearsal, { paths: given }),
+  json: () => jsonOf(rehearsal),
+};
+process.stdout.write(reports[format]());
+// Only the text report has the hints.
+if (values.patch !== undefined && (format === 'markdown' || format === 'json'))
+  process.stderr.write(hints.map((hint) => `${terminalText(hint)}\n`).join(''));
+const { GITHUB_STEP_SUMMARY: summary } = process.env;
+if (format === 'github' && summary) appendFileSync(summary, reports.markdown());
+if (hasFailed) process.exitCode = 1;

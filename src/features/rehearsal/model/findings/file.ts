@@ -1,0 +1,87 @@
+import { say } from '../../../../lessons/model/text.ts';
+import { folder } from '../supply/index.ts';
+import { at, servicesIn, written, type Draft, type Rule } from './context.ts';
+
+/* Findings about settings that work, but probably not as their author expects. */
+
+/** Images whose name may mean another version tomorrow. */
+export const movingTags: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { image = '' }]): Draft[] => {
+    if (image === '') return [];
+    const name = image.replace(/^.*\//, '');
+    // Only the shell that deploys the stack knows the version.
+    if (context.lines.textOf(['services', service, 'image'])?.includes('$')) return [];
+    if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
+    const what = {
+      ko: '{S}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
+      en: "The image of {S} isn't pinned to a version, so any deployment may upgrade it.",
+    };
+    return [
+      {
+        kind: 'latest-image',
+        weight: 'note',
+        ...at(context, service, 'image'),
+        what: say(what, { S: service }),
+        lesson: 'rolling-updates#update',
+      },
+    ];
+  });
+
+const mounted = {
+  file: {
+    ko: '{S|이/가} 마운트하는 {path} 파일은 모든 노드의 같은 경로에 있어야 해요. 설정 파일이라면 이 줄 대신 컨피그를 쓰세요.',
+    en: '{S} mounts {path}, which must exist at the same path on every node. If it holds settings, use a config in place of this line.',
+  },
+  folder: {
+    ko: '{S|이/가} 마운트하는 {path} 폴더는 모든 노드의 같은 경로에 있어야 해요. 코드가 든 폴더라면 이미지에 넣으세요.',
+    en: '{S} mounts {path}, which must exist at the same path on every node. If it holds code, build that into the image.',
+  },
+} as const;
+
+/** Bind mounts of files beside the stack file, which exist only on the machine that deploys it. */
+export const mountedFiles: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { volumes = [] }]): Draft[] => {
+    const mount = volumes.find(({ type, source = '' }) => type === 'bind' && `${source}/`.startsWith(`${folder}/`));
+    if (!mount) return [];
+    const path = `.${(mount.source ?? '').slice(folder.length) || '/'}`;
+    const isFile = /\.\w+$/.test(path);
+    const config = `${service}_file`;
+    const lines = written({
+      services: { [service]: { configs: [{ source: config, target: mount.target }] } },
+      configs: { [config]: { file: path } },
+    });
+    return [
+      {
+        kind: 'mounted-file',
+        weight: 'note',
+        ...at(context, service, ['volumes', `${path}:`], 'volumes'),
+        what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
+        ...(isFile ? { suggestion: { lines } } : {}),
+        lesson: 'volumes#bind',
+      },
+    ];
+  });
+
+/** Variables whose values include their quotes, because YAML only removes quotes around a whole list entry. */
+export const quotedValues: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { environment = {} }]): Draft[] => {
+    const names = Object.entries(environment).flatMap(([name, value]) =>
+      /^(["']).*\1$/.test(value ?? '') ? name : [],
+    );
+    const [first] = names;
+    // Only a list has entries with `=`.
+    if (first === undefined || !context.lines.has(['services', service, 'environment', `${first}=`])) return [];
+    const what = {
+      ko: '{S}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
+      en: 'The quotes become part of these variables of {S}: {names}. In a list, write values without quotes.',
+    };
+    return [
+      {
+        kind: 'quoted-value',
+        weight: 'note',
+        ...at(context, service, ['environment', `${first}=`]),
+        what: say(what, { S: service, names: names.join(', ') }),
+        lesson: 'stacks#compose-keys',
+      },
+    ];
+  });

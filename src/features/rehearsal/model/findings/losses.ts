@@ -1,0 +1,268 @@
+import { say } from '../../../../lessons/model/text.ts';
+import { localVolumes } from '../stack-content.ts';
+import type { Availability, Loss, Suggestion } from '../types.ts';
+import {
+  at,
+  contentFor,
+  joined,
+  servicesIn,
+  setting,
+  shellWord,
+  type Context,
+  type Draft,
+  type Rule,
+} from './context.ts';
+import { pinning, volumeGroup } from './data.ts';
+import { constraintsOf, downtimeSeconds, hasLocalData, isCache, isPinned, isSingle, runsOnce } from './services.ts';
+import { seemsDatabase, tcpPorts, writesToFolder } from './services.ts';
+
+/* Findings about what would happen if a node or the registry failed. They name no node, so that they read alike. */
+
+const nodeLosses = ({ facts }: Context): Loss[] => facts.losses.filter((loss) => loss.of === 'node');
+
+/** The moment at which a service has the fewest tasks; without a service, the one at which the swarm has reacted. */
+const momentOf = ({ of, node, at: end }: Loss, availability?: Availability): NonNullable<Draft['moment']> => ({
+  trial: of === 'registry' ? 'registry' : `node ${node}`,
+  at: availability?.worst ?? end,
+});
+
+const labelAdvice = {
+  ko: '데이터가 있는 노드에 라벨을 붙이고, 그 라벨을 배치 제약 조건에 넣으세요.',
+  en: 'Label the node that has the data, and add a placement constraint for that label.',
+};
+
+/** Data that stays on a failed node while the service starts over elsewhere. */
+function leftData(context: Context, service: string): Draft[] {
+  const content = contentFor(context, service);
+  const loss = nodeLosses(context).find((each) => each.leftData.some((left) => left.service === service));
+  if (!loss || localVolumes(context.content, content).length === 0) return [];
+  // A constraint may leave only one node in the real swarm, as node.role == manager often does.
+  const isUnlikely = isCache(content) || (context.swarm !== 'imported' && constraintsOf(content).length > 0);
+  const advice = pinning(context, volumeGroup(context, service), loss.node);
+  return [
+    {
+      kind: 'left-data',
+      ...(isUnlikely ? { severity: 'risk' } : {}),
+      weight: 'serious',
+      ...at(context, service, 'volumes'),
+      what: joined(
+        say(
+          {
+            ko: '노드에 장애가 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작하고, 데이터는 장애가 난 노드에 남아요.',
+            en: 'If its node fails, {S} starts on another one with an empty volume, and its data stays behind.',
+          },
+          { S: service },
+        ),
+        !isUnlikely && advice.suggestion?.commands && labelAdvice,
+      ),
+      // In an invented swarm, the node that gets the label may not be the one that fails, so the trial would prove nothing.
+      ...(context.swarm === 'imported' ? advice : advice.suggestion && { suggestion: advice.suggestion }),
+      lesson: 'volumes#pin',
+      moment: momentOf(loss),
+    },
+  ];
+}
+
+/** A second node for a service that may only run on one. Another constraint wouldn't help, because they all apply. */
+function spareNode(context: Context, service: string): Suggestion | undefined {
+  const content = contentFor(context, service);
+  // The folder may be on shared storage, where a task on a second node would be a second writer.
+  if (writesToFolder(content) || isPinned(content)) return undefined;
+  const labels = constraintsOf(content).flatMap((constraint) => {
+    const [, key, value = ''] = /^\s*node\.labels\.(\S+?)\s*==\s*(\S+)\s*$/i.exec(constraint) ?? [];
+    return key === undefined ? [] : [`--label-add ${shellWord(`${key}=${value}`)}`];
+  });
+  if (labels.length === 0) return undefined;
+  // A node has one value for each label, so another service might lose its node.
+  return {
+    commands: [`docker node update ${labels.join(' ')} NODE    # a second node that doesn't have these labels yet`],
+  };
+}
+
+const withoutNode = {
+  pinned: {
+    ko: '{S|은/는} 제약 조건으로 데이터가 있는 노드에 고정돼 있어서, 그 노드에 장애가 나면 복구될 때까지 중단돼요.',
+    en: 'If its node fails, {S} is down until the node is back, because its constraints keep it with its data.',
+  },
+  down: {
+    ko: '노드에 장애가 나면 {S|을/를} 대신 실행할 노드가 없어서 복구될 때까지 중단돼요: {why}',
+    en: 'If its node fails, {S} is down until the node is back, because no other one can run it: {why}',
+  },
+  short: {
+    ko: '노드에 장애가 나면 복구될 때까지 {S}의 태스크 일부가 Pending 상태로 남아요: {why}',
+    en: 'If a node fails, some tasks of {S} stay pending until it is back: {why}',
+  },
+} as const;
+
+/** Tasks that no other node takes. */
+function withoutPlace(context: Context, service: string): Draft[] {
+  for (const loss of nodeLosses(context)) {
+    const why = loss.waiting.find((each) => each.service === service)?.why;
+    const availability = loss.services.find((each) => each.service === service);
+    // A service that was not up before has a finding of its own.
+    if (why === undefined || !availability || availability.before === 0) continue;
+    const content = contentFor(context, service);
+    const hasData = localVolumes(context.content, content).length > 0;
+    const [isConstrained, isLimited] = [why.includes('constraints'), why.includes('max replicas')];
+    const state = hasData && isConstrained ? 'pinned' : availability.isDown ? 'down' : 'short';
+    const suggestion = !hasData && isConstrained ? spareNode(context, service) : undefined;
+    // Constraints and limits per node are deliberate, and in an invented swarm the rehearsal chose the nodes that match them.
+    const isExpected = state === 'short' || isPinned(content) || (isConstrained && context.swarm !== 'imported');
+    return [
+      {
+        kind: state === 'pinned' ? 'pinned-data' : 'no-spare-place',
+        ...(isExpected && !context.observed.before.has(service) ? { severity: 'risk' } : {}),
+        weight: availability.isDown && !hasData ? 'serious' : 'note',
+        ...at(
+          context,
+          service,
+          ...(isLimited ? ['deploy.placement.max_replicas_per_node'] : []),
+          ...(why.includes('resources') ? ['deploy.resources'] : []),
+          'deploy.placement',
+          'deploy',
+        ),
+        what: say(withoutNode[state], { S: service, why }),
+        ...(suggestion ? { suggestion } : {}),
+        lesson: isLimited ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
+        moment: momentOf(loss),
+      },
+    ];
+  }
+  return [];
+}
+
+/** A service that another node could run, but that has no ready task when the trial ends. */
+function staysDown(context: Context, loss: Loss, service: string): Draft[] {
+  // A swarm without a leader has a finding of its own.
+  if (!loss.isLed) return [];
+  const content = contentFor(context, service);
+  const isRestarted = content.deploy?.restart_policy?.condition !== 'none';
+  const isExpected = content.deploy?.mode === 'global' && !context.observed.before.has(service);
+  return [
+    {
+      kind: isRestarted ? 'stays-down' : 'not-restarted',
+      ...(isExpected ? { severity: 'risk' } : {}),
+      weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
+      ...at(context, service, 'deploy.restart_policy.condition', 'deploy'),
+      what: say(
+        isRestarted
+          ? {
+              ko: '노드에 장애가 나면 {S|이/가} 중단되고 다른 노드에서 복구되지 않아요.',
+              en: "If its node fails, {S} goes down and doesn't recover on another one.",
+            }
+          : {
+              ko: '{S|은/는} 재시작 조건이 none이라서, 실행 중에 노드에 장애가 나도 새 태스크가 뜨지 않아요.',
+              en: 'If its node fails while {S} is running, no new task starts, because its restart condition is none.',
+            },
+        { S: service },
+      ),
+      lesson: 'self-healing#exits-zero',
+      moment: momentOf(loss),
+    },
+  ];
+}
+
+/** A time without any task, until the swarm has replaced those on the failed node. */
+function outage(context: Context, service: string): Draft[] {
+  const down = nodeLosses(context).flatMap((loss) =>
+    loss.services.flatMap((availability) =>
+      availability.service === service && availability.before > 0 && availability.without > 0
+        ? [{ loss, availability }]
+        : [],
+    ),
+  );
+  const [worst] = down.sort((a, b) => downtimeSeconds(b.availability) - downtimeSeconds(a.availability));
+  if (!worst) return [];
+  const { loss, availability } = worst;
+  if (availability.isDown) return staysDown(context, loss, service);
+  const content = contentFor(context, service);
+  const isStateless = !hasLocalData(context, service) && !writesToFolder(content) && !seemsDatabase(context, service);
+  const values = { S: service };
+  const summary = say({ ko: '{S}의 레플리카를 2개로 늘려요.', en: 'Run two replicas of {S}.' }, values);
+  return [
+    {
+      kind: 'one-replica',
+      weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
+      ...at(context, service, 'deploy.replicas', 'deploy'),
+      what: say(
+        {
+          ko: '노드에 장애가 나면 스웜이 새 태스크를 띄울 때까지 {S|이/가} 중단돼요.',
+          en: 'If its node fails, {S} is down until Swarm has started a new task.',
+        },
+        values,
+      ),
+      ...(isSingle(content) && isStateless && !runsOnce(context, service)
+        ? setting(service, { deploy: { replicas: 2 } }, summary)
+        : {}),
+      lesson: 'node-failure#power-off',
+      moment: momentOf(loss, availability),
+    },
+  ];
+}
+
+/** For each service, the worst that the failure of a node does to it. */
+export const nodes: Rule = (context) =>
+  servicesIn(context).flatMap(([service]) => {
+    for (const rule of [leftData, withoutPlace, outage]) {
+      const found = rule(context, service);
+      if (found.length > 0) return found;
+    }
+    return [];
+  });
+
+/** A swarm that has no leader after one node fails. */
+export const leader: Rule = (context) => {
+  const loss = nodeLosses(context).find(({ isLed }) => !isLed);
+  if (!loss || loss.services.length === 0) return [];
+  const others = nodeLosses(context).flatMap(({ node }) => (node === loss.node ? [] : shellWord(node)));
+  return [
+    {
+      kind: 'no-leader',
+      weight: 'serious',
+      what: say(
+        {
+          ko: '{node} 노드에 장애가 나면 스웜에 리더가 없어져요. 복구될 때까지 태스크가 교체되지 않고 배포도 할 수 없어요.',
+          en: 'If {node} fails, the swarm has no leader. Until it is back, no task is replaced and nothing can be deployed.',
+        },
+        { node: loss.node },
+      ),
+      ...(others.length > 0
+        ? { suggestion: { commands: [`docker node promote ${others.slice(0, 2).join(' ')}`] } }
+        : {}),
+      lesson: 'quorum#two-are-worse',
+      moment: momentOf(loss),
+    },
+  ];
+};
+
+/** Services that could move to another node, but not while the registry is unreachable. */
+export const registry: Rule = (context) => {
+  const loss = context.facts.losses.find(({ of }) => of === 'registry');
+  const same = nodeLosses(context).find(({ node }) => node === loss?.node);
+  if (!loss || !same) return [];
+  const recovered = ({ services }: Loss, name: string): boolean =>
+    services.find(({ service }) => service === name)?.isComplete ?? true;
+  const names = loss.services.flatMap(({ service, before, isComplete }) =>
+    before > 0 && !isComplete && recovered(same, service) ? [service] : [],
+  );
+  const [first] = names;
+  if (first === undefined) return [];
+  const images = new Set(names.flatMap((name) => contentFor(context, name).image ?? []));
+  return [
+    {
+      kind: 'needs-registry',
+      weight: 'note',
+      ...at(context, first, 'image'),
+      what: say(
+        {
+          ko: '레지스트리에 접속할 수 없을 때 {node} 노드에 장애가 나면, 다른 노드에 이미지가 없어서 태스크를 옮기지 못해요: {names}',
+          en: "If {node} fails while the registry is unreachable, these services can't move, because no other node has their image: {names}",
+        },
+        { names: names.join(', '), node: loss.node },
+      ),
+      suggestion: { commands: [...images].map((image) => `docker pull ${shellWord(image)}    # on every node`) },
+      lesson: 'delivery',
+      moment: momentOf(loss),
+    },
+  ];
+};

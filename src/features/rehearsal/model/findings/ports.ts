@@ -1,0 +1,246 @@
+import { isPlain } from '../../../../lab/checks.ts';
+import { say, type Text } from '../../../../lessons/model/text.ts';
+import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
+import { guessesIn } from '../unchecked.ts';
+import { at, changeOf, contentFor, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
+import { inventedFiles, isStandIn } from './guesses.ts';
+
+/* Findings about how a service can be reached: its published ports, and its routes through Traefik. */
+
+/** Docker's warning about a port with a host address. */
+export const ignoredAddress = /ignoring IP-address \((.+):(\d*):(\d+)\/(\w+)\)/;
+
+/** Loopback, link-local, private and VPN addresses. */
+const localAddress =
+  /^\[?(127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|169\.254\.|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|::1\]?$|f[cde][\da-f]{2}:)/i;
+
+/** The entries of a service's ports that are written as ADDRESS:PUBLISHED:TARGET. */
+const entriesWithAddress = ({ lines }: Context, service: string): string[] =>
+  lines
+    .itemsOf(['services', service, 'ports'])
+    .filter((entry) => entry.replace(/\$\{[^}]*\}/g, 'x').split(':').length > 2);
+
+/** Proposes not publishing a port. Other services still reach it over the stack's networks. */
+function unpublishing(service: string, entry: string, port: string): Proposal {
+  const update = (old: unknown): unknown => {
+    const rest = listOf(old).filter((item) => item !== entry);
+    return rest.length > 0 ? rest : undefined;
+  };
+  return {
+    summary: say(
+      {
+        ko: '{S}의 {port}번 포트를 공개하지 않아요. 같은 네트워크의 서비스는 계속 접속할 수 있지만, 호스트의 프로그램은 접속할 수 없게 돼요.',
+        en: 'Stop publishing port {port} of {S}. Services on its networks can still reach it, but programs on the host no longer can.',
+      },
+      { S: service, port },
+    ),
+    edits: [{ path: ['services', service, 'ports'], update }],
+  };
+}
+
+/** Ports that the file binds to one address, which Swarm publishes on all addresses of all nodes. */
+export const exposedPorts: Rule = (context) => {
+  const warnings = context.observed.stderr.split('\n').flatMap((line) => {
+    const [, address, published = '', target = ''] = ignoredAddress.exec(line) ?? [];
+    return address === undefined || /^\[?::\]?$/.test(address) ? [] : [{ address, published, target }];
+  });
+  if (warnings.length === 0) return [];
+  return servicesIn(context).flatMap(([service, { ports = [] }]) =>
+    entriesWithAddress(context, service).flatMap((entry): Draft[] => {
+      const own = warnings.filter((warning) =>
+        ports.some(
+          ({ published = '', target }) => `${published}:${target}` === `${warning.published}:${warning.target}`,
+        ),
+      );
+      const literal = own.filter(({ address }) => entry.includes(address));
+      const candidates = literal.length > 0 || !entry.startsWith('$') ? literal : own;
+      const warning =
+        candidates.find(({ published, target }) => entry.includes(`:${published}:${target}`)) ?? candidates[0];
+      if (!warning) return [];
+      const { address, published, target } = warning;
+      const port = published || target;
+      const wasOpen = context.observed.before
+        .get(service)
+        ?.ports.some(({ TargetPort }) => String(TargetPort) === target);
+      const wasMeantLocal = context.filesBefore?.some(({ text }) => text.includes(entry)) ?? true;
+      return [
+        {
+          kind: 'exposed-port',
+          severity: wasOpen && wasMeantLocal ? 'risk' : localAddress.test(address) ? 'error' : 'warning',
+          guess: aboutVariable(literal.length > 0 ? undefined : variableUsedIn(context, entry.split(':')[0])),
+          weight: 'serious',
+          ...at(context, service, ['ports', entry], 'ports'),
+          what: say(
+            {
+              ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요.',
+              en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node.',
+            },
+            { S: service, address, port },
+          ),
+          proposal: unpublishing(service, entry, port),
+          lesson: 'ingress#any-door',
+          ...whenDeployed(context),
+        },
+      ];
+    }),
+  );
+};
+
+/** Ports that the running version publishes and the new one doesn't. */
+export const removedPorts: Rule = (context) => {
+  const { before, deployed } = context.observed;
+  const publishedBy = (state: typeof before, service: string): string[] =>
+    (state.get(service)?.spec.EndpointSpec?.Ports ?? []).flatMap(({ PublishedPort, Protocol = 'tcp' }) =>
+      PublishedPort ? [Protocol === 'tcp' ? String(PublishedPort) : `${PublishedPort}/${Protocol}`] : [],
+    );
+  const open = new Set([...deployed.keys()].flatMap((service) => publishedBy(deployed, service)));
+  return servicesIn(context).flatMap(([service]): Draft[] => {
+    const ports = publishedBy(before, service).filter((port) => !open.has(port));
+    if (ports.length === 0) return [];
+    const what = {
+      ko: '{S|이/가} {ports}번 포트를 더는 공개하지 않아요. 이 포트로 접속하던 클라이언트는 연결할 수 없게 돼요.',
+      en: '{S} no longer publishes {noun} {ports}, so clients that still connect there will fail.',
+    };
+    return [
+      {
+        kind: 'removed-port',
+        severity: 'warning',
+        weight: 'note',
+        ...at(context, service, 'ports'),
+        what: say(what, { S: service, ports: ports.join(', '), noun: ports.length > 1 ? 'ports' : 'port' }),
+        lesson: 'ingress#publish',
+        ...whenDeployed(context),
+      },
+    ];
+  });
+};
+
+/** What is said about a port that doesn't respond, by the files that its service mounts. */
+const silence = {
+  none: {
+    ko: '{S|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
+    en: "{S} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
+  },
+  known: {
+    ko: '{S|은/는} 실행 중인데 리허설에서는 {port}번 포트가 응답하지 않아요. 마운트한 설정 파일이 컨테이너의 {target}번 포트를 여는지 확인하세요.',
+    en: "{S} runs, but port {port} doesn't respond here. Check that its mounted files make it listen on port {target} in the container.",
+  },
+  unknown: {
+    ko: '마운트하는 파일의 내용을 몰라서 {S}의 {port}번 포트는 확인하지 못했어요. 그 설정이 컨테이너의 {target}번 포트를 여는지 확인하세요.',
+    en: 'Port {port} of {S} could not be tried, because the contents of its mounted files are unknown here. Check that they make it listen on port {target}.',
+  },
+  guessed: {
+    ko: '{variable} 변수의 값을 몰라서 {S}의 {port}번 포트는 확인하지 못했어요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
+    en: 'Port {port} of {S} could not be tried, because the variable {variable} has no value here. Check that its program listens on port {target}.',
+  },
+} satisfies Record<string, Text>;
+
+/** A program may listen where its own files say, which the rehearsal may not have or not understand. */
+function filesOf(context: Context, service: string): 'none' | 'known' | 'unknown' {
+  const { configs = [], volumes = [], secrets = [] } = contentFor(context, service);
+  if (inventedFiles(context, service).some((name) => !secrets.some(({ source }) => source === name))) return 'unknown';
+  const hasBind = volumes.some(({ type, source = '' }) => type === 'bind' && !source.endsWith('.sock'));
+  return configs.length > 0 || hasBind ? 'known' : 'none';
+}
+
+/** Published ports on which nothing responds although the service runs. */
+export const silentPorts: Rule = (context) =>
+  context.facts.silentPorts.flatMap((port): Draft[] => {
+    const [service, content] =
+      servicesIn(context).find(([, { ports }]) => ports?.some((each) => each.published === port)) ?? [];
+    // A service that doesn't run has a finding of its own.
+    if (!service || !content || context.facts.notUp.some((each) => each.service === service)) return [];
+    const target = content.ports?.find(({ published }) => published === port)?.target ?? 80;
+    const guesses = guessesIn(service, context.variables ?? []).filter(({ isNamed }) => isNamed);
+    const variable = guesses.find(({ name }) => /PORT|ADDR|LISTEN|BIND|ENTRY_?POINT/i.test(name))?.name;
+    const cause = variable === undefined ? filesOf(context, service) : 'guessed';
+    // Only ports that responded before the deployment get requests during it.
+    const { isNext = true, services = [] } = context.facts.release ?? {};
+    const responded = !isNext && services.some(({ ports }) => ports.some((each) => each.port === port));
+    const isCertain = (cause === 'none' || cause === 'known') && !isStandIn(context, service);
+    const severity = responded ? (isCertain ? 'error' : 'warning') : cause === 'none' ? undefined : 'risk';
+    return [
+      {
+        kind: 'silent-port',
+        ...(severity ? { severity } : {}),
+        weight: cause === 'none' || severity === 'error' ? 'serious' : 'note',
+        ...at(context, service, `ports.${port}:`, 'ports'),
+        what: say(silence[cause], { S: service, port, target, variable: variable ?? '' }),
+        lesson: 'ingress#publish',
+        ...whenDeployed(context),
+      },
+    ];
+  });
+
+const isForTraefik = (label: string): boolean => /^traefik\./i.test(label);
+
+const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
+  Object.entries(labels).some(
+    ([key, value]) => isForTraefik(key) && !(/^traefik\.enable$/i.test(key) && value === 'false'),
+  );
+
+/** Whether the stack has a Traefik that reads the labels of containers, as it does outside a swarm. */
+const readsContainerLabels = (context: Context): boolean =>
+  servicesIn(context).some(([, { image = '', command, environment }]) => {
+    const options = JSON.stringify([command, environment]);
+    return (
+      /traefik/.test(image) &&
+      /providers[._]docker|--docker\b/i.test(options) &&
+      !/swarm_?mode(?!\W+false)/i.test(options)
+    );
+  });
+
+/** Moves Traefik's labels from `labels` to `deploy.labels`, in the form that each of them has. */
+function movingLabels(context: Context, service: string): Edit {
+  const entriesOf = (labels: unknown): [string, unknown][] =>
+    isPlain(labels) ? Object.entries(labels) : listOf(labels).map((item) => [String(item), item]);
+  const update = (old: unknown): unknown => {
+    if (!isPlain(old)) return old;
+    const deploy = isPlain(old['deploy']) ? old['deploy'] : {};
+    const [from, to] = [old['labels'], deploy['labels'] ?? (isPlain(old['labels']) ? {} : [])];
+    const moved = entriesOf(from).filter(([key]) => isForTraefik(key));
+    const kept = entriesOf(from).filter(([key]) => !isForTraefik(key));
+    const items = moved.map(([key, value]) => (isPlain(from) ? `${key}=${String(value)}` : key));
+    const pairs = isPlain(from) ? moved : items.map((item) => item.split(/=(.*)/s, 2));
+    const rest = isPlain(from) ? Object.fromEntries(kept) : kept.map(([, item]) => item);
+    const labels: unknown = isPlain(to) ? { ...to, ...Object.fromEntries(pairs) } : [...listOf(to), ...items];
+    return { ...old, labels: kept.length > 0 ? rest : undefined, deploy: { ...deploy, labels } };
+  };
+  const file = context.lines.lineOf(['services', service, 'labels'])?.file;
+  return { path: ['services', service], update, ...(file === undefined ? {} : { file }) };
+}
+
+/** Routes on a service's containers, where Traefik doesn't look in a swarm. */
+export const traefikLabels: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { labels, deploy }]): Draft[] => {
+    if (!hasRoute(labels) || hasRoute(deploy?.labels) || readsContainerLabels(context)) return [];
+    const wasRouted = hasRoute(context.observed.before.get(service)?.spec.Labels);
+    const values = { S: service };
+    return [
+      {
+        kind: 'traefik-labels',
+        ...(wasRouted && changeOf(context, service)?.change === 'updated' ? { severity: 'error' } : {}),
+        weight: 'serious',
+        ...at(context, service, 'labels'),
+        what: say(
+          {
+            ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
+            en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
+          },
+          values,
+        ),
+        proposal: {
+          summary: say(
+            {
+              ko: '{S}의 traefik 라벨을 deploy.labels로 옮겨요.',
+              en: 'Move the traefik labels of {S} to deploy.labels.',
+            },
+            values,
+          ),
+          edits: [movingLabels(context, service)],
+        },
+        lesson: 'front-door#route',
+      },
+    ];
+  });

@@ -1,0 +1,305 @@
+import { say, type Text } from '../../../../lessons/model/text.ts';
+import type { ServiceState } from '../observations.ts';
+import type { Availability, Severity } from '../types.ts';
+import {
+  at,
+  changeOf,
+  contentFor,
+  hasChanged,
+  joined,
+  linesFor,
+  servicesIn,
+  setting,
+  whenDeployed,
+} from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
+import { healthCheckFor } from './health-check.ts';
+import { canOverlap, downtimeSeconds, hasHealthCheck, hasHostPort, hasReservations, isSingle } from './services.ts';
+import { runsOnce, seemsDatabase, seemsStateful, tcpPorts, writesData } from './services.ts';
+
+/* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
+
+/** How a service fared in the release. */
+interface Outcome {
+  readonly service: string;
+  readonly availability: Availability;
+  readonly asked: number;
+  readonly lost: number;
+  /** The service as it ran before this deployment; undefined if the release is the next one. */
+  readonly running: ServiceState | undefined;
+}
+
+type Explanation = Omit<Draft, 'moment'>;
+
+/** The measurements of this deployment. Those of the next release are left to its table, so that its findings read alike. */
+function measured({ availability, asked, lost, running }: Outcome): Text | undefined {
+  if (!running) return undefined;
+  const values = { seconds: Math.ceil(downtimeSeconds(availability)), asked, lost };
+  if (availability.fewest > 0)
+    return say({ ko: '요청 {asked}개 중 {lost}개가 실패해요.', en: '{lost} of {asked} requests fail.' }, values);
+  return say(
+    lost > 0
+      ? {
+          ko: '약 {seconds}초 동안 중단되고, 요청 {asked}개 중 {lost}개가 실패해요.',
+          en: "It's down for about {seconds} s, and {lost} of {asked} requests fail.",
+        }
+      : { ko: '약 {seconds}초 동안 중단돼요.', en: "It's down for about {seconds} s." },
+    values,
+  );
+}
+
+/** Whether the running version's settings would keep a task running throughout an update. */
+function wouldStayUp(context: Context, { service, running, availability }: Outcome): boolean {
+  if (!running) return false;
+  const { Parallelism = 1, Order } = running.spec.UpdateConfig ?? {};
+  if (Parallelism > 0 && Parallelism < availability.before) return true;
+  // Giving up start-first is the fix for two writers, and for an update that would hang.
+  return Order === 'start-first' && canOverlap(context, service) && !hasReservations(contentFor(context, service));
+}
+
+const avoidable: Text = {
+  ko: '지금 실행 중인 버전의 설정이었다면 중단되지 않아요.',
+  en: "With the running version's settings, it would stay up.",
+};
+
+/** Requests that fail in the next release are worth a warning. Other pauses in it are just Docker's default. */
+const usualSeverity = ({ running, lost }: Outcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
+
+/** Restores the running version's way of updating. */
+function restoring(
+  context: Context,
+  { service, running }: Outcome,
+): Pick<Draft, 'suggestion' | 'proposal'> | undefined {
+  const { Parallelism: parallelism = 1, Order: order = 'stop-first' } = running?.spec.UpdateConfig ?? {};
+  const now = contentFor(context, service).deploy?.update_config ?? {};
+  const settings = {
+    ...(parallelism === (now.parallelism ?? 1) ? {} : { parallelism }),
+    ...(order === 'start-first' && now.order !== order && canOverlap(context, service) ? { order } : {}),
+  };
+  const list = Object.entries(settings)
+    .map(([key, value]) => `${key}: ${value}`)
+    .join(', ');
+  if (list === '' || hasChanged(context, service, ['deploy.replicas'])) return undefined;
+  const summary = {
+    ko: '{S}의 업데이트 설정을 원래대로({list}) 되돌려요.',
+    en: 'Update {S} with {list}, as the running version does.',
+  };
+  return setting(service, { deploy: { update_config: settings } }, say(summary, { S: service, list }));
+}
+
+/** Starts the new task first, and lets Swarm wait until it is healthy. */
+function overlapping(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
+  const content = contentFor(context, service);
+  if (!canOverlap(context, service)) return {};
+  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
+  const isChecked = hasHealthCheck(content);
+  const order = { ...(isSingle(content) ? {} : { parallelism: 1 }), order: 'start-first' };
+  const summary = isUsable
+    ? {
+        ko: '{S}에 헬스 체크를 넣고 start-first로 업데이트해요.',
+        en: 'Give {S} a health check, and update it with start-first.',
+      }
+    : { ko: '{S|을/를} start-first로 업데이트해요.', en: 'Update {S} with start-first.' };
+  const { proposal } = setting(
+    service,
+    { ...(isUsable ? { healthcheck } : {}), deploy: { update_config: order } },
+    joined(say(summary, { S: service }), isUsable && caveat),
+  );
+  const settings = {
+    ...(isChecked ? {} : { healthcheck }),
+    deploy: { update_config: { parallelism: 1, order: 'start-first' } },
+  };
+  // Only a rehearsal can tell whether reservations leave room for one more task.
+  return hasReservations(content) ? { proposal } : { suggestion: linesFor(service, settings), proposal };
+}
+
+/** A time without any ready task. */
+function downtime(context: Context, outcome: Outcome): Explanation {
+  const { service, availability, asked } = outcome;
+  const content = contentFor(context, service);
+  const values = { S: service };
+  const { parallelism = 1, order } = content.deploy?.update_config ?? {};
+  const tasks =
+    content.deploy?.mode === 'global'
+      ? availability.before
+      : Math.min(availability.before, content.deploy?.replicas ?? 1);
+  const isUntouched = outcome.running !== undefined && (changeOf(context, service)?.replaced ?? 0) === 0;
+  if ((parallelism > 0 && parallelism < tasks) || order === 'start-first' || isUntouched) {
+    const what = {
+      ko: '릴리스 도중에 {S}의 태스크가 스스로 종료돼요. 함께 업데이트되는 다른 서비스에 의존하기 때문일 수 있어요.',
+      en: "The tasks of {S} fail during the release, perhaps because they depend on another service that's being updated.",
+    };
+    return {
+      kind: 'ends-meanwhile',
+      severity: usualSeverity(outcome),
+      weight: asked > 0 ? 'serious' : 'note',
+      ...at(context, service, 'image'),
+      what: joined(say(what, values), measured(outcome)),
+      lesson: 'self-healing#how-it-died',
+    };
+  }
+  const keepsData = writesData(context, service) || seemsDatabase(context, service);
+  // Going back to one task is the fix for replicas that share their data.
+  const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
+  if (seemsStateful(context, service) && !isNew) {
+    const what = {
+      ko: '{S|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
+      en: '{S} pauses during an update, because it stores data and its old task has to stop first.',
+    };
+    return {
+      kind: writesData(context, service) ? 'pause-for-data' : 'pause-for-database',
+      severity: outcome.running ? 'warning' : 'risk',
+      weight: 'note',
+      ...at(context, service, 'deploy.update_config.order', 'volumes'),
+      what: joined(say(what, values), measured(outcome)),
+      lesson: 'rolling-updates#policy',
+    };
+  }
+  const what =
+    tasks === 1
+      ? {
+          ko: '{S|은/는} 태스크가 하나뿐인데, 업데이트할 때 새 태스크가 뜨기 전에 먼저 내려가요.',
+          en: '{S} has a single task, and an update stops it before the new one starts.',
+        }
+      : {
+          ko: '업데이트할 때 {S}의 태스크가 한꺼번에 내려가요.',
+          en: 'An update stops all tasks of {S} at the same time.',
+        };
+  const changed = ['deploy.update_config.parallelism', 'deploy.replicas'].filter((key) =>
+    hasChanged(context, service, [key]),
+  );
+  return {
+    kind: 'gap',
+    severity: isNew ? 'error' : usualSeverity(outcome),
+    weight: asked > 0 || isNew ? 'serious' : 'note',
+    ...at(
+      context,
+      service,
+      ...changed,
+      'deploy.update_config.order',
+      'deploy.update_config',
+      'deploy.replicas',
+      'deploy',
+    ),
+    what: joined(say(what, values), measured(outcome), isNew && avoidable),
+    ...((isNew ? restoring(context, outcome) : undefined) ?? overlapping(context, service)),
+    lesson: 'rolling-updates#no-gap',
+  };
+}
+
+/** Requests that fail although a task is ready all the time. */
+function failedRequests(context: Context, outcome: Outcome): Explanation {
+  const { service, availability, running } = outcome;
+  const content = contentFor(context, service);
+  const told = (what: Text, port = 0): Text => joined(say(what, { S: service, port }), measured(outcome));
+  const hostPort = tcpPorts(content).find(
+    ({ mode, published }) =>
+      mode === 'host' && availability.ports.some(({ port, lost }) => port === published && lost > 0),
+  )?.published;
+  if (hostPort !== undefined) {
+    const what = {
+      ko: '{S|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 앞단의 로드 밸런서가 다른 노드로 재시도해야 해요.',
+      en: "{S} publishes port {port} in host mode, so a node doesn't respond there while its task is replaced. A load balancer in front has to retry on another node.",
+    };
+    const where = at(context, service, `ports.${hostPort}:`, 'ports');
+    const severity = running ? 'warning' : 'risk';
+    return {
+      kind: 'host-port',
+      severity,
+      weight: 'note',
+      ...where,
+      what: told(what, hostPort),
+      lesson: 'ingress#host-mode',
+    };
+  }
+  const lesson = 'health-checks#safe-release';
+  if (hasHealthCheck(content) || hasHostPort(content) || (running && changeOf(context, service)?.replaced === 0)) {
+    const what = told({
+      ko: '{S}의 태스크가 계속 실행 중인데도 릴리스 도중에 일부 요청이 실패해요.',
+      en: 'Some requests to {S} fail during the release, although it always has a running task.',
+    });
+    return {
+      kind: 'lost-requests',
+      severity: 'warning',
+      weight: 'note',
+      ...at(context, service, 'healthcheck'),
+      what,
+      lesson,
+    };
+  }
+  const [test = 'NONE'] = running?.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? [];
+  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
+  const summary = say({ ko: '{S}에 헬스 체크를 넣어요.', en: 'Give {S} a health check.' }, { S: service });
+  const { suggestion, proposal } = setting(service, { healthcheck }, joined(summary, caveat));
+  const what = told({
+    ko: '{S}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
+    en: "{S} has no health check, so in an update its new tasks get requests before they're ready.",
+  });
+  return {
+    kind: 'too-early',
+    severity: test === 'NONE' ? 'warning' : 'error',
+    weight: 'serious',
+    ...at(context, service, 'image'),
+    what: joined(
+      what,
+      test !== 'NONE' && { ko: '지금 실행 중인 버전에는 헬스 체크가 있어요.', en: 'The running version has one.' },
+    ),
+    suggestion,
+    ...(isUsable ? { proposal } : {}),
+    lesson,
+  };
+}
+
+/** Services that don't respond while they are updated. */
+export const gaps: Rule = (context) => {
+  const { facts, observed, content } = context;
+  const failing = new Set([...observed.problems, ...(observed.next?.problems ?? [])].map(({ service }) => service));
+  return (facts.release?.services ?? []).flatMap((whole): Draft[] => {
+    const { service, before, fewest, worst, firstLost = worst } = whole;
+    // Services that fail, and ports that stay silent, have findings of their own.
+    if (before === 0 || failing.has(service) || runsOnce(context, service) || !content.services?.[service]) return [];
+    const ports = whole.ports.filter(({ port }) => !facts.silentPorts.includes(port));
+    const sum = (key: 'asked' | 'lost'): number => ports.reduce((total, port) => total + port[key], 0);
+    const running = observed.before.get(service);
+    const outcome = { service, availability: { ...whole, ports }, asked: sum('asked'), lost: sum('lost'), running };
+    if (fewest > 0 && outcome.lost === 0) return [];
+    const moment = { trial: 'release', at: firstLost };
+    if (contentFor(context, service).deploy?.replicas !== 0)
+      return [{ ...(fewest === 0 ? downtime(context, outcome) : failedRequests(context, outcome)), moment }];
+    const what = say(
+      { ko: '{S}의 레플리카가 0개가 돼서 서비스가 멈춰요.', en: '{S} is scaled to 0 replicas, so it stops.' },
+      { S: service },
+    );
+    return [
+      { kind: 'gap', severity: 'warning', weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
+    ];
+  });
+};
+
+/** Docker runs a job again whenever its stack is deployed. */
+export const jobs: Rule = (context) =>
+  servicesIn(context).flatMap(([service, { deploy }]): Draft[] => {
+    const change = changeOf(context, service)?.change;
+    if (!deploy?.mode?.endsWith('job') || change === 'unreached' || change === 'refused') return [];
+    const isNow = context.observed.before.has(service);
+    const what = isNow
+      ? {
+          ko: '이번 배포에서 {S} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
+          en: "The job {S} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
+        }
+      : {
+          ko: '{S} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
+          en: "The job {S} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
+        };
+    return [
+      {
+        kind: 'job-runs-again',
+        severity: isNow ? 'warning' : 'risk',
+        weight: 'note',
+        ...at(context, service, 'deploy.mode'),
+        what: say(what, { S: service }),
+        lesson: 'jobs#again',
+        ...(isNow ? whenDeployed(context) : {}),
+      },
+    ];
+  });

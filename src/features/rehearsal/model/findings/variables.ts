@@ -1,0 +1,123 @@
+import { say, type Text } from '../../../../lessons/model/text.ts';
+import type { UnsetVariable } from '../variables.ts';
+import { joined, type Context, type Draft, type Rule } from './context.ts';
+import { variablesBehind } from './guessed-variables.ts';
+
+/* Findings about variables that the deploying shell doesn't have. They show no value, and no name that may be part of one. */
+
+const texts = {
+  dotEnv: {
+    ko: '.env에만 있는 변수가 있어요: {names}. docker stack deploy는 .env를 읽지 않으니 배포하기 전에 export하세요.',
+    en: "Only .env has a value for {names}, and docker stack deploy doesn't read that file. Export its variables before you deploy.",
+  },
+  refuses: {
+    ko: '필수 변수에 값이 없어요: {names}. 값을 설정하지 않으면 Docker가 배포를 거부해요.',
+    en: 'No value is set for {names}. The file requires one, so Docker will refuse to deploy without it.',
+  },
+  empty: {
+    ko: '값이 없는 변수가 있어요: {names}. Docker는 경고 없이 빈 문자열로 바꿔요.',
+    en: 'No value is set for {names}, so Docker will silently use an empty string.',
+  },
+} satisfies Record<string, Text>;
+
+const rejectedGuess = {
+  ko: '값이 없는 변수를 추측해서 넣었는데 Docker가 받아들이지 않아요: {names}. 값을 설정하고 다시 실행하세요.',
+  en: "No value is set for {names}, and Docker doesn't accept the rehearsal's guess. Set one and try again.",
+};
+
+const dollarSign = {
+  unset: {
+    ko: '이 값에 있는 $를 Docker가 변수의 시작으로 읽는데, 그 변수에는 값이 없어서 뒤따르는 글자가 빠져요.',
+    en: 'Docker reads a $ in this value as the start of a variable that has no value, so what follows it gets lost.',
+  },
+  refused: {
+    ko: '이 값에 있는 $를 변수로 치환할 수 없어서 Docker가 파일을 거부해요(invalid interpolation format).',
+    en: 'Docker refuses this file with "invalid interpolation format", because of a $ in this value.',
+  },
+  advice: {
+    ko: '비밀번호나 해시에 들어 있는 $는 모두 $$로 쓰세요. 변수가 맞다면 이름을 중괄호로 감싸고 값을 설정하세요.',
+    en: 'Write every $ in a password or hash as $$. If you do mean a variable, put braces around its name and set it.',
+  },
+} satisfies Record<string, Text>;
+
+function troubleOf({ ifUnset, isInDotEnv, mayBeText }: UnsetVariable): keyof typeof texts | undefined {
+  if (mayBeText) return undefined;
+  if (isInDotEnv) return 'dotEnv';
+  return ifUnset === 'refuses' || ifUnset === 'empty' ? ifUnset : undefined;
+}
+
+const required = /required variable (\w+) is missing a value/;
+
+const namesOf = (uses: readonly UnsetVariable[]): string => [...new Set(uses.map(({ name }) => name))].join(', ');
+
+/** One finding for each kind of trouble, on the line of its first variable. */
+export const unsetVariables: Rule = ({ facts, unset = [], lines }) =>
+  Object.entries(texts).flatMap(([trouble, text]): Draft[] => {
+    const uses = unset.filter((use) => troubleOf(use) === trouble);
+    const [first] = uses;
+    if (!first || (trouble === 'refuses' && required.test(facts.refusal ?? ''))) return [];
+    const place = lines.lineOf(first.path);
+    return [
+      {
+        kind: 'unset-variable',
+        severity: 'warning',
+        weight: 'note',
+        ...(place ? { place } : {}),
+        what: say(text, { names: namesOf(uses) }),
+      },
+    ];
+  });
+
+/** The uses with an unescaped `$` in the value that Docker refuses to interpolate. Its error names the last key before any list. */
+function refusedDollars({ facts, unset = [] }: Context): UnsetVariable[] {
+  const [, key] = /invalid interpolation format for (\S+?)(?:\.\[\]\S*)?: /.exec(facts.refusal ?? '') ?? [];
+  const [, missing = ''] = required.exec(facts.refusal ?? '') ?? [];
+  return unset.filter(
+    ({ name, path, mayBeText }) => mayBeText && name === missing && `${path.join('.')}.`.startsWith(`${key ?? ''}.`),
+  );
+}
+
+/** One finding for each line with a `$` that seems to be text, since there are no names to list. */
+export const dollarSigns: Rule = (context) => {
+  const { unset = [], lines } = context;
+  const lineOf = ({ path }: UnsetVariable): string => JSON.stringify(lines.lineOf(path));
+  const uses = new Map(unset.filter(({ mayBeText }) => mayBeText).map((use) => [lineOf(use), use]));
+  const [refused] = refusedDollars(context);
+  if (refused) uses.delete(lineOf(refused));
+  return [...uses.values()].map(({ path }) => {
+    const [[section, service], place] = [path, lines.lineOf(path)];
+    return {
+      kind: 'unset-variable',
+      severity: 'warning',
+      weight: 'note',
+      ...(section === 'services' && service !== undefined ? { service } : {}),
+      ...(place ? { place } : {}),
+      what: joined(dollarSign.unset, dollarSign.advice),
+    };
+  });
+};
+
+/** Points a refusal at what caused it: an unescaped `$`, required variables, or those whose guessed value Docker rejects. */
+export function withMissingVariable(context: Context, draft: Draft): Draft {
+  if (draft.kind !== 'refused') return draft;
+  const { facts, unset = [], variables = [], lines } = context;
+  const at = ({ path }: UnsetVariable): Draft => {
+    const place = lines.lineOf(path);
+    return { ...draft, ...(place ? { place } : {}), guess: undefined };
+  };
+  const [dollar] = refusedDollars(context);
+  if (dollar) return { ...at(dollar), what: joined(dollarSign.refused, dollarSign.advice) };
+  const message = facts.refusal ?? '';
+  const isRequired = required.test(message);
+  const suspects = variablesBehind(context, message.split('\n').at(-1) ?? '');
+  const culprits = unset.filter(({ name, path, ifUnset, mayBeText }) => {
+    if (mayBeText) return false;
+    if (isRequired) return ifUnset === 'refuses';
+    const guess = variables.find((each) => each.name === name && each.isGuessed);
+    return guess !== undefined && (suspects.includes(guess) || message.includes(`${path.join('.')} `));
+  });
+  const [first] = culprits;
+  if (!first) return draft;
+  const what = say(isRequired ? texts.refuses : rejectedGuess, { names: namesOf(culprits) });
+  return { ...at(first), what, severity: isRequired ? 'error' : 'warning' };
+}

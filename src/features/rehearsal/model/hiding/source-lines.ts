@@ -1,0 +1,43 @@
+import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { commentsIn } from '../comments.ts';
+import { allowed, fieldOf, type AllowList } from '../../../../twin/allow-list.ts';
+import { isShown, stackFile } from './stack-file.ts';
+
+/* Decides which parts of a stack file a patch may quote. */
+
+/** Maps with hidden values whose keys are still shown. */
+const namedValues = new Set(['environment', 'labels']);
+
+/** Tells for a line of a stack file, counted from 1, whether it has neither a hidden value nor a comment. */
+export function publicLines(text: string): (line: number) => boolean {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
+  if (document.errors.some(({ code }) => code !== 'MULTIPLE_DOCS')) return () => false;
+  const hidden = new Set<number>();
+  const hide = (from: number, to: number): void => {
+    if (to <= from) return;
+    for (let { line } = lineCounter.linePos(from); line <= lineCounter.linePos(to - 1).line; line++) hidden.add(line);
+  };
+  const walk = (node: unknown, list: AllowList | undefined, showsKeys: boolean): void => {
+    if (!isNode(node) || list === true || (isScalar(node) && isShown(list, node.value))) return;
+    if (isScalar(node)) hide(node.range?.[0] ?? 0, node.range?.[1] ?? 0);
+    else if (isSeq(node)) for (const item of node.items) walk(item, list, false);
+    else if (isMap(node))
+      for (const { key, value } of node.items) {
+        const name = isScalar(key) ? String(key.value) : '';
+        if (!isScalar(key) || (list === undefined && !showsKeys)) walk(key, undefined, false);
+        walk(value, fieldOf(list, name), list !== undefined && namedValues.has(name));
+      }
+  };
+  walk(document.contents, stackFile, false);
+  for (const { offset } of commentsIn(text)) hide(offset, offset + 1);
+  // Further documents.
+  hide(document.range[2], text.length);
+  return (line) => !hidden.has(line);
+}
+
+/** Whether a report may show all of a value at a path in a stack file. */
+export function isPublicValue(path: readonly string[], value: unknown): boolean {
+  const list = path.reduce<AllowList | undefined>(fieldOf, stackFile);
+  return list !== undefined && JSON.stringify(allowed(list, value)) === JSON.stringify(value);
+}

@@ -1,0 +1,146 @@
+import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/index.ts';
+import type { Micros } from '../../../emulator/sim/index.ts';
+import type { SwarmNetworkView, View } from '../../../lab/index.ts';
+import { readyContainers, servicesOf, tasksByService } from './stack-view.ts';
+import type { Stage } from './stage.ts';
+import { diagnose, isBetweenCrashes, notUp } from './standing.ts';
+import { quoted } from './supply/index.ts';
+import type { Failure } from './unchecked.ts';
+
+/* What findings need to know about the release beyond the report's `Facts`. It has hidden values, so no report includes it. */
+
+/** A service at one moment. */
+export interface ServiceState {
+  readonly spec: ServiceSpec;
+  readonly ports: readonly PortConfig[];
+  /** The number of its containers that are ready. */
+  readonly ready: number;
+  /** Its running containers. */
+  readonly containers: readonly { readonly host: string; readonly mounts: readonly MountPoint[] }[];
+}
+
+/** The services of a stack, by their names in the stack file. */
+export type StackState = ReadonlyMap<string, ServiceState>;
+
+/** A service that didn't come up, or whose update didn't succeed. */
+export interface Problem extends Failure {
+  readonly isUp: boolean;
+  readonly update?: 'hangs' | 'paused' | 'rolled back';
+}
+
+export type NetworkState = SwarmNetworkView & { readonly options: Readonly<Record<string, string>> };
+
+export interface Observations {
+  /** Before the deployment, after it, and after the next release if that was tried. */
+  readonly before: StackState;
+  readonly deployed: StackState;
+  readonly next?: { readonly state: StackState; readonly problems: readonly Problem[]; readonly at: Micros };
+  readonly problems: readonly Problem[];
+  /** What `docker stack deploy` printed on its standard error. */
+  readonly stderr: string;
+  /** The stack's networks that existed before the deployment. */
+  readonly networks: readonly NetworkState[];
+  /** The number of tasks on each host before the deployment, including those of other stacks. */
+  readonly load: ReadonlyMap<string, number>;
+  /** The volumes that existed on any host before the deployment. */
+  readonly volumes: ReadonlySet<string>;
+}
+
+export const nothingObserved: Observations = {
+  before: new Map(),
+  deployed: new Map(),
+  problems: [],
+  stderr: '',
+  networks: [],
+  load: new Map(),
+  volumes: new Set(),
+};
+
+const runningTasks = ({ containers }: View) =>
+  Object.values(containers).filter(({ state, taskId }) => state === 'running' && taskId !== undefined);
+
+function stateOf(view: View, stack: string): StackState {
+  const ready = readyContainers(view);
+  const containers = new Map<string | undefined, ServiceState['containers']>();
+  for (const { taskId = '', host, mounts } of runningTasks(view)) {
+    const id = view.swarm?.tasks[taskId]?.serviceId;
+    containers.set(id, [...(containers.get(id) ?? []), { host, mounts }]);
+  }
+  return new Map(
+    [...servicesOf(view, stack)].map(([name, { id, spec, ports }]) => [
+      name,
+      { spec, ports, ready: ready.get(id) ?? 0, containers: containers.get(id) ?? [] },
+    ]),
+  );
+}
+
+function loadOf(view: View): Map<string, number> {
+  const load = new Map(Object.keys(view.hosts).map((host) => [host, 0]));
+  for (const { host } of runningTasks(view)) load.set(host, (load.get(host) ?? 0) + 1);
+  return load;
+}
+
+/**
+ * The problems of a stack's services now.
+ *
+ * @param since updates that started before this time don't count
+ */
+async function problemsOn(stage: Stage, since: Micros): Promise<Problem[]> {
+  const view = stage.lab.view();
+  const tasksOf = tasksByService(view);
+  const down = new Set(notUp(view));
+  const problems: Problem[] = [];
+  for (const [name, service] of servicesOf(view, stage.name)) {
+    const state = (service.update?.startedAt ?? 0) > since ? (service.update?.state ?? '') : '';
+    const isWaiting = (): boolean => tasksOf(service.id).some((task) => task.state === 'pending' && task.error !== '');
+    const update = state.endsWith('paused')
+      ? 'paused'
+      : state === 'rollback_completed'
+        ? 'rolled back'
+        : (state === 'updating' || state === 'rollback_started') && isWaiting()
+          ? 'hangs'
+          : undefined;
+    const isUp = !down.has(service) && !isBetweenCrashes(view, service);
+    if (isUp && update === undefined) continue;
+    const diagnosis = await diagnose(stage.lab, (line) => stage.run(line), service);
+    problems.push({ service: name, isUp, ...(update ? { update } : {}), ...diagnosis });
+  }
+  return problems;
+}
+
+/** The networks that the stack had in an earlier view, with their driver options, which the view doesn't have. */
+async function networksOn(stage: Stage, before: View): Promise<NetworkState[]> {
+  if (servicesOf(before, stage.name).size === 0) return [];
+  const format = "'{{.Name}} {{json .Options}}'";
+  const filter = quoted(`label=com.docker.stack.namespace=${stage.name}`);
+  const { stdout } = await stage.run(`docker network inspect -f ${format} $(docker network ls -q -f ${filter})`);
+  const options = new Map([...stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, name, json = 'null']) => [name, json]));
+  return Object.values(before.swarm?.networks ?? {}).flatMap((network) => {
+    const json = options.get(network.name);
+    return json === undefined ? [] : [{ ...network, options: (JSON.parse(json) ?? {}) as Record<string, string> }];
+  });
+}
+
+/** Looks at a stage whose deployment has settled. Call it before the next release replaces the tasks that show problems. */
+export async function observeDeployment(
+  stage: Stage,
+  before: View,
+  stderr: string,
+  isRefused: boolean,
+): Promise<Observations> {
+  return {
+    before: stateOf(before, stage.name),
+    deployed: stateOf(stage.lab.view(), stage.name),
+    problems: isRefused ? [] : await problemsOn(stage, before.clock.now),
+    stderr,
+    networks: await networksOn(stage, before),
+    load: loadOf(before),
+    volumes: new Set(Object.values(before.hosts).flatMap(({ volumes }) => volumes)),
+  };
+}
+
+/** Adds the result of the next release, which began after `since`. */
+export async function observeNextRelease(stage: Stage, observed: Observations, since: Micros): Promise<Observations> {
+  const [state, at] = [stateOf(stage.lab.view(), stage.name), stage.lab.now];
+  return { ...observed, next: { state, at, problems: await problemsOn(stage, since) } };
+}

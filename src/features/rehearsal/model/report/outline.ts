@@ -1,0 +1,276 @@
+import { fill, type Language, type Values } from '../../../../lessons/model/text.ts';
+import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange } from '../types.ts';
+import { reportWords, type ReportWords } from './words.ts';
+
+/*
+ * What a report says and in which order, for every format. All strings are plain text that may contain anything from the
+ * user's files, so each format must escape them.
+ */
+
+export interface ReportOptions {
+  /** English by default. */
+  readonly language?: Language;
+  /** The paths to show for stack files, by their names. */
+  readonly paths?: ReadonlyMap<string, string>;
+}
+
+export interface ServiceEntry {
+  readonly service: string;
+  /** As in a diff: `+`, `~` or `-`. `!` marks an error, and a space a service that stays as it is. */
+  readonly sign: string;
+  readonly text: string;
+  readonly fields: readonly {
+    readonly field: string;
+    readonly difference: string;
+    /** Empty unless the change restarts tasks. */
+    readonly effect: string;
+    readonly location: string;
+  }[];
+}
+
+export interface ChangesSection {
+  readonly title: string;
+  readonly services: readonly ServiceEntry[];
+  /** Docker's error, which may have several lines. */
+  readonly refusal?: string;
+}
+
+/** A finding, together with those that differ from it only in the service. */
+export interface FindingEntry {
+  readonly finding: Finding;
+  /** Such as `shop.yml:12`; empty if the finding has no line. */
+  readonly location: string;
+  readonly text: string;
+  /** The other services, the reason for accepting it, and the fix. */
+  readonly details: readonly string[];
+  readonly commands: readonly string[];
+}
+
+export interface FindingsSection {
+  readonly title: string;
+  readonly entries: readonly FindingEntry[];
+}
+
+export interface Table {
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** The sections of a report in their order. Those without entries or rows are not shown. */
+export interface Outline {
+  readonly verdict: string;
+  readonly changes: ChangesSection;
+  readonly caused: FindingsSection;
+  readonly unknowns: { readonly title: string; readonly entries: readonly { location: string; text: string }[] };
+  readonly release: Table;
+  readonly risks: FindingsSection;
+  readonly accepted: FindingsSection;
+  readonly whatIf: Table;
+  readonly assumptions: { readonly title: string; readonly entries: readonly string[] };
+}
+
+const signs: Readonly<Record<ServiceChange['change'], string>> = {
+  made: '+',
+  updated: '~',
+  removed: '-',
+  refused: '!',
+  same: ' ',
+  unreached: ' ',
+  left: ' ',
+};
+
+/** If a risk applies to more further services than this, they are listed without their lines. */
+const mostLocations = 2;
+
+/** Puts the parts of a rehearsal into words. */
+export class Outliner {
+  readonly words: ReportWords;
+  readonly #language: Language;
+  readonly #paths: ReportOptions['paths'];
+
+  constructor({ language = 'en', paths }: ReportOptions = {}) {
+    this.words = reportWords[language];
+    this.#language = language;
+    this.#paths = paths;
+  }
+
+  outline(rehearsal: Rehearsal): Outline {
+    const { words: w } = this;
+    const { verdict, findings, unknowns = [], assumptions, untried } = rehearsal;
+    const open = findings.filter(({ accepted }) => accepted === undefined);
+    const rated = (severity: Finding['severity']): Finding[] => open.filter((each) => each.severity === severity);
+    return {
+      verdict: verdict.text[this.#language],
+      changes: this.changes(rehearsal),
+      caused: this.#findings(w.caused, [...rated('error'), ...rated('warning')]),
+      unknowns: {
+        title: w.unknowns,
+        entries: unknowns.map(({ place, what }) => ({ location: this.#location(place), text: what[this.#language] })),
+      },
+      release: this.#release(rehearsal),
+      risks: this.#findings(w.risks, rated('risk')),
+      accepted: this.#findings(
+        w.accepted,
+        findings.filter(({ accepted }) => accepted !== undefined),
+      ),
+      whatIf: this.#whatIf(rehearsal),
+      assumptions: { title: w.assumptions, entries: [...assumptions, ...untried].map((text) => text[this.#language]) },
+    };
+  }
+
+  /** The one section that is known before the longer trials have run. */
+  changes({ name, changes, refusal }: Pick<Rehearsal, 'name' | 'changes' | 'refusal'>): ChangesSection {
+    return {
+      title: this.#say(this.words.changes, { name }),
+      services: changes.map((each) => this.#service(each)),
+      ...(refusal === undefined ? {} : { refusal }),
+    };
+  }
+
+  #say(template: string, values: Values): string {
+    return fill(template, values, this.#language);
+  }
+
+  #location(place: Place | undefined): string {
+    return place ? `${this.#paths?.get(place.file) ?? place.file}:${place.line}` : '';
+  }
+
+  #tasks({ change, replaced, ran, mayRestart = [], runsAgain }: ServiceChange): string | undefined {
+    const { words: w } = this;
+    if (runsAgain) return w.runsAgain;
+    if (replaced > 0) return this.#say(w.restarts, { replaced, ran });
+    if (mayRestart.length > 0) return this.#say(w.mayRestart, { keys: mayRestart.join(', ') });
+    if (change === 'removed') return this.#say(w.stopped, { ran });
+    return change === 'updated' ? w.noRestart : undefined;
+  }
+
+  #service(entry: ServiceChange): ServiceEntry {
+    const { service, change, fields, mayRestart, runsAgain } = entry;
+    const { words: w } = this;
+    // "No change" or "updated" would be misleading for these.
+    const isOnlyAboutTasks = fields.length === 0 && (mayRestart !== undefined || runsAgain === true);
+    return {
+      service,
+      sign: isOnlyAboutTasks ? '~' : signs[change],
+      text: [isOnlyAboutTasks ? undefined : w.change[change], this.#tasks(entry)].filter(Boolean).join(', '),
+      fields: fields.map((each) => ({
+        field: each.field,
+        difference: this.#difference(each),
+        effect: each.restarts ? w.restartsTasks : '',
+        location: this.#location(each.place),
+      })),
+    };
+  }
+
+  #difference({ from, to, hidden }: FieldChange): string {
+    const { difference } = this.words;
+    if (hidden)
+      return hidden.map(({ key = '', change }) => this.#say(difference[change], { what: key }).trim()).join(', ');
+    // "2 added" would read as an increase.
+    const isQuantity = /^\d[\w.]*$/.test(to ?? '');
+    if (from === undefined) return this.#say(isQuantity ? difference.set : difference.added, { what: to ?? '' });
+    return to === undefined ? this.#say(difference.removed, { what: from }) : `${from} → ${to}`;
+  }
+
+  #findings(title: string, findings: readonly Finding[]): FindingsSection {
+    const { words: w } = this;
+    const groups = new Map<string, [Finding, ...Finding[]]>();
+    for (const finding of findings) {
+      const group = groups.get(patternOf(finding));
+      if (group) group.push(finding);
+      else groups.set(patternOf(finding), [finding]);
+    }
+    const entries = [...groups.values()].map((group): FindingEntry => {
+      const [finding, ...others] = group;
+      const { place, what, accepted, fix } = finding;
+      const isBrief = finding.severity === 'risk' && others.length > mostLocations;
+      const services = others
+        .map(({ service, place: own }) => {
+          if (service === undefined) return this.#location(own);
+          return own && !isBrief ? `${service} (${this.#location(own)})` : service;
+        })
+        .join(', ');
+      // Existing risks are only listed: their fixes are in the patch.
+      const isAdvised = accepted === undefined && finding.severity !== 'risk';
+      return {
+        finding,
+        location: this.#location(place),
+        text: what[this.#language],
+        details: [
+          ...(others.length > 0 ? [this.#say(w.also, { services })] : []),
+          ...(accepted === undefined ? [] : [this.#say(w.reason, { reason: accepted })]),
+          ...(isAdvised && fix ? [this.#say(w.fix, { summary: fix.summary })] : []),
+        ],
+        commands: isAdvised ? [...new Set(group.flatMap(({ suggestion }) => suggestion?.commands ?? []))] : [],
+      };
+    });
+    return { title: `${title} (${findings.length})`, entries };
+  }
+
+  #release({ release }: Rehearsal): Table {
+    const { words: w } = this;
+    const end = release?.took === undefined ? w.unfinished : this.#say(w.took, { n: release.took });
+    return {
+      title: `${release?.isNext ? w.nextRelease : w.release}: ${end}`,
+      columns: [w.service, w.fewest, w.failed],
+      rows: (release?.services ?? [])
+        .filter(({ before }) => before > 0)
+        .map(({ service, fewest, before, ports }) => [
+          service,
+          this.#say(w.share, { n: fewest, all: before }),
+          ports.map(({ port, asked, lost }) => this.#say(w.port, { port, n: lost, all: asked })).join(', ') || '-',
+        ]),
+    };
+  }
+
+  #whatIf({ broken, losses }: Rehearsal): Table {
+    const { words: w } = this;
+    // The trials say nothing about a service that wasn't running.
+    const tried = [...broken, ...losses.flatMap(({ services }) => services)].filter(({ before }) => before > 0);
+    const services = [...new Set(tried.map(({ service }) => service))];
+    const afterUpdate = (service: string, kind: 'exits' | 'silent'): string => {
+      const found = broken.find((each) => each.service === service && each.kind === kind);
+      return found ? this.#say(w.left, { outcome: w.broken[found.outcome], n: found.left, all: found.before }) : '-';
+    };
+    const afterLoss = (service: string, kind: Loss['of']): string =>
+      this.#worst(
+        service,
+        losses.filter(({ of }) => of === kind),
+      );
+    return {
+      title: w.whatIf,
+      columns: [w.service, w.trial.exits, w.trial.silent, w.trial.node, w.trial.registry],
+      rows: services.map((service) => [
+        service,
+        afterUpdate(service, 'exits'),
+        afterUpdate(service, 'silent'),
+        afterLoss(service, 'node'),
+        afterLoss(service, 'registry'),
+      ]),
+    };
+  }
+
+  /** The worst that any of these losses does to a service. */
+  #worst(service: string, losses: readonly Loss[]): string {
+    const { words: w } = this;
+    const isOwn = (each: { readonly service: string }): boolean => each.service === service;
+    const availability = losses.flatMap(({ services }) => services.filter(isOwn));
+    if (availability.length === 0) return '-';
+    if (availability.some(({ isDown }) => isDown)) return w.staysDown;
+    const n = Math.round(
+      Math.max(...availability.flatMap(({ without, ports }) => [without, ...ports.map((p) => p.silent)])),
+    );
+    return [
+      n > 0 ? this.#say(w.downFor, { n }) : w.staysUp,
+      ...(losses.some(({ leftData }) => leftData.some(isOwn)) ? [w.emptyVolume] : []),
+      ...(losses.some(({ waiting }) => waiting.some(isOwn)) ? [w.pending] : []),
+    ].join(', ');
+  }
+}
+
+/** What a finding says, apart from the name of its service. */
+export function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
+  const general = (text = ''): string[] => text.split(/([\w-]+)/).map((word) => (word === service ? '…' : word));
+  return JSON.stringify([kind, severity, accepted, general(what.en), severity === 'risk' || general(fix?.summary.en)]);
+}

@@ -1,0 +1,235 @@
+import { parse } from 'yaml';
+import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
+import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
+import { lastUpdateOf, unsettledIn } from './stack-view.ts';
+import {
+  besideOf,
+  folder,
+  quoted,
+  supply,
+  supplyNamedFile,
+  withoutPlugins,
+  write,
+  type Beside,
+  type Supplied,
+} from './supply/index.ts';
+import type { Stack } from './types.ts';
+
+/** Virtual time for which all services must be up before a swarm counts as settled. */
+export const steady: Micros = 10 * second;
+
+/** Virtual time without progress after which a deployment that doesn't come up is left as it is. */
+export const limit: Micros = 300 * second;
+
+/** How often the whole view is looked at while time passes. */
+export const lookEvery: Micros = second;
+
+/** A lab for a rehearsal, which follows only containers from event to event. */
+export const rehearsalLab = (header: LabHeader): Lab => createLab(header, { publishes: 'containers' });
+
+/** The longest update that is watched to its end. */
+export const longest: Micros = 1800 * second;
+
+/** The output of a command. */
+export interface Output {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exit: number;
+}
+
+/** A stack whose files were written to a lab. */
+export interface Upload {
+  readonly stack: Stack;
+  /** The index of its first line in the lab's script. */
+  readonly firstLine: number;
+  /** What `docker stack config` prints for the files that are deployed; empty if Docker refuses them. */
+  readonly printed: string;
+  readonly supplied: readonly Supplied[];
+}
+
+interface Brought {
+  readonly refusal?: string;
+  readonly printed: string;
+  readonly supplied: readonly Supplied[];
+}
+
+/** A lab on which one thing is tried, as a person at a manager would do it. */
+export class Stage {
+  readonly lab: Lab;
+  readonly name: string;
+  /** The shell commands that export the user's variables. */
+  readonly #exports: string;
+  readonly #uploads: Upload[] = [];
+  readonly #secret: string | undefined;
+
+  /**
+   * @param name the stack's name
+   * @param secret the content of all secrets in a copied swarm; undefined where the swarm is invented, and has only what the
+   *   stack file expects
+   */
+  constructor(lab: Lab, name: string, variables: Readonly<Record<string, string>>, secret: string | undefined) {
+    this.lab = lab;
+    this.name = name;
+    this.#exports = Object.entries(variables)
+      .map(([key, value]) => `export ${key}=${quoted(value)}; `)
+      .join('');
+    this.#secret = secret;
+  }
+
+  /** A host with a manager that is on. */
+  get manager(): string {
+    const machines = [...this.lab.cluster.machines.values()].filter(({ host }) => host.powered);
+    return (machines.find(({ engine }) => engine.running && engine.member.isManager) ?? machines[0])?.host.name ?? '';
+  }
+
+  async run(line: string): Promise<Output> {
+    const exports = `export HOSTNAME=${quoted(this.manager)}; ${this.#exports}`;
+    return await runCommand(this.lab, this.manager, `cd ${folder}; ${exports}${line}`);
+  }
+
+  /** A command from the lab's script, without the user's variables that `run` added to it. */
+  withoutVariables(command: string): string {
+    return command.replace(`; ${this.#exports}`, '; ');
+  }
+
+  /** The stacks that `bring` has written, in order. */
+  get uploads(): readonly Upload[] {
+    return this.#uploads;
+  }
+
+  /** Writes the files of a stack, and supplies what it expects. Returns the client's error if it refuses the files. */
+  async bring(stack: Stack): Promise<Brought> {
+    const firstLine = this.lab.script().lines.length;
+    const beside: Beside = stack.beside ?? besideOf({});
+    const print = async (texts: readonly string[]): Promise<Output> => {
+      for (const [i, content] of texts.entries())
+        this.lab.input({
+          type: 'file.write',
+          host: this.manager,
+          path: `${folder}/${stack.files[i]?.name ?? ''}`,
+          content,
+        });
+      await advanceTo(this.lab, this.lab.now);
+      return await this.run(`docker stack config ${options(stack)}`);
+    };
+    const texts = stack.files.map(({ text }) => text);
+    let { stdout, stderr, exit } = await print(texts);
+    // The client reads env files together with the stack files, and names the first that is missing.
+    const envFiles = new Map<string, boolean>();
+    while (exit !== 0) {
+      const file = await supplyNamedFile(this.lab, beside, stderr);
+      if (!file || envFiles.has(file.path)) break;
+      envFiles.set(file.path, file.isInvented);
+      ({ stdout, stderr, exit } = await print(texts));
+    }
+    // `docker stack deploy` explains more of what it refuses, before it sends anything.
+    if (exit !== 0) {
+      this.#uploads.push({ stack, firstLine, printed: '', supplied: [] });
+      return { refusal: (await this.deploy(stack)).stderr.trim(), printed: '', supplied: [] };
+    }
+    // The nodes of an imported swarm have their own plugins.
+    const plain = this.#secret === undefined ? texts.map(withoutPlugins) : [];
+    const plugins = plain.flatMap((each) => each.plugins);
+    const { stdout: printed } = plugins.length > 0 ? await print(plain.map(({ text }) => text)) : { stdout };
+    const known = await this.#bringSecrets(printed);
+    const supplied = await supply(
+      this.lab,
+      this.manager,
+      withoutSecrets(beside, printed, [...known.values()]),
+      printed,
+      {
+        swarm: this.#secret === undefined,
+      },
+    );
+    const invented = [...envFiles].flatMap(([name, isInvented]) =>
+      isInvented ? ({ kind: 'file', name } as const) : [],
+    );
+    const stood = plugins.map((name) => ({ kind: 'plugin', name }) as const);
+    this.#uploads.push({ stack, firstLine, printed, supplied });
+    const unchanged = [...known.keys()].map((name) => ({ kind: 'secret-content', name }) as const);
+    return { printed: stdout, supplied: [...supplied, ...invented, ...stood, ...unchanged] };
+  }
+
+  /**
+   * Writes the files of secrets that a copied swarm has, with the content that it has there: nobody can know whether the real
+   * one differs from the file. Returns their paths by their keys.
+   */
+  async #bringSecrets(printed: string): Promise<Map<string, string>> {
+    if (this.#secret === undefined) return new Map();
+    const names = Object.values(this.lab.view().swarm?.secrets ?? {}).map(({ name }) => name);
+    const paths = Object.entries(secretsIn(printed)).flatMap(([key, secret]) =>
+      secret?.file !== undefined && names.includes(secret.name ?? `${this.name}_${key}`)
+        ? [[key, secret.file] as const]
+        : [],
+    );
+    for (const [, path] of paths) await write(this.lab, path, this.#secret, 0o600, true);
+    return new Map(paths);
+  }
+
+  /** Deploys a stack whose files are there. */
+  async deploy(stack: Stack, prune = false): Promise<Output> {
+    return await this.run(`docker stack deploy -d ${prune ? '--prune ' : ''}${options(stack)} ${quoted(this.name)}`);
+  }
+
+  /** Lets time pass. */
+  async pass(time: Micros): Promise<void> {
+    await advanceTo(this.lab, this.lab.now + time);
+  }
+
+  /** Lets time pass, and calls `every` at the start and after each `pause`. */
+  async passWith(time: Micros, pause: Micros, every: () => void): Promise<void> {
+    for (const end = this.lab.now + time; this.lab.now < end; await this.pass(pause)) every();
+  }
+
+  /**
+   * Lets time pass until all services of the stack have been up for a while.
+   *
+   * @param limit virtual time without progress in an update after which it gives up
+   * @param every called each `pause`
+   * @param ignored services that aren't waited for
+   * @returns the time until they were up; undefined: not within the limit
+   */
+  async settle(
+    limit: Micros,
+    pause: Micros = lookEvery,
+    every: () => void = () => undefined,
+    ignored: readonly string[] = [],
+  ): Promise<Micros | undefined> {
+    const begin = this.lab.now;
+    let since: Micros | undefined;
+    let progress = begin;
+    while (this.lab.now - progress < limit && this.lab.now - begin < longest) {
+      const view = this.lab.view();
+      progress = Math.max(progress, lastUpdateOf(view, this.name));
+      const isUp = unsettledIn(view, this.name).every((service) => ignored.includes(service));
+      since = isUp ? (since ?? this.lab.now) : undefined;
+      if (since !== undefined && this.lab.now - since >= steady) return since - begin;
+      await this.passWith(lookEvery, pause, every);
+    }
+    return undefined;
+  }
+}
+
+const secretsIn = (printed: string): Readonly<Record<string, { name?: string; file?: string } | null>> =>
+  (parse(printed) as { secrets?: Record<string, { name?: string; file?: string } | null> }).secrets ?? {};
+
+/**
+ * The files beside a stack, with a hash in place of each secret's content, so that scripts contain none.
+ *
+ * @param known paths of files that are there already
+ */
+function withoutSecrets(beside: Beside, printed: string, known: readonly string[]): Beside {
+  const hidden = Object.values(secretsIn(printed)).flatMap((secret) => secret?.file ?? []);
+  return {
+    ...beside,
+    file: (path) => {
+      const absolute = `${folder}/${path}`;
+      const found = known.includes(absolute) ? undefined : beside.file(path);
+      return found && hidden.includes(absolute)
+        ? { ...found, content: `secret-${mix(found.content).join('')}` }
+        : found;
+    },
+  };
+}
+
+const options = (stack: Stack): string => stack.files.map(({ name }) => `-c ${quoted(name)}`).join(' ');

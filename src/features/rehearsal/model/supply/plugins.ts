@@ -1,0 +1,47 @@
+import { isScalar, visit } from 'yaml';
+import { isOneOff } from '../../../../lab/image-names.ts';
+import { documentOf } from './own.ts';
+
+/*
+ * Replaces parts of the author's nodes that Docker does not include: drivers of plugins, such as rexray for volumes,
+ * and file servers.
+ */
+
+const own = new Set(
+  'local overlay bridge host macvlan ipvlan none default nvidia json-file syslog journald gelf fluentd awslogs splunk gcplogs'.split(
+    ' ',
+  ),
+);
+
+/**
+ * Replaces drivers of plugins by the daemon's own, and volumes on another server by local ones, since the file's author
+ * has both.
+ *
+ * @returns the changed text, and the names of what was replaced
+ */
+export function withoutPlugins(text: string): { readonly text: string; readonly plugins: readonly string[] } {
+  const document = documentOf(text);
+  const plugins = new Set<string>();
+  if (!document) return { text, plugins: [] };
+  visit(document, {
+    Map(_, map, path) {
+      const mounted = map.getIn(['driver_opts', 'type']);
+      if (typeof mounted === 'string' && /^(nfs|cifs|smb)/.test(mounted)) {
+        plugins.add(`${mounted} server`);
+        map.delete('driver_opts');
+        return;
+      }
+      const driver = map.get('driver');
+      if (typeof driver !== 'string' || own.has(driver) || driver.includes('$')) return;
+      // Probably a typo of a built-in driver: leave it to be reported.
+      if ([...own].some((name) => isOneOff(driver, name))) return;
+      const place = path.flatMap((each) => ('key' in each && isScalar(each.key) ? [String(each.key.value)] : []))[0];
+      plugins.add(`plugin ${driver}`);
+      map.set('driver', place === 'volumes' ? 'local' : place === 'networks' ? 'overlay' : 'json-file');
+      for (const key of ['driver_opts', 'options']) map.delete(key);
+    },
+  });
+  return plugins.size === 0
+    ? { text, plugins: [] }
+    : { text: document.toString({ lineWidth: 0 }), plugins: [...plugins] };
+}

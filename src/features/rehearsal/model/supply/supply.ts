@@ -1,0 +1,250 @@
+import { parse } from 'yaml';
+import { runCommand, type Lab } from '../../../../lab/index.ts';
+import { isImageName } from '../hiding/image-names.ts';
+import type { Beside } from './beside.ts';
+import { filesOf, makeFolder, quoted, write } from './files.ts';
+import { supplyLabels, type ServicePlacement } from './nodes.ts';
+import { isOwn, repositoryOf } from './own.ts';
+
+/*
+ * Supplies all that a stack file expects to exist: networks, secrets, configs, labels of nodes, files in its folder.
+ * Everything is an input of the lab, so its script leads to the same state.
+ */
+
+/** The folder of the stack file in a lab. */
+export const folder = '/root/stack';
+
+/** The part of the output of `docker stack config` that refers to external objects. */
+interface Stack {
+  readonly services?: Readonly<Record<string, Service>>;
+  readonly networks?: NamedObjects;
+  readonly secrets?: NamedObjects;
+  readonly configs?: NamedObjects;
+  readonly volumes?: Readonly<Record<string, { driver_opts?: { device?: string } } | null>>;
+}
+
+type NamedObjects = Readonly<Record<string, { name?: string; external?: boolean; file?: string } | null>>;
+
+interface Service extends ServicePlacement {
+  readonly image?: string;
+  readonly configs?: readonly { readonly source: string; readonly target?: string }[];
+  readonly volumes?: readonly { readonly type: string; readonly source?: string; readonly target: string }[];
+}
+
+/** The most files and characters that are copied from a folder beside the stack file. Each host gets its own copy. */
+const most = { files: 500, characters: 500_000 };
+/** Folders that hold no settings, but many files. */
+const skipped = /^(node_modules|\.git)\/$/;
+
+/**
+ * Copies a file or folder beside the stack file to every host, over an earlier version; returns false if it does not
+ * exist.
+ *
+ * @param path absolute path in the lab
+ */
+async function take(lab: Lab, beside: Beside, path: string): Promise<boolean> {
+  if (path !== folder && !path.startsWith(`${folder}/`)) return false;
+  const own = path.slice(folder.length + 1) || '.';
+  const file = beside.file(own);
+  if (file) {
+    await write(lab, path, file.content, file.mode, true);
+    return true;
+  }
+  if (!beside.names(own)) return false;
+  await makeFolder(lab, path);
+  let { files, characters } = most;
+  const copy = async (from: string, to: string): Promise<void> => {
+    for (const name of beside.names(from) ?? []) {
+      if (files <= 0) return;
+      const inside = from === '.' ? name : `${from}/${name}`;
+      if (skipped.test(name)) continue;
+      if (name.endsWith('/')) {
+        await copy(inside.slice(0, -1), `${to}/${name.slice(0, -1)}`);
+        continue;
+      }
+      const found = beside.file(inside);
+      if (!found || found.content.length > characters) continue;
+      files--;
+      characters -= found.content.length;
+      await write(lab, `${to}/${name}`, found.content, found.mode, true);
+    }
+  };
+  await copy(own, path);
+  return true;
+}
+
+/** The content of an unknown file: a comment in most formats, and also a program that succeeds. */
+const unknown = '#!/bin/sh\n';
+
+/**
+ * Copies the image's own file at `target` to the path where the stack file expects one, so that the service starts as
+ * it does without a mount.
+ */
+async function fromImage(lab: Lab, manager: string, image: string, target: string, path: string): Promise<boolean> {
+  const copy = `mkdir -p ${quoted(path.replace(/\/[^/]*$/, '') || '/')} && c=$(docker create ${quoted(image)}) && docker cp -q "$c":${quoted(target)} ${quoted(path)}; s=$?; docker rm "$c"; exit $s`;
+  if ((await runCommand(lab, manager, copy)).exit !== 0) return false;
+  const source = filesOf(lab, manager);
+  const spread = async (at: string): Promise<void> => {
+    if (!source?.exists(at)) return;
+    if (source.stat(at).kind === 'file') await write(lab, at, source.readFile(at));
+    else if (source.stat(at).kind === 'directory') {
+      await makeFolder(lab, at);
+      for (const name of source.list(at)) await spread(`${at}/${name}`);
+    }
+  };
+  await spread(path);
+  return true;
+}
+
+/**
+ * Writes a missing env file that the client's error names.
+ *
+ * @returns its path, and whether its content is invented; undefined if the error names none
+ */
+export async function supplyNamedFile(
+  lab: Lab,
+  beside: Beside,
+  error: string,
+): Promise<{ readonly path: string; readonly isInvented: boolean } | undefined> {
+  const [, path] = /(\/[^\s:]+)[^/]*: no such file or directory/.exec(error) ?? [];
+  if (path === undefined) return undefined;
+  // Variables without which databases do not start.
+  const passwords = 'POSTGRES_PASSWORD=own\nMYSQL_ROOT_PASSWORD=own\nMARIADB_ROOT_PASSWORD=own\n';
+  const isInvented = !(await take(lab, beside, path));
+  if (isInvented) await write(lab, path, passwords);
+  return { path, isInvented };
+}
+
+/** Something that a stack file expects to exist, and that had to be supplied. */
+export interface Supplied {
+  /** `secret-content`: a copied swarm has the secret, and its file is assumed to have the same content. */
+  readonly kind: 'network' | 'secret' | 'secret-content' | 'config' | 'label' | 'image' | 'file' | 'plugin';
+  readonly name: string;
+  /** The node that got a label. */
+  readonly node?: string;
+}
+
+export interface SupplyOptions {
+  /** Whether the swarm is invented too. Otherwise it has its own networks, secrets, configs and labels. */
+  readonly swarm?: boolean;
+}
+
+/**
+ * Supplies all external objects of a stack file. The content of a missing file comes from the image, that of a missing
+ * secret is a single word. Images that were built by hand are replaced by stand-ins, on every host unless the lab's
+ * header describes them.
+ *
+ * @param printed the output of `docker stack config`
+ */
+export async function supply(
+  lab: Lab,
+  manager: string,
+  beside: Beside,
+  printed: string,
+  { swarm = true }: SupplyOptions = {},
+): Promise<readonly Supplied[]> {
+  const stack = parse(printed) as Stack;
+  const services = Object.values(stack.services ?? {});
+  const supplied: Supplied[] = [];
+  if (swarm) {
+    supplied.push(...(await supplyObjects(lab, manager, stack)));
+    supplied.push(...(await supplyLabels(lab, manager, services)));
+  }
+  for (const volume of Object.values(stack.volumes ?? {})) {
+    const device = volume?.driver_opts?.device ?? '';
+    if (/^\/[^/]/.test(device)) await makeFolder(lab, device);
+  }
+  const own = [...new Set(services.flatMap(({ image = '' }) => (isImageName(image) && isOwn(image) ? [image] : [])))];
+  supplied.push(...own.map((name) => ({ kind: 'image', name }) as const));
+  const described = lab.header.own?.images ?? {};
+  for (const host of lab.cluster.machines.keys())
+    for (const image of own.filter((each) => !Object.hasOwn(described, repositoryOf(each)))) {
+      const source = `own-image/${image.replace(/^.*\//, '')}`;
+      await runCommand(lab, host, `docker pull -q ${quoted(source)} && docker tag ${quoted(source)} ${quoted(image)}`);
+    }
+  const files = await supplyFiles(lab, manager, beside, stack);
+  return [...supplied, ...files.map((name) => ({ kind: 'file', name }) as const)];
+}
+
+/** Creates external networks, secrets and configs that do not exist. */
+async function supplyObjects(lab: Lab, manager: string, stack: Stack): Promise<Supplied[]> {
+  const supplied: Supplied[] = [];
+  const create = async (kind: 'network' | 'secret' | 'config', things: NamedObjects, how: (n: number) => string) => {
+    const outside = Object.entries(things).flatMap(([key, thing]) => (thing?.external ? [thing.name ?? key] : []));
+    for (const [n, name] of outside.entries()) {
+      if ((await runCommand(lab, manager, `docker ${kind} inspect ${quoted(name)}`)).exit === 0) continue;
+      await runCommand(
+        lab,
+        manager,
+        how(n).replace('NAME', () => quoted(name)),
+      );
+      supplied.push({ kind, name });
+    }
+  };
+  // A range that does not overlap with the subnets in stack files, most of which are in 10.0.0.0/8.
+  const subnet = (n: number): string => `--subnet 172.30.${8 * n}.0/21`;
+  await create(
+    'network',
+    stack.networks ?? {},
+    (n) => `docker network create -d overlay --attachable ${subnet(n)} NAME`,
+  );
+  await create('secret', stack.secrets ?? {}, () => 'printf secret | docker secret create NAME -');
+  await create('config', stack.configs ?? {}, () => `echo '#!/bin/sh' | docker config create NAME -`);
+  return supplied;
+}
+
+/** Writes the files and folders that services mount and that secrets and configs come from; returns the invented ones. */
+async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Stack): Promise<string[]> {
+  const { secrets = {}, configs = {} } = stack;
+  const services = Object.values(stack.services ?? {});
+  const invented = new Set<string>();
+  const isMissing = async (path: string): Promise<boolean> =>
+    !(await take(lab, beside, path)) && filesOf(lab, manager)?.exists(path) !== true;
+  for (const { image = '', volumes = [], configs: used = [] } of services) {
+    const wanted = [
+      ...volumes.flatMap(({ type, source, target }) =>
+        type === 'bind' && source?.startsWith('/') ? [[source, target] as const] : [],
+      ),
+      ...used.flatMap(({ source, target }) => {
+        const file = configs[source]?.file;
+        return file === undefined ? [] : [[file, target ?? `/${source}`] as const];
+      }),
+    ];
+    for (const [path, target] of wanted) {
+      if (!(await isMissing(path))) continue;
+      invented.add(path);
+      if (await fromImage(lab, manager, image, target, path)) continue;
+      if (/\.\w+$/.test(path) || used.some((config) => config.target === target)) await write(lab, path, unknown);
+      else await makeFolder(lab, path);
+    }
+  }
+  for (const { volumes = [] } of services) await supplyCertificates(lab, manager, volumes);
+  for (const things of [secrets, configs])
+    for (const { file } of Object.values(things).map((thing) => thing ?? {}))
+      if (file !== undefined && (await isMissing(file))) {
+        invented.add(file);
+        await write(lab, file, 'secret');
+      }
+  // Create folders that may exist on one host only, such as a program's data, on each host.
+  for (const { volumes = [] } of services)
+    for (const { type, source } of volumes)
+      if (type === 'bind' && source?.startsWith('/')) await makeFolder(lab, source);
+  return [...invented];
+}
+
+/** Writes the certificates and keys that mounted configuration refers to, because repositories do not contain them. */
+async function supplyCertificates(lab: Lab, manager: string, volumes: NonNullable<Service['volumes']>): Promise<void> {
+  const files = filesOf(lab, manager);
+  const mounts = volumes.flatMap(({ type, source = '', target }) =>
+    type === 'bind' && files?.exists(source) ? [{ source, target }] : [],
+  );
+  const read = (path: string): string => {
+    const kind = files?.stat(path).kind;
+    if (kind === 'directory') return (files?.list(path) ?? []).map((name) => read(`${path}/${name}`)).join('\n');
+    return kind === 'file' ? (files?.readFile(path) ?? '') : '';
+  };
+  const text = mounts.map(({ source }) => (source.startsWith(folder) ? read(source) : '')).join('\n');
+  for (const [path] of text.matchAll(/(?<![\w.:])\/[\w./-]+\.(pem|crt|cer|key)\b/g))
+    for (const { source, target } of mounts)
+      if (path.startsWith(`${target}/`)) await write(lab, source + path.slice(target.length), 'certificate');
+}

@@ -1,0 +1,36 @@
+import { headerOf, topologyOf, type LabHeader, type OwnRegistries } from '../../../lab/index.ts';
+import { hostsFor } from './supply/index.ts';
+
+/** The size of an invented swarm. */
+export interface SwarmSize {
+  /** The least number of hosts; there are more where constraints need them. */
+  readonly hosts: number;
+  /** How many of them are managers. */
+  readonly managers: number;
+  readonly cpus: number;
+  /** Bytes. */
+  readonly memory: number;
+}
+
+/**
+ * The header of a lab with an invented swarm for a stack file: with the host names that its constraints require, and with
+ * workers if it asks for those.
+ *
+ * @param text the file, with its variables filled in
+ */
+export function headerFor(text: string, size: SwarmSize, seed: string, own?: OwnRegistries): LabHeader {
+  const uncommented = text.replace(/(^|\s)#.*$/gm, '');
+  const { names, nodes } = hostsFor(uncommented);
+  const asksForWorkers = /node\.role\s*(==\s*worker|!=\s*manager)/.test(uncommented);
+  const least = Math.max(nodes, size.hosts);
+  const managers = Math.min(size.managers, least);
+  const topology = topologyOf({
+    nodes: asksForWorkers ? Math.max(least, managers + 2) : least,
+    managers,
+    swarm: true,
+  });
+  const { cpus, memory } = size;
+  const hosts = topology.hosts.map((host, i) => ({ ...host, cpus, memory, name: names[i] ?? host.name }));
+  const header = headerOf({ hosts, swarm: hosts.map(({ name }) => name) }, seed);
+  return own ? { ...header, own } : header;
+}

@@ -1,0 +1,115 @@
+import type { Micros } from '../../../emulator/sim/index.ts';
+import { second } from '../../../emulator/sim/index.ts';
+import { openPorts, type FromLab, type Lab } from '../../../lab/index.ts';
+import type { PortAvailability } from './types.ts';
+import { isRefusal } from './unchecked.ts';
+
+/** The time between two requests to each port. */
+export const visitEvery: Micros = second / 2;
+/** Visitors leave after so long without an answer. */
+const patience: Micros = 5 * second;
+/** How many of the ports at which nothing is happening are visited in each round. They take turns. */
+const quietPerRound = 4;
+
+interface Visit {
+  readonly port: number;
+  readonly at: Micros;
+  answered: boolean;
+  status?: number;
+}
+
+type Done = Extract<FromLab, { type: 'request.done' }>;
+
+/**
+ * Requests from outside to the published ports of a lab, as inputs of its script. They go to all hosts in turn on which the
+ * port was open at the start, as through a load balancer that leaves out hosts without power.
+ */
+export class Visitors {
+  readonly #lab: Lab;
+  readonly #hosts: ReadonlyMap<number, readonly string[]>;
+  readonly #visits = new Map<string, Visit>();
+  readonly #visitsOf = new Map<number, Visit[]>();
+  readonly #unsubscribe: () => void;
+  readonly #begin: Micros;
+  #round = 0;
+
+  /** @param ports those that somebody visits; others are ignored, and so are those that are not open yet */
+  constructor(lab: Lab, ports: readonly number[]) {
+    this.#lab = lab;
+    this.#begin = lab.now;
+    this.#hosts = new Map([...openPorts(lab)].filter(([port]) => ports.includes(port)));
+    for (const port of this.#hosts.keys()) this.#visitsOf.set(port, []);
+    this.#unsubscribe = lab.output.subscribe((message) => {
+      if (message.type === 'request.done') this.#receive(message);
+    });
+  }
+
+  /**
+   * Visits the ports that have just failed or are changing, and some of the others. Visiting all of them all the time
+   * would cost the square of a stack's size.
+   *
+   * @param isChanging whether the containers behind a port have just changed
+   */
+  ask(isChanging: (port: number) => boolean = () => true): void {
+    const round = this.#round++;
+    const turns = Math.ceil(this.#hosts.size / quietPerRound);
+    for (const [i, [port, hosts]] of [...this.#hosts].entries()) {
+      if ((round + i) % turns !== 0 && !isChanging(port) && !this.isFailing(port)) continue;
+      const visits = this.#visitsOf.get(port) ?? [];
+      const on = hosts.filter((name) => this.#lab.cluster.machines.get(name)?.host.powered);
+      const host = on[visits.length % Math.max(1, on.length)];
+      const id = `visit-${this.#begin}-${round}-${port}`;
+      const visit = { port, at: this.#lab.now, answered: false };
+      this.#visits.set(id, visit);
+      visits.push(visit);
+      if (host !== undefined) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/` });
+    }
+  }
+
+  /** Whether one of the recent requests to a port has had no answer. */
+  isFailing(port: number): boolean {
+    const last = this.#visitsOf.get(port)?.findLast(({ answered }) => !answered);
+    return last !== undefined && this.#lab.now - last.at < patience;
+  }
+
+  /** An error of the server behind a proxy, or its silence, counts as lost. */
+  #receive({ id, status, body, took }: Done): void {
+    const visit = this.#visits.get(id);
+    if (!visit || status === undefined) return;
+    visit.answered = (status < 500 || isRefusal(status, body)) && took <= patience;
+    visit.status = status;
+  }
+
+  /** The time of the first request to one of these ports that was lost. */
+  firstLost(ports: readonly number[]): Micros | undefined {
+    const times = ports.flatMap((port) => this.#visitsOf.get(port)?.find(({ answered }) => !answered)?.at ?? []);
+    return times.length > 0 ? Math.min(...times) : undefined;
+  }
+
+  /** Ports whose last answer was an error of the request. */
+  pathless(): number[] {
+    const last = new Map([...this.#visits.values()].map(({ port, status = 0 }) => [port, status]));
+    return [...last].flatMap(([port, status]) => (status >= 400 && status < 500 ? [port] : []));
+  }
+
+  /** What became of the requests. Call it `patience` after the last one at the earliest. */
+  end(): PortAvailability[] {
+    this.#unsubscribe();
+    return [...this.#visitsOf].map(([port, visits]) => {
+      const lost = visits.filter(({ answered }) => !answered).length;
+      return { port, asked: visits.length, lost, silent: (lost * visitEvery) / second, outages: this.#outages(visits) };
+    });
+  }
+
+  /** Merges consecutive failed requests into periods. */
+  #outages(visits: readonly Visit[]): [from: number, to: number][] {
+    const outages: [number, number][] = [];
+    for (const [i, { at, answered }] of visits.entries()) {
+      if (answered) continue;
+      const from = (at - this.#begin) / second;
+      if (visits[i - 1]?.answered !== false) outages.push([from, from]);
+      outages.at(-1)![1] = from + visitEvery / second;
+    }
+    return outages;
+  }
+}

@@ -1,0 +1,150 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { LabStore } from '../../../client/storage/lab-store.ts';
+import { MemoryBackend } from '../../../client/storage/memory.ts';
+import { browserName } from '../../../lab/browser-name.ts';
+import type { RequestView } from '../../../lab/index.ts';
+import type { Finding, Rehearsal } from '../model/index.ts';
+import { splitHeadline } from './state/findings.ts';
+import { replayOf, type Replay } from './state/replay.ts';
+import type { LabPage } from '../../../ui/lab/lab-page.ts';
+import { fill, type Messages } from '../../../ui/words/index.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { LabContext } from '../../../ui/lab/context.tsx';
+import { keepFocus } from '../../../ui/lab/keep-focus.ts';
+import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
+import { startShortcuts } from '../../../ui/lab/shortcuts.ts';
+import { Shortcuts } from '../../../ui/lab/Shortcuts.tsx';
+import { createSitePage } from '../../../ui/lab/site-page.ts';
+import { Splitter } from '../../../ui/controls/Splitter.tsx';
+import { PhoneInput } from '../../../ui/lab/terminal/PhoneInput.tsx';
+import { TerminalFoot, Terminals } from '../../../ui/lab/terminal/Terminals.tsx';
+import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
+import { UpperPanes } from '../../../ui/lab/UpperPanes.tsx';
+import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
+import { useRehearsal } from './context.ts';
+
+interface Props {
+  rehearsal: Rehearsal;
+  finding: Finding;
+  t: Messages;
+  onClose: () => void;
+}
+
+/** Opens a lab that lasts only until the returned function is called. Unlike a page's own lab, it never joins a class. */
+function open(page: LabPage, element: Element): () => void {
+  const end = new AbortController();
+  void page.open({ isFirstVisit: true });
+  document.addEventListener('visibilitychange', () => page.lab.time.setHidden(document.hidden), end);
+  startShortcuts(page, end);
+  keepFocus(element);
+  return () => {
+    end.abort();
+    page.lab.close();
+  };
+}
+
+/** A finding, above the lab of its trial. The lab is only kept in memory. */
+export default function FindingLab({ rehearsal, finding, t, onClose }: Props): JSX.Element {
+  const { locale, w } = useRehearsal();
+  const [replay] = useState(() => replayOf(rehearsal, finding)!);
+  const [page] = useState(() => {
+    const { lab: start, pauseAt: startAt } = replay;
+    const store = new LabStore(new MemoryBackend());
+    return createSitePage({ locale, name: 'rehearsal', header: start.header, start, startAt, store });
+  });
+  const heading = useRef<HTMLHeadingElement>(null);
+  const lab = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    heading.current!.focus();
+    return open(page, lab.current!);
+  }, [page]);
+  const { headline, rest } = splitHeadline(finding.what[locale]);
+  const { layout } = page;
+  const view = layout.phoneView.value === 'terminal' ? 'terminal' : 'map';
+  return (
+    <LabContext.Provider value={page}>
+      <div class="watched-finding" data-severity={finding.severity}>
+        <button type="button" class="btn" onClick={onClose}>
+          <Icon name="back" />
+          {w.watch.back}
+        </button>
+        <div class="grow">
+          <h2 tabIndex={-1} ref={heading}>
+            {headline}
+          </h2>
+          <p>
+            {rest} <span class="hide-s">{w.watch.hint}</span>
+          </p>
+        </div>
+        <FailedRequests page={page} replay={replay} />
+      </div>
+      <section class="lab" aria-label={t.lab} data-view={view} ref={lab}>
+        <UpperPanes t={t} />
+        <Splitter
+          label={t.mapAndTerminal}
+          property="--watch-h"
+          orientation="horizontal"
+          min={120}
+          max={720}
+          initial={300}
+        />
+        <Terminals t={t}>
+          <TerminalFoot t={t} />
+          <PhoneInput t={t} />
+        </Terminals>
+        <TimeBar t={t}>
+          <ShareLab t={t} />
+        </TimeBar>
+        <Shortcuts t={t} />
+        <LiveRegion />
+      </section>
+      <nav class="mbar" aria-label={t.views}>
+        {(['map', 'terminal'] as const).map((each) => (
+          <button
+            type="button"
+            key={each}
+            aria-current={view === each ? 'true' : undefined}
+            onClick={() => layout.showView(each)}
+          >
+            <Icon name={each} size={20} />
+            <span>{t[each]}</span>
+          </button>
+        ))}
+      </nav>
+    </LabContext.Provider>
+  );
+}
+
+const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outcome !== 'answered' || status >= 500;
+
+/** Counts the trial's requests as the lab plays, and draws the last failed one on the map whenever the lab arrives somewhere. */
+function FailedRequests({ page, replay }: { page: LabPage; replay: Replay }): JSX.Element | null {
+  const { w } = useRehearsal();
+  const [count, setCount] = useState({ asked: 0, lost: 0 });
+  useLayoutEffect(
+    () =>
+      page.lab.eachRun((run) => {
+        let [lastId, asked, lost] = [-1, 0, 0];
+        let lastFailed: RequestView | undefined;
+        setCount({ asked, lost });
+        run.on('view', ({ requests }) => {
+          const added = requests.filter(
+            ({ id, from, at }) => id > lastId && from === browserName && at >= replay.since,
+          );
+          if (added.length === 0) return;
+          lastId = added.at(-1)!.id;
+          asked += added.length;
+          lost += added.filter(hasFailed).length;
+          lastFailed = added.findLast(hasFailed) ?? lastFailed;
+          setCount({ asked, lost });
+        });
+        run.on('ready', () => {
+          if (lastFailed?.id === lastId) page.trace.pin(lastFailed);
+        });
+      }),
+    [page, replay],
+  );
+  if (count.asked === 0) return null;
+  return <span class={count.lost > 0 ? 'badge bad' : 'badge'}>{fill(w.watch.requests, count)}</span>;
+}

@@ -1,0 +1,180 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Finding, Rehearsal } from '../model/index.ts';
+import { bySimilarity, changedLines, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
+import { canWatch } from './state/replay.ts';
+import { pageAddress } from '../../classroom/ui/state/membership.ts';
+import { fill, lookUp } from '../../../ui/words/index.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useRehearsal } from './context.ts';
+import { LineLink, Pin, Snippet } from './parts.tsx';
+
+/** The errors and warnings that this change causes. */
+export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
+  const { session, locale, w } = useRehearsal();
+  const { caused } = groupsOf(rehearsal);
+  const { fix, findings, refusal, changes } = rehearsal;
+  const errors = caused.filter(({ finding }) => finding.severity === 'error').length;
+  const warnings = caused.length - errors;
+  const fixes = findings.filter((finding) => finding.fix).length;
+  return (
+    <section class="box caused">
+      <header>
+        <h3>{refusal !== undefined && changes.length === 0 ? w.caused.refused : w.caused.title}</h3>
+        {errors > 0 && <span class="badge bad">{fill(w.caused.errors, { n: errors })}</span>}
+        {warnings > 0 && <span class="badge warn">{fill(w.caused.warnings, { n: warnings })}</span>}
+        {fix && fixes > 1 && (
+          <button
+            type="button"
+            class="btn s quiet"
+            title={fix.summary[locale]}
+            disabled={session.outdated.value !== undefined}
+            onClick={() => session.applyFix(fix)}
+          >
+            <Icon name="tools" size={14} />
+            {w.fix.applyAll}
+          </button>
+        )}
+      </header>
+      {caused.length > 0 ? (
+        <FindingList rehearsal={rehearsal} listed={caused} />
+      ) : (
+        <p class="in mute">{w.caused.none}</p>
+      )}
+    </section>
+  );
+}
+
+export function FindingList(props: { rehearsal: Rehearsal; listed: readonly ListedFinding[] }): JSX.Element {
+  return (
+    <ul>
+      {bySimilarity(props.listed).map((similar) => (
+        <Item key={similar[0]!.index} rehearsal={props.rehearsal} similar={similar} />
+      ))}
+    </ul>
+  );
+}
+
+/** One cause. If it affects several services, the item shows the selected one and links to the others. */
+function Item({ rehearsal, similar }: { rehearsal: Rehearsal; similar: readonly ListedFinding[] }): JSX.Element {
+  const { session, locale, w, titles, watch } = useRehearsal();
+  const listed = similar.find((each) => each.index === session.selected.value) ?? similar[0]!;
+  const others = similar.filter((each) => each !== listed);
+  const { finding, index } = listed;
+  const { what, place, lesson, fix, accepted } = finding;
+  const { headline, rest } = splitHeadline(what[locale]);
+  const [lessonId = '', step] = lesson?.split('#') ?? [];
+  const title = lookUp(titles, lessonId);
+  const isSelected = session.selected.value === index;
+  const isOutdated = session.outdated.value !== undefined;
+  const heading = useRef<HTMLButtonElement>(null);
+  const revealed = session.revealed.value;
+  useEffect(() => {
+    if (revealed.finding !== index) return;
+    heading.current!.closest('details')?.toggleAttribute('open', true);
+    heading.current!.focus({ preventScroll: true });
+    heading.current!.closest('li')!.scrollIntoView({ block: 'nearest' });
+  }, [revealed, index]);
+  return (
+    <li class="finding" data-selected={isSelected}>
+      <Pin {...listed} />
+      <div>
+        <h4>
+          <button
+            type="button"
+            ref={heading}
+            aria-expanded={isSelected}
+            onClick={() => (session.selected.value = isSelected ? undefined : index)}
+          >
+            {headline}
+          </button>
+        </h4>
+        <p>
+          {rest} {place && <LineLink line={place.line} />}
+          {place && title !== undefined && ' · '}
+          {title !== undefined && (
+            <a href={pageAddress(`${lessonId}/${step === undefined ? '' : `#${step}`}`)}>{fill(w.lesson, { title })}</a>
+          )}
+        </p>
+        {others.length > 0 && (
+          <p class="also">
+            {w.also}
+            {others.map((other) => (
+              <button
+                type="button"
+                class="line-link"
+                key={other.index}
+                onClick={() => session.showFinding(other.index)}
+              >
+                {other.finding.service ?? fill(w.line, { n: other.finding.place?.line ?? '' })}
+              </button>
+            ))}
+          </p>
+        )}
+        {accepted !== undefined && <p>{fill(w.reason, { reason: accepted })}</p>}
+      </div>
+      <div class="buttons">
+        {fix ? (
+          <button
+            type="button"
+            class={isSelected ? 'btn s primary' : 'btn s'}
+            title={fix.summary[locale]}
+            disabled={isOutdated}
+            onClick={() => session.applyFix(fix)}
+          >
+            {w.fix.apply}
+          </button>
+        ) : (
+          finding.suggestion &&
+          !isSelected && (
+            <button type="button" class="btn s" onClick={() => session.showFinding(index)}>
+              {w.fix.show}
+            </button>
+          )
+        )}
+        {/* If Docker can't read the file, nothing happens that could be watched. */}
+        {canWatch(rehearsal, finding) && rehearsal.changes.length > 0 && (
+          <button type="button" class="btn s" disabled={isOutdated} onClick={() => watch(index)}>
+            <Icon name="play" size={12} />
+            {w.watch.open}
+          </button>
+        )}
+      </div>
+      {isSelected && <Remedy {...finding} />}
+    </li>
+  );
+}
+
+/** The rehearsed fix as a diff. Without one, the lines that the visitor has to complete. Then any commands to run. */
+function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
+  const { locale, w } = useRehearsal();
+  const { lines, commands = [] } = suggestion ?? {};
+  if (!fix && !suggestion) return null;
+  return (
+    <div class="remedy">
+      {fix && (
+        <div class="patch">
+          {/* There's no patch where it would reveal a hidden value. */}
+          <pre hidden={fix.patch === ''}>
+            {changedLines(fix.patch).map(({ sign, text }, i) =>
+              sign === '+' ? <ins key={i}>+ {text}</ins> : <del key={i}>- {text}</del>,
+            )}
+          </pre>
+          <p>
+            <b>{w.fix.rehearsed}</b> {fix.summary[locale]}
+          </p>
+        </div>
+      )}
+      {!fix && lines !== undefined && (
+        <>
+          <p>{lines.includes('test: COMMAND') ? w.fix.needsCommand : w.fix.manual}</p>
+          <Snippet text={lines} />
+        </>
+      )}
+      {commands.length > 0 && <p>{w.fix.commands}</p>}
+      {commands.map((command) => (
+        <Snippet key={command} text={command} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,112 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { variablesIn } from '../model/env-file.ts';
+import { usedVariables, type UsedVariable } from './state/draft.ts';
+import type { RehearsalSession } from './state/session.ts';
+import { fill, lookUp } from '../../../ui/words/index.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { RichText } from '../../../ui/controls/RichText.tsx';
+import { useRehearsal } from './context.ts';
+import { LineLink } from './parts.tsx';
+
+/** Adds the values from an env file. */
+export function addVariables(session: RehearsalSession, text: string): void {
+  session.load({ variables: { ...session.draft.value.variables, ...variablesIn(text) } });
+}
+
+/** The values of the variables that the files use. */
+export function VariablesTab(): JSX.Element {
+  const { session, w } = useRehearsal();
+  const used = usedVariables(session.draft.value);
+  const [pasted, setPasted] = useState<string>();
+  if (used.length === 0)
+    return (
+      <p class="form mute">
+        <span>
+          <RichText text={w.variables.none} />
+        </span>
+      </p>
+    );
+  return (
+    <div class="form">
+      <table class="variables">
+        <thead>
+          <tr>
+            <th>{w.variables.name}</th>
+            <th>{w.variables.value}</th>
+            <th>{w.variables.usedOn}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {used.map((variable) => (
+            <Variable key={variable.name} {...variable} />
+          ))}
+        </tbody>
+      </table>
+      <p class="mute">{w.variables.privacy}</p>
+      {pasted !== undefined && (
+        <label>
+          {w.variables.envFile}
+          <textarea
+            class="mono"
+            rows={4}
+            spellcheck={false}
+            value={pasted}
+            onInput={({ currentTarget }) => {
+              setPasted(currentTarget.value);
+              const values = variablesIn(currentTarget.value);
+              session.edit({ variables: { ...session.draft.value.variables, ...values } });
+            }}
+          />
+        </label>
+      )}
+      <button type="button" class="btn s" onClick={() => setPasted(pasted === undefined ? '' : undefined)}>
+        {pasted === undefined ? w.variables.paste : w.variables.done}
+      </button>
+    </div>
+  );
+}
+
+function Variable({ name, line }: UsedVariable): JSX.Element {
+  const { session, w } = useRehearsal();
+  const { variables } = session.draft.value;
+  const value = lookUp(variables, name);
+  // Clearing the field unsets the variable. Only an env file can set it to the empty string.
+  const set = (text: string): void => {
+    const others = Object.entries(variables).filter(([key]) => key !== name);
+    session.edit({ variables: Object.fromEntries(text === '' ? others : [...others, [name, text]]) });
+  };
+  const [isShown, setShown] = useState(false);
+  return (
+    <tr>
+      <th scope="row" class="mono">
+        {name}
+      </th>
+      <td>
+        <span class="row">
+          {/* Browsers would offer to save the value of a password field. */}
+          <input
+            class={isShown || !value ? 'mono' : 'mono masked'}
+            aria-label={name}
+            placeholder={value === undefined ? w.variables.unset : ''}
+            value={value ?? ''}
+            spellcheck={false}
+            autocapitalize="off"
+            autocomplete="off"
+            onInput={({ currentTarget }) => set(currentTarget.value)}
+          />
+          <button
+            type="button"
+            class="btn icon s quiet"
+            aria-label={fill(w.variables.show, { name })}
+            aria-pressed={isShown}
+            onClick={() => setShown(!isShown)}
+          >
+            <Icon name="eye" size={14} />
+          </button>
+        </span>
+      </td>
+      <td>{line === undefined ? w.tabs.before : <LineLink line={line} />}</td>
+    </tr>
+  );
+}

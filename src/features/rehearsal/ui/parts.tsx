@@ -1,0 +1,81 @@
+import { useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import type { ServiceChange } from '../model/index.ts';
+import type { ListedFinding } from './state/findings.ts';
+import { fill } from '../../../ui/words/index.ts';
+import { copyText } from '../../../ui/controls/clipboard.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { useRehearsal } from './context.ts';
+
+/* Small pieces that several parts of the page use. */
+
+/** Gives an element a service's colors, as `--color` and `--tint`. */
+export function colorsOf(changes: readonly ServiceChange[], service: string): Record<string, string> {
+  const position = changes.findIndex((each) => each.service === service);
+  const color = `--svc-${(Math.max(position, 0) % 8) + 1}`;
+  return { '--color': `var(${color})`, '--tint': `var(${color}-tint)` };
+}
+
+export function ServiceName({ changes, service }: { changes: readonly ServiceChange[]; service: string }): JSX.Element {
+  return (
+    <span class="service-name" style={colorsOf(changes, service)}>
+      {service}
+    </span>
+  );
+}
+
+/** A finding's number, or the sign of a risk. Errors are round and warnings square, so that color isn't the only difference. */
+export function Pin({ finding, number }: ListedFinding): JSX.Element {
+  const { w } = useRehearsal();
+  const label = fill(w.severities[finding.severity], { n: number ?? '' }).trim();
+  return (
+    <span class={number === undefined ? 'risk-sign' : `number ${finding.severity}`} role="img" aria-label={label}>
+      {number ?? <Icon name="faults" size={14} />}
+    </span>
+  );
+}
+
+export function LineLink({ line }: { line: number }): JSX.Element {
+  const { session, w } = useRehearsal();
+  return (
+    <button type="button" class="line-link" onClick={() => session.showLine(line)}>
+      {fill(w.line, { n: line })}
+    </button>
+  );
+}
+
+/** A command or some lines of a file, with a Copy button. */
+export function Snippet({ text }: { text: string }): JSX.Element {
+  const { w } = useRehearsal();
+  const [isCopied, setCopied] = useState(false);
+  return (
+    <div class="snippet">
+      <pre>{text}</pre>
+      <button type="button" class="btn s quiet" onClick={() => void copyText(text).then(setCopied)}>
+        <Icon name={isCopied ? 'check' : 'copy'} size={14} />
+        {isCopied ? w.copied : w.copy}
+      </button>
+    </div>
+  );
+}
+
+/** A section of the report that starts collapsed. */
+export function Folded(props: {
+  title: string;
+  count: number;
+  about: string;
+  children: ComponentChildren;
+}): JSX.Element {
+  const { title, count, about, children } = props;
+  return (
+    <details class="box">
+      <summary>
+        <Icon name="next" size={14} />
+        <h3>{title}</h3>
+        <span class="badge">{count}</span>
+        <span class="clip mute hide-s">{about}</span>
+      </summary>
+      {children}
+    </details>
+  );
+}

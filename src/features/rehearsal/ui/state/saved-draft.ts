@@ -1,0 +1,88 @@
+import type { Rehearsal } from '../../model/index.ts';
+import type { Task } from '../../model/worker.ts';
+import { emptyDraft, normalized, type Draft } from './draft.ts';
+import { inCourse } from '../../../../ui/storage/course-storage.ts';
+
+/*
+ * Keeps the rehearsal page's inputs and report across reloads. Stack files may contain passwords, so they go into
+ * sessionStorage, which ends with the tab and which no other tab can read.
+ */
+
+const key = (): string => inCourse('swarmbox:rehearsal:3');
+const handOverKey = (): string => inCourse('swarmbox:rehearsal:file');
+/** The key from when the rehearsal was a form on the playground's page. It had `fields` in place of `draft`. */
+const formerKey = 'swarmbox:rehearsal:2';
+
+/** A finished rehearsal, with the inputs that it was made from. */
+export interface Report {
+  readonly task: Task;
+  readonly rehearsal: Rehearsal;
+}
+
+export interface KeptRehearsal {
+  readonly draft: Draft;
+  readonly report?: Report | undefined;
+}
+
+interface Stored extends Partial<KeptRehearsal> {
+  readonly release?: string;
+  readonly fields?: Pick<Draft, 'name' | 'stack' | 'before' | 'swarm'>;
+}
+
+/** @param release the site's release. Another release's report is dropped, because its format may differ. */
+export function keptRehearsal(release: string): KeptRehearsal | undefined {
+  try {
+    const stored = JSON.parse(sessionStorage.getItem(key()) ?? sessionStorage.getItem(formerKey) ?? '{}') as Stored;
+    const { draft, report, fields } = stored;
+    if (draft) return { draft: { ...emptyDraft, ...draft }, report: stored.release === release ? report : undefined };
+    if (!fields) return undefined;
+    const target = fields.swarm.trim() === '' ? 'empty' : 'imported';
+    const texts = { stack: normalized(fields.stack), before: normalized(fields.before) };
+    return { draft: { ...emptyDraft, ...fields, ...texts, target } };
+  } catch {
+    return undefined; // Storage is blocked, or holds something else.
+  }
+}
+
+/**
+ * Browsers only keep a few megabytes. If there's no room, the report goes first, since it can be computed again, and then the
+ * swarm's description.
+ *
+ * @returns whether the whole draft was stored
+ */
+export function keepRehearsal({ draft, report }: KeptRehearsal, release: string): boolean {
+  try {
+    // An older draft must not come back in place of one that doesn't fit.
+    for (const name of [formerKey, key()]) sessionStorage.removeItem(name);
+  } catch {
+    return false;
+  }
+  if (store({ draft, report, release }) || store({ draft })) return true;
+  store({ draft: { ...draft, swarm: '' } });
+  return false;
+}
+
+/** Leaves a stack file for the rehearsal page. It's kept apart from the draft, so that replacing the draft can be undone. */
+export function handOverFile(name: string, stack: string): void {
+  store({ draft: { ...emptyDraft, name, stack: normalized(stack) } }, handOverKey());
+}
+
+/** The draft with a file that another page has handed over. It can only be taken once. */
+export function takeHandedOver(): Draft | undefined {
+  try {
+    const { draft } = JSON.parse(sessionStorage.getItem(handOverKey()) ?? '{}') as Stored;
+    sessionStorage.removeItem(handOverKey());
+    return draft;
+  } catch {
+    return undefined;
+  }
+}
+
+function store(value: Stored, name = key()): boolean {
+  try {
+    sessionStorage.setItem(name, JSON.stringify(value));
+    return true;
+  } catch {
+    return false;
+  }
+}

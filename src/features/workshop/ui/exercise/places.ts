@@ -1,0 +1,27 @@
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { mistakeInWords } from '../../../../ui/words/mistakes.ts';
+import { workshopWords, type WorkshopWords } from '../../../../ui/words/sections.ts';
+
+/** A place in the JSON, such as `steps[0].solution[1]`, in the words of the form. What the form lacks keeps its name. */
+export function placeInWords(place: string, w: WorkshopWords): string {
+  const [, step, field, entry, value, rest] =
+    /^(?:steps\[(\d+)\]\.?)?(\w+)?(?:\[(\d+)\])?(?:\.check\b)?(?:\[(\d+)\])?\.?(.*)$/.exec(place) ?? [];
+  const name = field !== undefined && Object.hasOwn(w.places, field) ? w.places[field as 'setup'] : undefined;
+  if (step === undefined && name === undefined) return place;
+  const numbered = (words: string, index: string): string => fill(words, { n: Number(index) + 1 });
+  const isCheck = field === 'checks' && entry !== undefined;
+  return [
+    step !== undefined && numbered(w.step, step),
+    isCheck ? numbered(w.numbered.check, entry) : (name ?? field),
+    !isCheck && entry !== undefined && numbered(w.numbered.action, entry),
+    // A check's first entry is its name, so the index already counts its values from 1.
+    value !== undefined && fill(w.numbered.value, { n: value }),
+    rest,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** A mistake of `readExercise` in a language, with its place in words. */
+export const mistakeInForm = (mistake: string, locale: Locale): string =>
+  mistakeInWords(mistake, locale).replace(/^[\w.[\]]+(?=: )/, (place) => placeInWords(place, workshopWords[locale]));

@@ -1,0 +1,65 @@
+import type { JSX } from 'preact';
+import type { Mistake } from '../../../../course/mistakes.ts';
+import { fill } from '../../../../ui/words/index.ts';
+import type { LessonEditorWords } from '../../../../ui/words/sections.ts';
+import type { JobResult } from './protocol.ts';
+import type { LessonSession } from './session.ts';
+
+/** More would only be consequences of the first ones, and slow the page down. */
+const mostListed = 50;
+
+/** The mistakes that the proof has found or, without a finished proof, the parser. */
+export function mistakesOf({ proof, reading }: LessonSession): readonly Mistake[] {
+  const proved = typeof proof.value === 'object' && proof.value.failure === undefined ? proof.value : undefined;
+  return (proved ?? reading.value)?.mistakes ?? [];
+}
+
+function summaryOf(
+  { proof: { value: proof }, reading: { value: reading } }: LessonSession,
+  w: LessonEditorWords,
+): string {
+  const describe = ({ failure, mistakes }: JobResult, success: string): string => {
+    if (failure !== undefined) return failure === '' ? w.notLoaded : fill(w.crashed, { reason: failure });
+    return mistakes.length > 0 ? fill(w.mistakes, { n: mistakes.length }) : success;
+  };
+  if (proof === 'running') return w.proving;
+  if (proof) return describe(proof, w.proved);
+  return reading ? describe(reading, w.noMistakes) : w.reading;
+}
+
+/** Says whether the lesson has mistakes, and lists them as buttons that lead to their lines. */
+export function Findings(props: {
+  session: LessonSession;
+  w: LessonEditorWords;
+  onPick: (mistake: Mistake) => void;
+}): JSX.Element {
+  const { session, w, onPick } = props;
+  const mistakes = mistakesOf(session);
+  const summary = summaryOf(session, w);
+  return (
+    <div class="findings">
+      <div class="row">
+        <p role="status" class={summary === w.proved ? 'passed' : mistakes.length > 0 ? 'mistake' : undefined}>
+          {summary}
+        </p>
+        {session.reading.value?.failure === '' && (
+          <button type="button" class="btn s" onClick={() => session.read()}>
+            {w.retry}
+          </button>
+        )}
+      </div>
+      {mistakes.length > 0 && (
+        // The parser's messages are the same as on the command line, in English.
+        <ul lang="en">
+          {mistakes.slice(0, mostListed).map((mistake) => (
+            <li key={JSON.stringify(mistake)}>
+              <button type="button" onClick={() => onPick(mistake)}>
+                <span class="mono">{`${mistake.file}:${mistake.line}`}</span> {mistake.message}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Mistake } from '../../../../course/mistakes.ts';
+import { isTextFile } from '../../../../course/names.ts';
+import { localeOf } from '../../../../lessons/model/text.ts';
+import { siteRoot } from '../../../classroom/ui/state/membership.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import { lessonEditorWords, type LessonEditorWords } from '../../../../ui/words/sections.ts';
+import { exampleIn } from './example.ts';
+import { Files, type Place } from './Files.tsx';
+import { Findings, mistakesOf } from './Findings.tsx';
+import { Preview } from './Preview.tsx';
+import { LessonSession } from './session.ts';
+import { Toolbar } from './Toolbar.tsx';
+
+const embed = (): string => `${siteRoot().href}embed/v1/`;
+
+const askBeforeLeaving = (event: Event): void => event.preventDefault();
+
+/** Edits a lesson's folder, beside a preview that follows it. */
+export default function LessonEditor({ locale }: { locale: Locale }): JSX.Element {
+  const w = lessonEditorWords[locale];
+  const [session] = useState(
+    () => new LessonSession(exampleIn(locale), locale, () => new Worker(`${embed()}tools.js`, { name: 'prove' })),
+  );
+  useEffect(() => {
+    const follow = (): void => session.followStorage();
+    addEventListener('storage', follow);
+    session.read();
+    return () => {
+      removeEventListener('storage', follow);
+      session.close();
+    };
+  }, [session]);
+  const isStored = session.isStored.value;
+  useEffect(() => {
+    if (!isStored) addEventListener('beforeunload', askBeforeLeaving);
+    return () => removeEventListener('beforeunload', askBeforeLeaving);
+  }, [isStored]);
+  return (
+    <div class="lesson-editor">
+      <Toolbar {...{ session, locale, w }} />
+      <Panes key={session.generation.value} {...{ session, locale, w }} />
+    </div>
+  );
+}
+
+function Panes({ session, locale, w }: { session: LessonSession; locale: Locale; w: LessonEditorWords }): JSX.Element {
+  const [place, setPlace] = useState<Place>({ file: `${session.language.value}.mdx` });
+  const go = (next: Place): void => {
+    setPlace(next);
+    // The preview shows the translation that was opened last.
+    if (isTextFile(next.file)) session.setLanguage(next.file.replace(/\.mdx$/, ''));
+  };
+  const goToMistake = ({ file, line }: Mistake): void => go({ file, line });
+  return (
+    <div class="panes">
+      <div class="source">
+        <Files {...{ session, place, w }} onPlace={go} mistakes={mistakesOf(session)} />
+        <Findings {...{ session, w }} onPick={goToMistake} />
+      </div>
+      <Preview {...{ session, w }} address={`${embed()}${locale}/?preview`} locale={localeOf(session.language.value)} />
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+import { batch, signal } from '@preact/signals';
+import { preference, savePreference } from '../../../../ui/storage/preferences.ts';
+import { outputsKey } from './changes.ts';
+import { deserialize, serialize, type Draft } from './draft.ts';
+import { JobRunner, type JobWorker } from './job-runner.ts';
+import type { Job, JobResult, Outputs, ParsedLesson } from './protocol.ts';
+
+const storageName = 'workshop-lesson';
+/** Milliseconds from the last keystroke until the draft is parsed. */
+const typingPause = 300;
+
+/** The lesson that an author is writing, and what is known about it. It stores every change at once. */
+export class LessonSession {
+  readonly draft;
+  /** The language of the preview. */
+  readonly language;
+  /** False after the browser has refused to store the draft. */
+  readonly isStored = signal(true);
+  /** The latest result of the parser. */
+  readonly reading = signal<JobResult | undefined>(undefined);
+  /** The latest version that could be parsed. */
+  readonly lesson = signal<ParsedLesson | undefined>(undefined);
+  readonly outputs = signal<Outputs>({});
+  readonly recording = signal<'running' | 'failed' | undefined>(undefined);
+  /** It belongs to the current draft, so an edit clears it. */
+  readonly proof = signal<JobResult | 'running' | undefined>(undefined);
+  /** Counts the lessons that have replaced the draft. */
+  readonly generation = signal(0);
+  // Each has its own worker, so that a long proof never delays the list of mistakes.
+  readonly #reader: JobRunner;
+  readonly #recorder: JobRunner;
+  readonly #prover: JobRunner;
+  #stored = preference(storageName);
+  #outputsKey: string | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** @param example the draft of an author who has none */
+  constructor(example: Draft, language: string, startWorker: () => JobWorker) {
+    this.draft = signal(deserialize(this.#stored ?? '') ?? example);
+    this.language = signal(language);
+    this.#reader = new JobRunner(startWorker);
+    this.#recorder = new JobRunner(startWorker);
+    this.#prover = new JobRunner(startWorker);
+  }
+
+  edit(draft: Draft): void {
+    this.#show(draft);
+    const text = serialize(draft);
+    savePreference(storageName, text);
+    this.#stored = preference(storageName);
+    this.isStored.value = this.#stored === text;
+  }
+
+  /** Starts on another lesson. */
+  replace(draft: Draft): void {
+    batch(() => {
+      this.edit(draft);
+      this.reading.value = this.lesson.value = undefined;
+      this.#record(draft, undefined);
+      this.generation.value++;
+    });
+    this.read();
+  }
+
+  /** Takes over what another tab has stored, so that the next keystroke here doesn't undo that tab's work. */
+  followStorage(): void {
+    const stored = preference(storageName);
+    if (stored === this.#stored || !this.isStored.value) return;
+    this.#stored = stored;
+    const draft = deserialize(stored ?? '');
+    if (draft) this.#show(draft);
+  }
+
+  /** Parses the draft now. */
+  read(): void {
+    clearTimeout(this.#timer);
+    const draft = this.draft.value;
+    this.#reader.run(this.#job('read', draft), (result) =>
+      batch(() => {
+        this.reading.value = result;
+        if (!result.lesson) return;
+        this.lesson.value = result.lesson;
+        this.#record(draft, outputsKey(result.lesson.data));
+      }),
+    );
+  }
+
+  setLanguage(language: string): void {
+    if (language === this.language.value) return;
+    this.language.value = language;
+    this.read();
+  }
+
+  prove(): void {
+    this.proof.value = 'running';
+    this.#prover.run(this.#job('prove', this.draft.value), (result) => {
+      this.#prover.stop();
+      this.proof.value = result;
+    });
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    for (const runner of [this.#reader, this.#recorder, this.#prover]) runner.stop();
+  }
+
+  #job(kind: Job['kind'], draft: Draft): Job {
+    return { kind, draft, language: this.language.value };
+  }
+
+  #show(draft: Draft): void {
+    this.#prover.stop();
+    batch(() => {
+      this.draft.value = draft;
+      this.proof.value = undefined;
+    });
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.read(), typingPause);
+  }
+
+  /** Records the outputs unless they are up to date. The old ones stay in the preview meanwhile. */
+  #record(draft: Draft, key: string | undefined): void {
+    if (key === this.#outputsKey) return;
+    this.#outputsKey = key;
+    if (key === undefined) {
+      this.#recorder.stop();
+      this.outputs.value = {};
+      this.recording.value = undefined;
+      return;
+    }
+    this.recording.value = 'running';
+    this.#recorder.run(this.#job('record', draft), ({ outputs }) =>
+      batch(() => {
+        this.outputs.value = outputs ?? {};
+        this.recording.value = outputs ? undefined : 'failed';
+      }),
+    );
+  }
+}

@@ -1,0 +1,20 @@
+import { finish } from '../../../course/prove.ts';
+import { readExercise } from '../../../lessons/formats/exercise/index.ts';
+import { prove, type Problem } from '../../../lessons/formats/exercise/prove.ts';
+import type { Job } from '../ui/lesson/protocol.ts';
+import { runJob } from './lesson.ts';
+
+/*
+ * The workshop's worker, which does what `swarmbox prove` does. It answers an exercise's JSON text with its problems,
+ * and a job of the lesson editor with its result.
+ */
+
+async function problemsOf(source: string): Promise<readonly Problem[]> {
+  const exercise = readExercise(source);
+  if ('mistakes' in exercise) return exercise.mistakes.map((what) => ({ place: '', what: { ko: what, en: what } }));
+  return finish(prove(exercise));
+}
+
+addEventListener('message', ({ data }: MessageEvent<string | Job>) => {
+  void (typeof data === 'string' ? problemsOf(data) : runJob(data)).then((answer) => postMessage(answer));
+});

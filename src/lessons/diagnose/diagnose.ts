@@ -1,0 +1,347 @@
+import type { View } from '../../lab/index.ts';
+import { containerRules } from './containers.ts';
+import { membershipRules } from './membership.ts';
+import { nameRules } from './names.ts';
+import { orderRules } from './order.ts';
+import { portRules } from './ports.ts';
+import { presentRows, schedulingRules } from './scheduling.ts';
+import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
+import { say, type Text } from '../model/text.ts';
+import { typingRules } from './typing.ts';
+import { unpulledImage } from './unpulled-image.ts';
+
+const text = (ko: string, en: string): Text => ({ ko, en });
+
+/**
+ * Common mistakes. The first rule that matches is used. A tip names the host that it's about, and suggests removing
+ * something only if the learner asked for that or there is no other way.
+ */
+const rules: readonly Rule[] = [
+  ...typingRules,
+  ...containerRules,
+  ...orderRules,
+  ...membershipRules,
+  {
+    rule: 'engine-stopped',
+    output: /^Cannot connect to the Docker daemon at unix:/m,
+    values: (_, { host }) => ({ H: host }),
+    message: text(
+      '{H}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
+      "Docker isn't running on {H}. Start it with `systemctl start docker`, or switch to another host's tab.",
+    ),
+  },
+  {
+    rule: 'misspelt',
+    output: /unknown command: (?<wrong>docker[\w -]*)/,
+    message: text(
+      '`{wrong}` 명령은 없어요. 오타가 없는지 확인해 보세요.',
+      "`{wrong}` isn't a command. Check the spelling.",
+    ),
+  },
+  ...nameRules,
+  ...portRules,
+  {
+    rule: 'mode-is-fixed',
+    command: /service update\b.*--mode/,
+    output: /unknown flag: --mode/,
+    message: text(
+      '모드는 서비스를 만들 때만 정할 수 있어요. 모드를 바꾸려면 서비스를 새로 만들어야 해요.',
+      "A service's mode is set when you create it, so switching modes means creating a new service.",
+    ),
+  },
+  {
+    rule: 'global-scale',
+    output: /(?:scale|replicas) can only be used with replicated/,
+    message: text(
+      '글로벌 서비스는 레플리카 수를 정할 수 없어요. 노드마다 태스크가 하나씩 떠요.',
+      "You can't scale a global service, because it always runs one task per node.",
+    ),
+  },
+  {
+    rule: 'blank-in-image',
+    output: /"(?<image>[^"]*:)" is not a valid repository\/tag/,
+    message: text(
+      '`{image}` 뒤에 공백이 있어요. 이미지 이름과 태그는 붙여 쓰세요.',
+      'Remove the space after `{image}`. An image and its tag are written as one word.',
+    ),
+  },
+  {
+    rule: 'blank-in-image',
+    command: / (?<image>[\w./-]+:) +\S/,
+    output: /invalid reference format/,
+    message: text(
+      '`{image}` 뒤에 공백이 있어요. 이미지 이름과 태그는 붙여 쓰세요.',
+      'Remove the space after `{image}`. An image and its tag are written as one word.',
+    ),
+  },
+  {
+    rule: 'service-for-network',
+    command: /\bservice create\b/,
+    output: /unknown flag: --(?:subnet|gateway|ip-range|attachable|ingress|internal)\b/,
+    message: text(
+      '네트워크를 만들 때 쓰는 옵션이에요. `docker network create`를 입력하려던 건가요?',
+      'That option is for networks. Did you mean `docker network create`?',
+    ),
+  },
+  {
+    rule: 'no-such-driver',
+    command: /\bnetwork create\b/,
+    output: /plugin "(?<wrong>[^"]+)" not found/,
+    message: text(
+      '`{wrong}` 드라이버는 없어요. 여러 노드에 걸친 네트워크에는 `overlay`를 쓰세요.',
+      "There's no `{wrong}` driver. For a network that spans the swarm, use `overlay`.",
+    ),
+  },
+  {
+    rule: 'path-not-absolute',
+    output: /(?:invalid mount path: '|must be an absolute path: )(?<path>[^'\s]+)/,
+    message: text(
+      '컨테이너 안의 경로는 `/`로 시작해야 해요. `/{path}`처럼 쓰세요.',
+      'The path inside the container must start with `/`, as in `/{path}`.',
+    ),
+  },
+  {
+    rule: 'bad-name',
+    output: /name must be valid as a DNS name component/,
+    message: text(
+      '서비스 이름에는 영문자, 숫자, `-`, `_`만 쓸 수 있어요.',
+      'A service name can only contain letters, digits, `-` and `_`.',
+    ),
+  },
+  {
+    rule: 'constraint-kept',
+    command: /--constraint-rm[ =](?<typed>"[^"]*"|'[^']*'|\S+)/,
+    values: ({ typed = '' }, { view }) => {
+      const given = typed.replace(/^["']|["']$/g, '');
+      const bare = (line: string): string => line.replace(/\s/g, '').replace('==', '=');
+      const kept = Object.values(view?.swarm?.services ?? {})
+        .flatMap(({ spec }) => spec.TaskTemplate.Placement?.Constraints ?? [])
+        .find((line) => line !== given && bare(line) === bare(given));
+      return kept === undefined ? undefined : { have: `\`${kept}\`` };
+    },
+    message: text(
+      '제약 조건은 공백까지 똑같이 써야 지워져요. 지금 설정된 조건은 {have|이에요/예요}.',
+      'To remove a constraint, type it exactly as it was added, including any spaces: {have}.',
+    ),
+  },
+  {
+    rule: 'no-such-availability',
+    output: /invalid Availability: "(?<wrong>[^"]*)"/,
+    message: text(
+      '{wrong} 대신 `active`, `pause`, `drain` 중 하나를 쓰세요.',
+      'Use `active`, `pause` or `drain` instead of {wrong}.',
+    ),
+  },
+  {
+    rule: 'memory-in-bytes',
+    output: /invalid memory value (?<have>\d+): /,
+    message: text(
+      '단위가 없으면 바이트로 읽어요. `{have}M`처럼 쓰세요.',
+      'Without a unit, Docker reads this as bytes. Did you mean `{have}M`?',
+    ),
+  },
+  {
+    rule: 'stack-without-file',
+    command: /^(?!.* (?:-c|--compose-file)\b)/,
+    output: /Specify a Compose file|'docker stack deploy' requires 1 argument/,
+    message: text(
+      '스택 파일은 `-c`로 지정하고 그 뒤에 스택 이름을 써요. `docker stack deploy -c 파일 스택`처럼요.',
+      "Pass the stack file with `-c`, then the stack's name: `docker stack deploy -c FILE STACK`.",
+    ),
+  },
+  {
+    rule: 'no-such-file',
+    command: /^docker /,
+    output: /(?:\bopen (?<path>[^\s/]+)|^bash: (?:line \d+: )?(?<read>[^\s/]+)): no such file or directory/im,
+    values: ({ path, read = '' }, { host }) => ({ H: host, path: path ?? read }),
+    message: text(
+      '{H}의 현재 디렉터리에는 {path} 파일이 없어요. 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
+      "There's no {path} in this directory on {H}. Each host has its own files, so check that you're in the right tab, then look with `ls`.",
+    ),
+  },
+  {
+    rule: 'variable-missing',
+    output: /invalid image reference for service (?<S>\S+): invalid reference format/,
+    message: text(
+      '{S}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
+      "The image name for {S} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
+    ),
+  },
+  {
+    rule: 'registry-missing',
+    command: /\bpush\b/,
+    output: /repository \[docker\.io\/library\/(?<name>[\w.-]+)\][^]*(?:denied: |does not exist locally)/,
+    message: text(
+      '이미지 이름에 레지스트리 주소가 없어서 Docker Hub에 푸시하려고 했어요. `docker tag`로 `주소/{name}` 형태의 이름을 붙인 뒤 그 이름으로 푸시하세요.',
+      "The image name doesn't include a registry, so Docker tried Docker Hub. Use `docker tag` to name it `REGISTRY/{name}`, then push that.",
+    ),
+  },
+  {
+    rule: 'not-logged-in',
+    command: /\b(?:push|pull|build|run) .*?(?<name>[\w.-]+:\d+|[\w-]+\.[\w.-]+)\//,
+    output: /no basic auth credentials/,
+    values: ({ name = '' }, { host }) => ({ H: host, name }),
+    message: text(
+      '{H}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
+      "You haven't logged in to the registry on {H}. Run `docker login {name}` first.",
+    ),
+  },
+  {
+    rule: 'several-nodes',
+    output: /node (?<name>\S+) is ambiguous/,
+    message: text(
+      '{name|이라는/라는} 노드가 여러 개예요. 이름 대신 `docker node ls`에 나오는 ID를 쓰세요.',
+      'Several nodes are named {name}. Use the ID from `docker node ls` instead.',
+    ),
+  },
+  {
+    rule: 'colon-after-option',
+    output: /unknown flag: (?<wrong>--[\w-]+):/,
+    message: text(
+      '`{wrong}` 뒤에 콜론(`:`)이 있어요. 콜론을 지우고 한 칸 띄우세요.',
+      'Replace the colon after `{wrong}` with a space.',
+    ),
+  },
+  {
+    rule: 'unit-missing',
+    output: /missing unit in duration "(?<have>[\d.]+)"/,
+    message: text('시간에는 단위가 필요해요. `{have}s`처럼 쓰세요.', 'A duration needs a unit, such as `{have}s`.'),
+  },
+  {
+    rule: 'constraint-operator',
+    output: /constraint expected one operator from ==, !=/,
+    message: text(
+      '제약 조건에는 `==`나 `!=`를 써요. 예를 들면 `node.role==manager`예요.',
+      'A constraint uses `==` or `!=`, as in `node.role==manager`.',
+    ),
+  },
+  ...schedulingRules,
+  {
+    rule: 'image-not-pulled',
+    command: /\bservice (?:ps|create|update)\b/,
+    output: /(?:Rejected .*|\d+\/\d+: )No such image: /,
+    values: (_, { command, view }) => {
+      const image = Object.values(view?.swarm?.tasks ?? {})
+        .filter(({ serviceName }) => command.split(/[ =]/).includes(serviceName))
+        .map(unpulledImage)
+        .find((found) => found !== undefined);
+      return image === undefined ? undefined : { image };
+    },
+    message: text(
+      '노드가 `{image}` 이미지를 내려받지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
+      "The nodes couldn't pull `{image}`. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
+    ),
+  },
+  {
+    rule: 'no-such-image',
+    command: /\bservice (?:ps|create|update)\b/,
+    output: /(?:Rejected .*|\d+\/\d+: )No such image: (?<image>[\w./:-]+)/,
+    message: text(
+      '`{image}` 이미지가 레지스트리에 없어요. 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
+      "`{image}` isn't in the registry, so check the tag. The service still exists, and you only need to update its image.",
+    ),
+  },
+  {
+    rule: 'image-needs-login',
+    command: /\bservice (?:create|update)\b(?!.*--with-registry-auth)/,
+    output: /image (?<image>[\w.-]+:\d+\/\S+) could not be accessed on a registry(?![^]*converged)/,
+    message: text(
+      '레지스트리에서 `{image}` 이미지를 조회하지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
+      "Docker couldn't look up `{image}` in the registry. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
+    ),
+  },
+  {
+    rule: 'image-not-found',
+    command: /\bservice (?:create|update)\b/,
+    output: /image (?<image>\S+) could not be accessed on a registry(?![^]*converged)/,
+    message: text(
+      '레지스트리에서 `{image}` 이미지를 찾지 못했어요. 이름과 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
+      "Docker couldn't find `{image}` in the registry, so check the name and tag. The service still exists, and you only need to update its image.",
+    ),
+  },
+  {
+    rule: 'stack-data-is-fixed',
+    output: /failed to update (?:secret|config) (?<name>[\w.-]+): .*only updates to Labels are allowed/,
+    message: text(
+      '{name}의 내용은 바꿀 수 없어요. 스택 파일에서 이름을 바꾸면 새로 만들어져요.',
+      "You can't change the contents of {name}. Give it a new name in the stack file, and the next deployment will create a new one.",
+    ),
+  },
+  {
+    rule: 'data-is-fixed',
+    output: /(?:secret|config) (?<name>[\w.-]+) already exists/,
+    message: text(
+      '{name|이라는/라는} 이름은 이미 있어요. 저장한 내용은 바꿀 수 없으니, 다른 내용을 넣으려면 새 이름으로 만드세요.',
+      "{name} already exists, and its contents can't be changed. To store something else, use a new name.",
+    ),
+  },
+  {
+    rule: 'blank-after-comma',
+    command: /, /,
+    output: /invalid field '' must be a key=value pair|invalid field: *$/m,
+    message: text(
+      '쉼표 뒤에 공백이 있어요. 옵션 값은 공백 없이 붙여 쓰세요.',
+      "Remove the space after the comma. This option's value can't contain spaces.",
+    ),
+  },
+  {
+    rule: 'in-use',
+    output: /(?:secret|config) '(?<name>[^']+)' is in use by the following services?: (?<holder>\S.*)/,
+    message: text(
+      '{name|은/는} 서비스 {holder|이/가} 쓰고 있어요. 서비스에서 먼저 빼야 지울 수 있어요.',
+      '{name} is in use by {holder}. You can only remove it once no service uses it.',
+    ),
+  },
+  {
+    rule: 'not-attachable',
+    output: /network (?<name>[\w.-]+) not manually attachable/,
+    message: text(
+      '{name} 네트워크에는 서비스만 연결할 수 있어요. 일반 컨테이너는 `--attachable`로 만든 오버레이 네트워크에 연결하세요.',
+      'Only services can use {name}. A standalone container needs an overlay network created with `--attachable`.',
+    ),
+  },
+  {
+    rule: 'volume-flag',
+    command: /service create\b.* -v /,
+    message: text('서비스에는 `-v` 대신 `--mount`를 써요.', 'Services use `--mount` instead of `-v`.'),
+  },
+  {
+    rule: 'in-background',
+    output: /Operation continuing in background/,
+    message: text(
+      'Ctrl+C를 누르면 진행 상황 표시만 멈춰요. 스웜은 백그라운드에서 작업을 계속해요.',
+      'Ctrl+C only stops the progress display. The swarm keeps working in the background.',
+    ),
+  },
+];
+
+/** Rules that explain a problem of the swarm, not of the command. In a challenge, the learner has to find those. */
+const causes: ReadonlySet<string> = new Set([
+  ...schedulingRules.map(({ rule }) => rule).filter((rule) => rule !== 'bracket-cut'),
+  'no-such-image',
+  'image-not-pulled',
+  'image-misspelt',
+  'not-published',
+]);
+
+export const tellsCause = ({ rule }: Diagnosis): boolean => causes.has(rule);
+
+/**
+ * Explains why a command failed; undefined when no rule matches.
+ * @param view the lab after the command: some rules need it to find out what the learner meant
+ */
+export function diagnose(ran: FinishedCommand, view?: View): Diagnosis | undefined {
+  const situation = { ...ran, output: presentRows(ran.output), view };
+  for (const { rule, message, values, ...patterns } of rules) {
+    const onCommand = patterns.command?.exec(situation.command);
+    const onOutput = patterns.output?.exec(situation.output);
+    if ((patterns.command && !onCommand) || (patterns.output && !onOutput)) continue;
+    const groups = { ...onCommand?.groups, ...onOutput?.groups };
+    const filled = values ? values(groups, situation) : groups;
+    if (filled) return { rule, message: say(message, filled) };
+  }
+  return undefined;
+}
+
+/** The messages of all rules, for tests of their wording. */
+export const diagnosisMessages: readonly Text[] = rules.map((rule) => rule.message);

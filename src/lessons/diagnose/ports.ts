@@ -1,0 +1,91 @@
+import type { View } from '../../lab/index.ts';
+import type { Rule } from './diagnosis.ts';
+import type { Text } from '../model/text.ts';
+
+/* Explains published ports that are in use, missing, or removed in the wrong way. */
+
+const text = (ko: string, en: string): Text => ({ ko, en });
+
+/** The service whose name ends the command. */
+const serviceIn = (command: string, view: View | undefined) =>
+  Object.values(view?.swarm?.services ?? {}).find(({ name }) => command.endsWith(` ${name}`));
+
+export const portRules: readonly Rule[] = [
+  {
+    rule: 'port-taken',
+    output: /port '(?<port>\d+)' is already in use by service '(?<holder>[^']+)'/,
+    message: text(
+      '{port}번 포트는 이미 서비스 {holder|이/가} 쓰고 있어요. 두 서비스가 같은 포트를 공개할 수는 없어요.',
+      "The {holder} service already uses port {port}, and two services can't publish the same port.",
+    ),
+  },
+  {
+    rule: 'port-busy',
+    output: /:(?<port>\d+) failed: port is already allocated|:(?<other>\d+): bind: address already in use/,
+    values: ({ port, other }, { host }) => ({ H: host, port: port ?? other ?? '' }),
+    message: text(
+      '{H}에서 {port}번 포트를 이미 쓰고 있어요. 다른 포트를 고르세요.',
+      'Port {port} is already in use on {H}. Choose a different one.',
+    ),
+  },
+  {
+    rule: 'not-published',
+    output: /Failed to connect to \S+ port (?<port>\d+)/,
+    values: ({ port = '' }, { view }) => {
+      const ports = Object.values(view?.swarm?.services ?? {}).flatMap((service) => service.ports);
+      const published = [...new Set(ports.map(({ PublishedPort }) => String(PublishedPort)))];
+      return published.length === 0 || published.includes(port) ? undefined : { port, have: published.join(', ') };
+    },
+    message: text(
+      '{port}번 포트를 공개한 서비스가 없어요. 지금 공개된 포트: {have}',
+      'No service publishes port {port}. Published ports: {have}.',
+    ),
+  },
+  {
+    rule: 'random-port',
+    command: /\bservice create\b.* (?:-p|--publish)[ =](?<port>\d+) /,
+    message: text(
+      '`-p {port}`만 쓰면 임의의 포트로 공개돼요. 포트를 정하려면 `-p {port}:{port}`처럼 쓰세요.',
+      'With `-p {port}`, the swarm picks the published port for you. To choose it yourself, write `-p {port}:{port}`.',
+    ),
+  },
+  {
+    rule: 'host-port-stays',
+    command: /--publish-(?:add|rm)[ =]/,
+    output: /duplicate published ports provided/,
+    values: (_, { command, view }) => {
+      const port = serviceIn(command, view)?.ports.find(({ PublishMode }) => PublishMode === 'host');
+      return port
+        ? { typed: `\`--publish-rm published=${port.PublishedPort},target=${port.TargetPort},mode=host\`` }
+        : undefined;
+    },
+    message: text(
+      '이 포트는 이미 host 모드로 공개돼 있어요. 바꾸려면 같은 명령에 {typed|을/를} 함께 쓰세요.',
+      'This port is already published in host mode. To replace it, add {typed} to the same command.',
+    ),
+  },
+  {
+    rule: 'published-already',
+    command: /--publish-(?:add|rm)[ =]/,
+    output: /duplicate published ports provided/,
+    message: text(
+      '이 서비스가 이미 공개한 포트예요. 매핑을 바꾸려면 같은 명령에서 `--publish-rm`으로 기존 매핑을 빼세요.',
+      'The service already publishes this port. To change its mapping, add `--publish-rm` for the old one to the same command.',
+    ),
+  },
+  {
+    rule: 'target-port-wanted',
+    command: /--publish-rm[ =](?<wrong>\d+)(?: |$)/,
+    values: ({ wrong = '' }, { command, view }) => {
+      const service = serviceIn(command, view);
+      const port = service?.ports.find(({ PublishedPort }) => String(PublishedPort) === wrong);
+      const before = service?.previousSpec?.EndpointSpec?.Ports ?? [];
+      if (!port || before.some(({ TargetPort }) => String(TargetPort) === wrong)) return undefined;
+      return { wrong, typed: `\`--publish-rm ${port.TargetPort}\`` };
+    },
+    message: text(
+      '`--publish-rm`에는 컨테이너 안의 포트를 써요. {wrong}번 포트를 없애려면 {typed|을/를} 쓰세요.',
+      "`--publish-rm` takes the container's port, not the published one. To close port {wrong}, use {typed}.",
+    ),
+  },
+];

@@ -1,0 +1,144 @@
+import type { View } from '../../lab/index.ts';
+import type { Challenge } from '../model/challenge.ts';
+import type { CheckCall } from '../checks/call.ts';
+import { makeCheck } from '../checks/make.ts';
+import type { Predicate } from '../predicates/predicate.ts';
+import type { Question } from '../model/question.ts';
+import type { Action, Lesson, OutputSource, RemovedStep, Step, Wait } from '../model/schema.ts';
+
+/*
+ * Lessons and challenges as JSON, which is what `src/course` makes of their folders and what pages load. Test data
+ * isn't part of it.
+ */
+
+export type ActionData = Exclude<Action, Wait> | { readonly until: CheckCall };
+
+/** Without `answer`, the lesson's `lab.ts` computes it. */
+export interface QuestionData extends Omit<Question, 'answer'> {
+  readonly answer?: string;
+}
+
+/** `keep` and `mark` are the sources of regular expressions. */
+export interface OutputData extends Omit<OutputSource, 'keep' | 'mark'> {
+  readonly keep?: string;
+  readonly mark?: string;
+}
+
+type TestData = 'alternatives' | 'nearMisses' | 'expects';
+
+export interface StepData extends Omit<Step, 'setup' | 'checks' | 'solution' | 'predictions' | 'outputs' | TestData> {
+  readonly setup?: readonly ActionData[];
+  readonly checks: readonly CheckCall[];
+  readonly solution: readonly ActionData[];
+  readonly predictions?: Readonly<Record<string, QuestionData>>;
+  readonly outputs?: Readonly<Record<string, OutputData>>;
+}
+
+export interface RemovedStepData extends Omit<RemovedStep, 'checks'> {
+  readonly checks: readonly CheckCall[];
+}
+
+export interface LessonData extends Omit<Lesson, 'setup' | 'prepared' | 'steps' | 'removed'> {
+  readonly setup?: readonly ActionData[];
+  readonly steps: readonly StepData[];
+  readonly removed?: readonly RemovedStepData[];
+}
+
+export interface ChallengeData extends Omit<Challenge, 'setup' | 'checks' | 'ways' | 'shows' | 'healthy' | TestData> {
+  readonly setup: readonly ActionData[];
+  readonly checks: readonly CheckCall[];
+  readonly ways: readonly { readonly name: Challenge['title']; readonly actions: readonly ActionData[] }[];
+}
+
+/** A lesson or challenge of another author's course, as its site serves it. One of ours comes with the site's scripts. */
+export type PublishedLesson =
+  | { readonly lesson: LessonData }
+  | { readonly challenge: ChallengeData }
+  | { readonly builtIn: true; readonly number: number };
+
+/** What a `lab.ts` beside a `lab.yaml` exports: the logic that data can't express. */
+export interface LessonLogic {
+  /** By the name in `{ custom: NAME }`. */
+  readonly checks?: Readonly<Record<string, Predicate>>;
+  /** By the ID of a question without an `answer`. Each returns the ID of the correct option. */
+  readonly answers?: Readonly<Record<string, (view: View) => string>>;
+}
+
+/** Turns data into lessons and challenges that can be run. */
+export class LessonBuilder {
+  readonly #library: Readonly<Record<string, unknown>>;
+  readonly #logic: LessonLogic;
+
+  /** @param library the predicates that the data calls: see `makeCheck` */
+  constructor(library: Readonly<Record<string, unknown>>, logic: LessonLogic = {}) {
+    const ask = library['ask'] as (id: string, question: Question) => Predicate;
+    this.#logic = logic;
+    this.#library = {
+      ...library,
+      ask: (id: string, question: QuestionData) => ask(id, this.#question(id, question)),
+      custom: (name: string) => exported(logic.checks, 'checks', name),
+    };
+  }
+
+  lesson({ setup, steps, removed, ...rest }: LessonData): Lesson {
+    return {
+      ...rest,
+      ...(setup && { setup: this.actions(setup) }),
+      steps: steps.map((step) => this.#step(step)),
+      ...(removed && {
+        removed: removed.map((step) => ({ ...step, checks: step.checks.map((call) => this.check(call)) })),
+      }),
+    };
+  }
+
+  challenge({ setup, checks, ways, ...rest }: ChallengeData): Challenge {
+    const [first, ...others] = ways.map(({ name, actions }) => ({ name, actions: this.actions(actions) }));
+    return {
+      ...rest,
+      setup: this.actions(setup),
+      checks: checks.map((call) => this.check(call)),
+      ways: [first!, ...others],
+      shows: [],
+      nearMisses: [],
+    };
+  }
+
+  actions(actions: readonly ActionData[]): Action[] {
+    return actions.map((each) =>
+      typeof each === 'object' && 'until' in each ? { until: this.check(each.until) } : each,
+    );
+  }
+
+  check(call: CheckCall): Predicate {
+    return makeCheck(call, this.#library);
+  }
+
+  #step({ setup, checks, solution, predictions, outputs, ...rest }: StepData): Step {
+    return {
+      ...rest,
+      ...(setup && { setup: this.actions(setup) }),
+      checks: checks.map((call) => this.check(call)),
+      solution: this.actions(solution),
+      ...(predictions && { predictions: mapValues(predictions, (each, id) => this.#question(id, each)) }),
+      ...(outputs && { outputs: mapValues(outputs, outputSource) }),
+    };
+  }
+
+  #question(id: string, question: QuestionData): Question {
+    return { ...question, answer: question.answer ?? exported(this.#logic.answers, 'answers', id) };
+  }
+}
+
+const mapValues = <T, U>(record: Readonly<Record<string, T>>, map: (value: T, key: string) => U): Record<string, U> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));
+
+const outputSource = ({ keep, mark, ...rest }: OutputData): OutputSource => ({
+  ...rest,
+  ...(keep && { keep: new RegExp(keep) }),
+  ...(mark && { mark: new RegExp(mark) }),
+});
+
+function exported<T>(table: Readonly<Record<string, T>> | undefined, name: string, key: string): T {
+  if (!table || !Object.hasOwn(table, key)) throw new Error(`lab.ts must export "${name}" with the key "${key}".`);
+  return table[key]!;
+}

@@ -1,0 +1,92 @@
+import { UnendedError, type CommandResult, type LabWork } from '../../run/local-lab.ts';
+import { localLabFor } from '../../run/outputs.ts';
+import { probeMessages } from '../../predicates/probes.ts';
+import type { Action, Lesson } from '../../model/schema.ts';
+import { say, type Text } from '../../model/text.ts';
+import { begin, perform, solve } from '../../run/walkthrough.ts';
+import type { Exercise } from './index.ts';
+
+const second = 1_000_000;
+/** The virtual time for which a step is left alone, to check that it does not solve itself. */
+const idle = 60 * second;
+
+type Provable = Pick<Exercise, 'lesson' | 'run' | 'places'>;
+
+export interface Problem {
+  /** The place in the JSON, such as `steps[0].solution[1]`. */
+  readonly place: string;
+  readonly what: Text;
+}
+
+const failed: Text = { ko: '종료 코드 {exit}: {line}', en: 'exit {exit}: {line}' };
+const solvedBefore: Text = {
+  ko: '아무것도 하지 않아도 조건이 모두 맞아요',
+  en: 'all hold before the reader has done anything',
+};
+const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
+
+/** Works through an exercise as a reader would, and finds steps that fail. */
+export function* prove(exercise: Provable): LabWork<Problem[]> {
+  const problems: Problem[] = [];
+  try {
+    yield* goThrough(exercise, problems);
+  } catch (error) {
+    if (!(error instanceof UnendedError)) throw error;
+    problems.push({ place: placeOf(error.id, exercise.lesson), what: error.what });
+  }
+  return problems;
+}
+
+/** The line of a failed command's output that names the error: the last one before any advice on its usage. */
+function errorLine(output: string): string {
+  const lines = output.split(/[\r\n]+/).filter((line) => line.trim() !== '');
+  const advice = lines.findIndex((line) => /^usage:|^(?:\S+ )?(?:run|see|try) .*--help/i.test(line));
+  return (advice < 0 ? lines.at(-1) : lines[Math.max(advice - 1, 0)])?.trim() ?? '';
+}
+
+/** The place in the JSON of an action by its ID, such as `six.setup.0` or `six.1`. */
+function placeOf(id: string, { steps }: Lesson): string {
+  const [, list = '', i = ''] = /^(.*)\.(\d+)$/.exec(id) ?? [];
+  const step = steps.findIndex((each) => list === each.id || list === `${each.id}.setup`);
+  if (step < 0) return `${list}[${i}]`;
+  return `steps[${step}].${list.endsWith('.setup') ? 'setup' : 'solution'}[${i}]`;
+}
+
+function* goThrough({ lesson, run, places }: Provable, problems: Problem[]): LabWork<void> {
+  const lab = localLabFor(lesson, lesson.id);
+  /** Failing commands are mistakes of the author, which readers would not see. */
+  const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
+    const commands = actions.flatMap((action, i) => (typeof action === 'string' || 'line' in action ? [i] : []));
+    for (const [n, { exit, stderr, stdout }] of results.entries())
+      if (exit !== 0 && commands[n] !== undefined)
+        problems.push({
+          place: `${place}[${commands[n]}]`,
+          what: say(failed, { exit, line: errorLine(stderr || stdout) }),
+        });
+  };
+  const setup = lesson.setup ?? [];
+  note('setup', setup, yield* lab.run(perform(lesson, setup, 'setup', lab.view)));
+  note('run', run, yield* lab.run(perform(lesson, run, 'run', lab.view)));
+  for (const [i, step] of lesson.steps.entries()) {
+    const place = `steps[${i}]`;
+    note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));
+    if (step.checks.length === 0) continue;
+    if (!lab.tracker.standing.met) yield* lab.advance(idle, () => lab.tracker.standing.met);
+    if (lab.tracker.standing.met) {
+      problems.push({ place: `${place}.checks`, what: solvedBefore });
+      continue;
+    }
+    const results = yield* lab.run(solve(lesson, step, lab.view));
+    const { verdicts, met } = lab.tracker.standing;
+    if (met) continue;
+    // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
+    note(`${place}.solution`, step.solution, results);
+    for (const [n, verdict] of verdicts.entries())
+      // A command that a check runs isn't tried while other checks fail, so it has nothing to say yet.
+      if (!verdict.met && verdict.message?.en !== probeMessages.notRun.en)
+        problems.push({
+          place: places?.get(step.checks[n]!) ?? `${place}.checks[${n}]`,
+          what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),
+        });
+  }
+}

@@ -1,0 +1,49 @@
+import type { View } from '../../lab/index.ts';
+import { openNodes, runningTasks, tasksOf } from '../predicates/lookup.ts';
+import { say, type Text } from './text.ts';
+
+/*
+ * Places name the host on which a command runs: by host name, as `@web`, the host that runs the first task of the service web,
+ * or as `@before:web`, the host that ran it before.
+ */
+
+const ofService = /^@(before:)?(.+)$/;
+
+/** The host that runs the service's task with the lowest slot; undefined while no task runs. */
+export function hostRunning(S: string, view: View): string | undefined {
+  const [first] = runningTasks(view, S).sort((a, b) => a.slot - b.slot);
+  return first && view.swarm?.nodes[first.nodeId]?.hostname;
+}
+
+/** The host of the service's task that was the last to be stopped or replaced; undefined when there is none. */
+export function hostBefore(S: string, view: View): string | undefined {
+  const [latest] = tasksOf(view, S)
+    .filter((task) => task.desiredState !== 'running' && task.nodeId !== '')
+    .sort((a, b) => b.since - a.since);
+  return latest && view.swarm?.nodes[latest.nodeId]?.hostname;
+}
+
+/** A host to which the service could move: it takes tasks, and neither runs the service nor, if there is a choice, ran it last. */
+export function hostBeside(S: string, view: View): string | undefined {
+  const [present, past] = [hostRunning(S, view), hostBefore(S, view)];
+  const others = openNodes(view)
+    .map(({ hostname }) => hostname)
+    .filter((name) => name !== present);
+  return others.findLast((name) => name !== past) ?? others.at(-1);
+}
+
+/** The host name that a place stands for now; undefined while no task of the service runs. */
+export function hostAt(place: string, view: View): string | undefined {
+  const [, before, service] = ofService.exec(place) ?? [];
+  if (service === undefined) return place;
+  return (before ? hostBefore : hostRunning)(service, view);
+}
+
+/** A description of a place, for pages that do not know yet which host it is. */
+export function placeName(place: string): Text {
+  const [, before, S] = ofService.exec(place) ?? [];
+  if (S === undefined) return { ko: place, en: place };
+  return before
+    ? say({ ko: '{S|이/가} 있던 호스트', en: 'the host that ran {S} before' }, { S })
+    : say({ ko: '{S|이/가} 실행 중인 호스트', en: 'the host that runs {S}' }, { S });
+}

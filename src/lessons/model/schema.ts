@@ -1,0 +1,139 @@
+import type { Input, OwnRegistries, Topology } from '../../lab/index.ts';
+import type { Control } from './controls.ts';
+import type { Predicate } from '../predicates/predicate.ts';
+import type { Question } from './question.ts';
+import type { StartName } from './starts.ts';
+import type { Text } from './text.ts';
+
+/** A command line and the host on which it runs. */
+export interface Command {
+  /** By default the lesson's first host. `@web` is the host that runs the first task of the service web. */
+  readonly host?: string;
+  /** May hold the placeholders `{worker-token}`, `{manager-token}`, `{node:web}`, `{before:web}` and `{other:web}` (see `fillLine`). */
+  readonly line: string;
+}
+
+/** An action on the map: injects a fault (power, engine, link, disk, clock, registry), or ends it. */
+export type MapAction = Extract<
+  Input,
+  { type: 'power' | 'engine' | 'link' | 'link.quality' | 'disk' | 'clock' | 'registry' }
+>;
+
+/** Waits until the predicate holds, so that the learner sees that state before the next action. */
+export interface Wait {
+  readonly until: Predicate;
+}
+
+/** One action of a learner: a command (a plain string runs on the first host), a wait, or another input of the lab. */
+export type Action = string | Command | Wait | Exclude<Input, { type: `terminal.${string}` | 'exec' | 'mark' }>;
+
+/** A plausible attempt that does not solve the step: a check stays unmet and explains why. */
+export interface NearMiss {
+  readonly actions: readonly Action[];
+  /** Name of the check that must stay unmet. */
+  readonly unmet: string;
+  /** The message of that check. */
+  readonly message?: Text;
+  /** Name of the rule that explains the failed command (see `diagnose`). */
+  readonly diagnosis?: string;
+}
+
+/** A claim of the lesson text about a command's output. The texts must be part of the output; `exit` is 0 by default. */
+export interface Expectation {
+  /** When the command runs: as the step begins, or (the default) after its solution. */
+  readonly at?: 'start' | 'end';
+  readonly run: string | Command;
+  readonly stdout?: string;
+  readonly stderr?: string;
+  readonly exit?: number;
+}
+
+/** An output shown in the lesson text, recorded from a lab when the site is built. */
+export interface OutputSource {
+  readonly at?: 'start' | 'end';
+  readonly run: string | Command;
+  /** Lines to show (by default all, at most 8); the others become `…`. */
+  readonly keep?: RegExp;
+  /** Lines to highlight. */
+  readonly mark?: RegExp;
+  /** For tables: the columns to show instead of the default ones (see `table.ts`). */
+  readonly columns?: readonly string[];
+}
+
+export interface Step {
+  /** Never change it: stored progress refers to it. The lesson text contains it as `<Step id>`. */
+  readonly id: string;
+  /** A step that the lesson no longer has: its address leads to this one. */
+  readonly was?: string;
+  /** Whether the learner solves the step alone, at the end of a lesson: its text contains no commands. */
+  readonly own?: true;
+  /** Keeps an `own` step off the review page, because it makes no sense without the steps before it. */
+  readonly review?: false;
+  /** The controls that appear with this step. Earlier steps of the course hide them. */
+  readonly introduces?: readonly Control[];
+  readonly title: Text;
+  readonly goal: Text;
+  /** Performed before the step begins. */
+  readonly setup?: readonly Action[];
+  readonly checks: readonly Predicate[];
+  /** The first hint: where to look. Hints are written in the Markdown of `exercise/markup.ts`. */
+  readonly hint: Text;
+  /** Whether nothing helps before the solution is shown: no hints, and no advice on commands that fail. */
+  readonly unaided?: true;
+  /** The second hint; by default the solution with blanks. The third is the solution. */
+  readonly secondHint?: Text;
+  readonly solution: readonly Action[];
+  readonly alternatives?: readonly (readonly Action[])[];
+  readonly nearMisses?: readonly NearMiss[];
+  readonly expects?: readonly Expectation[];
+  /** By the ID in `<Predict id>`. */
+  readonly predictions?: Readonly<Record<string, Question>>;
+  /** By the name in `<Output of>`. */
+  readonly outputs?: Readonly<Record<string, OutputSource>>;
+}
+
+/** A step that only earlier revisions of its lesson have. */
+export interface RemovedStep extends Pick<Step, 'id' | 'title' | 'checks'> {
+  /** The current step at which embeds, plans and learners who had reached it continue. */
+  readonly replacedBy: string;
+  /** Where its subject is taught now. Links to it lead there. */
+  readonly movedTo?: { readonly lesson: string; readonly step: string };
+}
+
+export interface Lesson {
+  /** Name of its folder, and last part of its page's address. */
+  readonly id: string;
+  /**
+   * Names the lesson in hand-in codes, so it never changes: a new lesson takes the next free one. Its place in the course is its
+   * line in `course.yaml`.
+   */
+  readonly number: number;
+  readonly title: Text;
+  readonly minutes: number;
+  /** The final lesson of the course, which may take longer than the others. */
+  readonly capstone?: true;
+  /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTask`. */
+  readonly kind?: 'challenge' | 'guide' | 'review' | 'incident';
+  readonly start: StartName | Topology;
+  /** Images and logins of registries, besides the public images that every lab has. */
+  readonly own?: OwnRegistries;
+  /** Performed once, before the first step. */
+  readonly setup?: readonly Action[];
+  /** Steps that are solved after the set-up, and that the learner never sees. Only a review task has them. */
+  readonly prepared?: readonly Step[];
+  readonly steps: readonly Step[];
+  /** The step IDs of each earlier revision, oldest first: see `revisions.ts`. */
+  readonly revisions?: readonly (readonly string[])[];
+  readonly removed?: readonly RemovedStep[];
+  /** A few of its commands, shown beside its title in the list of lessons. */
+  readonly highlights?: readonly string[];
+  /** What a teacher can say about it. An empty line separates paragraphs. */
+  readonly teacherNotes?: Text;
+  /** A question about it, asked when the learner starts the next lesson on another day. */
+  readonly review?: { readonly question: Text; readonly answer: Text };
+}
+
+/** Returns the lesson unchanged; the parameter's type checks it. */
+export function defineLesson(lesson: Lesson): Lesson {
+  return lesson;
+}

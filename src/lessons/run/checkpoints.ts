@@ -1,0 +1,63 @@
+import { createLab, type Lab, type Script, type View } from '../../lab/index.ts';
+import { LocalLab, type LabWork } from './local-lab.ts';
+import type { Lesson, Step } from '../model/schema.ts';
+import { headerFor } from '../model/starts.ts';
+import { begin, solve, walkthroughTo, type Walkthrough } from './walkthrough.ts';
+
+/** A moment of a lab, from which any number of copies can be made. */
+export interface Checkpoint {
+  readonly script: Script;
+  readonly view: View;
+}
+
+export function* checkpointOf(lab: Lab): LabWork<Checkpoint> {
+  while (!lab.isAtRest) yield lab;
+  return { script: lab.script(), view: lab.view() };
+}
+
+/** A new lab at a checkpoint. Its script is replayed without computing views, which takes less than half the time. */
+export function* labFrom({ script, view }: Checkpoint): LabWork<Lab> {
+  // A swarm without a leader is shown as it was last seen, so its view depends on earlier ones.
+  const lab = createLab(script.header, { publishes: view.swarm !== undefined && view.swarm.leader === undefined });
+  lab.replay(script.lines);
+  while (lab.advance(view.clock.now) === 'held') yield lab;
+  return lab;
+}
+
+function* track(step: Step): Walkthrough {
+  yield { type: 'begin', step };
+}
+
+/** Makes labs at the beginning of a lesson's steps. However many are needed, the lesson is solved only once. */
+export class StepLabs {
+  readonly #lesson: Lesson;
+  readonly #solver: LocalLab;
+  /** One for each step that the solver has reached. */
+  readonly #checkpoints: Checkpoint[] = [];
+
+  constructor(lesson: Lesson, seed: string) {
+    this.#lesson = lesson;
+    this.#solver = new LocalLab(createLab(headerFor(lesson, seed)));
+  }
+
+  /** A new lab in which the step has just begun. Finish one call's work before you start the next. */
+  *at(step: Step): LabWork<LocalLab> {
+    const index = this.#lesson.steps.findIndex(({ id }) => id === step.id);
+    if (index < 0) throw new Error(`${this.#lesson.id} has no step ${step.id}`);
+    while (this.#checkpoints.length <= index) {
+      yield* this.#solver.run(this.#toNextStep(this.#solver.view));
+      this.#checkpoints.push(yield* checkpointOf(this.#solver.lab));
+    }
+    const copy = new LocalLab(yield* labFrom(this.#checkpoints[index]!));
+    copy.lab.publishAllChanges();
+    yield* copy.run(track(step));
+    return copy;
+  }
+
+  *#toNextStep(view: View): Walkthrough<View> {
+    const lesson = this.#lesson;
+    const [current, next] = [lesson.steps[this.#checkpoints.length - 1], lesson.steps[this.#checkpoints.length]!];
+    if (!current) return yield* walkthroughTo(lesson, next.id, view);
+    return yield* begin(lesson, next, yield* solve(lesson, current, view));
+  }
+}

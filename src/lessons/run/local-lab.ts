@@ -1,0 +1,134 @@
+import type { Lab, View } from '../../lab/index.ts';
+import { runProbes } from '../../lab/probe.ts';
+import type { Instruction, Walkthrough } from './walkthrough.ts';
+import { say, type Text } from '../model/text.ts';
+import { createTracker, type Tracker } from './tracker.ts';
+
+const second = 1_000_000;
+/** The longest virtual time that a command, or a step's checks after its solution, may take. */
+const timeout = 1800 * second;
+/**
+ * The most events while a command runs. One that computes without end, such as an empty loop, reaches them after two
+ * and a half virtual minutes, and would take minutes of real time until the timeout.
+ */
+const mostEvents = 300_000;
+
+const endless: Text = { ko: '끝나지 않아요', en: 'does not end' };
+const vain: Text = { ko: '{what} 조건이 맞을 때까지 기다리지만 끝내 맞지 않아요', en: 'waits in vain for {what}' };
+
+export interface CommandResult {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exit: number;
+}
+
+/** An action took longer than any should. The ID ends with its place in the list of actions: `setup.0`. */
+export class UnendedError extends Error {
+  readonly id: string;
+  readonly what: Text;
+
+  constructor(id: string, what: Text) {
+    super(`${id} ${what.en}`);
+    this.id = id;
+    this.what = what;
+  }
+}
+
+/**
+ * Work on labs in this thread. A lab stops while it loads a module lazily; it is then yielded, and the caller waits for
+ * the import before it continues: `for (const lab of work) await advanceTo(lab, lab.now)`.
+ */
+export type LabWork<T> = Generator<Lab, T>;
+
+/** A lab in this thread that tracks the checks of the current step. Tests and the site's build run lessons with it. */
+export class LocalLab {
+  readonly lab: Lab;
+  #tracker: Tracker | undefined;
+  #results = new Map<string, CommandResult>();
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+    lab.output.subscribe((message) => {
+      if (message.type === 'patch') this.#tracker?.update(lab.view());
+      if (message.type === 'script.line') this.#tracker?.polling?.noteInput(message.line.input);
+      if (message.type !== 'exec.done') return;
+      this.#results.set(message.id, message);
+      this.#tracker?.polling?.noteInput();
+    });
+  }
+
+  get view(): View {
+    return this.lab.view();
+  }
+
+  /**
+   * The tracker of the current step.
+   * @throws Error before the first step has begun
+   */
+  get tracker(): Tracker {
+    if (!this.#tracker) throw new Error('no step has begun');
+    return this.#tracker;
+  }
+
+  /** Advances by `span` virtual microseconds, or until `stop` returns true. The step's checks are updated every second. */
+  *advance(span: number, stop: () => boolean = () => false): LabWork<void> {
+    yield* this.#advance(span, stop, this.#tracker);
+  }
+
+  /** Carries out the probes that are due, for callers that let the lab's time pass by other means than `advance`. */
+  *probe(tracker = this.#tracker): LabWork<void> {
+    if (!tracker?.polling) return;
+    tracker.update(this.view);
+    // What the files contain can make the commands due.
+    for (let due = tracker.polling.due(); due.length > 0; due = tracker.polling.due())
+      for (const { probes, resolve } of due) resolve(yield* runProbes(this.lab, probes));
+  }
+
+  /** @param probed the tracker whose probes are carried out on the way */
+  *#advance(span: number, stop: () => boolean, probed?: Tracker): LabWork<void> {
+    const end = this.lab.now + span;
+    while (this.lab.now < end) {
+      if (probed) yield* this.probe(probed);
+      if (stop()) return;
+      const reached = this.lab.advance(Math.min(end, this.lab.now + second), stop);
+      if (reached === 'held') yield this.lab;
+      this.#tracker?.update(this.view);
+    }
+  }
+
+  /**
+   * Runs a walkthrough to its end and returns the results of its commands, in order.
+   * @throws UnendedError where a command does not end within half an hour of virtual time, or a condition is not met
+   */
+  *run(walkthrough: Walkthrough<unknown>): LabWork<CommandResult[]> {
+    const results: CommandResult[] = [];
+    for (let next = walkthrough.next(this.view); !next.done; next = walkthrough.next(this.view)) {
+      const instruction = next.value;
+      if (instruction.type === 'begin') this.#tracker = createTracker(instruction.step, this.view);
+      else if (instruction.type === 'settle') yield* this.advance(timeout, () => this.tracker.settled());
+      else if (instruction.type === 'wait') yield* this.#waitUntil(instruction);
+      else {
+        this.lab.input(instruction.input);
+        if (instruction.input.type === 'exec') results.push(yield* this.#resultOf(instruction.input.id));
+      }
+    }
+    return results;
+  }
+
+  *#waitUntil({ until, id }: Extract<Instruction, { type: 'wait' }>): LabWork<void> {
+    const waiting = createTracker({ checks: [until] }, this.view);
+    let met = false;
+    yield* this.#advance(timeout, () => (met = waiting.update(this.view).met), waiting);
+    if (!met) throw new UnendedError(id, say(vain, { what: until.name }));
+  }
+
+  *#resultOf(id: string): LabWork<CommandResult> {
+    const { clock } = this.lab.cluster;
+    const last = clock.steps + mostEvents;
+    yield* this.#advance(timeout, () => this.#results.has(id) || clock.steps > last);
+    const result = this.#results.get(id);
+    if (!result) throw new UnendedError(id, endless);
+    this.#results.delete(id);
+    return result;
+  }
+}

@@ -1,0 +1,12 @@
+import type { JSX } from 'preact';
+import { richText } from '../controls/RichText.tsx';
+
+/** A colleague's report about a broken swarm. */
+export const Symptom = ({ by, text }: { by: string; text: string }): JSX.Element => (
+  <figure class="symptom">
+    <figcaption>{by}</figcaption>
+    <blockquote>
+      <p>{richText(text)}</p>
+    </blockquote>
+  </figure>
+);

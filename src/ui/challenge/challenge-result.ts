@@ -1,0 +1,33 @@
+import { list, number, read, record, text, type Schema } from '../../lab/schema.ts';
+import { fill } from '../words/index.ts';
+import { inCourse } from '../storage/course-storage.ts';
+
+/** How a learner solved a challenge, as the browser stores it. */
+export interface ChallengeResult {
+  /** Virtual microseconds from the broken start to the solution. */
+  readonly took: number;
+  readonly commands: readonly { readonly host: string; readonly command: string }[];
+}
+
+/** The key of a challenge's result in localStorage. */
+export const resultKey = (challenge: string): string => `swarmbox:challenge:${challenge}`;
+
+const result: Schema<ChallengeResult> = record({
+  took: number(0, Infinity),
+  commands: list(record({ host: text(), command: text() })),
+});
+
+/** Reads a stored result; undefined where there is none, or it is invalid. */
+export function readResult(key: string): ChallengeResult | undefined {
+  try {
+    return read(result, JSON.parse(localStorage.getItem(inCourse(key)) ?? 'null'));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A span of virtual time (microseconds) in words such as `{m} min {s} s`. */
+export function inMinutes(micros: number, words: string): string {
+  const seconds = Math.round(micros / 1_000_000);
+  return fill(words, { m: Math.floor(seconds / 60), s: seconds % 60 });
+}

@@ -1,0 +1,31 @@
+import type { JSX } from 'preact';
+import type { Messages } from '../words/index.ts';
+import { Icon, type IconName } from '../controls/icons.tsx';
+import type { PhoneView } from './layout.ts';
+import { useLab } from './context.tsx';
+
+const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', terminal: 'terminal', map: 'map' };
+
+/**
+ * The bar at the bottom of a phone, which switches between text, terminal and map. A dot marks a view that has changed
+ * while it was hidden.
+ */
+export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: string }): JSX.Element {
+  const { layout } = useLab();
+  return (
+    <nav class="mbar needs-js" aria-label={t.views}>
+      {(['text', 'terminal', 'map'] as const).map((view) => (
+        <button
+          type="button"
+          key={view}
+          aria-current={layout.phoneView.value === view ? 'true' : undefined}
+          onClick={() => layout.showView(view)}
+        >
+          <Icon name={icons[view]} size={20} />
+          <span>{view === 'text' ? textLabel : t[view]}</span>
+          {layout.unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
+        </button>
+      ))}
+    </nav>
+  );
+}

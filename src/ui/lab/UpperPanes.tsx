@@ -1,0 +1,87 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Messages } from '../words/index.ts';
+import { Icon } from '../controls/icons.tsx';
+import type { UpperView } from './layout.ts';
+import { useLab } from './context.tsx';
+import { lazy } from '../controls/lazy.tsx';
+import { LayerButtons } from './map/layers/LayerButtons.tsx';
+import { MapView } from './map/MapView.tsx';
+import { Tabs } from '../controls/Tabs.tsx';
+
+const BrowserPane = lazy(() => import('./browser/BrowserPane.tsx'));
+const ClusterTable = lazy(() => import('./map/ClusterTable.tsx'));
+const EditorPane = lazy(() => import('./editor/EditorPane.tsx'));
+
+interface Props {
+  t: Messages;
+  /** The map as it will be once a new lab is set up. It is shown in place of the lab's own until then. */
+  picture?: ComponentChildren;
+  /** Further buttons beside the map's. */
+  children?: ComponentChildren;
+}
+
+/** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
+export function UpperPanes({ t, picture, children }: Props): JSX.Element {
+  const page = useLab();
+  const { lab, hosts, layout } = page;
+  const { view, palette } = page.drawn;
+  const { upperView, showTable } = layout;
+  const isPictured = Boolean(picture) && (lab.phase.is === 'opening' || lab.phase.is === 'preparing');
+  const now = view && !isPictured ? page.asShown(view) : undefined;
+  if (now) palette.learn(now);
+  const shown = now ? upperView.value : 'map';
+  const table = showTable.value && now !== undefined;
+  return (
+    <section class="upper" id="map" tabIndex={-1} aria-label={t[shown]}>
+      <h2 class="vh">{t[shown]}</h2>
+      <div class="tabs">
+        <Tabs
+          label={t.views}
+          tabs={[
+            { id: 'map', label: t.cluster, icon: 'map' },
+            { id: 'browser', label: t.browser, icon: 'browser', control: 'browser' },
+            { id: 'editor', label: t.editor, icon: 'text', control: 'editor' },
+          ]}
+          selected={shown}
+          panel="upper-pane"
+          onSelect={(id) => (upperView.value = id as UpperView)}
+        />
+        {shown === 'map' && (
+          <span class="end needs-js">
+            {/* The front page has a map that nothing is added to. */}
+            {!table && !picture && <LayerButtons t={t} />}
+            <button
+              type="button"
+              class="btn quiet s"
+              title={table ? t.asMap : t.asTable}
+              onClick={() => (showTable.value = !showTable.value)}
+            >
+              <Icon name={table ? 'map' : 'table'} />
+              <span class="word">{table ? t.asMap : t.asTable}</span>
+            </button>
+            {children}
+          </span>
+        )}
+      </div>
+      <div
+        class={`pane ${lab.phase.is === 'failed' ? 'dimmed' : ''}`}
+        id="upper-pane"
+        role="tabpanel"
+        aria-label={t[shown]}
+      >
+        {now && shown === 'browser' ? (
+          <BrowserPane view={now} t={t} />
+        ) : now && shown === 'editor' ? (
+          <EditorPane hosts={hosts} t={t} />
+        ) : table ? (
+          <ClusterTable view={now} t={t} />
+        ) : (
+          <>
+            {isPictured && picture}
+            <MapView hosts={hosts} view={now} palette={palette} t={t} />
+          </>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,40 @@
+import { effect } from '@preact/signals';
+import type { LabPage } from './lab-page.ts';
+import { startCommandButtons } from '../lesson/command-buttons.ts';
+import { keepFocus } from './keep-focus.ts';
+import { startShortcuts } from './shortcuts.ts';
+
+/**
+ * Connects a lab with the events of its document, on the site and in an embed's frame. Its elements must exist.
+ *
+ * @param until disconnects the lab, on a page that runs one lab after another
+ */
+export function connectPage(page: LabPage, until: AddEventListenerOptions = {}): void {
+  const { lab, editor } = page;
+  lab.time.setHidden(document.hidden);
+  const onVisibilityChange = (): void => {
+    lab.time.setHidden(document.hidden);
+    if (document.hidden) void lab.save();
+  };
+  document.addEventListener('visibilitychange', onVisibilityChange, until);
+  addEventListener('pagehide', () => lab.suspend(), until);
+  addEventListener('pageshow', ({ persisted }) => persisted && lab.resume(), until);
+  // The page is about to be reloaded for a new release.
+  const onSave = (event: Event): void =>
+    (event as CustomEvent<{ waitUntil: (saved: Promise<void>) => void }>).detail.waitUntil(lab.save());
+  addEventListener('swarmbox:save', onSave, until);
+  // Vite fires this for each part of the page that cannot be fetched.
+  addEventListener('vite:preloadError', () => (lab.isCodeMissing.value = true), until);
+  for (const type of ['online', 'swarmbox:part-loaded'])
+    addEventListener(type, () => (lab.isCodeMissing.value = false), until);
+  effect(() => {
+    if (editor.unsaved.value.size > 0) addEventListener('beforeunload', askBeforeLeaving, until);
+    else removeEventListener('beforeunload', askBeforeLeaving);
+  });
+  startShortcuts(page, until);
+  startCommandButtons(page, until);
+  keepFocus(document.querySelector('.lab')!);
+}
+
+/** Asks before the learner leaves a page with unsaved edits. */
+const askBeforeLeaving = (event: Event): void => event.preventDefault();

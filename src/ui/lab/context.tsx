@@ -1,0 +1,62 @@
+import { createContext, type ComponentChildren, type ComponentType, type JSX } from 'preact';
+import { useContext, useLayoutEffect, useState } from 'preact/hooks';
+import type { LessonRunner } from '../../client/lesson-runner.ts';
+import { LabStore } from '../../client/storage/lab-store.ts';
+import { MemoryBackend } from '../../client/storage/memory.ts';
+import { headerOf } from '../../lab/header.ts';
+import type { HostSpec } from '../../lab/index.ts';
+import { LabPage } from './lab-page.ts';
+import type { Locale } from '../words/index.ts';
+
+export const LabContext = createContext<LabPage | undefined>(undefined);
+
+/** The page of the surrounding lab. */
+export function useLab(): LabPage {
+  const page = useContext(LabContext);
+  if (!page) throw new Error('This component must be inside a LabContext or a LabPlaceholder.');
+  return page;
+}
+
+/** The running lesson; undefined on a page without one, when the site is built, and during hydration. */
+export const useLesson = (): LessonRunner | undefined => useContext(LabContext)?.lesson;
+
+/**
+ * Turns a component into an island that gets the document's lab. Use it with `client:prompt`, which waits for that lab.
+ *
+ * Hydration reuses the built page's elements without correcting them, so the first render must be the same as at build
+ * time, whatever has happened in the lab since. The lab is therefore provided only after that render.
+ */
+export function island<P extends object>(Component: ComponentType<P>): (props: P) => JSX.Element {
+  return function Island(props) {
+    const [page, setPage] = useState<LabPage>();
+    useLayoutEffect(() => setPage(document.labPage), []);
+    return (
+      <LabContext.Provider value={page}>
+        <Component {...props} />
+      </LabContext.Provider>
+    );
+  };
+}
+
+/** Gives its children a lab that is never opened, as long as there is no real one. */
+export function LabPlaceholder(props: {
+  locale: Locale;
+  hosts: readonly HostSpec[];
+  children: ComponentChildren;
+}): JSX.Element {
+  const { locale, hosts, children } = props;
+  const [placeholder] = useState(
+    () =>
+      new LabPage({
+        locale,
+        name: '',
+        header: headerOf({ hosts }, ''),
+        store: new LabStore(new MemoryBackend()),
+        isReadOnly: true,
+        connect: () => {
+          throw new Error('A placeholder has no emulator.');
+        },
+      }),
+  );
+  return <LabContext.Provider value={useContext(LabContext) ?? placeholder}>{children}</LabContext.Provider>;
+}

@@ -1,0 +1,134 @@
+import { LabController, type LabOptions } from '../../client/controller.ts';
+import { FastForward } from '../../client/fast-forward.ts';
+import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
+import type { LabStore } from '../../client/storage/lab-store.ts';
+import { ProgressStore } from '../../client/storage/progress-store.ts';
+import { Terminals } from '../../client/terminals.ts';
+import { Timeline } from '../../client/timeline.ts';
+import type { HostSpec, Input, View } from '../../lab/index.ts';
+import type { Challenge } from '../../lessons/model/challenge.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Walkthrough } from '../../lessons/run/walkthrough.ts';
+import { withoutHostFaults, withoutTaskErrors } from './hidden-causes.ts';
+import type { Locale, Messages } from '../words/index.ts';
+import { commonWords } from '../words/sections.ts';
+import { Advice } from './terminal/advice.ts';
+import { Announcer } from './announcer.ts';
+import { BrowserPane } from './browser/browser-pane.ts';
+import { ChallengeAttempt } from '../challenge/challenge.ts';
+import { DrawnView } from './drawn-view.ts';
+import { Editor } from './editor/editor.ts';
+import { Faults } from './map/faults.ts';
+import { Layout } from './layout.ts';
+import { MapLayers } from './map/layers/map-layers.ts';
+import { RequestTrace } from './map/request-trace.ts';
+import type { Screen } from './terminal/screen.ts';
+import { takeSnapshot } from './snapshot.ts';
+import { Transcript } from './terminal/transcript.ts';
+
+/** What differs between lessons, challenges, the playground, the home page, embeds and the class board. */
+export interface LabPageOptions extends LabOptions {
+  readonly locale: Locale;
+  readonly lesson?: { readonly content: Lesson; readonly first: FirstStep; readonly challenge?: Challenge } | undefined;
+  /** Inputs that each new lab gets first, before the set-up of a lesson. */
+  readonly setup?: readonly Input[] | undefined;
+  /** Where the lesson's progress is kept, if not with the labs. */
+  readonly progress?: ProgressStore | undefined;
+}
+
+/**
+ * The state of a page with a lab: the lab's controller, and the panes and helpers around it. Constructing one starts
+ * nothing. Components get it from `useLab`.
+ */
+export class LabPage {
+  /** An embedding page can change it. */
+  locale: Locale;
+  readonly store: LabStore;
+  readonly lab: LabController;
+  readonly terminals: Terminals<Screen>;
+  readonly timeline: Timeline;
+  readonly fastForward: FastForward;
+  readonly lesson: LessonRunner | undefined;
+  readonly challenge: ChallengeAttempt | undefined;
+  readonly layout = new Layout();
+  readonly layers = new MapLayers();
+  readonly drawn: DrawnView;
+  readonly announcer: Announcer;
+  readonly transcript: Transcript;
+  readonly advice: Advice;
+  readonly editor: Editor;
+  readonly browser: BrowserPane;
+  readonly trace: RequestTrace;
+  readonly faults: Faults;
+  /** The checks of each step in words. They are written when the site is built, and the goal boxes enter them here. */
+  readonly checkTexts = new Map<string, readonly string[]>();
+  readonly #setup: readonly Input[];
+  #isOpen = false;
+
+  constructor({ locale, lesson, setup = [], progress, ...options }: LabPageOptions) {
+    const lab = (this.lab = new LabController(options));
+    const t = (): Messages => this.t;
+    this.locale = locale;
+    this.store = options.store;
+    this.#setup = setup;
+    this.drawn = new DrawnView(lab);
+    this.terminals = new Terminals(lab);
+    this.timeline = new Timeline(lab);
+    this.lesson =
+      lesson && new LessonRunner(lab, lesson.content, progress ?? new ProgressStore(this.store.values), lesson.first);
+    this.announcer = new Announcer(lab, this.lesson, t);
+    this.fastForward = new FastForward(lab, (settled) => this.announcer.say(settled ? t().settled : t().notSettled));
+    this.transcript = new Transcript(lab, this.terminals);
+    // The map must not lag behind what the terminal says.
+    this.transcript.onCommand(() => this.drawn.drawNow());
+    this.challenge = lesson?.challenge && new ChallengeAttempt(lesson.challenge, lab, this.lesson!, this.transcript);
+    this.editor = new Editor(lab, this.layout, this.announcer, t);
+    this.advice = new Advice(this);
+    this.browser = new BrowserPane(lab);
+    this.trace = new RequestTrace(lab);
+    this.faults = new Faults(lab, this.terminals, this.announcer, t);
+    lab.eachRun((run) => this.layout.watchMap(run));
+  }
+
+  get hosts(): readonly HostSpec[] {
+    return this.lab.hosts;
+  }
+
+  /** The words of the interface. */
+  get t(): Messages {
+    return commonWords[this.locale];
+  }
+
+  /** False while a component is rendered without a lab: when the site is built, and during hydration. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** An incident is investigated from the terminals. It has no undo, and its map has no fault tools. */
+  get isIncident(): boolean {
+    return this.lesson?.lesson.kind === 'incident';
+  }
+
+  /** Opens the lab as the learner left it, or a new one. */
+  open({ isFirstVisit = false } = {}): Promise<void> {
+    this.#isOpen = true;
+    return this.lab.open({
+      isFirstVisit,
+      accepts: (saved) => this.lesson?.accepts(saved) ?? true,
+      setUp: (view) => this.#setUp(view),
+      snapshot: () => takeSnapshot(this.terminals, this.lab.run?.view && this.asShown(this.lab.run.view)),
+    });
+  }
+
+  /** A view as the learner may see it. Challenges and incidents hide the causes of their faults. */
+  asShown(view: View): View {
+    if (this.isIncident) return withoutHostFaults(withoutTaskErrors(view));
+    return this.challenge?.hideCauses(view) ?? view;
+  }
+
+  *#setUp(view: View): Walkthrough {
+    let now = view;
+    for (const input of this.#setup) now = yield { type: 'send', input };
+    if (this.lesson) yield* this.lesson.setUp(now);
+  }
+}

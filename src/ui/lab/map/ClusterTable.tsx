@@ -1,0 +1,112 @@
+import { useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import type { Messages } from '../../words/index.ts';
+import type { View } from '../../../lab/index.ts';
+import { Status } from '../../controls/status.tsx';
+import { faultWords, isCut } from './model/faults.ts';
+import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { fold, stateWord, withoutNode, type TaskRow } from './model/tasks.ts';
+import { RegistryControl } from './RegistryControl.tsx';
+import { Containers } from './Containers.tsx';
+import { HostControls } from './HostControls.tsx';
+import { PastTasks } from './PastTasks.tsx';
+import { QuorumStrip } from './Strips.tsx';
+
+/** The cluster as a table: the same rows as on the map, in the same order and the same words. */
+export default function ClusterTable({ view, t }: { view: View; t: Messages }): JSX.Element {
+  const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
+  return (
+    <div class="cluster-table">
+      <QuorumStrip view={view} t={t} />
+      <table class="data-table">
+        <caption>{t.tableCaption}</caption>
+        <thead>
+          <tr>
+            {[t.node, t.task, t.image, t.state, t.desired, t.error].map((word) => (
+              <th key={word} scope="col">
+                {word}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} t={t} />}
+        {hostRows(view, t).map((row) => (
+          <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} t={t}>
+            <Containers list={row.containers} t={t} />
+            <div class="controls">
+              <HostControls row={row} view={row.view} t={t} />
+            </div>
+          </Group>
+        ))}
+      </table>
+      <RegistryControl view={view} t={t} />
+    </div>
+  );
+}
+
+/** A host's state and faults, in the words of the map. */
+function wordsOf(view: View, { name, apart, manager, status, availability, trouble }: HostRow, t: Messages): string {
+  return [
+    apart && t.separateSwarm,
+    manager?.word,
+    status?.word ?? t.notInSwarm,
+    availability?.word,
+    trouble && t[trouble],
+    ...faultWords(view, name, isCut(view, name), t),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+/** The tasks of a host, or those that no host has. */
+function Group(props: {
+  name: string;
+  state: string;
+  tasks: readonly TaskRow[];
+  t: Messages;
+  children?: ComponentChildren;
+}): JSX.Element {
+  const { name, state, tasks, t, children } = props;
+  const [unfolded, setUnfolded] = useState(false);
+  const { rows, hidden } = fold(tasks);
+  return (
+    <tbody>
+      <tr>
+        <th scope="rowgroup">{name}</th>
+        <td colSpan={5}>
+          {state}
+          {children}
+        </td>
+      </tr>
+      {(unfolded ? tasks : rows).map((row) => (
+        <TaskRowView key={row.id} row={row} />
+      ))}
+      {hidden > 0 && (
+        <tr>
+          <td />
+          <td colSpan={5}>
+            <PastTasks n={hidden} open={unfolded} onToggle={() => setUnfolded(!unfolded)} t={t} />
+          </td>
+        </tr>
+      )}
+    </tbody>
+  );
+}
+
+function TaskRowView({ row }: { row: TaskRow }): JSX.Element {
+  return (
+    <tr>
+      <td />
+      <td class="mono">
+        {row.look === 'past' && '\\_ '}
+        {row.name}
+      </td>
+      <td class="mono">{row.image}</td>
+      <td>
+        <Status glyph={row.glyph} word={row.word} />
+      </td>
+      <td>{row.task && stateWord(row.task.desiredState)}</td>
+      <td class="mono">{row.task?.error}</td>
+    </tr>
+  );
+}

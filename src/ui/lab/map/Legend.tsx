@@ -1,0 +1,87 @@
+import type { JSX } from 'preact';
+import { fill, type Messages } from '../../words/index.ts';
+import type { ServiceView, View } from '../../../lab/index.ts';
+import { Hex, Status, type GlyphName } from '../../controls/status.tsx';
+import { viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { isUpdating, type Palette } from './model/services.ts';
+import type { TaskRow } from './model/tasks.ts';
+
+/** Counts the tasks that the map shows as running. `docker service ls` also counts those on lost nodes. */
+function mode(service: ServiceView, tasks: readonly TaskRow[], t: Messages): string {
+  const running = tasks.filter(
+    ({ serviceId, glyph, look }) => serviceId === service.id && glyph === 'running' && look !== 'past',
+  );
+  if (service.mode === 'replicated') return fill(t.replicated, { n: `${running.length}/${service.desired}` });
+  return service.mode === 'global' ? t.global : t.job;
+}
+
+/**
+ * The shapes of tasks in the order of a task's life. Where several states share a shape, the word that describes them
+ * all.
+ */
+const shapes: readonly (readonly [GlyphName, string?])[] = [
+  ['pending', 'Pending'],
+  ['starting', 'Starting'],
+  ['running'],
+  ['complete'],
+  ['failed'],
+  ['rejected'],
+  ['shutdown'],
+  ['orphaned'],
+];
+
+/** Explains the colours and shapes that are on the map. */
+export function Legend(props: {
+  view: View;
+  hosts: readonly HostRow[];
+  tasks: readonly TaskRow[];
+  palette: Palette;
+  t: Messages;
+}): JSX.Element | null {
+  const { view, hosts, tasks, palette, t } = props;
+  const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
+  if (services.length === 0 && tasks.length === 0) return null;
+  const states = shapes.flatMap(([glyph, shared]) =>
+    [...new Set(tasks.flatMap((row) => (row.glyph === glyph ? (shared ?? row.word) : [])))].map((word) => ({
+      glyph,
+      word,
+    })),
+  );
+  const looks = new Set(tasks.map(({ look }) => look));
+  const updating = services.find(isUpdating);
+  const managers = new Map(hosts.flatMap(({ manager }) => (manager ? [[manager.glyph, manager.word]] : [])));
+  return (
+    <div class="legend">
+      {services.map((service) => (
+        <span class="svc" key={service.id}>
+          <Hex colour={palette.of(service.id)} />
+          <b>{service.name}</b>
+          <span class="faint">{mode(service, tasks, t)}</span>
+        </span>
+      ))}
+      {states.length > 0 && <span class="sep" />}
+      {states.map((state) => (
+        <Status key={state.word} {...state} />
+      ))}
+      <span class="roles">
+        {[...managers].map(([glyph, word]) => (
+          <Status key={glyph} glyph={glyph} word={word} />
+        ))}
+      </span>
+      {updating && (
+        <>
+          <span class="sep" />
+          {(['new', 'old', 'past'] as const).map(
+            (look) =>
+              looks.has(look) && (
+                <span class="svc" key={look}>
+                  <Hex colour={palette.of(updating.id)} look={look} />
+                  {{ new: t.newVersion, old: t.oldVersion, past: t.pastTask }[look]}
+                </span>
+              ),
+          )}
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+import type { JSX } from 'preact';
+import type { RequestView, View } from '../../../lab/index.ts';
+import type { PathStop } from './model/request-path.ts';
+import type { Messages } from '../../words/index.ts';
+
+/** The path as a list, with the numbers of the map. */
+export default function PathList(props: {
+  view: View;
+  request: RequestView;
+  path: readonly PathStop[];
+  t: Messages;
+}): JSX.Element {
+  const { request, path, t } = props;
+  const over = path.length === request.hops.length;
+  return (
+    <ol class="trace" aria-label={t.requestPath}>
+      {path.map((stop, n) => (
+        <li key={n}>
+          <i class="pin" aria-hidden="true">
+            {n + 1}
+          </i>
+          <span>
+            <b class="mono">{stop.kind === 'client' ? t.client : stop.name}</b>
+            {n > 0 && stop.kind === 'host' && path[n - 1]?.kind === 'client' && (
+              <span class="mono">:{request.port}</span>
+            )}{' '}
+            <span class="faint">{noteOf(stop, path[n - 1], t)}</span>
+          </span>
+        </li>
+      ))}
+      {over && request.outcome !== 'answered' && (
+        <li>
+          <b class="bad">{t.outcomes[request.outcome]}</b>
+        </li>
+      )}
+    </ol>
+  );
+}
+
+function noteOf(stop: PathStop, before: PathStop | undefined, t: Messages): string {
+  if (stop.kind === 'balancer') return t.balanced;
+  if (stop.kind === 'container' && stop.host !== undefined) return `@ ${stop.host}`;
+  return stop.kind === 'host' && before?.kind === 'client' ? t.entered : '';
+}

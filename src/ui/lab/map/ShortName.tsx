@@ -1,0 +1,14 @@
+import type { JSX } from 'preact';
+import { nameParts } from './model/names.ts';
+
+/** A name in a monospace font. Where it doesn't fit, `…` replaces its prefix, and after that the end of its stem. */
+export function ShortName({ name, prefix = '' }: { name: string; prefix?: string | undefined }): JSX.Element {
+  const { stem, number } = nameParts(name, prefix);
+  return (
+    <span class="short-name" title={name} style={{ '--all': name.length, '--prefix': prefix.length }}>
+      {prefix && <span class="prefix">{prefix}</span>}
+      <span class="clip">{stem}</span>
+      {number}
+    </span>
+  );
+}

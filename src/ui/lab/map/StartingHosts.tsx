@@ -1,0 +1,42 @@
+import type { JSX } from 'preact';
+import type { HostSpec } from '../../../lab/index.ts';
+import { sharedPrefixes } from './model/names.ts';
+import type { Messages } from '../../words/index.ts';
+import { ShortName } from './ShortName.tsx';
+
+/** The hosts while the emulator is starting. */
+export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: boolean; t: Messages }): JSX.Element {
+  const { hosts, isDense, t } = props;
+  const prefixes = sharedPrefixes(hosts.map(({ name }) => name));
+  return (
+    <div class={isDense ? 'tiles' : 'hosts'}>
+      {hosts.map(({ name, address }) =>
+        isDense ? (
+          <div class="tile starting" key={name}>
+            <span class="name">
+              <ShortName name={name} prefix={prefixes.get(name)} />
+            </span>
+            {t.starting}
+          </div>
+        ) : (
+          <div class="cable" key={name}>
+            <section class="host" aria-label={name}>
+              <header>
+                <h3 class="grow" aria-label={name}>
+                  <ShortName name={name} prefix={prefixes.get(name)} />
+                </h3>
+              </header>
+              <div class="meta">
+                <span class="mono">.{address.split('.').at(-1)}</span>
+              </div>
+              <p class="none grow">{t.starting}</p>
+              <footer>
+                <span class="grow">&nbsp;</span>
+              </footer>
+            </section>
+          </div>
+        ),
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import type { JSX } from 'preact';
+import { fill, type Messages } from '../../words/index.ts';
+import type { View } from '../../../lab/index.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { useLesson } from '../context.tsx';
+import { Glyph, Hex, Status } from '../../controls/status.tsx';
+import { atQuorumLimit, withoutLeader } from './model/hosts.ts';
+import { groupWaiting, type TaskRow } from './model/tasks.ts';
+import type { Palette } from './model/services.ts';
+
+/** A swarm that has lost its leader, or would lose it with the next manager: which of its managers are connected. */
+export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {
+  // In a lesson, the warning would give away what the learner is asked to predict or to find.
+  const warns = useLesson() === undefined;
+  const leaderless = withoutLeader(view);
+  const managers = leaderless ?? (warns ? atQuorumLimit(view) : undefined);
+  if (!managers) return null;
+  return (
+    <div class={leaderless ? 'strip leaderless' : 'strip at-limit'}>
+      <b>
+        {leaderless ? <Glyph name="failed" /> : <Icon name="faults" size={14} />}{' '}
+        {leaderless ? t.noLeader : t.quorumAtLimit}
+      </b>
+      <span class="grow" />
+      <span class="num">{fill(t.managersLeft, { n: managers.reachable, all: managers.all })}</span>
+    </div>
+  );
+}
+
+/** Tasks that services want but no node has, and the scheduler's reasons. */
+export function UnassignedTasks({
+  rows,
+  palette,
+  t,
+}: {
+  rows: readonly TaskRow[];
+  palette: Palette;
+  t: Messages;
+}): JSX.Element | null {
+  if (rows.length === 0) return null;
+  return (
+    <div class="strip tray">
+      <b>{t.unassigned}</b>
+      {groupWaiting(rows).map((row) => (
+        <span key={row.id} class="row">
+          <Hex colour={palette.of(row.serviceId)} label={row.label} look="pending" />
+          <b class="mono">{row.name}</b>
+          <span class="mono">{row.image}</span>
+          <Status glyph={row.glyph} word={row.word} />
+        </span>
+      ))}
+      {[...new Set(rows.map(({ task }) => task?.error).filter(Boolean))].map((error) => (
+        <p key={error} class="why">
+          {error}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import type { JSX } from 'preact';
+import type { Messages } from '../../words/index.ts';
+import type { SwarmNetworkView } from '../../../lab/index.ts';
+import { lazy } from '../../controls/lazy.tsx';
+import { ShortName } from './ShortName.tsx';
+import { Hex, Status } from '../../controls/status.tsx';
+import { shortImageName } from './model/services.ts';
+import type { TaskRow } from './model/tasks.ts';
+import type { PathStop } from './model/request-path.ts';
+import { Pins } from './RequestPath.tsx';
+import type { KeyboardTargets } from './keyboard.ts';
+
+const TaskDetails = lazy(() => import('./TaskDetails.tsx'));
+
+/** A task in the list of its host: hexagon, name, image and state; its details when opened. */
+export function TaskItem(props: {
+  row: TaskRow;
+  colour: number;
+  t: Messages;
+  targets: KeyboardTargets;
+  isNew: boolean;
+  path: readonly PathStop[];
+  /** The networks of its swarm, by ID. */
+  networks: Readonly<Record<string, SwarmNetworkView>> | undefined;
+  /** Its class while the tasks of a network stand out. */
+  place: string | undefined;
+}): JSX.Element {
+  const { row, colour, t, targets, isNew, path, networks, place = '' } = props;
+  const { task } = row;
+  const past = row.look === 'past';
+  const open = targets.open.value === row.id;
+  const { repository, tag } = shortImageName(row.image);
+  return (
+    <li class={`${isNew ? 'arrived' : ''} ${place}`} style={{ '--t': `var(--svc-${colour}-tint)` }}>
+      <button
+        type="button"
+        class={past ? 'cell past' : 'cell'}
+        aria-label={`${row.name} ${row.image} ${row.word}`}
+        style={{ '--letters': row.name.length - Math.max(0, row.prefix.length - 1) }}
+        aria-expanded={open}
+        {...targets.target(row.id)}
+        onClick={() => targets.toggle(row.id)}
+      >
+        <Hex colour={colour} label={row.label} look={row.look} />
+        <span class="who">
+          <b>
+            {past && '\\_ '}
+            <ShortName name={row.name} prefix={row.prefix} />
+            <Pins path={path} of={(stop) => stop.taskId === row.id} />
+          </b>
+          <i title={row.image}>
+            <span class="clip">{repository}</span>
+            <span class="clip tag">{tag}</span>
+          </i>
+        </span>
+        <Status glyph={row.glyph} word={row.word} />
+      </button>
+      {task && task.error !== '' && !open && <p class="why">{task.error}</p>}
+      {task && open && <TaskDetails task={task} networks={networks} t={t} />}
+    </li>
+  );
+}

@@ -1,0 +1,184 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { View } from '../../../../lab/index.ts';
+import { applyFilter, errorsOf, serviceRows, stateCounts, type MapFilter } from './dense-map.ts';
+import type { HostRow } from '../model/hosts.ts';
+import { failingTasks, isTroubled } from './problems.ts';
+import type { Palette } from '../model/services.ts';
+import type { TaskRow } from '../model/tasks.ts';
+import { fill, type Messages } from '../../../words/index.ts';
+import { denseMapWords } from '../../../words/sections.ts';
+import { Icon } from '../../../controls/icons.tsx';
+import { Status } from '../../../controls/status.tsx';
+import { useLab } from '../../context.tsx';
+import { HostPanel } from '../HostPanel.tsx';
+import { createKeyboardTargets, type KeyboardTargets } from '../keyboard.ts';
+import type { MapMarks } from '../layers/marks.tsx';
+import { Overview } from './Overview.tsx';
+import { Tile } from './Tile.tsx';
+
+const noPath = [] as const;
+
+interface Props {
+  rows: readonly HostRow[];
+  swarms: readonly View[];
+  /** The tasks that have no node. */
+  waiting: readonly TaskRow[];
+  palette: Palette;
+  targets: KeyboardTargets;
+  t: Messages;
+  isNew: (taskId: string) => boolean;
+  marks: MapMarks | undefined;
+}
+
+/**
+ * Many hosts as tiles, with a hexagon for each task, so that all are in view. Beside them are the services, and the
+ * whole panel of the host that had the focus last.
+ */
+export default function DenseHosts(props: Props): JSX.Element {
+  const { rows, swarms, waiting, palette, targets, t, marks } = props;
+  const { locale, terminals } = useLab();
+  const w = denseMapWords[locale];
+  const tiles = useRef<HTMLDivElement>(null);
+  const [chosen, setChosen] = useState<{ host: string; taskId?: string | undefined }>();
+  const [wanted, setFilter] = useState<MapFilter>({ text: '', serviceId: undefined, onlyProblems: false });
+  const [isStateOnly, setStateOnly] = useState(false);
+  const row = rows.find(({ name }) => name === chosen?.host) ?? rows[0]!;
+  const task = row.tasks.find(({ id }) => id === chosen?.taskId);
+  const failing = failingTasks(rows);
+  const errors = errorsOf(rows, failing);
+  const services = serviceRows(swarms, rows, failing);
+  // The chosen service may have been removed.
+  const filter = { ...wanted, serviceId: services.find(({ id }) => id === wanted.serviceId)?.id };
+  const shown = applyFilter(rows, filter, failing);
+  const problems = failing.size + rows.filter(isTroubled).length;
+  const next = (): void => {
+    const all = [...tiles.current!.querySelectorAll<HTMLElement>('[data-problem]')];
+    const here = all.findIndex(({ dataset }) => dataset['target'] === (chosen?.taskId ?? chosen?.host));
+    all[(here + 1) % all.length]?.focus();
+  };
+  // A filter may hide the tile that has the map's tab stop.
+  useEffect(() => targets.repair(tiles.current!), [targets, wanted]);
+  return (
+    // The arrow keys move between the elements inside; the tiles themselves take no focus.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      class="dense"
+      onKeyDown={(event) => {
+        // The key's place, because it gives another letter while one writes Hangul.
+        if (event.code !== 'KeyN' || event.altKey || event.ctrlKey || event.metaKey) return;
+        if ((event.target as HTMLElement).matches('input, select')) return;
+        event.preventDefault();
+        next();
+      }}
+    >
+      <div class="cluster">
+        <div class="dense-top">
+          <div class="row">
+            <label class="find">
+              <Icon name="search" size={14} />
+              <input
+                type="search"
+                aria-label={w.find}
+                placeholder={w.find}
+                value={filter.text}
+                spellcheck={false}
+                autocapitalize="off"
+                onInput={(event) => setFilter({ ...filter, text: event.currentTarget.value })}
+              />
+            </label>
+            <button
+              type="button"
+              class="btn s"
+              title={w.stateOnlyHelp}
+              aria-pressed={isStateOnly}
+              onClick={() => setStateOnly(!isStateOnly)}
+            >
+              {w.stateOnly}
+            </button>
+            <button
+              type="button"
+              class="btn s"
+              aria-pressed={filter.onlyProblems}
+              onClick={() => setFilter({ ...filter, onlyProblems: !filter.onlyProblems })}
+            >
+              {w.onlyProblems}
+            </button>
+            <button
+              type="button"
+              class={problems > 0 ? 'btn s danger' : 'btn s'}
+              title={w.next}
+              aria-disabled={problems === 0}
+              onClick={next}
+            >
+              {problems === 0 ? w.none : fill(w.problems, { n: problems })}
+              {problems > 0 && (
+                <>
+                  <span class="vh">{w.next}</span> <kbd class="hide-s">N</kbd>
+                </>
+              )}
+            </button>
+          </div>
+          <p class="chosen-task">
+            {task ? (
+              <>
+                <b class="mono">{task.name}</b> <Status glyph={task.glyph} word={task.word} />{' '}
+                {failing.has(task.id) ? (
+                  <span class="mono error">{errors.get(task.id)}</span>
+                ) : (
+                  <span class="mono faint">{task.image}</span>
+                )}
+              </>
+            ) : (
+              <span class="mute">{w.help}</span>
+            )}
+          </p>
+        </div>
+        <div class="tiles" ref={tiles} style={{ '--longest': Math.max(...rows.map(({ name }) => name.length)) }}>
+          {shown.hosts.map((each) => (
+            <Tile
+              key={each.name}
+              {...{ row: each, errors, matching: shown.tasks, palette, targets, t, marks, isStateOnly }}
+              label={w.tasks}
+              isChosen={each === row}
+              onChoose={(taskId) => setChosen({ host: each.name, taskId })}
+              onOpen={() => terminals.show(each.name)}
+            />
+          ))}
+        </div>
+        {shown.hosts.length === 0 && <p class="none">{w.noMatch}</p>}
+      </div>
+      <div class="beside">
+        <Overview
+          {...{ services, palette, w }}
+          states={stateCounts(rows, waiting, failing)}
+          chosen={filter.serviceId}
+          onChoose={(serviceId) => setFilter({ ...filter, serviceId })}
+        />
+        <ChosenHost key={row.name} {...props} row={row} isPicked={chosen !== undefined} />
+      </div>
+    </div>
+  );
+}
+
+/** The panel of one host. It's a tab stop of its own, in which the arrow keys stay. */
+function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Element {
+  const { row, palette, t, isNew, marks, isPicked } = props;
+  const [targets] = useState(() => createKeyboardTargets(row.name));
+  const panel = useRef<HTMLDivElement>(null);
+  useEffect(() => targets.repair(panel.current!), [targets, row]);
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      class={isPicked ? 'chosen-host picked' : 'chosen-host'}
+      ref={panel}
+      onKeyDown={(event) => {
+        targets.onKeyDown(event);
+        // Otherwise the map would move the focus as well.
+        if (/^(Arrow|Home$|End$)/.test(event.key) && !event.altKey) event.stopPropagation();
+      }}
+    >
+      <HostPanel {...{ row, view: row.view, palette, targets, t, isNew, marks }} path={noPath} />
+    </div>
+  );
+}

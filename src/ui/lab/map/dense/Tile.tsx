@@ -1,0 +1,106 @@
+import type { JSX } from 'preact';
+import { hostStates, presentTasks } from './dense-map.ts';
+import type { HostRow } from '../model/hosts.ts';
+import { isTroubled } from './problems.ts';
+import type { Palette } from '../model/services.ts';
+import { fill, type Messages } from '../../../words/index.ts';
+import { Glyph, Hex, Status } from '../../../controls/status.tsx';
+import { ShortName } from '../ShortName.tsx';
+import type { KeyboardTargets } from '../keyboard.ts';
+import type { MapMarks } from '../layers/marks.tsx';
+
+interface Props {
+  row: HostRow;
+  /** The error of each task that fails, by ID. */
+  errors: ReadonlyMap<string, string>;
+  /** The IDs of the tasks that match the filter. */
+  matching: ReadonlySet<string>;
+  palette: Palette;
+  targets: KeyboardTargets;
+  t: Messages;
+  marks: MapMarks | undefined;
+  /** The host's name for screen readers, with `{host}` and the number of tasks `{n}`. */
+  label: string;
+  isChosen: boolean;
+  /** Whether tasks are drawn as their states, instead of in their services' colours. */
+  isStateOnly: boolean;
+  /** Called when the host or one of its tasks gets the focus. */
+  onChoose: (taskId?: string) => void;
+  /** Called when the host's name is pressed. */
+  onOpen: () => void;
+}
+
+/** A host among many: its name, a hexagon for each task, and a word for each unusual state. */
+export function Tile(props: Props): JSX.Element {
+  const { row, errors, matching, palette, targets, t, marks, label, isChosen, isStateOnly, onChoose, onOpen } = props;
+  const { name, status, availability, manager, trouble } = row;
+  const tasks = presentTasks([row]);
+  const troubled = isTroubled(row);
+  const states = hostStates(row);
+  const kinds = ['tile', troubled && 'down', availability?.glyph && 'drain', isChosen && 'chosen'];
+  const words = [manager?.word, status?.word, availability?.glyph && availability.word, trouble && t[trouble]];
+  const choose = (id: string, taskId?: string) => {
+    const target = targets.target(id);
+    const onFocus = (): void => {
+      target.onFocus();
+      onChoose(taskId);
+    };
+    return { ...target, onFocus };
+  };
+  return (
+    <div role="group" class={kinds.filter(Boolean).join(' ')} aria-label={name}>
+      <button
+        type="button"
+        class="name"
+        aria-label={[fill(label, { host: name, n: tasks.length }), ...words].filter(Boolean).join(', ')}
+        data-problem={troubled || undefined}
+        {...choose(name)}
+        // Safari gives no focus to a button that is clicked.
+        onClick={() => {
+          onChoose();
+          onOpen();
+        }}
+      >
+        <ShortName name={name} prefix={row.prefix} />
+        <span class="role">{manager && <Glyph name={manager.glyph} />}</span>
+      </button>
+      <span class="tasks">
+        {tasks.map((task) => {
+          const fails = errors.has(task.id);
+          const about = `${task.name} ${task.image} ${task.word} ${errors.get(task.id) ?? ''}`.trim();
+          return (
+            <button
+              type="button"
+              key={task.id}
+              class={`task ${matching.has(task.id) ? (marks?.taskClass(task) ?? '') : 'aside'}`}
+              title={about}
+              aria-label={about}
+              data-problem={fails || undefined}
+              {...choose(task.id, task.id)}
+              onClick={() => onChoose(task.id)}
+            >
+              {fails ? (
+                <Glyph name="failed" />
+              ) : isStateOnly ? (
+                <span class={`st st-${task.glyph}`}>
+                  <Glyph name={task.glyph} />
+                </span>
+              ) : (
+                <Hex colour={palette.of(task.serviceId)} look={task.look} />
+              )}
+            </button>
+          );
+        })}
+      </span>
+      {(states.length > 0 || trouble) && (
+        <span class="states">
+          {states.map((state) => (
+            <Status key={state.word} {...state} />
+          ))}
+          {trouble && status?.glyph !== 'down' && <span class="st st-down">{t[trouble]}</span>}
+        </span>
+      )}
+      {marks?.portNumbers(name)}
+    </div>
+  );
+}

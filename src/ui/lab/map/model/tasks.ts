@@ -1,0 +1,169 @@
+import type { HostView, NodeView, ServiceView, TaskView, View } from '../../../../lab/index.ts';
+import type { GlyphName } from '../../../controls/status.tsx';
+import type { Messages } from '../../../words/index.ts';
+import { isCut } from './faults.ts';
+import { sharedPrefixes } from './names.ts';
+import { imageName, isUpdating } from './services.ts';
+
+/* The tasks of a swarm as the site shows them. */
+
+/** Words for states that have no name in Docker. */
+export type TaskWords = Pick<Messages, 'noReport' | 'missing'>;
+
+export interface TaskRow {
+  id: string;
+  serviceId: string;
+  /** Undefined: the service lacks a task for this slot. */
+  task: TaskView | undefined;
+  /** `web.1`; a global service's own name. */
+  name: string;
+  /** The start of the name that other services have too, such as that of their stack. */
+  prefix: string;
+  /** The slot in the hexagon; `G` for a global service. */
+  label: string;
+  image: string;
+  glyph: GlyphName;
+  word: string;
+  /** `pending`: the task should run, but does not. */
+  look: 'new' | 'old' | 'pending' | 'past';
+}
+
+const endedStates = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
+const glyphs: Readonly<Record<TaskView['state'], GlyphName>> = {
+  new: 'pending',
+  allocated: 'pending',
+  pending: 'pending',
+  assigned: 'starting',
+  accepted: 'starting',
+  preparing: 'starting',
+  ready: 'starting',
+  starting: 'starting',
+  running: 'running',
+  complete: 'complete',
+  shutdown: 'shutdown',
+  remove: 'shutdown',
+  failed: 'failed',
+  rejected: 'rejected',
+  orphaned: 'orphaned',
+};
+
+/** A state as Docker prints it. */
+export const stateWord = (state: string): string => state.charAt(0).toUpperCase() + state.slice(1);
+
+/** Whether a task belongs to the history of its slot: it has ended or is being replaced. */
+const isPast = (task: TaskView): boolean =>
+  task.desiredState === 'shutdown' ||
+  task.desiredState === 'remove' ||
+  (endedStates.has(task.state) && task.state !== 'complete');
+
+/**
+ * The state of a task. The swarm only knows the state that the node reported last. If the node cannot report, or there
+ * is no leader, the host's containers show more.
+ */
+function stateOf(
+  view: View,
+  task: TaskView,
+  node: NodeView | undefined,
+  words: TaskWords,
+): Pick<TaskRow, 'glyph' | 'word'> {
+  const reported = { glyph: glyphs[task.state], word: stateWord(task.state) };
+  if (!node || endedStates.has(task.state)) return reported;
+  const host = view.hosts[node.hostname];
+  const leader = view.swarm?.nodes[view.swarm.leader ?? '']?.hostname;
+  const runs = view.containers[task.containerId ?? '']?.state === 'running';
+  const reports = node.state === 'ready' && isMember(host, node) && !host?.cutFrom.includes(leader ?? '');
+  if (reports && (leader !== undefined || runs || task.state !== 'running')) return reported;
+  const isSeen = host?.powered && host.engine === 'running' && !isCut(view, host.name);
+  // The container's state, as `docker ps -a` shows it.
+  return isSeen && !runs ? { glyph: 'shutdown', word: 'Exited' } : { glyph: 'orphaned', word: words.noReport };
+}
+
+/** Whether a host takes part in the swarm as this node. */
+const isMember = (host: HostView | undefined, node: NodeView): boolean =>
+  host?.swarm.state === 'active' && host.swarm.nodeId === node.id;
+
+function rowOf(view: View, task: TaskView, prefix: string, words: TaskWords): TaskRow {
+  const service = view.swarm?.services[task.serviceId];
+  const global = task.slot === 0;
+  const state = stateOf(view, task, view.swarm?.nodes[task.nodeId], words);
+  const isWanted = ['pending', 'starting', 'shutdown'].includes(state.glyph);
+  return {
+    id: task.id,
+    serviceId: task.serviceId,
+    task,
+    name: global ? task.serviceName : `${task.serviceName}.${task.slot}`,
+    prefix,
+    label: global ? 'G' : String(task.slot),
+    image: imageName(task.image),
+    ...state,
+    look: isPast(task) ? 'past' : isWanted ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new',
+  };
+}
+
+/** All tasks: by service in order of creation, then by slot, then the present one before past ones, then newest first. */
+export function taskRows(view: View, words: TaskWords): TaskRow[] {
+  const place = new Map(Object.keys(view.swarm?.services ?? {}).map((id, i) => [id, i]));
+  const prefixes = sharedPrefixes(Object.values(view.swarm?.services ?? {}).map(({ name }) => name));
+  const rank = (task: TaskView): number => place.get(task.serviceId) ?? place.size;
+  return Object.values(view.swarm?.tasks ?? {})
+    .sort(
+      (a, b) =>
+        rank(a) - rank(b) || a.slot - b.slot || Number(isPast(a)) - Number(isPast(b)) || b.createdAt - a.createdAt,
+    )
+    .map((task) => rowOf(view, task, prefixes.get(task.serviceName) ?? '', words));
+}
+
+/** Tasks that wait for a node, and slots without a task. */
+export function withoutNode(view: View, words: TaskWords): TaskRow[] {
+  const rows = taskRows(view, words).filter(({ look }) => look !== 'past');
+  const missing = Object.values(view.swarm?.services ?? {}).flatMap((service) =>
+    emptySlots(service, rows).map((slot): TaskRow => ({
+      id: `${service.id}.${slot}`,
+      serviceId: service.id,
+      task: undefined,
+      name: `${service.name}.${slot}`,
+      prefix: '',
+      label: String(slot),
+      image: imageName(service.spec.TaskTemplate.ContainerSpec?.Image ?? ''),
+      glyph: 'pending',
+      word: words.missing,
+      look: 'pending',
+    })),
+  );
+  return [...rows.filter(({ task }) => task?.nodeId === ''), ...missing];
+}
+
+/** The lowest free slots of a service, as many as it lacks tasks. Jobs and global services have no fixed number. */
+function emptySlots({ id, mode, desired }: ServiceView, rows: readonly TaskRow[]): number[] {
+  if (mode !== 'replicated') return [];
+  const taken = new Set(rows.flatMap(({ serviceId, task }) => (task && serviceId === id ? task.slot : [])));
+  const free = Array.from({ length: desired }, (_, i) => i + 1).filter((slot) => !taken.has(slot));
+  return free.slice(0, Math.max(0, desired - taken.size));
+}
+
+/** The number of a host's past tasks that are shown without opening the rest. */
+const pastShown = 2;
+
+/** The tasks of a host without its older past ones, and the number of these. */
+export function fold(rows: readonly TaskRow[]): { rows: readonly TaskRow[]; hidden: number } {
+  const past = rows.filter(({ look }) => look === 'past').sort((a, b) => b.task!.createdAt - a.task!.createdAt);
+  const old = new Set(past.slice(pastShown));
+  return { rows: rows.filter((row) => !old.has(row)), hidden: old.size };
+}
+
+/** The most waiting tasks that are listed one by one. */
+const waitingListed = 8;
+
+/** Waiting tasks one by one, or if there are many, one entry for those of a service that are in the same state. */
+export function groupWaiting(rows: readonly TaskRow[]): TaskRow[] {
+  if (rows.length <= waitingListed) return [...rows];
+  const groups = new Map<string, { first: TaskRow; n: number }>();
+  for (const row of rows) {
+    const key = `${row.serviceId} ${row.image} ${row.word}`;
+    const { first = row, n = 0 } = groups.get(key) ?? {};
+    groups.set(key, { first, n: n + 1 });
+  }
+  return [...groups.values()].map(({ first, n }) =>
+    n === 1 ? first : { ...first, name: `${first.name.replace(/\.\d+$/, '')} ×${n}`, label: '' },
+  );
+}

@@ -1,0 +1,39 @@
+import type { LabPage } from './lab-page.ts';
+
+const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map', selector: string]>> = {
+  '1': ['text', '#text'],
+  '2': ['terminal', '.screen:not([hidden])'],
+  '3': ['map', '#map [data-target][tabindex="0"]'],
+};
+
+/**
+ * Listens to the keyboard shortcuts of a page with a lab: Alt with 1, 2, 3 goes to text, terminal, map; Alt with an arrow in
+ * the lab to another host; `?` opens the list. They are off in fields and terminals and while an input method composes.
+ */
+export function startShortcuts({ lab, layout, terminals }: LabPage, until: AddEventListenerOptions = {}): void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.isComposing) return;
+    const from = event.target;
+    if (from instanceof HTMLElement && from.matches('input, textarea, select, [contenteditable=true]')) return;
+    if (event.key === '?') {
+      event.preventDefault();
+      layout.showShortcuts.value = true;
+    }
+    if (!event.altKey || event.shiftKey) return;
+    const place = places[event.key];
+    if (place) {
+      event.preventDefault();
+      layout.showView(place[0]);
+      if (place[0] === 'map') layout.upperView.value = 'map';
+      document.querySelector<HTMLElement>(place[1])?.focus();
+      return;
+    }
+    const move = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (!move || !(from instanceof Element && from.closest('.lab'))) return;
+    event.preventDefault();
+    const { hosts } = lab;
+    const at = hosts.findIndex(({ name }) => name === terminals.active);
+    terminals.show(hosts[(at + move + hosts.length) % hosts.length]!.name);
+  };
+  document.addEventListener('keydown', onKeyDown, until);
+}

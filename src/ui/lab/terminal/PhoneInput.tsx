@@ -1,0 +1,139 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { latinKeys } from '../../../lessons/model/keyboard.ts';
+import { withPlainSigns } from './plain-text.ts';
+import { fill, type Messages } from '../../words/index.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { useLab } from '../context.tsx';
+
+const keys: Readonly<Record<string, string>> = { Tab: '\t', '↑': '\x1b[A', '↓': '\x1b[B' };
+const signs = ['|', '-', '/', '~'];
+/** Keys that edit the terminal's own line while the field is empty. */
+const passedOn: Readonly<Record<string, string>> = { Backspace: '\x7f', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
+
+/**
+ * On a phone, commands are typed into a separate field, with buttons for special keys: the terminal itself never opens
+ * the on-screen keyboard. `Ctrl` applies to the next letter. The field itself holds the line, so that what was typed
+ * before this component was hydrated stays there.
+ */
+export function PhoneInput({ t }: { t: Messages }): JSX.Element {
+  const { terminals } = useLab();
+  const [control, setControl] = useState(false);
+  const host = terminals.active;
+  const ref = useRef<HTMLInputElement>(null);
+  /** The line before the latest key. */
+  const before = useRef('');
+  const write = (line: string): void => {
+    before.current = line;
+    // Writing the same text would end the composition of a Korean syllable.
+    if (ref.current!.value !== line) ref.current!.value = line;
+  };
+  const line = (): string => withPlainSigns(ref.current!.value);
+  useLayoutEffect(() => {
+    write(line());
+    return takeTaps(ref.current!);
+  }, []);
+  const change = (): void => {
+    const letter = latinKeys(line().slice(before.current.length)).toLowerCase();
+    if (!control || !/^[a-z]$/.test(letter)) return write(line());
+    setControl(false);
+    terminals.type(host, String.fromCharCode(letter.charCodeAt(0) - 96));
+    write(before.current);
+  };
+  const press = (data: string): void => {
+    terminals.type(host, line() + data);
+    write('');
+  };
+  /** The field holds one line. Pasted text with several lines goes to the terminal, which waits for Enter. */
+  const paste = (event: ClipboardEvent): void => {
+    const text = event.clipboardData?.getData('text/plain').trim() ?? '';
+    const screen = terminals.screenOf(host);
+    if (!text.includes('\n') || !screen) return;
+    event.preventDefault();
+    screen.paste(line() + withPlainSigns(text));
+    write('');
+  };
+  return (
+    <div class="phone-input needs-js">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          press('\r');
+        }}
+      >
+        <span class="p mono" aria-hidden="true">
+          #
+        </span>
+        <input
+          ref={ref}
+          aria-label={fill(t.commandLine, { host })}
+          autocapitalize="off"
+          autocomplete="off"
+          autocorrect="off"
+          enterkeyhint="go"
+          spellcheck={false}
+          onInput={change}
+          onPaste={paste}
+          onKeyDown={({ key, isComposing }) => {
+            const data = passedOn[key];
+            if (data !== undefined && line() === '' && !isComposing) terminals.type(host, data);
+          }}
+        />
+        {/*
+          Keep the focus in the field here too: otherwise the keyboard closes, the layout moves, and the tap misses the
+          button.
+        */}
+        <button
+          type="submit"
+          class="btn icon primary"
+          aria-label={t.send}
+          onMouseDown={(event) => event.preventDefault()}
+        >
+          <Icon name="prompt" />
+        </button>
+      </form>
+      {/* Keep the focus in the field, so that the on-screen keyboard stays open. */}
+      <div class="keys" role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
+        {Object.entries(keys).map(([name, data]) => (
+          <button type="button" key={name} onClick={() => press(data)}>
+            {name}
+          </button>
+        ))}
+        <button type="button" aria-pressed={control} onClick={() => setControl(!control)}>
+          Ctrl
+        </button>
+        {signs.map((sign) => (
+          <button type="button" key={sign} onClick={() => write(line() + sign)}>
+            {sign}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Moves the focus to the field when a finger taps a terminal, where the field is shown. Returns a function that stops
+ * it.
+ */
+function takeTaps(field: HTMLInputElement): () => void {
+  const listening = new AbortController();
+  const isTap = (event: MouseEvent): boolean =>
+    event.target instanceof Element &&
+    event.target.closest('.screen, .last-rows') !== null &&
+    field.checkVisibility() &&
+    matchMedia('(pointer: coarse)').matches;
+  // The terminal takes the focus at `mousedown`, and browsers open the keyboard at `click`.
+  for (const type of ['mousedown', 'click'] as const)
+    document.addEventListener(
+      type,
+      (event) => {
+        if (!isTap(event)) return;
+        event.preventDefault();
+        event.stopPropagation();
+        if (type === 'click') field.focus({ preventScroll: true });
+      },
+      { capture: true, signal: listening.signal },
+    );
+  return () => listening.abort();
+}

@@ -1,0 +1,36 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Messages } from '../../words/index.ts';
+import { useLab } from '../context.tsx';
+import { OutputText } from './OutputText.tsx';
+
+/** The commands that ran in the terminals, with their output. Screen readers read out new ones, also while it is hidden. */
+export function Transcript({ t }: { t: Messages }): JSX.Element {
+  const { layout, transcript } = useLab();
+  const commands = transcript.commands.value;
+  const shown = layout.showTranscript.value;
+  const log = useRef<HTMLDivElement>(null);
+  const count = commands.length;
+  useEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }), [shown, count]);
+  return (
+    <div
+      ref={log}
+      class={shown ? 'transcript' : 'vh'}
+      role="log"
+      aria-label={t.transcript}
+      // The element scrolls, so the keyboard must reach it.
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+      tabIndex={shown ? 0 : -1}
+    >
+      {shown && commands.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
+      {commands.map((entry) => (
+        <article key={entry.id}>
+          <h3>
+            {entry.host} $ {entry.command}
+          </h3>
+          {entry.output !== '' && <OutputText output={entry.output} />}
+        </article>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { reachedHost } from './reached-host.ts';
+import type { View } from '../../../lab/index.ts';
+import { useLab } from '../context.tsx';
+import { fill, type Messages } from '../../words/index.ts';
+import { Icon, type IconName } from '../../controls/icons.tsx';
+import { typeOn } from './enter.ts';
+
+interface Reason {
+  icon: IconName;
+  text: string;
+  action: string;
+  act: () => void;
+}
+
+/** Explains, below a terminal that does not answer, why, and how to get an answer. */
+export function Unanswered({ host, t }: { host: string; t: Messages }): JSX.Element | null {
+  const { lab, drawn, faults, announcer } = useLab();
+  const { run, phase } = lab;
+  const stopped = lab.isStopped && phase.is === 'live';
+  const [typed, setTyped] = useState(false);
+  // Listens at once: on a slow device, all keys of a command can arrive before the next frame.
+  useLayoutEffect(() => {
+    setTyped(false);
+    return stopped ? run?.on('line', ({ input }) => input.type === 'terminal.input' && setTyped(true)) : undefined;
+  }, [stopped, run]);
+  const off = drawn.view && hostThatIsOff(drawn.view, host);
+  const reason: Reason | undefined =
+    off !== undefined
+      ? {
+          icon: 'power',
+          text: fill(t.hostOff, { host: off }),
+          action: t.switchOn,
+          act: () => faults.setPower(off, true),
+        }
+      : stopped && typed && lab.time.isPaused
+        ? { icon: 'pause', text: t.timeStopped, action: t.resume, act: () => lab.time.setPaused(false) }
+        : undefined;
+  const text = reason?.text;
+  useEffect(() => {
+    if (text !== undefined) announcer.say(text);
+  }, [text, announcer]);
+  if (!reason) return null;
+  return (
+    <div class="notice">
+      <Icon name={reason.icon} />
+      <p class="grow">{text}</p>
+      <button
+        type="button"
+        class="btn s"
+        onClick={() => {
+          reason.act();
+          typeOn();
+        }}
+      >
+        {reason.action}
+      </button>
+    </div>
+  );
+}
+
+/** The host that a host's terminal is connected to, if that host has no power. */
+function hostThatIsOff(view: View, host: string): string | undefined {
+  const reached = [host, reachedHost(view, host)];
+  return reached.find((each) => view.hosts[each]?.powered === false);
+}

@@ -1,0 +1,100 @@
+import { computed, effect, signal, untracked } from '@preact/signals';
+import type { LabController } from '../../../client/controller.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { markedStep } from '../../../client/script.ts';
+import type { Terminals } from '../../../client/terminals.ts';
+import type { View } from '../../../lab/index.ts';
+import type { Text } from '../../../lessons/model/text.ts';
+import type { Locale } from '../../words/index.ts';
+import type { Announcer } from '../announcer.ts';
+import type { Editor } from '../editor/editor.ts';
+import type { FinishedCommand, Transcript } from './transcript.ts';
+
+interface Sources {
+  readonly locale: Locale;
+  readonly lab: LabController;
+  readonly lesson: LessonRunner | undefined;
+  readonly terminals: Pick<Terminals, 'active'>;
+  readonly transcript: Transcript;
+  readonly editor: Pick<Editor, 'adviceOn'>;
+  readonly announcer: Pick<Announcer, 'say'>;
+}
+
+/* The rules are loaded when they are first needed. If that fails, there is no advice. */
+const finishedRules = () => import('../../../lessons/diagnose/diagnose.ts').catch(() => undefined);
+const runningRules = () => import('../../../lessons/diagnose/running.ts').catch(() => undefined);
+
+/** Gives a tip when a host's last command contains a known mistake, or will never finish. */
+export class Advice {
+  /** The tip for the host whose terminal is in front. */
+  readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active));
+  /** By host. */
+  readonly #tips = signal<ReadonlyMap<string, Text | undefined>>(new Map());
+  readonly #page: Sources;
+  /** By host, the command that the learner was advised to interrupt. */
+  readonly #stuckCommands = new Map<string, string>();
+
+  constructor(page: Sources) {
+    const { lab, terminals, transcript } = (this.#page = page);
+    lab.eachRun((run) => {
+      this.#tips.value = new Map();
+      this.#stuckCommands.clear();
+      run.on('line', ({ input }) => {
+        if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#tips.value = new Map();
+      });
+      run.on('view', (view) => {
+        if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
+      });
+    });
+    transcript.onCommand((command) => {
+      if (lab.isReady) void this.#checkFinished(command);
+    });
+    effect(() => {
+      const quote = transcript.openQuote.value;
+      if (quote === undefined) return;
+      const host = untracked(() => terminals.active);
+      void runningRules().then((rules) => rules && this.#give(host, rules.openQuote(quote)));
+    });
+  }
+
+  /** Closes the tip that is showing. */
+  dismiss(): void {
+    this.#set(this.#page.terminals.active, undefined);
+  }
+
+  async #checkFinished(command: FinishedCommand): Promise<void> {
+    const { lab, lesson, editor } = this.#page;
+    const { run } = lab;
+    this.#stuckCommands.delete(command.host);
+    const rules = await finishedRules();
+    if (!rules || run !== lab.run) return;
+    const found = rules.diagnose(command, run?.view);
+    const isCauseHidden = lesson?.lesson.kind === 'challenge' || lesson?.lesson.kind === 'incident';
+    if (found && isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
+    else this.#give(command.host, found?.message ?? editor.adviceOn(command));
+  }
+
+  async #checkRunning(): Promise<void> {
+    const rules = await runningRules();
+    // The command may have ended while the rules were loaded.
+    const view = this.#page.lab.run?.view;
+    const found = view && rules?.findStuckCommand(view);
+    if (!found || found.command === this.#stuckCommands.get(found.host)) return;
+    this.#stuckCommands.set(found.host, found.command);
+    this.#give(found.host, found.message);
+  }
+
+  #give(host: string, tip: Text | undefined): void {
+    const { lesson: runner, announcer, locale } = this.#page;
+    if (runner?.lesson.steps[runner.indexOf(runner.labStep)]?.unaided) return;
+    this.#set(host, tip);
+    if (tip) announcer.say(tip[locale].replaceAll('`', ''));
+  }
+
+  #set(host: string, tip: Text | undefined): void {
+    this.#tips.value = new Map(this.#tips.peek()).set(host, tip);
+  }
+}
+
+const hasServiceCommand = ({ terminals }: View): boolean =>
+  Object.values(terminals).some(({ idle, running }) => !idle && running.startsWith('docker service '));

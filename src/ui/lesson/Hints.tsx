@@ -1,0 +1,78 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { fill, type Locale, type Messages } from '../words/index.ts';
+import { commonWords } from '../words/sections.ts';
+import { firstHost, shownLine } from '../../lessons/model/actions.ts';
+import { hintsOf, type Hint } from '../../lessons/model/hints.ts';
+import { placeName } from '../../lessons/model/places.ts';
+import type { Lesson, Step } from '../../lessons/model/schema.ts';
+import { CommandBlock } from './CommandBlock.tsx';
+import { FileBlock } from './FileBlock.tsx';
+import { HintText } from './HintText.tsx';
+import { CommandWords } from '../controls/CommandWords.tsx';
+
+/** The opened hints, up to a level: 1 where to look, 2 the solution with blanks, 3 the solution. */
+export default function Hints(props: {
+  lesson: Lesson;
+  step: Step;
+  level: number;
+  locale: Locale;
+  t: Messages;
+}): JSX.Element {
+  const { lesson, step, level, locale } = props;
+  const opened = hintsOf(lesson, step).filter((hint) => hint.level <= level && (hint.level === 3 || !step.unaided));
+  const list = useRef<HTMLOListElement>(null);
+  // A pinned goal has a limited height, and scrolls to the newest hint.
+  useLayoutEffect(() => {
+    const newest = list.current!.lastElementChild as HTMLElement | null;
+    if (newest) list.current!.parentElement!.scrollTop = newest.offsetTop - 48;
+  }, [level]);
+  return (
+    <ol ref={list} class="hints">
+      {opened.map((hint) => (
+        <li key={hint.level}>
+          <span class="no" aria-hidden="true">
+            {hint.level}
+          </span>
+          <HintBody hint={hint} host={firstHost(lesson)} locale={locale} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function HintBody({ hint, ...rest }: { hint: Hint; host: string; locale: Locale }): JSX.Element {
+  const { locale } = rest;
+  const t = commonWords[locale];
+  if ('text' in hint) return <HintText text={hint.text[locale]} {...rest} />;
+  if (hint.level === 2)
+    return (
+      <pre>
+        {hint.onMap.map((action) => (
+          <div key={action.en}>{action[locale]}</div>
+        ))}
+        {hint.files.map(({ host, path }) => (
+          <div key={path}>{fill(t.editFile, { path, host })}</div>
+        ))}
+        {hint.commands.map(({ host, line }) => (
+          <div key={line}>
+            {placeName(host)[locale]}$ <CommandWords line={shownLine(line)} />
+          </div>
+        ))}
+      </pre>
+    );
+  return (
+    <div class="opts">
+      <b>{t.solutionTitle}</b>
+      {hint.onMap.map((action) => (
+        <p key={action.en}>{action[locale]}</p>
+      ))}
+      {hint.files.map((file) => (
+        <FileBlock key={file.path} {...file} t={t} />
+      ))}
+      {hint.commands.map((command) => (
+        <CommandBlock key={command.line} {...command} locale={locale} />
+      ))}
+    </div>
+  );
+}

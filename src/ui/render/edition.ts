@@ -1,0 +1,122 @@
+import type { Course } from '../../course/index.ts';
+import type { Challenge } from '../../lessons/model/challenge.ts';
+import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
+import type { LessonDocument } from '../../lessons/model/document.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { localeOf } from '../../lessons/model/text.ts';
+import { recalled, recallKey, stepsOf } from '../lesson/recall.ts';
+import { usagesOf, type Usage } from '../lesson/taught-commands.ts';
+import { challengeWords, commonWords, reviewWords, searchWords } from '../words/sections.ts';
+import { fill, type Locale } from '../words/index.ts';
+import { pagesOf } from './optional-pages.ts';
+
+/** A course in one language, as its pages show it. */
+export class Edition {
+  /** The language of the lessons, and the first folder of their addresses. */
+  readonly language: string;
+  /** The language of the interface, which is also the key of this edition's words in every `Text`. */
+  readonly locale: Locale;
+  readonly title: string;
+  readonly description: string;
+  readonly parts: Course['parts'];
+  readonly lessons: readonly Lesson[];
+  readonly guides: readonly Lesson[];
+  readonly challenges: readonly Challenge[];
+  /** The commands that the course teaches, in its order. */
+  readonly usages: readonly Usage[];
+  /** The folders of the site's pages, such as `commands` or `guide/diagnosis`. */
+  readonly pages: ReadonlySet<string>;
+  readonly #course: Course;
+  readonly #usagesByLesson: ReadonlyMap<string, readonly Usage[]>;
+  readonly #recalled: ReadonlyMap<string, Usage>;
+
+  constructor(course: Course, language: string) {
+    this.#course = course;
+    this.language = language;
+    this.locale = localeOf(language);
+    this.title = course.title[this.locale];
+    this.description = course.description[this.locale];
+    this.parts = course.parts;
+    this.lessons = course.lessons;
+    this.guides = course.guides;
+    this.challenges = course.challenges;
+    this.pages = new Set(pagesOf(course));
+    this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
+    this.usages = [...this.#usagesByLesson.values()].flat();
+    const steps = this.lessons.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
+    this.#recalled = recalled(steps, this.usages);
+  }
+
+  /** For the `lang` attribute of the interface's parts; undefined where that is the page's language anyway. */
+  get interfaceLanguage(): Locale | undefined {
+    return this.language.split('-')[0] === this.locale ? undefined : this.locale;
+  }
+
+  /** For the `dir` attribute of the lessons' text. */
+  get direction(): 'rtl' | undefined {
+    return /^(Arab|Hebr|Thaa)$/.test(new Intl.Locale(this.language).maximize().script ?? '') ? 'rtl' : undefined;
+  }
+
+  /** The address of a page in this language, from the site's root: `/en/nodes/` for `nodes/`. */
+  href(path = ''): string {
+    return `/${this.language}/${path}`;
+  }
+
+  hasPage(page: string): boolean {
+    return this.pages.has(page);
+  }
+
+  /** @throws Error where there is no lesson or guide of that name */
+  lesson(id: string): Lesson {
+    const found = [...this.lessons, ...this.guides].find((lesson) => lesson.id === id);
+    if (!found) throw new Error(`There is no lesson "${id}".`);
+    return found;
+  }
+
+  /** Whether a lesson was written by the author of another course, and is not one of ours. */
+  isOwn({ id }: Pick<Lesson, 'id'>): boolean {
+    const published = this.#course.published.get(id);
+    return published !== undefined && !('builtIn' in published);
+  }
+
+  /** The controls that a step hides. Where another course includes our lessons, they neither hide nor introduce any. */
+  hiddenControls({ id }: Lesson, step: string): Control[] {
+    const lessons = this.lessons.filter((lesson) => this.#course.isBuiltIn || this.isOwn(lesson));
+    return hiddenControls(lessons, id, step);
+  }
+
+  documentOf({ id }: Lesson): LessonDocument {
+    return this.#course.documents.get(id)![this.locale];
+  }
+
+  /** The commands that a lesson teaches. */
+  usagesOf({ id }: Lesson): readonly Usage[] {
+    return this.#usagesByLesson.get(id) ?? [];
+  }
+
+  /** The usage by which a step asks for a command that the learner knows; undefined where it prints the command. */
+  askedBy({ id }: Lesson, step: string | undefined, line: string): Usage | undefined {
+    return step === undefined ? undefined : this.#recalled.get(recallKey({ lesson: id, step }, line));
+  }
+
+  /** The number that readers see: a lesson's position in the course, or a challenge's number. */
+  numberOf(lesson: Lesson): number {
+    return lesson.kind ? lesson.number : this.lessons.findIndex(({ id }) => id === lesson.id) + 1;
+  }
+
+  /** A lesson's title with its number; guides have none. */
+  titleOf(lesson: Lesson): string {
+    const title = lesson.title[this.locale];
+    if (lesson.kind === 'guide') return title;
+    if (lesson.kind) return `${this.labelOf(lesson)} · ${title}`;
+    return fill(commonWords[this.locale].lessonTitle, { n: this.numberOf(lesson), title });
+  }
+
+  /** What a lesson is called beside the title of one of its steps: `Lesson 7`. */
+  labelOf(lesson: Lesson): string {
+    if (lesson.kind === 'guide') return lesson.title[this.locale];
+    if (lesson.kind === 'review') return reviewWords[this.locale].title;
+    const label = lesson.kind === 'challenge' ? challengeWords[this.locale].number : searchWords[this.locale].lesson;
+    return fill(label, { n: this.numberOf(lesson) });
+  }
+}

@@ -1,0 +1,31 @@
+import type { Course } from '../../course/index.ts';
+import { textPages } from '../../course/site-pages.ts';
+import { reviewedStep } from '../../lessons/model/review-task.ts';
+
+/** What decides which pages a course's site has. */
+export type CoursePages = Pick<Course, 'isBuiltIn' | 'lessons' | 'guides' | 'challenges' | 'documents'>;
+
+/**
+ * The pages that a course's site has in each language, such as `commands` or `guide/diagnosis`, except for the front
+ * page and those in built-in-pages.ts.
+ */
+export function pagesOf({ isBuiltIn, lessons, guides, challenges, documents }: CoursePages): string[] {
+  const isInScope = {
+    all: true,
+    ours: isBuiltIn,
+    'with commands': lessons.some(({ id }) => documents.get(id)!.en.usages.length > 0),
+  };
+  const withIndex = (folder: string, items: readonly { id: string }[]): string[] =>
+    items.length > 0 ? [folder, ...items.map(({ id }) => `${folder}/${id}`)] : [];
+  return [
+    'menu',
+    ...Object.entries(textPages).flatMap(([page, scope]) => (isInScope[scope] ? page : [])),
+    ...lessons.map(({ id }) => id),
+    ...guides.map(({ id }) => `guide/${id}`),
+    ...withIndex('challenges', challenges),
+    ...withIndex('review', lessons.filter(reviewedStep)),
+    ...withIndex('teach/handouts', lessons),
+    'teach/notes',
+    'teach/slides',
+  ];
+}

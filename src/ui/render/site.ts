@@ -1,0 +1,87 @@
+import type { Course } from '../../course/index.ts';
+import type { View } from '../../lab/index.ts';
+import type { StepOutputs } from '../../lessons/run/outputs.ts';
+import type { ShownLine } from '../../lessons/run/shown.ts';
+import { localeOf } from '../../lessons/model/text.ts';
+import type { Locale } from '../words/index.ts';
+import { Edition } from './edition.ts';
+import type { Manual } from './manual.ts';
+import type { PageLab } from './page-lab.ts';
+
+/** What pages show of labs. The renderer has no emulator, so it asks for these. All languages share them. */
+export interface LabRecordings {
+  /** A lesson's outputs, by the ID of the step. */
+  outputsOf(lesson: string): Promise<ReadonlyMap<string, StepOutputs>>;
+  /** The cluster at the beginning of each step. */
+  clustersOf(lesson: string): Promise<ReadonlyMap<string, View>>;
+  /** The cluster of a lab without a lesson, after its set-up. */
+  clusterOf(lab: Pick<PageLab, 'header' | 'setup'>): Promise<View>;
+}
+
+/** Everything from which a site is rendered. */
+export interface SiteSource {
+  /** The course in Korean and English. */
+  readonly course: Course;
+  /** The course in each of its other languages. */
+  readonly translations: ReadonlyMap<string, Course>;
+  readonly recordings: LabRecordings;
+  /** Only our own site has it. */
+  readonly manual?: Manual;
+  /** The site's public address, ending in a slash. Only metadata for other sites needs it. */
+  readonly address?: URL | undefined;
+  /** In an author's preview: a name that changes with a lesson's lab, so that an outdated lab is not restored. */
+  readonly revisionOf?: ((lesson: string) => string) | undefined;
+}
+
+/** The site that is being rendered: our own, or that of somebody else's course. Pages find it in `Astro.locals`. */
+export class Site {
+  readonly source: SiteSource;
+  readonly languages: readonly string[];
+  readonly isBuiltIn: boolean;
+  readonly #editions = new Map<string, Edition>();
+
+  constructor(source: SiteSource) {
+    this.source = source;
+    this.languages = source.course.languages;
+    this.isBuiltIn = source.course.isBuiltIn;
+  }
+
+  /** The file of the author's logo; undefined where the site shows ours. */
+  get logo(): string | undefined {
+    const { logo } = this.source.course;
+    return logo && `/logo${logo.extension}`;
+  }
+
+  /** What goes before the names under which the browser stores work, so that courses on one origin keep theirs apart. */
+  get storagePrefix(): string | undefined {
+    return this.isBuiltIn ? undefined : `course:${this.source.course.id}:`;
+  }
+
+  edition(language: string): Edition {
+    const { course, translations } = this.source;
+    const edition = this.#editions.get(language) ?? new Edition(translations.get(language) ?? course, language);
+    this.#editions.set(language, edition);
+    return edition;
+  }
+
+  /** The language that best suits readers of an interface language. */
+  languageFor(locale: Locale): string {
+    const { languages } = this;
+    return (
+      [locale, ...languages].find((each) => languages.includes(each) && localeOf(each) === locale) ?? languages[0]!
+    );
+  }
+
+  /** One of the outputs that a step shows. */
+  async output(lesson: string, step: string, name: string): Promise<readonly ShownLine[]> {
+    const lines = (await this.source.recordings.outputsOf(lesson)).get(step)?.get(name);
+    if (!lines) throw new Error(`${lesson}/${step} has no output "${name}".`);
+    return lines;
+  }
+
+  /** The whole address of a path; undefined where the site's address is unknown. */
+  absolute(path: string): string | undefined {
+    const { address } = this.source;
+    return address && new URL(path.slice(1), address).href;
+  }
+}

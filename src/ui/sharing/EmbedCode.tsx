@@ -1,0 +1,68 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { pageAddress, siteRoot } from '../../features/classroom/ui/state/membership.ts';
+import { useLesson } from '../lab/context.tsx';
+import type { Locale, Messages } from '../words/index.ts';
+import { sharingWords } from '../words/sections.ts';
+import { saveFile } from '../controls/save-file.ts';
+import { CodeToCopy } from './CodeToCopy.tsx';
+import { packageMaker } from './package-maker.ts';
+
+const escape = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
+
+/** The HTML with which other sites embed this lesson. */
+export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesson; t: Messages }): JSX.Element {
+  const w = sharingWords[locale];
+  const [state, setState] = useState<'' | 'making' | 'failed'>('');
+  const [hasText, setHasText] = useState(false);
+  const root = siteRoot().href;
+  const embed = `${root}embed/v1/`;
+  const { id } = lesson;
+  const title = escape(lesson.title[locale]);
+  const shownStep = useLesson()?.shownStep ?? '';
+  const step = shownStep === lesson.steps[0]!.id ? '' : shownStep;
+  const query = new URLSearchParams({ ...(step && { step }), ...(hasText && { text: 'full' }) }).toString();
+  const codes = {
+    element: `<script src="${embed}embed.js" async></script>
+<swarm-lab lesson="${id}"${step && ` step="${step}"`}${hasText ? ' text="full"' : ''} lang="${locale}">
+  <a href="${pageAddress(`${id}/`)}">${title}</a>
+</swarm-lab>`,
+    frame: `<iframe src="${embed}${locale}/${id}/${query && escape(`?${query}`)}" title="${title}"
+  width="100%" height="${hasText ? 580 : 420}" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
+  };
+  const save = async (): Promise<void> => {
+    setState('making');
+    try {
+      const make = await packageMaker(embed);
+      saveFile(`${id}-${locale}.zip`, await make(lesson, locale, embed), 'application/zip');
+      setState('');
+    } catch {
+      setState('failed');
+    }
+  };
+  return (
+    <details>
+      <summary>{w.embed}</summary>
+      <p>{w.embedText}</p>
+      <label class="tick">
+        <input type="checkbox" checked={hasText} onChange={(event) => setHasText(event.currentTarget.checked)} />
+        {w.withText}
+      </label>
+      {(['element', 'frame'] as const).map((kind) => (
+        <CodeToCopy key={kind} label={w[kind]} code={codes[kind]} t={t} />
+      ))}
+      <p>{w.packageText}</p>
+      <button
+        type="button"
+        class="btn"
+        aria-disabled={state === 'making'}
+        onClick={() => state !== 'making' && void save()}
+      >
+        {w.package}
+      </button>
+      <p role="status">{state === 'making' ? w.makingPackage : state === 'failed' ? t.failed : ''}</p>
+    </details>
+  );
+}

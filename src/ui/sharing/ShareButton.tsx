@@ -1,0 +1,12 @@
+import type { JSX } from 'preact';
+import type { Messages } from '../words/index.ts';
+import { Icon } from '../controls/icons.tsx';
+
+export function ShareButton({ t, onClick }: { t: Messages; onClick: () => void }): JSX.Element {
+  return (
+    <button type="button" class="btn quiet s" aria-label={t.shareLab} title={t.shareLab} onClick={onClick}>
+      <Icon name="link" />
+      <span class="hide-m">{t.share}</span>
+    </button>
+  );
+}

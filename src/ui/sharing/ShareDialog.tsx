@@ -1,0 +1,142 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { toText } from '../../sharing/index.ts';
+import { fill, type Messages } from '../words/index.ts';
+import { sharingWords } from '../words/sections.ts';
+import { useLab } from '../lab/context.tsx';
+import { momentInWords } from '../lab/time/moment-words.ts';
+import { copyText } from '../controls/clipboard.ts';
+import { posterOf } from './poster.ts';
+import { transcriptText } from './transcript-text.ts';
+import { HandIn } from '../../features/classroom/ui/learner/HandIn.tsx';
+import { saveFile } from '../controls/save-file.ts';
+import { EmbedCode } from './EmbedCode.tsx';
+
+/** The longest link that chat and mail programs do not cut. */
+const longestLink = 8192;
+
+/** Makes a link or a file of the lab, in its present state or at an earlier moment. */
+export default function ShareDialog(props: {
+  t: Messages;
+  name: string | undefined;
+  onClose: () => void;
+}): JSX.Element {
+  const { t, name, onClose } = props;
+  const dialog = useRef<HTMLDialogElement>(null);
+  const page = useLab();
+  const { lab, timeline, locale } = page;
+  const { header } = lab;
+  // A review task is shared as a plain lab: it can't be handed in or embedded.
+  const own = page.lesson?.lesson.kind === 'review' ? undefined : page.lesson?.lesson;
+  const lesson = own?.id;
+  const commands = page.transcript.commands.value;
+  const w = sharingWords[locale];
+  const [moments] = useState(() => timeline.moments());
+  const [isTooLarge, setTooLarge] = useState(false);
+  const [upTo, setUpTo] = useState('');
+  const [link, setLink] = useState('');
+  const [copied, setCopied] = useState(false);
+  useEffect(() => dialog.current?.showModal(), []);
+  useEffect(() => {
+    const all = lab.lines;
+    const count = upTo === '' ? all.length : moments[Number(upTo)]!.lineCount;
+    const until = upTo === '' ? timeline.end : (all[count]?.at ?? header.start);
+    // The page only has a view of the moment that it shows.
+    const view = upTo === '' && lab.phase.is === 'live' ? lab.run?.view : undefined;
+    setCopied(false);
+    let isLatest = true;
+    void toText({
+      script: { header, lines: all.slice(0, count) },
+      until,
+      ...(name ? { name } : {}),
+      ...(lesson ? { lesson } : {}),
+      ...(view ? { poster: posterOf(page.asShown(view), t) } : {}),
+    })
+      .then(
+        (text) => `${sharedLabPage()}#${text}`,
+        () => '',
+      )
+      .then((made) => {
+        if (!isLatest) return;
+        setLink(made);
+        setTooLarge(made === '');
+      });
+    return () => (isLatest = false);
+  }, [upTo, moments, lab, timeline, header, name, lesson, page, t]);
+  const size = (link.length / 1024).toFixed(1);
+  const isLong = link.length > longestLink;
+  const save = (
+    <button
+      type="button"
+      class={`btn ${isLong ? 'primary' : ''}`}
+      aria-disabled={link === ''}
+      onClick={() => link && saveFile('swarmbox-lab.txt', link)}
+    >
+      {w.file}
+    </button>
+  );
+  return (
+    <dialog ref={dialog} class="finder share" aria-label={w.title} onClose={onClose}>
+      <form method="dialog" class="row">
+        <h2 class="grow">{w.title}</h2>
+        <button class="btn">{w.close}</button>
+      </form>
+      <p>{w.what}</p>
+      <label>
+        <span>{w.upTo}</span>
+        <select value={upTo} onChange={(event) => setUpTo(event.currentTarget.value)}>
+          <option value="">{w.now}</option>
+          {moments
+            .map((moment, i) => (
+              <option key={i} value={i}>
+                {fill(moment.kind === 'step' ? t.toStep : t.before, { what: momentInWords(page, moment) })}
+              </option>
+            ))
+            .reverse()}
+        </select>
+      </label>
+      <label>
+        <span>
+          {w.link} <small class="mute num">{link && fill(w.size, { n: size })}</small>
+        </span>
+        <input
+          class="mono"
+          readOnly
+          value={link || (isTooLarge ? '' : w.making)}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      </label>
+      {isTooLarge && <p role="alert">{w.tooLarge}</p>}
+      {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
+      <div class="row">
+        {isLong && save}
+        <button
+          type="button"
+          class={`btn ${isLong ? '' : 'primary'}`}
+          aria-disabled={link === ''}
+          onClick={() => link && void copyText(link).then(setCopied)}
+        >
+          {copied ? w.copied : w.copy}
+        </button>
+        {!isLong && save}
+        {commands.length > 0 && (
+          <button
+            type="button"
+            class="btn"
+            onClick={() => saveFile('swarmbox-transcript.md', transcriptText(document.title, commands))}
+          >
+            {w.transcript}
+          </button>
+        )}
+        <span class="vh" role="status">
+          {copied && w.copied}
+        </span>
+      </div>
+      {lesson && <HandIn locale={locale} t={t} />}
+      {own && <EmbedCode locale={locale} lesson={own} t={t} />}
+    </dialog>
+  );
+}
+
+/** The page that opens shared labs, in the language of this one. The top bar links to its folder. */
+const sharedLabPage = (): string => new URL('lab/', document.querySelector<HTMLAnchorElement>('a.brand')!.href).href;

@@ -1,0 +1,73 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { EncodingError } from '../../lab/text-file.ts';
+import { textIn } from '../controls/read-text-file.ts';
+import { problemOf, StorageError } from '../../client/storage/backend.ts';
+import { importWork, WorkFileError } from '../../client/storage/work-file.ts';
+import { browserStore } from './browser-store.ts';
+import { coursePrefix } from './course-storage.ts';
+import { fill, type Locale } from '../words/index.ts';
+import { savedWorkWords } from '../words/sections.ts';
+import { showProgress } from '../../site/home/progress.ts';
+import { inBrowser } from '../controls/in-browser.tsx';
+import { saveWork } from './save.ts';
+
+/** Saves all of the learner's work to a file, and adds the work from such a file. */
+function SavedWork({ locale }: { locale: Locale }): JSX.Element {
+  const w = savedWorkWords[locale];
+  const [said, setSaid] = useState('');
+  const [store] = useState(browserStore);
+  const save = async (): Promise<void> => {
+    setSaid(w.making);
+    await document.labPage?.lab.save();
+    await saveWork(store).then(
+      (skipped) => setSaid(skipped.length > 0 ? fill(w.notSaved, { names: skipped.join(', ') }) : ''),
+      () => setSaid(w.notWritten),
+    );
+  };
+  const open = async (file: File): Promise<void> => {
+    setSaid(w.reading);
+    try {
+      const { skipped, ...added } = await importWork(store, await textIn(file), coursePrefix());
+      const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
+        const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
+        return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
+      });
+      setSaid([fill(w.opened, added), ...problems].join(' '));
+      showProgress();
+      dispatchEvent(new Event('swarmbox:imported'));
+    } catch (error) {
+      if (error instanceof EncodingError) setSaid(error.encoding === undefined ? w.faults.other : w.faults.encoding);
+      else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);
+      else setSaid(w.faults[problemOf(error)]);
+    }
+  };
+  return (
+    <div class="saved-work">
+      <div class="row">
+        <button type="button" class="btn" onClick={() => void save()}>
+          {w.save}
+        </button>
+        <label class="btn file">
+          {w.open}
+          <input
+            type="file"
+            class="vh"
+            accept=".json,application/json"
+            onChange={(event) => {
+              const [file] = event.currentTarget.files ?? [];
+              // Without this, choosing the same file again would have no effect.
+              event.currentTarget.value = '';
+              if (file) void open(file);
+            }}
+          />
+        </label>
+      </div>
+      <p role="status">{said}</p>
+    </div>
+  );
+}
+
+const reasonOf = (cause: unknown): string => (cause instanceof StorageError ? cause.problem : 'damaged');
+
+export default inBrowser(SavedWork);

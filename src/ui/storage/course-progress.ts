@@ -1,0 +1,82 @@
+import type { Progress, StepState } from '../../lessons/model/progress.ts';
+import { inCourse } from './course-storage.ts';
+
+/* How far the learner is in the course, and where to continue. */
+
+/** A lesson, with its steps and what the browser has stored of them. */
+export interface LessonState {
+  readonly id: string;
+  readonly steps: readonly string[];
+  /** Undefined: the lesson was never opened. */
+  readonly states: Readonly<Record<string, StepState>> | undefined;
+}
+
+/**
+ * Where to continue the course. `step` counts from 1; `skipped`: all remaining steps of the lesson were skipped before.
+ */
+export interface Continuation {
+  readonly id: string;
+  readonly begun: boolean;
+  readonly step: number;
+  readonly skipped: boolean;
+}
+
+export function storedProgress(key: string): Partial<Progress> {
+  try {
+    return { ...(JSON.parse(localStorage.getItem(inCourse(key)) ?? '{}') as Partial<Progress>) };
+  } catch {
+    return {}; // An invalid value counts as a lesson that was never opened.
+  }
+}
+
+/** The step IDs of all revisions of a lesson, as the value of an attribute. */
+export const revisionsAsText = (revisions: readonly (readonly string[])[]): string =>
+  revisions.map((steps) => steps.join(' ')).join(',');
+
+/**
+ * A lesson with what this browser has stored of it. Whoever finished an earlier revision keeps its steps, so that the
+ * lesson stays finished.
+ *
+ * @param revisions as `revisionsAsText` writes them
+ */
+export function storedLesson(id: string, key: string, revisions: string): LessonState {
+  const { steps: states, revision = 1 } = storedProgress(key);
+  const all = revisions.split(',').map((steps) => ({ id, steps: countedSteps(steps.split(' '), states), states }));
+  return all.slice(revision - 1).findLast(isDone) ?? all.at(-1)!;
+}
+
+export const isSolved = (state: StepState | undefined): boolean => state === 'solved' || state === 'shown';
+
+/** The ID of the task at the end of each lesson, which the learner solves alone. */
+export const ownTask = 'on-your-own';
+
+/**
+ * The steps of a lesson that count. Earlier releases had no task at the end: a lesson that was finished without it
+ * stays finished.
+ */
+export function countedSteps(steps: readonly string[], states: LessonState['states']): readonly string[] {
+  const others = steps.filter((id) => id !== ownTask);
+  return states && !(ownTask in states) && others.every((id) => isSolved(states[id])) ? others : steps;
+}
+
+export const solvedIn = ({ steps, states }: LessonState): number => steps.filter((id) => isSolved(states?.[id])).length;
+
+export const isDone = (lesson: LessonState): boolean => solvedIn(lesson) === lesson.steps.length;
+
+/**
+ * Where to continue the course: in the lesson that was open last, or in the next one if that is done. Undefined when
+ * all lessons are done.
+ *
+ * @param lessons in the order of the course
+ * @param last the lesson that was open last, if it is known
+ */
+export function continuation(lessons: readonly LessonState[], last: string | undefined): Continuation | undefined {
+  const known = lessons.findIndex(({ id }) => id === last);
+  const at = known < 0 ? lessons.findLastIndex(({ states }) => states !== undefined) : known;
+  const lesson = [...lessons.slice(Math.max(at, 0)), ...lessons].find((each) => !isDone(each));
+  if (!lesson) return undefined;
+  const { id, steps, states } = lesson;
+  const open = steps.findIndex((step) => (states?.[step] ?? 'begun') === 'begun');
+  const step = open < 0 ? steps.findIndex((each) => !isSolved(states?.[each])) : open;
+  return { id, begun: states !== undefined, step: step + 1, skipped: open < 0 };
+}

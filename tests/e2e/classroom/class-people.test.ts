@@ -1,0 +1,139 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
+import { linkFragment } from '../../../src/features/classroom/ui/state/write-link.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { agendaWords, classWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../axe.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+const w = classWords.en;
+const solveFirstStep = 'docker service create --name myweb --replicas 2 nginx';
+
+let server: ClassServer;
+test.beforeAll(async () => (server = await startClassServer()));
+test.afterAll(() => server.stop());
+
+const addressOf = (path: string): string => `http://127.0.0.1:${server.port}/${path}`;
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const rowOf = (board: Page, name: string): Locator => board.getByRole('row', { name: new RegExp(`^${name}`) });
+
+/** Starts a class, and opens its board with the teacher's link. */
+async function openBoard(board: Page): Promise<Teacher> {
+  const answer = await board.request.post(addressOf('class/create'), { data: { lesson: 'service-modes' } });
+  const { code, key } = (await answer.json()) as Teacher;
+  await board.goto(addressOf(`en/board/#${code}.${key}`));
+  return { code, key };
+}
+
+async function terminalOf(page: Page): Promise<HostTerminal> {
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.enter();
+  return terminal;
+}
+
+async function join(page: Page, code: string, name: string): Promise<HostTerminal> {
+  await page.goto(addressOf(`en/join/#${code}`));
+  await page.getByRole('textbox', { name: w.name }).fill(name);
+  await button(page, w.join).click();
+  return terminalOf(page);
+}
+
+test('people who share a browser each keep their own work, and so does its owner', async ({ page, browser }) => {
+  const board = await browser.newPage();
+  const { code } = await openBoard(board);
+  await page.goto(addressOf('en/service-modes/'));
+  await (await terminalOf(page)).run('touch by-owner');
+
+  const ann = await join(page, code, 'Ann');
+  await expect(ann.screen).not.toContainText('by-owner');
+  await ann.run(solveFirstStep);
+  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+
+  // Ann walks away without leaving, and her tab stays open.
+  const other = await page.context().newPage();
+  const ben = await join(other, code, 'Ben');
+  await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
+  await page.close();
+  await ben.run('echo ben');
+  await expect(ben.screen).not.toContainText('myweb');
+  await expect(rowOf(board, 'Ben')).toContainText('echo ben');
+  await expect(rowOf(board, 'Ben').getByRole('cell', { name: w.solved })).toHaveCount(0);
+
+  await button(other, w.leave).click();
+  await expect(other.getByText(w.joinedBefore)).toBeVisible();
+  expect(await violations(other)).toEqual([]);
+  await button(other, fill(w.continueAs, { name: 'Ann' })).click();
+  await expect((await terminalOf(other)).screen).toContainText('myweb');
+  await expect(board.getByRole('rowheader')).toHaveCount(2);
+
+  await button(other, w.leave).click();
+  await other.waitForURL(/join/);
+  await other.goto(addressOf('en/service-modes/'));
+  await expect((await terminalOf(other)).screen).toContainText('by-owner');
+  await board.close();
+});
+
+test('people who share a browser take turns with a class link', async ({ page }) => {
+  await page.goto(`/en/service-modes/${linkFragment({ seed: 'homework' })}`);
+  await (await terminalOf(page)).run('echo first');
+  await page.getByText(w.sharing).click();
+  await page.getByRole('textbox', { name: w.ownName }).fill('Ben');
+  await button(page, w.switchPerson).click();
+  await expect(page.getByText(fill(w.workingAs, { name: 'Ben' }))).toBeVisible();
+  await expect((await terminalOf(page)).screen).not.toContainText('echo first');
+  await button(page, w.backToOwner).click();
+  await expect(page.getByText(w.sharing)).toBeVisible();
+  await expect((await terminalOf(page)).screen).toContainText('echo first');
+});
+
+test('removing a learner can be undone after both pages were reloaded', async ({ page: board, browser }) => {
+  const { code } = await openBoard(board);
+  const page = await browser.newPage();
+  await (await join(page, code, 'Ann')).run(solveFirstStep);
+  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+  await button(board, 'Ann').click();
+  await button(board, w.remove).press('Enter');
+  const undo = button(board, fill(w.undoRemoval, { name: 'Ann' }));
+  await expect(undo).toBeFocused();
+  await expect(board.getByRole('status').getByText(fill(w.wasRemoved, { name: 'Ann' }))).toBeVisible();
+  expect(await violations(board)).toEqual([]);
+  await expect(page.getByText(w.youWereRemoved)).toBeVisible();
+
+  await Promise.all([board.reload(), page.reload()]);
+  await (await terminalOf(page)).run('echo meanwhile');
+  await expect(page.getByText(w.youWereRemoved)).toBeVisible();
+  await undo.press('Enter');
+  await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
+  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+  await expect(button(page, w.raise)).toBeVisible();
+
+  await button(board, w.end).click();
+  await button(board, w.endNow).click();
+  await expect(page.getByText(w.ended)).toBeVisible();
+  await page.close();
+});
+
+test('a projector stays a projector, and only the copied link has the key', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { code, key } = await openBoard(page);
+  const address = addressOf(`en/board/#${code}`);
+  await expect(page).toHaveURL(address);
+  await button(page, w.copyTeacherLink).click();
+  await expect(page.getByText(w.teacherLinkCopied)).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`/en/board/#${code}.${key}`);
+
+  // Opening the link again leaves an earlier entry for the board in the history.
+  await page.goto(`${address}.${key}`);
+  await expect(page).toHaveURL(address);
+  await button(page, w.big).click();
+  for (const go of [() => page.reload(), () => page.goBack(), () => page.goForward()]) {
+    await go();
+    await expect(page).toHaveURL(`${address}/projector`);
+    await expect(page.locator('.projector')).toBeVisible();
+  }
+  await button(page, agendaWords.en.toBoard).click();
+  await page.reload();
+  await expect(button(page, w.big)).toBeVisible();
+});

@@ -1,0 +1,110 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { generateIncident } from '../../../src/features/on-call/model/generate.ts';
+import { parseShiftId, type ShiftId } from '../../../src/features/on-call/model/shift/id.ts';
+import { incidentsOf } from '../../../src/features/on-call/model/shift/incidents.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { classShiftWords, classWords, incidentWords, shiftWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../axe.ts';
+import { startClassServer } from './class-server.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+const [w, onBoard, inClass, incident] = [shiftWords.en, classShiftWords.en, classWords.en, incidentWords.en];
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** Types the repairs for the shift's first incident, and waits until it's resolved. */
+async function resolveFirst(page: Page, halfway?: () => Promise<void>): Promise<void> {
+  const shift = parseShiftId(page.url().split('#shift=')[1]!) as ShiftId;
+  const { faults } = generateIncident(incidentsOf(shift)[0]!);
+  const wait = button(page, incident.time.wait);
+  await button(page, w.begin).click();
+  await halfway?.();
+  for (const { host, line } of faults.flatMap(({ repairs }) => repairs[0].commands)) {
+    const terminal = new HostTerminal(page, host);
+    await terminal.enter();
+    await page.keyboard.insertText(line);
+    await terminal.press('Enter');
+    await expect(async () => {
+      await wait.click();
+      await terminal.expectPrompt(1_000);
+    }).toPass();
+  }
+  await expect(async () => {
+    await wait.click();
+    await expect(button(page, w.goOn)).toBeVisible({ timeout: 500 });
+  }).toPass();
+  await button(page, w.goOn).click();
+}
+
+async function giveUp(page: Page): Promise<void> {
+  await button(page, incident.confirm.giveUpAction).click();
+  await page.getByRole('dialog').getByRole('button', { name: incident.confirm.giveUpAction }).click();
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return file.path();
+}
+
+test('a shift survives a reload, and the board grades its hand-in file', async ({ page }) => {
+  await page.goto('/en/on-call/#shift=1-easy-2-11');
+  await resolveFirst(page, async () => {
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await manager.run('echo before');
+    await page.reload();
+    await expect(manager.screen).toContainText('echo before');
+    await expect(page.getByRole('button', { name: /hint|start over|undo|review/i })).toHaveCount(0);
+  });
+  await button(page, fill(w.next, { i: 2 })).click();
+  await giveUp(page);
+
+  await expect(page.getByText(fill(w.score, { marks: 1, n: 2 }))).toBeVisible();
+  await expect(page.getByText(w.limits.code)).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await button(page, fill(w.reviewOf, { i: 1 })).click();
+  await expect(page.locator('.incident-review')).toContainText('Resolved');
+  await button(page, w.backToResult).click();
+  await page.getByRole('textbox', { name: w.name }).fill('Ada');
+  const file = await download(page, w.save);
+
+  await page.goto('/en/board/');
+  await page.getByLabel(inClass.drop).setInputFiles(file);
+  await expect(page.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Given up/ })).toBeVisible();
+});
+
+test('a teacher starts a shift, follows it and exports its marks', async ({ page: board, browser }) => {
+  const server = await startClassServer();
+  try {
+    const site = `http://127.0.0.1:${server.port}`;
+    await board.goto(`${site}/en/teach/`);
+    await button(board, inClass.startLive).click();
+    await board.getByText(onBoard.heading).click();
+    await board.getByRole('combobox', { name: w.length }).selectOption('2');
+    await board.getByRole('combobox', { name: w.level }).selectOption('easy');
+    // The seed is random, and the test should be the same every time.
+    await board.evaluate(() => (Math.random = () => 0));
+    await button(board, onBoard.start).click();
+    await expect(button(board, onBoard.end)).toBeVisible();
+
+    const page = await (await browser.newContext()).newPage();
+    await page.goto(`${site}/en/join/#${await board.locator('.code').textContent()}`);
+    await page.getByRole('textbox', { name: inClass.name }).fill('Ada');
+    await button(page, inClass.join).click();
+    await page.waitForURL(/#shift=1-easy-2-1$/);
+    await resolveFirst(page, async () => {
+      await expect(board.getByRole('row', { name: /^Ada 0 \/ 2 Working/ })).toBeVisible();
+      // The grader would reject this input if it reached the learner's lab.
+      await board.getByRole('combobox', { name: inClass.faultForAll }).selectOption('registryCut');
+    });
+    await expect(page.getByText(fill(onBoard.received, { n: 1 }))).toBeVisible();
+    await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Not finished/ })).toBeVisible();
+
+    await board.getByText(inClass.record, { exact: true }).click();
+    expect(readFileSync(await download(board, inClass.csv), 'utf8')).toContain('Ada,Shift 1-easy-2-1,1,2,0,0');
+    await page.context().close();
+  } finally {
+    server.stop();
+  }
+});

@@ -1,0 +1,70 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { missing } from '../../../missing.ts';
+import { EmbeddedLab } from '../../embed-host.ts';
+import { serveIn } from '../../file-server.ts';
+import { test } from '../../fixtures.ts';
+import { generators, type Generator, type Lines } from './generators.ts';
+
+/** The first example of docs/embedding.md, for the site at `address`. */
+function linesFor(address: string): Lines {
+  const [, example] = /```html\n(.*?)```/s.exec(readFileSync('docs/embedding.md', 'utf8'))!;
+  const [script, element] = example!.replaceAll('https://swarmbox.example', address).split('\n\n');
+  return { script: /src="(.*?)"/.exec(script!)![1]!, element: element!.trim() };
+}
+
+/** Runs a command in a folder. If it fails, the error contains its output. */
+function run(command: string, cwd: string): void {
+  const quiet = { ASTRO_TELEMETRY_DISABLED: '1', NO_UPDATE_NOTIFIER: '1' };
+  const { status, stdout, stderr } = spawnSync(command, {
+    cwd,
+    shell: true,
+    encoding: 'utf8',
+    env: { ...process.env, ...quiet },
+  });
+  if (status !== 0) throw new Error(`${command}: ${stdout}${stderr}`);
+}
+
+/** Writes and builds the generator's site in `folder`. */
+function build(generator: Generator, folder: string, lines: Lines): void {
+  for (const [name, content] of Object.entries(generator.files(lines))) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  if (!generator.debian) run('npm install --no-audit --no-fund --ignore-scripts --loglevel error', folder);
+  run(generator.build, folder);
+}
+
+// Installing packages takes most of the time.
+test.setTimeout(900_000);
+
+for (const generator of generators)
+  test(`a lab runs in a page made by ${generator.name}`, { tag: '@full' }, async ({ page, baseURL }) => {
+    const { debian } = generator;
+    if (debian && spawnSync(debian.program, ['--version']).status !== 0)
+      test.skip(true, missing(`${debian.program} (Debian's ${debian.package})`, `labs in ${generator.name}`));
+
+    const folder = mkdtempSync(join(tmpdir(), 'swarmbox-site-'));
+    try {
+      build(generator, folder, linesFor(baseURL!));
+      const site = await serveIn('/', join(folder, generator.output));
+      const start = async (): Promise<void> => {
+        const [lab] = await EmbeddedLab.all(page);
+        await lab!.start();
+        await lab!.type('docker service ls --format "{{.Name}} {{.Replicas}}"');
+        await lab!.expectRow(/^myweb2 3\/3$/);
+      };
+      await page.goto(site.address + generator.page);
+      await start();
+      // Some generators change the page without loading another one.
+      await page.goto(site.address);
+      await page.getByRole('link', { name: 'Lab', exact: true }).last().click();
+      await page.waitForURL(`**/${generator.page}`);
+      await start();
+      site.close();
+    } finally {
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    }
+  });

@@ -1,0 +1,145 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { expect, type Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import { storageLimit } from '../../../src/embed/scorm/progress.ts';
+import { asCommand } from '../../../src/lessons/index.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { sharingWords } from '../../../src/ui/words/sections.ts';
+import { EmbeddedLab } from '../embed-host.ts';
+import { test } from '../fixtures.ts';
+import { readLesson } from '../../content.ts';
+
+const jobs = await readLesson('jobs');
+
+/* Tests a course package in a learning system, which `scorm-again` simulates. */
+
+const types: Readonly<Record<string, string>> = {
+  html: 'text/html',
+  js: 'text/javascript',
+  css: 'text/css',
+  xml: 'text/xml',
+};
+
+let files: Record<string, Uint8Array>;
+let server: Server;
+let origin = '';
+
+// The packages are files, which all tests share: two workers would write them at the same time.
+test.describe.configure({ mode: 'default' });
+test.beforeAll(async () => {
+  test.setTimeout(180_000);
+  execFileSync('npm', ['run', '-s', 'build:scorm']);
+  files = unzipSync(readFileSync('scorm/jobs-en.zip'));
+  const firstLesson = unzipSync(readFileSync('scorm/first-swarm-en.zip'));
+  const system = `<!doctype html><title>Learning system</title><script src="/scorm12.js"></script>
+    <script>
+      const kept = JSON.parse(localStorage.getItem('cmi') ?? '{}');
+      window.API = new Scorm12API({ autocommit: false, logLevel: 5 });
+      API.loadFromJSON(kept);
+      for (const event of ['LMSCommit', 'LMSFinish'])
+        API.on(event, () => localStorage.setItem('cmi', JSON.stringify(API.renderCMIToJSONObject().cmi)));
+      const set = API.LMSSetValue.bind(API);
+      window.values = {};
+      API.LMSSetValue = (name, value) => (values[name] = set(name, value) === 'true' ? value : 'refused');
+    </script><iframe style="width: 1200px; height: 800px"></iframe>
+    <script>document.querySelector('iframe').src = location.hash.slice(1) || '/package/jobs.html';</script>`;
+  server = createServer(({ url = '' }, response) => {
+    const path = url.replace(/\?.*/, '');
+    const [, folder, name = ''] = /^\/(package|first)\/(.*)/.exec(path) ?? [];
+    const file = (folder === 'first' ? firstLesson : files)[name];
+    const content =
+      path === '/'
+        ? system
+        : path === '/scorm12.js'
+          ? readFileSync('node_modules/scorm-again/dist/scorm12.min.js')
+          : file;
+    const type = path === '/' ? 'text/html' : types[path.split('.').at(-1)!];
+    response.writeHead(content ? 200 : 404, { 'content-type': type ?? 'application/octet-stream' }).end(content);
+  });
+  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+});
+test.afterAll(() => server.close());
+
+interface Core {
+  lesson_status: string;
+  lesson_location: string;
+  score: { raw: string };
+}
+
+/** The data that the learning system has stored. */
+const kept = async (page: Page): Promise<{ core: Core; suspend_data: string }> =>
+  JSON.parse((await page.evaluate(() => localStorage.getItem('cmi')))!) as { core: Core; suspend_data: string };
+
+test('a package starts, resumes, scores and completes in a learning system', async ({ page }) => {
+  test.setTimeout(180_000);
+  await page.goto(origin);
+  for (const [i, step] of jobs.steps.entries()) {
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await expect.poll(async () => (await kept(page)).core.lesson_location).toBe(step.id);
+    expect(await page.evaluate(() => (globalThis as unknown as { values: object }).values)).toMatchObject({
+      'cmi.core.exit': 'suspend',
+      'cmi.core.session_time': expect.stringMatching(/^0000:\d\d:\d\d\.\d\d$/),
+    });
+    for (const action of step.solution) await lab!.type(asCommand(jobs, action)!.line);
+    const score = String(Math.round((100 * (i + 1)) / jobs.steps.length));
+    await expect.poll(async () => (await kept(page)).core.score.raw, { timeout: 60_000 }).toBe(score);
+    const { core, suspend_data: data } = await kept(page);
+    expect(core.lesson_status).toBe(i === jobs.steps.length - 1 ? 'completed' : 'incomplete');
+    expect(data.length).toBeLessThan(storageLimit);
+    if (i === jobs.steps.length - 1) break;
+    // A learner who comes back after solving a step goes on with the next one.
+    await page.reload();
+  }
+});
+
+test('a package keeps the score of an earlier revision, and resumes at a step that still exists', async ({ page }) => {
+  const solved = '1 init join-one join-two three-columns rotate';
+  const core = { lesson_status: 'incomplete', lesson_location: 'on-your-own', score: { raw: '83' } };
+  await page.addInitScript(
+    (cmi) => window === window.top && localStorage.setItem('cmi', cmi),
+    JSON.stringify({ core, suspend_data: solved }),
+  );
+  await page.goto(`${origin}/#/first/first-swarm.html`);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('first-service');
+  await lab!.type('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
+  await expect.poll(async () => (await kept(page)).suspend_data).toBe(`${solved} first-service`);
+  expect((await kept(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '83' } });
+});
+
+test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {
+  await page.goto(`${origin}/package/index.html`);
+  await expect(page.getByText("isn't connected to an LMS")).toBeVisible();
+  const [lab] = await EmbeddedLab.all(page);
+  const full = await lab!.frame.locator('#full').evaluate((link) => (link as HTMLAnchorElement).href);
+  expect((await page.request.get(full)).status()).toBe(200);
+  await lab!.start();
+  await expect(lab!.frame.locator('.step[data-now] [data-run]').first()).toBeVisible();
+});
+
+test('a lesson’s own page makes the same package', async ({ page }) => {
+  await page.goto('/en/jobs/');
+  await page.getByRole('button', { name: en.shareLab }).click();
+  await page.getByText(sharingWords.en.embed).click();
+  await expect(page.getByRole('textbox', { name: sharingWords.en.element })).toHaveValue(
+    /<swarm-lab lesson="jobs" lang="en">/,
+  );
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: sharingWords.en.package }).click();
+  const saved = readFileSync(await (await saving).path());
+  expect(Object.keys(unzipSync(saved)).sort()).toEqual(Object.keys(files).sort());
+});
+
+test('every package names its files, and the course stays within what a learning system stores', () => {
+  const manifest = Buffer.from(files['imsmanifest.xml']!).toString();
+  const named = [...manifest.matchAll(/<file href="([^"]+)"/g)].map(([, file]) => file!);
+  expect(named.filter((file) => !(file in files))).toEqual([]);
+  for (const language of ['ko', 'en'])
+    expect(readFileSync(`scorm/jobs-${language}.zip`).length).toBeLessThan(1_500_000);
+});

@@ -1,0 +1,241 @@
+import { expect, type Page } from '@playwright/test';
+import { violations } from '../../axe.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { timelineWords } from '../../../src/ui/words/sections.ts';
+import { termNamed } from '../../../src/ui/words/glossary.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { test } from '../fixtures.ts';
+import { hold, lessons } from '../hold.ts';
+import { HostTerminal, type Language } from '../host-terminal.ts';
+import { expectStored } from '../stored-labs.ts';
+
+const words = { ko, en };
+
+async function open(page: Page, language: Language, path = 'service-modes/'): Promise<HostTerminal> {
+  await page.goto(`/${language}/${path}`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  return manager;
+}
+
+const names = (terminal: HostTerminal): Promise<string> =>
+  terminal.output('docker service ls --format "{{.Name}} {{.Replicas}}"');
+
+test.describe('in Korean', () => {
+  const language = 'ko';
+  const t = words[language];
+
+  test('the browser shows a page, the tasks that answered, and the path of a request', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const manager = await open(page, language);
+    await manager.run('docker service create --name web --replicas 3 -p 80:80 nginx');
+    await page.getByRole('tab', { name: t.browser, exact: true }).click();
+    const address = page.getByRole('textbox', { name: t.address });
+    await address.fill('swarm-worker1');
+    await address.press('Enter');
+    await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await page.getByRole('button', { name: fill(t.times, { n: 10 }) }).click();
+    const shares = page.locator('.shares li');
+    await expect(shares).toHaveCount(3, { timeout: 20_000 });
+    await expect
+      .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
+      .toBe(10);
+    for (const n of await shares.locator('.num').allTextContents()) expect([3, 4]).toContain(Number(n));
+    // The frame of the page allows no scripts, so axe cannot run there.
+    expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
+
+    await page.getByRole('button', { name: fill(t.showPath, { n: 11 }) }).click();
+    await page.getByRole('tab', { name: t.cluster, exact: true }).click();
+    const path = page.getByRole('list', { name: t.requestPath });
+    await expect(path).toContainText(t.client);
+    await expect(path).toContainText('swarm-worker1:80');
+    await expect(path).toContainText(t.balanced);
+    await expect(path).toContainText(/web\.\d @ swarm-/);
+
+    await page.getByRole('tab', { name: t.browser, exact: true }).click();
+    await address.fill('http://192.168.99.101:81/');
+    await address.press('Enter');
+    await expect(page.getByRole('heading', { name: t.faults['connection refused'].title })).toBeVisible();
+    expect(await violations(page, { within: '#map' })).toEqual([]);
+  });
+
+  test('a lab is there again after a reload, and can be undone and rewound', async ({ page }) => {
+    const manager = await open(page, language);
+    await manager.run('docker service create -d --name one nginx');
+    await manager.run('docker service create -d --name two nginx');
+    await expectStored(page, 'docker service create -d --name two nginx');
+    await page.reload();
+    await manager.enter();
+    await expect.poll(() => manager.text()).toContain('--name one');
+    // The lab continues from the saved moment, at which the second service may not have been running.
+    const settled = 'until docker service ls | grep -q "two .*1/1"; do sleep 0.2; done';
+    expect(await manager.output(`${settled}; docker service ls --format "{{.Name}} {{.Replicas}}"`)).toBe(
+      'one 1/1\ntwo 1/1',
+    );
+
+    const undo = page.getByRole('button', { name: new RegExp(`^${t.undo}: until`) });
+    await undo.click();
+    await page.getByRole('button', { name: new RegExp(`^${t.undo}: docker service create -d --name two`) }).click();
+    await manager.enter();
+    await expect.poll(() => names(manager), { timeout: 20_000 }).toBe('one 1/1');
+
+    await page.getByRole('slider', { name: timelineWords[language].label }).press('Home');
+    await manager.enter();
+    expect(await names(manager)).toBe('');
+  });
+
+  test('the list of keyboard shortcuts opens and closes, and terms show their meaning', async ({ page }) => {
+    await open(page, language, 'service-modes/#global');
+    await page.locator('body').press('Escape');
+    await page.getByRole('button', { name: t.shortcuts }).click();
+    const list = page.getByRole('dialog', { name: t.shortcuts });
+    await expect(list).toContainText('Alt 1');
+    expect(await violations(page, { within: '.keys-list' })).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(list).toBeHidden();
+
+    const term = page.locator('[data-step="global"] dfn').first();
+    const link = term.getByRole('link').first();
+    const meaning = term.getByRole('link', { name: t.glossary });
+    await expect(link).toHaveAccessibleDescription(termNamed('global').means[language]);
+    await link.click();
+    await expect(meaning).toBeInViewport({ ratio: 1 });
+    await expect(link).toBeFocused();
+    expect(await violations(page, { within: 'dfn' })).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(meaning).toBeHidden();
+    await page.keyboard.press('Enter');
+    await expect(meaning).toBeVisible();
+    await page.locator('h2:visible').first().click();
+    await expect(meaning).toBeHidden();
+    await link.hover();
+    await meaning.click();
+    await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#global$`));
+    await expect(page.locator('.glossary :target')).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+});
+
+test('the browser opens the page of a published port, which counts for no goal and replaces no choice', async ({
+  page,
+}) => {
+  const manager = await open(page, 'en', 'ingress/#any-door');
+  const goal = page.locator('[data-step="any-door"]').getByRole('region', { name: en.goal });
+  const shown = page.frameLocator('.browser iframe').locator('body');
+  const address = page.getByRole('textbox', { name: en.address });
+  await page.getByRole('tab', { name: en.browser, exact: true }).click();
+  await expect(shown).toContainText('Hello');
+  await expect(page.locator('.statusline')).toContainText(en.openedByItself);
+  await expect(goal).toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+  await address.press('Enter');
+  await expect(goal).not.toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+
+  // The pane opens a port that is published later, and the focus stays in the terminal.
+  await page.goto('/en/service-modes/');
+  await manager.enter();
+  await page.getByRole('tab', { name: en.browser, exact: true }).click();
+  await manager.run('docker service create --name web -p 8080:80 nginx');
+  await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+  await expect(address).toHaveValue(/:8080\/$/);
+  expect(await manager.screen.evaluate((screen) => screen.contains(document.activeElement))).toBe(true);
+
+  // The page's own requests cannot be undone, and the pane keeps an address that the learner has opened.
+  await expect(page.getByRole('button', { name: `${en.undo}: docker service create --name web` })).toBeVisible();
+  await address.fill('swarm-worker1:81');
+  await address.press('Enter');
+  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
+  await manager.run('docker service create --name second -p 81:80 nginx; sleep 3');
+  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
+});
+
+test('one Undo takes back a change of a link', async ({ page }) => {
+  await open(page, 'en');
+  const tools = page.getByRole('button', { name: fill(en.moreActions, { host: 'swarm-worker1' }) });
+  await tools.click();
+  const link = page.getByLabel(fill(en.linkTo, { host: 'swarm-worker1', peer: 'swarm-manager' }));
+  await link.selectOption('slow');
+  await link.selectOption('oneWay');
+  await expect(link).toHaveValue('oneWay');
+  await page.getByRole('button', { name: `${en.undo}: ` }).click();
+  await expect(page.locator('.preparing')).toHaveCount(0);
+  await tools.click();
+  await expect(link).toHaveValue('slow');
+});
+
+test('an output that answers a prediction is hidden until its command has run', async ({ page }) => {
+  await page.goto('/en/service-modes/#new-node');
+  const step = page.locator('[data-step="new-node"]');
+  const output = step.locator('.out pre').first();
+  await expect(step.locator('.quiz.open')).toBeVisible();
+  await expect(output).toBeHidden();
+  // Our lessons show such outputs only after the step is solved, but an author may put one right below the prediction.
+  await step.evaluate((section) =>
+    section.querySelector('.quiz')!.parentElement!.after(section.querySelector('.out')!),
+  );
+  await expect(step.locator('.out')).toBeVisible();
+  await expect(output).toBeHidden();
+  await step.locator('.quiz label').first().click();
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await expect(output).toBeHidden();
+  await step.locator('astro-island:has(.quiz) ~ * [data-run]').first().click();
+  await expect(output).toBeVisible();
+});
+
+test('an answer that is picked before its script has loaded counts afterwards', async ({ page }) => {
+  const release = await hold(page, /PredictBox\..*\.js$/);
+  await page.goto('/en/service-modes/#new-node');
+  const step = page.locator('[data-step="new-node"]');
+  await step.locator('.quiz label').first().click();
+  await expect(step.locator('astro-island[ssr] .quiz')).toBeVisible();
+  await release();
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
+});
+
+test('an answer that is picked before the lesson has loaded stays', async ({ page }) => {
+  const release = await hold(page, lessons);
+  await page.goto('/en/service-modes/#new-node', { waitUntil: 'commit' });
+  const step = page.locator('[data-step="new-node"]');
+  await step.locator('.quiz label').first().click();
+  await release();
+  // The page prepares the step after the lesson has loaded.
+  await expect(page.locator('.xterm-rows').first()).toContainText('root@swarm-manager:~#');
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+  await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
+  await page.reload();
+  await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
+});
+
+test('the sizes of the panes are the same after a reload', async ({ page }) => {
+  await page.goto('/en/service-modes/');
+  const splitter = page.getByRole('separator', { name: en.textAndLab });
+  // The splitter works a moment after the prompt has appeared.
+  await expect(async () => {
+    await splitter.press('Home');
+    await expect(splitter).toHaveAttribute('aria-valuenow', '360', { timeout: 200 });
+  }).toPass();
+  for (let n = 0; n < 3; n++) await splitter.press('ArrowRight');
+  await expect(splitter).toHaveAttribute('aria-valuenow', '408');
+  await page.reload();
+  await expect(splitter).toHaveAttribute('aria-valuenow', '408');
+});
+
+test('the timeline stays where its knob is let go, however fast it was dragged', async ({ page }) => {
+  // Wide enough for every command to have a mark of its own.
+  await page.setViewportSize({ width: 1920, height: 900 });
+  await page.goto('/en/service-modes/');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  for (const word of ['one', 'two', 'three', 'four', 'five']) await manager.run(`echo ${word}`);
+  await expect(page.locator('.scrub .mk')).toHaveCount(5);
+  const { x, y, width, height } = (await page.locator('.scrub .rail').boundingBox())!;
+  const third = (await page.locator('.scrub .mk').nth(2).boundingBox())!;
+  await page.mouse.move(x + width - 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(third.x + third.width / 2 - 3, y + height / 2, { steps: 30 });
+  await page.mouse.up();
+  await expect(page.locator('.preparing')).toHaveCount(0);
+  await expect.poll(() => manager.text()).toMatch(/^one$(?![^]*three)/m);
+  await expect(page.locator('.scrub .tip')).toContainText('echo two');
+});

@@ -1,0 +1,285 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { test } from '../fixtures.ts';
+import { hold } from '../hold.ts';
+import { HostTerminal, languages, openLesson, type Language } from '../host-terminal.ts';
+
+const words = { ko, en };
+const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width: 844, height: 390 } };
+
+test.use({ viewport: sizes.upright, hasTouch: true, isMobile: true });
+
+const tab = (page: Page, view: 'text' | 'terminal' | 'map', language: Language = 'en'): Locator =>
+  page.locator('.mbar').getByRole('button', { name: words[language][view] });
+
+/** The script of the lab panel. */
+const panel = /\/LessonLab\.[^/]*\.js$/;
+
+/** Opens the lesson, and its terminal as soon as that has its prompt. */
+async function openTerminal(page: Page, language: Language = 'en'): Promise<HostTerminal> {
+  const terminal = await openLesson(page, language);
+  await tab(page, 'terminal', language).tap();
+  await terminal.expectPrompt();
+  return terminal;
+}
+
+/** Types a line into the field of the phone and taps the button beside it. */
+async function send(page: Page, line: string, language: Language = 'en'): Promise<void> {
+  await page.locator('.phone-input input').tap();
+  await page.keyboard.type(line);
+  await page.getByRole('button', { name: words[language].send, exact: true }).tap();
+}
+
+/** Keeps the size of the screen when the window's changes: the page compares both to detect a keyboard. */
+const keepScreen = (page: Page, size: { width: number; height: number }): Promise<unknown> =>
+  page.addInitScript(({ width, height }) => {
+    Object.defineProperties(screen, { width: { value: width }, height: { value: height } });
+  }, size);
+
+/** Ends typing, as a phone does when its keyboard is closed. */
+const closeKeyboard = (page: Page): Promise<void> => page.locator('.phone-input input').blur();
+
+test('a tap on another view before the page is ready shows it later', async ({ page }) => {
+  const release = await hold(page, panel);
+  const terminal = await openLesson(page);
+  await tab(page, 'terminal').tap();
+  await expect(tab(page, 'terminal')).toHaveAttribute('aria-busy', 'true');
+  await release();
+  await terminal.expectPrompt();
+  await expect(tab(page, 'terminal')).not.toHaveAttribute('aria-busy');
+  await expect(tab(page, 'terminal')).toHaveAttribute('aria-current', 'true');
+});
+
+for (const key of ['', 'Enter']) {
+  const then = key ? 'is sent after Enter' : 'stays there';
+  test(`what is typed into the field before the page is ready ${then}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1180, height: 820 });
+    const release = await hold(page, panel);
+    const terminal = await openLesson(page);
+    await terminal.expectPrompt();
+    const field = page.locator('.phone-input input');
+    await field.tap();
+    await page.keyboard.type('hostname');
+    if (key) await page.keyboard.press(key);
+    await release();
+    await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
+    await expect(field).toHaveValue(key ? '' : 'hostname');
+    if (!key) await page.keyboard.press('Enter');
+    await expect.poll(() => terminal.rows()).toContain('swarm-manager');
+  });
+}
+
+test('Send sends the line while the keyboard is open', async ({ page }) => {
+  const terminal = await openTerminal(page);
+  await send(page, 'hostname -I');
+  await expect.poll(() => terminal.text()).toContain('192.168.99.101');
+  await expect(page.locator('.phone-input input')).toHaveValue('');
+});
+
+test('the terminal follows its output after the text was shown, and scrolls by touch', async ({ page }) => {
+  const terminal = await openTerminal(page);
+  await send(page, 'sleep 3; seq 200');
+  await closeKeyboard(page);
+  await tab(page, 'text').tap();
+  await page.waitForTimeout(5000);
+  await tab(page, 'terminal').tap();
+  await expect.poll(() => terminal.rows()).toContain('200');
+  await terminal.expectPrompt();
+
+  const box = (await terminal.screen.boundingBox())!;
+  const devtools = await page.context().newCDPSession(page);
+  const x = box.x + box.width / 2;
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number): Promise<unknown> =>
+    devtools.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x, y }] });
+  await touch('touchStart', box.y + 40);
+  for (let y = 60; y < 300; y += 20) await touch('touchMove', box.y + y);
+  await touch('touchEnd');
+  await expect.poll(() => terminal.rows()).not.toContain('200');
+  await send(page, 'echo $LINES');
+  await expect.poll(() => terminal.lastRow()).toBe(terminal.prompt);
+});
+
+for (const [name, viewport] of Object.entries({
+  'a phone on its side': sizes.onItsSide,
+  'a window of 1280 × 720 at 200 %': { width: 640, height: 360 },
+  'a small phone': { width: 320, height: 568 },
+}))
+  test(`at least ten lines of the terminal are left: ${name}`, async ({ page }) => {
+    const terminal = await openTerminal(page);
+    await page.setViewportSize(viewport);
+    await expect.poll(async () => (await terminal.rows()).length).toBeLessThan(25);
+    await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(10);
+    for (const control of await page.locator('.phone-input').getByRole('button').all())
+      await expect(control).toBeInViewport({ ratio: 1 });
+  });
+
+test('an upright tablet shows text and terminal, also after Run and while its keyboard is open', async ({ page }) => {
+  const tablet = { width: 768, height: 1024 };
+  await keepScreen(page, tablet);
+  await page.setViewportSize(tablet);
+  const terminal = await openLesson(page);
+  await terminal.expectPrompt();
+  const run = page.locator('[data-now] [data-run]').first();
+  await run.tap();
+  await expect.poll(() => terminal.text()).toContain('docker service create');
+  await expect(run).toBeInViewport();
+  await page.locator('.phone-input input').tap();
+  await page.setViewportSize({ width: 768, height: 600 });
+  await expect(page.locator('.phone-input input')).toBeFocused();
+  await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 1 });
+});
+
+test('the keyboard covers nothing that one types with', async ({ page }) => {
+  await keepScreen(page, sizes.upright);
+  const terminal = await openTerminal(page);
+  await terminal.screen.tap();
+  await expect(page.locator('.phone-input input')).toBeFocused();
+  const controls = page.locator('.phone-input :is(input, button)');
+  const expectRoom = async (rows: number): Promise<void> => {
+    await expect(tab(page, 'text')).toBeHidden();
+    for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
+    await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(rows);
+  };
+  await page.setViewportSize({ width: 390, height: 400 });
+  await expectRoom(15);
+  await page.setViewportSize({ width: 844, height: 160 });
+  await expectRoom(5);
+
+  // The phone's own button closes the keyboard without moving the focus.
+  await page.setViewportSize(sizes.upright);
+  await expect(tab(page, 'text')).toBeInViewport({ ratio: 1 });
+
+  // Safari covers the page instead of making it smaller, and moves it up.
+  await page.evaluate(() => {
+    Object.defineProperties(visualViewport, { height: { value: 400 }, pageTop: { value: 300 } });
+    visualViewport!.dispatchEvent(new Event('resize'));
+  });
+  await expect.poll(() => page.locator('.app').boundingBox()).toMatchObject({ y: 300, height: 400 });
+  await expectRoom(15);
+});
+
+test('docker service ps can be read as a table at 360 px', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const terminal = await openTerminal(page);
+  await send(page, 'docker service create --name myweb --replicas 2 nginx');
+  await expect.poll(() => terminal.text(), { timeout: 20_000 }).toContain('converged');
+  await terminal.expectPrompt();
+  await send(page, 'docker service ps myweb');
+  await closeKeyboard(page);
+  await page.getByRole('button', { name: en.transcript }).tap();
+  const table = page.getByRole('log', { name: en.transcript }).getByRole('table');
+  const state = table.getByRole('cell', { name: /^Running \d+ seconds ago$/ }).first();
+  await state.scrollIntoViewIfNeeded();
+  await expect(state).toBeInViewport({ ratio: 1 });
+  await expect(table.getByRole('cell', { name: 'myweb.1' })).toBeInViewport({ ratio: 1 });
+});
+
+for (const language of languages)
+  test(`a solved step leads on from the terminal and from the map: ${language}`, async ({ page }) => {
+    const t = words[language];
+    await openTerminal(page, language);
+    const onwards = page.locator('.sticky-step').getByRole('button', { name: t.readOn });
+    await expect(onwards).toBeHidden();
+    await send(page, 'docker service create --name myweb --replicas 2 -p 80:80 nginx', language);
+    await closeKeyboard(page);
+    await expect(onwards).toBeVisible({ timeout: 30_000 });
+    await tab(page, 'map', language).tap();
+    await onwards.tap();
+    await expect(page.locator('[data-step="replicated"] .afterwards')).toBeInViewport();
+    await page.getByRole('button', { name: t.next, exact: true }).tap();
+    await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
+  });
+
+test('a command that is sent before the emulator is there is shown, and runs', async ({ page }) => {
+  const release = await hold(page, /\/emulator-[^/]*\.js$/);
+  const manager = await openLesson(page);
+  await tab(page, 'terminal').tap();
+  await page.locator('.phone-input input').fill('hostname');
+  await page.getByRole('button', { name: en.send, exact: true }).tap();
+  await expect(page.locator('.preparing .keys')).toHaveText('hostname');
+  await release();
+  const lines = [`${manager.prompt} hostname`, 'swarm-manager', manager.prompt];
+  await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);
+});
+
+test('the terminal suggests the commands of the text, and those that are asked for only once opened', async ({
+  page,
+}) => {
+  await page.goto('/en/self-healing/');
+  await tab(page, 'terminal').tap();
+  const suggestions = page.getByRole('group', { name: en.suggestions }).getByRole('button');
+  await expect(suggestions.first()).toBeVisible();
+  const known = suggestions.filter({ hasText: 'docker service ps web' });
+  await expect(known).toHaveCount(0);
+  await tab(page, 'text').tap();
+  await page.locator('[data-step="kill-one"]').getByText(recallWords.en.show).first().tap();
+  await tab(page, 'terminal').tap();
+  await expect(known).toHaveCount(1);
+  await page.goto('/en/first-swarm/#join-one');
+  await tab(page, 'terminal').tap();
+  await expect(suggestions.last()).toHaveText('docker swarm join --token SWMTKN-1-… 192.168.99.101:2377');
+});
+
+for (const path of ['', 'service-modes/', 'commands/', 'glossary/', 'emulated/'])
+  test(`nothing is cut off at 320 px: /${path}`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    for (const language of languages) {
+      await page.goto(`/${language}/${path}`);
+      for (const view of path === 'service-modes/' ? (['text', 'terminal', 'map'] as const) : [undefined]) {
+        if (view) {
+          await tab(page, view, language).tap();
+          await expect(tab(page, view, language)).toHaveAttribute('aria-current', 'true');
+        }
+        expect(await page.evaluate(cutOff), `${language} ${view ?? ''}`).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth), language).toBe(320);
+      }
+    }
+  });
+
+/** Controls that extend beyond an edge of the window, unless an ancestor scrolls sideways. */
+function cutOff(): string[] {
+  const scrolls = (element: Element | null): boolean =>
+    element !== null && (/auto|scroll/.test(getComputedStyle(element).overflowX) || scrolls(element.parentElement));
+  return [...document.querySelectorAll('button, a, select, input, h1, h2, h3, p')]
+    .filter((each) => {
+      const { left, right, width, height } = each.getBoundingClientRect();
+      return width > 1 && height > 1 && (left < 0 || right > innerWidth + 0.5) && !scrolls(each.parentElement);
+    })
+    .map((each) => `${each.tagName} ${each.textContent || (each.getAttribute('aria-label') ?? '')}`);
+}
+
+test('a tablet on its side, and a lab of one’s own, have the keys that on-screen keyboards lack', async ({ page }) => {
+  await page.setViewportSize({ width: 1180, height: 820 });
+  const terminal = await openLesson(page, 'en');
+  await terminal.expectPrompt();
+  await page.locator('.phone-input input').tap();
+  await page.keyboard.type('hostn');
+  await page.getByRole('button', { name: 'Tab', exact: true }).tap();
+  await expect.poll(() => terminal.lastRow()).toContain('hostname');
+  await page.setViewportSize(sizes.upright);
+  await page.goto('en/lab/?lab=S3');
+  await tab(page, 'terminal').tap();
+  await expect(page.locator('.phone-input .keys')).toBeVisible();
+  await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
+});
+
+test('a tap on the timeline goes back, and its words make way for typing', async ({ page }) => {
+  // An upright tablet shows the timeline and the terminal together.
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await page.goto('/en/lab/?lab=S3');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  await send(page, 'sleep 1; echo woke$((1+1))');
+  await expect.poll(() => terminal.text()).toContain('woke2');
+  const timeline = page.getByRole('slider', { name: timelineWords.en.label });
+  const { width } = (await timeline.boundingBox())!;
+  await timeline.tap({ position: { x: width / 2, y: 20 } });
+  const tip = timeline.locator('.tip');
+  await expect(tip).toContainText(timelineWords.en.past);
+  await expect(tip).toContainText(fill(timelineWords.en.latest, { what: 'sleep 1' }));
+  await page.locator('.phone-input input').focus();
+  await expect(tip).toBeHidden();
+});

@@ -1,0 +1,76 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { violations } from '../../axe.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { challengeWords } from '../../../src/ui/words/sections.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal, type Language } from '../host-terminal.ts';
+
+const words = { ko, en };
+
+async function openChallenge(page: Page, id: string, language: Language): Promise<HostTerminal> {
+  await page.goto(`/${language}/challenges/${id}/`);
+  return new HostTerminal(page, 'swarm-manager');
+}
+
+const goal = (page: Page): Locator => page.locator('.goal');
+
+test('a challenge from the front page to the next one, by typing', async ({ page }) => {
+  test.setTimeout(120_000);
+  await page.goto('/en/');
+  await page.getByRole('link', { name: 'Stuck at 0/3' }).click();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  expect(await manager.output('docker service ls')).toContain('0/3');
+  // The page gives no advice that would reveal the cause.
+  expect(await manager.output('docker service ps --no-trunc api')).toContain('scheduling constraints not satisfied');
+  await expect(page.locator('.tip')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
+  await expect(goal(page).locator('.hints')).toContainText('Troubleshooting step 3');
+
+  await manager.run(
+    'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
+  );
+  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/, {
+    timeout: 30_000,
+  });
+  await page.getByRole('radio', { name: '10×', exact: true }).click();
+  await expect(goal(page)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
+
+  const report = page.locator('.ending');
+  await expect(report).toContainText(/Time taken: \d min/);
+  await report.getByText('Commands you used: 3').click();
+  await expect(report).toContainText('swarm-manager$ docker service ls');
+  await expect(report).toContainText('Label the workers');
+  expect(await violations(page)).toEqual([]);
+  await report.getByRole('link', { name: 'Next challenge' }).click();
+  await expect(page.getByRole('heading', { name: 'Half updated', level: 2 })).toBeVisible();
+  await page.goto('/en/challenges/');
+  expect(await violations(page)).toEqual([]);
+  await expect(page.getByRole('link', { name: 'Stuck at 0/3' })).toContainText(/✓ \d min/);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
+
+  test('a loose cable is not drawn, nor called good, and is plugged in again on the map', async ({ page }) => {
+    test.setTimeout(120_000);
+    await openChallenge(page, 'sometimes', 'ko');
+    const t = words.ko;
+    await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
+    await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
+    const worker = page.getByRole('region', { name: 'swarm-worker1' });
+    await expect(worker).toContainText('Ready', { timeout: 30_000 });
+    await expect(worker.locator('.faulty')).toHaveCount(0);
+    await worker.getByRole('button', { name: t.toolsOf.replace('{host}', 'swarm-worker1') }).tap();
+    const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
+    await expect(link).toHaveValue('unknown');
+    await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
+    await expect(link).toHaveValue('good');
+    await expect(page.locator('.sticky-step')).toContainText('5/5', { timeout: 40_000 });
+    await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
+    await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
+    const width = await page.evaluate(() => document.documentElement.scrollWidth);
+    expect(width).toBeLessThanOrEqual(360);
+  });
+});

@@ -1,0 +1,75 @@
+import { expect } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { asCommand } from '../../../src/lessons/model/actions.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+import { readLesson } from '../../content.ts';
+
+const ingress = await readLesson('ingress');
+const rollingUpdates = await readLesson('rolling-updates');
+const secrets = await readLesson('secrets');
+
+/* Whole lessons on their pages: the commands of each step's solution are typed into the terminals. */
+
+const words = { ko, en };
+
+const walks = [
+  [ingress, 'ko'],
+  [secrets, 'en'],
+  [rollingUpdates, 'ko'],
+] as const;
+
+// The page is the same for every lesson, so only the full run walks through all three.
+for (const [i, [lesson, language]] of walks.entries())
+  test(
+    `${lesson.id}, solved step by step in the terminals: ${language}`,
+    { tag: [`@${lesson.id}`, ...(i > 0 ? ['@full'] : [])] },
+    async ({ page }) => {
+      test.setTimeout(180_000);
+      const t = words[language];
+      await page.goto(`/${language}/${lesson.id}/`);
+      const manager = new HostTerminal(page, 'swarm-manager');
+      await manager.enter();
+      const speed = (name: string): Promise<void> => page.getByRole('radio', { name, exact: true }).click();
+
+      /** A host by its name; `@web` is the host that runs a task of web. */
+      const hostOf = async (name: string): Promise<string> => {
+        if (!name.startsWith('@')) return name;
+        await manager.enter();
+        return manager.output(`docker service ps ${name.slice(1)} -f desired-state=running --format '{{.Node}}'`);
+      };
+
+      for (const { id, solution, checks } of lesson.steps) {
+        const step = page.locator(`[data-step="${id}"]`);
+        // Each step begins at normal speed.
+        await speed('100×');
+        for (const action of solution) {
+          const command = asCommand(lesson, action);
+          if (!command) continue;
+          const terminal = new HostTerminal(page, await hostOf(command.host));
+          const inBackground = command.line.endsWith('&');
+          // The command must still be running when the next line has been typed, even on a slow machine.
+          if (inBackground) await speed('1×');
+          await terminal.enter();
+          if (inBackground) {
+            // Its output may cover the prompt, so do not wait for one.
+            await terminal.type(command.line);
+            await terminal.press('Enter');
+          } else await terminal.run(`${command.line}; echo`); // Not every page ends with a newline.
+        }
+        await speed('100×');
+        for (const { question } of checks) {
+          if (!question) continue;
+          const { answer, options } = question;
+          const right = typeof answer === 'string' ? options[answer]![language] : await hostOf('@mysql');
+          await step.getByText(right, { exact: true }).click();
+        }
+        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/, { timeout: 30_000 });
+        const next = page.getByRole('button', { name: t.next, exact: true });
+        if (await next.isVisible()) await next.click();
+      }
+      await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();
+    },
+  );

@@ -1,0 +1,186 @@
+import { lessons as allLessons } from '../../../src/course/loaders.ts';
+import { expect, type Page } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { progressKey } from '../../../src/client/storage/progress-store.ts';
+import { readLesson } from '../../content.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal, openLesson } from '../host-terminal.ts';
+
+/* Tests that the site's messages are true when they appear, and appear where the learner is looking. */
+
+/** Skipping is the same code in every lesson, so only the full run tries the others. */
+const sampled = ['first-swarm', 'node-failure'];
+
+/** The states of a lesson's steps, as the browser has stored them. */
+const storedSteps = (page: Page, lesson: string): Promise<Record<string, string>> =>
+  page.evaluate(
+    (key) => (JSON.parse(localStorage.getItem(key) ?? '{}') as { steps?: Record<string, string> }).steps ?? {},
+    progressKey(lesson),
+  );
+
+for (const lesson of Object.keys(allLessons))
+  test(
+    `skipping through ${lesson} solves nothing`,
+    { tag: [`@${lesson}`, ...(sampled.includes(lesson) ? [] : ['@full'])] },
+    async ({ page }) => {
+      test.setTimeout(240_000);
+      await page.goto(`/en/${lesson}/`);
+      const steps = await page.locator('[data-step]').evaluateAll((all) => all.map((each) => each.dataset['step']!));
+      for (const [i, id] of steps.entries()) {
+        // A step counts as begun when the lab has reached it.
+        await expect.poll(async () => (await storedSteps(page, lesson))[id], { timeout: 60_000 }).toBe('begun');
+        const step = page.locator(`[data-step="${id}"]`);
+        await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
+        await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
+        await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
+        if (i < steps.length - 1) await page.getByRole('button', { name: en.skip, exact: true }).click();
+      }
+      const states = Object.values(await storedSteps(page, lesson));
+      expect(states).toEqual([...steps.slice(1).map(() => 'skipped'), 'begun']);
+      await page.goto('/en/');
+      await expect(page.locator(`[data-lesson="${progressKey(lesson)}"]`)).toContainText(`Resume 0/${steps.length}`);
+    },
+  );
+
+const windows = [
+  { width: 1440, height: 900 },
+  { width: 1000, height: 600 },
+  { width: 390, height: 844 },
+];
+
+for (const size of windows)
+  test(`tips and a goal that is met are in view beside the terminal: ${size.width} × ${size.height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    const manager = await openLesson(page);
+    if (size.width < 900) await page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+    await manager.enter();
+    const lower = page.getByRole('region', { name: en.terminal, exact: true });
+    await manager.run('docker service scael myweb=4');
+    await expect(lower.getByText('Did you mean')).toBeInViewport({ ratio: 1 });
+    await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
+    await expect(lower.getByText(en.said.allMet)).toBeInViewport({ ratio: 1 });
+    await expect(lower.getByText('Did you mean')).toHaveCount(0);
+    // On a phone, the way to the next step leads through the explanation.
+    if (size.width < 900) {
+      await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
+      await page.getByRole('button', { name: en.next, exact: true }).click();
+    } else await lower.getByRole('button', { name: en.nextStep }).click();
+    await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
+  });
+
+test('fast-forward is offered only while waiting can meet the goal', async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  const offer = page.getByRole('button', { name: en.settleShort, exact: true });
+  // Pulling the image and the health check take a while: the cluster is busy, but the goal needs another service.
+  await manager.run(`docker service create -d --name other --health-cmd 'sleep 1' --health-interval 12s nginx`);
+  await manager.run('sleep 6');
+  await expect(offer).toHaveCount(0);
+  await manager.run(
+    `docker service create -d --name myweb --replicas 2 -p 80:80 --health-cmd 'sleep 1' --health-interval 60s nginx`,
+  );
+  await expect(offer).toBeInViewport({ timeout: 10_000 });
+  await offer.click();
+  await expect(page.getByText(en.said.allMet).first()).toBeVisible({ timeout: 20_000 });
+});
+
+test('a question shows at once whether the answer is right, and why', async ({ page }) => {
+  const asked = (await readLesson('operations')).steps[0]!.checks[0]!.question!;
+  await page.goto('/en/operations/#events');
+  await new HostTerminal(page, 'swarm-manager').enter();
+  const goal = page.locator('[data-step="events"]').getByRole('region', { name: en.goal });
+  const question = goal.locator('.ask').first();
+  await expect(question.locator('.because')).toBeEmpty();
+  const rightAt = Object.keys(asked.options).indexOf(asked.answer as string);
+  const [right, wrong] = [question.locator('label').nth(rightAt), question.locator('label').nth(rightAt > 0 ? 0 : 1)];
+  await wrong.click();
+  await expect(wrong).toContainText(en.wrong);
+  // The reason would give the answer away.
+  await expect(question.locator('.because')).toBeEmpty();
+  await expect(goal.locator('.checks .ok')).toHaveCount(0);
+  await right.click();
+  await expect(right).toContainText(en.right);
+  await expect(question).toContainText(asked.reason.en.replaceAll('`', ''));
+  await expect(question.getByText(en.wrong)).toHaveCount(0);
+  await expect(goal.locator('.checks .ok')).toHaveCount(1);
+  // A step that begins again has no answers, and the page says so.
+  await goal.getByRole('button', { name: en.resetStep }).click();
+  await expect(question.locator('.because')).toBeEmpty();
+  await expect(question.getByRole('radio', { checked: true })).toHaveCount(0);
+});
+
+test('a prediction is not graded: once the goal is met it shows the answer', async ({ page }) => {
+  await page.goto('/en/first-swarm/#requests');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  const step = page.locator('[data-step="requests"]');
+  const prediction = step.getByRole('region', { name: en.predict });
+  await prediction.locator('label').first().click();
+  await step.getByRole('button', { name: en.run, exact: true }).first().click();
+  await expect(step.getByRole('region', { name: en.goal })).toHaveClass(/\bmet\b/, { timeout: 20_000 });
+  await expect(prediction.locator('label').last()).toContainText(en.answer);
+  await expect(step.locator('.verdict')).toContainText('port belongs to the whole swarm');
+  await expect(prediction.getByText(en.wrong)).toHaveCount(0);
+});
+
+test('mistakes in commands are explained beside the terminal, in a lesson', async ({ page }) => {
+  const manager = await openLesson(page, 'ko');
+  await manager.enter();
+  const tip = page.locator('.notice.tip');
+  await manager.run('애찯ㄱ ps');
+  await expect(tip).toContainText('docker를 입력하려던 건가요?');
+  await manager.run('help');
+  await expect(tip).toContainText('docker --help');
+  await manager.run('docker service ps nope');
+  await expect(tip).toContainText('서비스가 없어요.');
+  await manager.run('docker service ls');
+  await expect(tip).toHaveCount(0);
+});
+
+test('a command that waits for an image that does not exist is to be interrupted, on the front page too', async ({
+  page,
+}) => {
+  await page.goto('/en/');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  const tip = page.locator('.notice.tip');
+  await manager.run('odkcer ps');
+  await expect(tip).toContainText('Did you mean docker?');
+  await manager.start('docker service create --name shop ngnix');
+  await expect(tip).toContainText('Press Ctrl+C', { timeout: 20_000 });
+  await manager.press('Control+c');
+  await manager.expectPrompt();
+  await expect(tip).toContainText('The service still exists');
+});
+
+test('the map shows a swarm that was made by mistake, and how to leave it', async ({ page }) => {
+  await page.goto('/en/first-swarm/#join-one');
+  await new HostTerminal(page, 'swarm-manager').enter();
+  const worker = new HostTerminal(page, 'swarm-worker1');
+  await worker.enter();
+  await worker.run('docker swarm init --advertise-addr 192.168.99.102');
+  const map = page.locator('.map');
+  const panel = map.getByRole('region', { name: 'swarm-worker1' });
+  await expect(panel).toContainText('Leader');
+  await expect(map.getByRole('region', { name: 'swarm-manager' })).toContainText('Leader');
+  await worker.run('docker service create -d --name lost nginx');
+  await expect(panel).toContainText('lost.1');
+  await expect(map).toContainText('swarm-worker1 is in a separate swarm.');
+  await worker.run((await map.locator('.note-line code').textContent())!);
+  await expect(panel).toContainText(en.notInSwarm);
+  await expect(map.locator('.note-line')).toHaveCount(0);
+});
+
+test('the command in a hint runs on its host', async ({ page }) => {
+  await page.goto('/en/first-swarm/#join-two');
+  await new HostTerminal(page, 'swarm-manager').enter();
+  const goal = page.locator('[data-step="join-two"] .goal');
+  const nextHint = goal.locator(':scope > .acts button').first();
+  await nextHint.click();
+  await nextHint.click();
+  await goal.locator('.hints').getByRole('button', { name: en.run, exact: true }).click();
+  await expect(goal).toHaveClass(/\bmet\b/);
+});

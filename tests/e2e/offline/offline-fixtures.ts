@@ -1,0 +1,54 @@
+import { rmSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import type { OfflineState } from '../../../src/ui/offline/offline-copy.ts';
+import { test as base } from '../fixtures.ts';
+import { OfflineServer, smallRelease } from './offline-server.ts';
+
+export const folder = '/docs/swarm/';
+
+/** Tests with service workers and a server of their own. */
+export const test = base.extend<{ server: OfflineServer }, { releases: { first: string; second: string } }>({
+  serviceWorkers: 'allow',
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+  server: async ({}, use) => {
+    const server = await OfflineServer.start({ [folder]: 'dist' });
+    await use(server);
+    server.close();
+  },
+  releases: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+    async ({}, use) => {
+      const releases = { first: smallRelease('first'), second: smallRelease('second') };
+      await use(releases);
+      for (const made of Object.values(releases)) rmSync(made, { recursive: true });
+    },
+    { scope: 'worker' },
+  ],
+});
+
+export const expectCopy = (page: Page, state: OfflineState['copy']): Promise<void> =>
+  expect(page.locator('html')).toHaveAttribute('data-offline', state, { timeout: 120_000 });
+
+export const expectRelease = (page: Page, name: string): Promise<void> =>
+  expect(page.locator('body')).toHaveAttribute('data-release', name);
+
+/** Tells a page that the network is back, which makes it look for a new release. */
+export const backOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatchEvent(new Event('online')));
+
+/** Has a page look for a new release. Browsers merge a check into one that is running, which may have the old answer. */
+export async function checkForRelease(page: Page, server: OfflineServer): Promise<void> {
+  server.requests.length = 0;
+  await expect.poll(async () => (await backOnline(page)) && server.requests).toContain(`${folder}service-worker.js`);
+}
+
+/** The paths of all files and notes in the cache storage of a page's origin. */
+export const storedPaths = (page: Page): Promise<string[]> =>
+  page.evaluate(async () => {
+    const keys = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+    return keys.flat().map(({ url }) => new URL(url).pathname);
+  });
+
+export async function openMenu(page: Page): Promise<void> {
+  await page.locator('[data-opens="menu"]:visible').first().click();
+  await expect(page.locator('#menu')).toBeVisible();
+}

@@ -1,0 +1,194 @@
+import { globSync } from 'node:fs';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect } from '@playwright/test';
+import { NotLoaded } from '../../../src/emulator/sim/index.ts';
+import type { SaveDetail } from '../../../src/ui/offline/reload.ts';
+import { offlineWords } from '../../../src/ui/words/sections.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { HostTerminal } from '../host-terminal.ts';
+import {
+  backOnline,
+  checkForRelease,
+  expectCopy,
+  expectRelease,
+  folder,
+  openMenu,
+  storedPaths,
+  test,
+} from './offline-fixtures.ts';
+
+const w = offlineWords.en;
+
+/* Offline use as most learners meet it. offline-troubles.test.ts has the rare cases. */
+
+test.describe.configure({ mode: 'default' });
+
+test('after one visit, the whole course works without the server', async ({ page, server }) => {
+  const site = server.origin + folder;
+  await page.goto(`${site}en/service-modes/`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await expectCopy(page, 'complete');
+  server.switchOff();
+  const failed: string[] = [];
+  page.on('requestfailed', (request) => {
+    if (request.failure()?.errorText !== 'net::ERR_ABORTED') failed.push(request.url());
+  });
+
+  const stored = new Set(await storedPaths(page));
+  const built = globSync('{_astro/*,search/*,{en,ko}/**/index.html}', { cwd: 'dist' });
+  expect(built.length).toBeGreaterThan(500);
+  expect(built.filter((file) => !stored.has(folder + file.replace(/index\.html$/, '')))).toEqual([]);
+
+  // This page and its worker were loaded before there was a service worker.
+  expect(await manager.output('echo a b | awk "{ print \\$2 }" | docker secret create s - | wc -c')).toBe('26');
+  await manager.run('vi stack.yml');
+  await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
+  await openMenu(page);
+  await expect(page.getByText(w.complete)).toBeVisible();
+  await page.locator('#menu [data-result]').first().click();
+  await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);
+  await manager.enter();
+
+  await page.goto(`${site}ko/nodes?slides`);
+  await expect(page).toHaveURL(`${site}ko/nodes/?slides`);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  expect((await page.goto(`${site}en/no/such/page/`))?.status()).toBe(404);
+  await expect(page.getByRole('link', { name: 'Go to the home page' })).toBeVisible();
+  await page.goto(site);
+  await expect(page).toHaveURL(`${site}en/`);
+  await page.getByRole('button', { name: en.search }).click();
+  await page.getByRole('searchbox').fill('quorum');
+  await expect(page.locator('.finder a').first()).toBeVisible();
+  expect(failed.filter((address) => !address.endsWith('/service-worker.js'))).toEqual([]);
+
+  const devtools = await page.context().newCDPSession(page);
+  const { errors, manifest } = await devtools.send('Page.getAppManifest');
+  expect({ errors, ...manifest }).toMatchObject({ errors: [], startUrl: site, scope: site, display: 'kStandalone' });
+  const widths = await page.evaluate(
+    (icons) =>
+      Promise.all(icons.map(async ({ url }) => (await createImageBitmap(await (await fetch(url)).blob())).width)),
+    manifest.icons ?? [],
+  );
+  expect(widths).toEqual([192, 512, 512]);
+});
+
+test('a new release is offered and keeps the lab, while another tab keeps the files of its own', async ({
+  page,
+  context,
+  server,
+  releases,
+}) => {
+  const site = server.origin + folder;
+  server.sites.set(folder, releases.first);
+  await page.goto(`${site}en/service-modes/`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await expectCopy(page, 'complete');
+  await manager.run('echo kept > note');
+  const other = await context.newPage();
+  await other.goto(`${site}en/glossary/`);
+  await expectCopy(other, 'complete');
+  await expect(other.getByText(w.newRelease)).toBeHidden();
+
+  server.sites.set(folder, releases.second);
+  await checkForRelease(page, server);
+  await expect(other.getByText(w.newRelease)).toBeVisible();
+  // Of the scripts and style sheets, only what has changed is downloaded.
+  expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);
+  expect((await new AxeBuilder({ page: other }).include('.new-release').analyze()).violations).toEqual([]);
+  await other.getByRole('button', { name: w.later }).click();
+  await expect(other.getByText(w.newRelease)).toBeHidden();
+
+  server.switchOff();
+  await page.evaluate(() =>
+    addEventListener('swarmbox:save', (event) => {
+      const saving = caches.open('test').then(() => sessionStorage.setItem('saved', 'before the reload'));
+      (event as CustomEvent<SaveDetail>).detail.waitUntil(saving);
+    }),
+  );
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
+  await expectRelease(page, 'second');
+  expect(await page.evaluate(() => sessionStorage.getItem('saved'))).toBe('before the reload');
+  await manager.enter();
+  expect(await manager.output('cat note')).toBe('kept');
+  await expectCopy(page, 'complete');
+  await expect(page.getByText(w.newRelease)).toBeHidden();
+
+  // The service worker must not depend on its memory.
+  const devtools = await context.newCDPSession(other);
+  await devtools.send('ServiceWorker.enable');
+  await devtools.send('ServiceWorker.stopAllWorkers');
+  await openMenu(other);
+  await expect(other.getByText('Menu of the first release')).toBeVisible();
+  expect(await other.evaluate(`import('${site}_astro/first.js').then((module) => module.default)`)).toBe('first');
+
+  await other.close();
+  await expect
+    .poll(
+      async () =>
+        (await backOnline(page)) && (await storedPaths(page)).filter((path) => /(first|second)\.js/.test(path)),
+    )
+    .toEqual([`${folder}_astro/second.js`]);
+});
+
+test('while the browser asks to save data, the course is downloaded only on request', async ({
+  page,
+  server,
+  releases,
+}) => {
+  server.sites.set(folder, releases.first);
+  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.goto(`${server.origin}${folder}en/glossary/`);
+  await expectCopy(page, 'on-request');
+  expect(server.requests).not.toContain(`${folder}service-worker.js`);
+  await openMenu(page);
+  expect((await new AxeBuilder({ page }).include('.offline-status').analyze()).violations).toEqual([]);
+  await page.getByRole('button', { name: /^Download \(\d+ MB\)$/ }).click();
+  await expect(page.getByText(w.complete)).toBeVisible({ timeout: 120_000 });
+
+  // The same goes for the next release. Its pages come from the network, and the stored ones serve when that is down.
+  server.sites.set(folder, releases.second);
+  await page.reload();
+  await expectCopy(page, 'on-request');
+  await page.getByRole('button', { name: w.reload, exact: true }).click();
+  await expectRelease(page, 'second');
+  await expectCopy(page, 'on-request');
+  expect(server.requests).not.toContain(`${folder}_astro/second.js`);
+  server.switchOff();
+  await page.reload();
+  await expectRelease(page, 'first');
+});
+
+test('without service workers, missing code is reported plainly and loads when the network is back', async ({
+  page,
+  server,
+}) => {
+  // As on plain http.
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  await page.goto(`${server.origin}${folder}en/service-modes/`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await expectCopy(page, 'unavailable');
+  await manager.run('docker node ls');
+  // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
+  await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
+  await page.getByRole('tab', { name: en.editor, exact: true }).click();
+  await expect(page.locator('.editor')).toBeVisible();
+
+  server.switchOff();
+  const line = 'awk "BEGIN { print 6 * 7 }"';
+  const squeezed = (text: string): string => text.replace(/\s/g, '');
+  expect(squeezed(await manager.output(line))).toBe(squeezed(`awk: ${new NotLoaded(undefined).message}`));
+  server.drops = (path) => /\.css$|CodeEditor/.test(path);
+  await manager.run('vi stack.yml');
+  await expect(page.locator('.editor').getByText(en.failed)).toBeVisible();
+
+  server.switchOn();
+  await backOnline(page);
+  // The editor's own style sheet sets this.
+  await expect(page.locator('.monaco-editor .overflow-guard')).toHaveCSS('position', 'relative');
+  await expect(page.getByText(en.failed)).toHaveCount(0);
+  expect(await manager.output(line)).toBe('42');
+});

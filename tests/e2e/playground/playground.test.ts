@@ -1,0 +1,170 @@
+import { expect } from '@playwright/test';
+import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';
+import { twinLine } from '../../../src/twin/index.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { denseMapWords, playgroundWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../axe.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+const w = playgroundWords.en;
+/** The starting point that opens fastest. */
+const emptyLab = '/en/lab/?lab=T3';
+
+test('a lab of one’s own has a name, and is found again after a reload, Back, and under a new name', async ({
+  page,
+}) => {
+  await page.goto(emptyLab);
+  await page.getByRole('button', { name: fill(w.more, { what: w.workers }) }).click();
+  await page.getByLabel(w.app).selectOption('shop');
+  await page.getByLabel(w.name, { exact: true }).fill('Shop & Söhne');
+  await page.getByRole('button', { name: w.start }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Shop & Söhne');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  expect(await manager.output("docker service ls --format '{{.Name}} {{.Replicas}}'")).toContain('shop_web 4/4');
+  await manager.run('echo mine > note');
+
+  await page.reload();
+  await manager.enter();
+  expect(await manager.output('cat note; docker node ls -q | wc -l')).toBe('mine\n6');
+  await page.getByRole('button', { name: `${en.undo}: cat note` }).click();
+  await expect.poll(() => manager.text()).not.toContain('cat note');
+  await manager.enter();
+
+  await page.goBack();
+  await page.getByRole('button', { name: `${w.rename}: Shop & Söhne` }).click();
+  await page.getByLabel(fill(w.newName, { name: 'Shop & Söhne' })).fill('Second shop');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: w.savedLabs })).toBeFocused();
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('link', { name: fill(w.open, { name: 'Second shop' }) }).click();
+  await manager.enter();
+  expect(await manager.output('cat note')).toBe('mine');
+  await page.getByRole('button', { name: `${w.delete}: Second shop` }).click();
+  await page.getByRole('button', { name: w.delete, exact: true }).click();
+  await expect(page).toHaveURL(/\/lab\/$/);
+  await manager.expectPrompt();
+  // Neither the deleted lab nor the example, which nobody has touched, is saved.
+  await expect(page.getByRole('heading', { name: w.savedLabs })).toBeHidden();
+});
+
+test('the example runs on arrival, and gets another host and an image of one’s own', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('/en/lab/');
+  await page.getByRole('button', { name: 'docker stack ps shop' }).click();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await expect.poll(() => manager.text()).toMatch(/shop_web\.4 .* Running/);
+
+  const added = new HostTerminal(page, 'swarm-worker3');
+  await page.getByRole('button', { name: w.addHost }).click();
+  await added.expectPrompt();
+  await page.getByRole('button', { name: `${en.undo}: added swarm-worker3` }).click();
+  await expect(page.getByRole('tab', { name: added.host })).toBeHidden();
+  await expect(manager.screen).toBeVisible();
+  await page.getByRole('button', { name: w.addHost }).click();
+  await added.expectPrompt();
+  await page.getByRole('button', { name: /docker swarm join/ }).click();
+  await expect.poll(() => added.text()).toContain('joined a swarm as a worker');
+
+  await page.getByRole('button', { name: w.addImage }).click();
+  const image = page.getByRole('textbox', { name: w.image, exact: true });
+  await image.fill('Team/App');
+  await image.press('Enter');
+  await expect(image).toHaveAccessibleDescription(w.invalidImage);
+  await image.fill('team/app:v2');
+  await page.getByLabel(w.behavior).selectOption('crashes');
+  await image.press('Enter');
+
+  // The lab is in the list now, and can be renamed while it's open.
+  await page.getByRole('button', { name: `${w.rename}: Shop` }).click();
+  await page.getByLabel(fill(w.newName, { name: 'Shop' })).fill('Mine');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mine');
+  await expect(page.getByRole('link', { name: /^Open / })).toHaveCount(1);
+  await page.getByRole('link', { name: en.skipTerminal }).press('Enter');
+  await expect(added.screen).toBeFocused();
+  await added.enter();
+  expect(await added.output('docker run team/app:v2 &>/dev/null; echo $?')).toBe('1');
+});
+
+test('a link shows its stack file, and deploys it when the visitor agrees', async ({ page }) => {
+  const file = 'services:\n  web:\n    image: nginx:1.25\n';
+  await page.goto(emptyLab);
+  await page.getByRole('button', { name: w.importButton }).click();
+  await page.getByLabel(w.importField).fill(file);
+  await expect(page.getByRole('link', { name: w.rehearseIt })).toHaveAttribute('href', /rehearse\/$/);
+  await page.getByRole('button', { name: w.deployIt }).click();
+  const link = await page.getByRole('textbox', { name: w.link, exact: true }).inputValue();
+  await expect(page.getByRole('textbox', { name: w.markdown })).toHaveValue(`[${w.linkText}](${link})`);
+  expect(await violations(page, { within: 'dialog' })).toEqual([]);
+
+  await page.goto(link);
+  await expect(page.getByRole('figure')).toContainText('image: nginx:1.25');
+  await page.getByRole('button', { name: w.deploy }).click();
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('Creating service app_web');
+  await page.getByRole('button', { name: w.save }).click();
+  await expect(page).toHaveURL(/\?lab=app$/);
+});
+
+test('a swarm’s description becomes a copy of it, on a phone too', async ({ page }) => {
+  const lab = createLab(headerOf(topologyOf({ nodes: 4, managers: 3, swarm: true }), 'original'));
+  const run = async (line: string): Promise<string> => (await runCommand(lab, 'swarm-manager', line)).stdout;
+  await run('docker service create -q --name web --replicas 4 -e TOKEN=hunter2 -p 80 nginx:1.25');
+  const described = await run(twinLine);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(emptyLab);
+  await page.getByRole('button', { name: w.panelTab, exact: true }).click();
+  await page.getByRole('button', { name: w.importButton }).click();
+  const field = page.getByLabel(w.importField);
+  await field.fill('docker: command not found');
+  await expect(page.getByText(w.faults.empty)).toBeVisible();
+  await field.fill(described);
+  await expect(page.getByRole('list', { name: w.differences })).toContainText('1 variable, 0 configs');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.getByRole('button', { name: w.startImport }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.importedName);
+  await expect(page.getByText(fill(w.asInYours, { n: 1, total: 1 }))).toBeVisible();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  expect(await manager.output('docker service ls')).toBe((await run('docker service ls')).trimEnd());
+});
+
+test('with thirty hosts, every failing task is in view, and one key leads to each', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(emptyLab);
+  await page.getByRole('spinbutton', { name: w.managers }).fill('7');
+  await page.getByRole('spinbutton', { name: w.workers }).fill('23');
+  await page.getByRole('button', { name: w.start }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.defaultName);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker service create -d --name web --replicas 294 nginx:1.25');
+  await manager.run('docker service create -d --name bad --replicas 6 --restart-delay 1h alpine:3.19 false');
+  const problems = page.locator('[data-problem]');
+  await expect(problems).toHaveCount(6, { timeout: 60_000 });
+  for (const each of await problems.all()) await expect(each).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: fill(denseMapWords.en.problems, { n: 6 }) }).click();
+  await expect(problems.nth(0)).toBeFocused();
+  await page.keyboard.press('n');
+  await expect(problems.nth(1)).toBeFocused();
+
+  const stateOnly = page.getByRole('button', { name: denseMapWords.en.stateOnly });
+  await stateOnly.click();
+  await expect(page.locator('.tile .task .st-running').first()).toBeVisible();
+  await expect(page.locator('.tile .hexg')).toHaveCount(0);
+  await expect(problems).toHaveCount(6);
+  await stateOnly.click();
+
+  await manager.run('docker network create -d overlay back');
+  await manager.run('docker service create -d --name proxy --network back -p 8080:80 nginx:1.25');
+  await page.getByRole('button', { name: en.layers.networks }).click();
+  await expect(page.getByRole('radio', { name: /^back .* proxy$/ })).toBeChecked();
+  await expect(page.locator('.tiles .joined')).toHaveCount(1);
+  await page.getByRole('button', { name: en.layers.ports }).click();
+  await expect(page.locator('.tile').getByText('8080', { exact: true })).toHaveCount(30);
+  expect(await violations(page)).toEqual([]);
+});

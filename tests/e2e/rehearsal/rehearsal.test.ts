@@ -1,0 +1,114 @@
+import { readFile } from 'node:fs/promises';
+import { expect } from '@playwright/test';
+import type { TrialResult } from '../../../src/features/rehearsal/model/index.ts';
+import type { Answer, Task } from '../../../src/features/rehearsal/model/worker.ts';
+import { commonWords, rehearsalWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../axe.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+const w = rehearsalWords.en;
+const whileRehearsing = { timeout: 120_000 };
+
+const running = 'services:\n  web:\n    image: nginx:1.25\n    ports: ["80:80"]\n    deploy:\n      replicas: 2\n';
+const stack = `${running.replace('1.25', '1.27')}      update_config:\n        parallelism: 2\n    environment:\n      TOKEN: hunter2\n`;
+
+test('a draft from the former form is rehearsed, watched, exported and fixed', async ({ page }) => {
+  await page.addInitScript(
+    (former) => sessionStorage.length === 0 && sessionStorage.setItem('swarmbox:rehearsal:2', former),
+    JSON.stringify({ fields: { name: 'shop', stack, before: running, swarm: '' }, open: [], top: 0 }),
+  );
+  await page.goto('/en/lab/#rehearsal');
+  await expect(page).toHaveURL('/en/rehearse/');
+  const editor = page.getByRole('textbox', { name: w.tabs.stack });
+  const finding = page.locator('.caused .finding').first();
+  const watch = finding.getByRole('button', { name: w.watch.open });
+  await expect(watch).toBeVisible(whileRehearsing);
+  await expect(page.locator('.cm-pins .number').first()).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+
+  await watch.click();
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('docker service ps shop_web');
+  await expect(page.getByRole('button', { name: commonWords.en.resume })).toBeVisible();
+  await page.goBack();
+  await expect(finding.getByRole('heading').getByRole('button')).toBeFocused();
+  await page.goForward();
+  await page.getByRole('button', { name: w.watch.back }).click();
+  await expect(page).toHaveURL('/en/rehearse/');
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+
+  await page.getByRole('button', { name: w.export.button }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: w.export.markdown.title }).click();
+  expect((await download).suggestedFilename()).toBe('shop-rehearsal.md');
+  const saved = await readFile(await (await download).path(), 'utf8');
+  expect(saved).toContain('TOKEN');
+  expect(saved).not.toContain('hunter2');
+
+  await finding.getByRole('button', { name: w.fix.apply }).click();
+  await expect(editor).not.toContainText('parallelism: 2');
+  await page.getByRole('button', { name: w.cancel }).click();
+  await page.getByRole('button', { name: w.undo }).click();
+  await expect(editor).toContainText('parallelism: 2');
+
+  await editor.press('Control+End');
+  await page.keyboard.type('# mine');
+  await page.reload();
+  await expect(editor).toContainText('# mine');
+  await expect(page.getByText(w.outdated.file)).toBeVisible();
+  await expect(watch).toBeDisabled();
+});
+
+test('the trials of a large stack run in workers of their own', async ({ page }) => {
+  // The rehearsal's own page would spend most of this test on its example.
+  await page.goto('/en/glossary/');
+  const starting = page.waitForEvent('worker');
+  const handle = await page.evaluateHandle(() => new Worker('/embed/v1/tools.js'));
+  // A rehearsal repeats the trials of a worker that fails, so its report alone would prove nothing.
+  const answered = await (
+    await starting
+  ).evaluateHandle(() => {
+    const names: string[] = [];
+    Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
+    self.Worker = class extends Worker {
+      constructor(address: string | URL) {
+        super(address);
+        this.addEventListener('message', ({ data }: MessageEvent<TrialResult>) => names.push(data.name));
+      }
+    };
+    return names;
+  });
+  const text = 'services:\n  web:\n    image: nginx\n    deploy: { replicas: 30, update_config: { parallelism: 0 } }\n';
+  const task: Task = { name: 'shop', files: [{ name: 'shop.yml', text }], assumptions: { hosts: 1, managers: 1 } };
+  const broken = await handle.evaluate(
+    (worker, given) =>
+      new Promise((resolve, reject) => {
+        worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+          if ('rehearsal' in data) resolve(data.rehearsal.broken);
+        };
+        worker.onerror = ({ message }) => reject(new Error(message));
+        worker.postMessage(given);
+      }),
+    task,
+  );
+  expect(broken).toMatchObject([
+    { kind: 'exits', before: 30 },
+    { kind: 'silent', before: 30 },
+  ]);
+  expect((await answered.jsonValue()).sort()).toEqual(['exits', 'node swarm-manager', 'registry', 'silent']);
+});
+
+test('on a phone, a refused file gets one error, which leads to its line', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 800 });
+  await page.goto('/en/rehearse/');
+  await page.getByRole('button', { name: w.panes.input, exact: true }).click();
+  const editor = page.getByRole('textbox', { name: w.tabs.stack });
+  await editor.fill('services:\n  web:\n    image: nginx\n    restarts: always\n');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.getByText(/Additional property restarts is not allowed/)).toHaveCount(1, whileRehearsing);
+  await expect(page.getByRole('heading', { name: w.changes.title })).toBeHidden();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  await page.getByRole('button', { name: 'Line 4' }).click();
+  await expect(editor).toBeFocused();
+  await expect(page.locator('.cm-selected')).toHaveText('restarts: always');
+});

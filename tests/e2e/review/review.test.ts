@@ -1,0 +1,43 @@
+import { expect } from '@playwright/test';
+import { review } from '../../../src/ui/words/en/index.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+test('a finished lesson comes back for review, which leaves the lesson as it was', async ({ page }) => {
+  const manager = new HostTerminal(page, 'swarm-manager');
+  const solve = async (): Promise<void> => {
+    await manager.expectPrompt();
+    await manager.run('docker service create -d --name agent --mode global nginx');
+    await manager.run('docker service create -d --name api --replicas 5 nginx');
+    await expect(page.locator('.ending')).toBeVisible({ timeout: 30_000 });
+  };
+  const progress = () => page.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'));
+  const due = page.locator('.review-due');
+
+  await page.goto('/en/service-modes/#on-your-own');
+  await solve();
+  await manager.run('echo in the lesson');
+  await page.goto('/en/');
+  await expect(due).toHaveText('Nothing is due today. Your next review is in 2 days.');
+  const before = await progress();
+  expect(before).toContain('solved');
+
+  await page.evaluate(() => {
+    const days = { '2025-01-01': { hints: 0, solved: true } };
+    localStorage.setItem('swarmbox:review:service-modes', JSON.stringify({ days }));
+  });
+  await page.reload();
+  await expect(due).toHaveText('You have 1 task to review today.');
+  await due.click();
+  await page.getByRole('link', { name: review.start }).press('Enter');
+  await manager.expectPrompt();
+  await page.getByRole('button', { name: /^Hint 1/ }).click();
+  await solve();
+  await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');
+  await page.locator('.ending').getByRole('link', { name: review.back }).click();
+  await expect(page.locator('.review-summary')).toContainText("You're done for today.");
+
+  expect(await progress()).toBe(before);
+  await page.goto('/en/service-modes/');
+  await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('echo in the lesson');
+});

@@ -1,0 +1,130 @@
+import { expect, type Page } from '@playwright/test';
+import { violations } from '../../axe.ts';
+import { lessons } from '../../../src/course/loaders.ts';
+import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { test } from '../fixtures.ts';
+import { languages, openLesson } from '../host-terminal.ts';
+import { expectStored } from '../stored-labs.ts';
+
+const course = Object.keys(lessons);
+
+/* Tests that pages show the learner's position in the course, and the next lesson. */
+
+/**
+ * Stores the first `count` lessons as done, in the form that a learner's browser stores; all lessons without a number.
+ */
+async function storeDone(page: Page, count?: number): Promise<void> {
+  await page.goto('/en/');
+  await page.locator('[data-lesson]').evaluateAll((links, end) => {
+    for (const { dataset } of (links as HTMLElement[]).slice(0, end)) {
+      const current = dataset['steps']!.split(',').at(-1)!;
+      const steps = Object.fromEntries(current.split(' ').map((id) => [id, 'solved']));
+      localStorage.setItem(dataset['lesson']!, JSON.stringify({ version: 1, lesson: dataset['id'], steps }));
+    }
+  }, count);
+}
+
+test('the front page says how far the learner is, and goes on with the lesson that was open last', async ({ page }) => {
+  await storeDone(page, 4);
+  await page.goto('/en/service-modes/#global');
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('service-modes');
+  await page.goto('/en/');
+  await expect(page.getByText(`4 of ${course.length} lessons done`)).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'Start lesson 5' })).toHaveAttribute('href', /\/en\/node-failure\/$/);
+
+  await page.goto('/en/configs/');
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('configs');
+  await page.goto('/ko/');
+  await page.getByRole('link', { name: `${course.indexOf('configs') + 1}과 1단계부터 이어서 하기` }).click();
+  await expect(page).toHaveURL('/ko/configs/');
+});
+
+for (const language of languages)
+  test(`after all lessons the front page says so, and leads on; the cheat sheet can be printed: ${language}`, async ({
+    page,
+  }) => {
+    await storeDone(page);
+    await page.goto(`/${language}/`);
+    await expect(page.locator('.hero')).toContainText(
+      { ko: `수업 ${course.length}개를 모두 마쳤어요`, en: `all ${course.length} lessons` }[language],
+    );
+    await page.locator('.hero .primary').click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords[language].title);
+    await page.goto(`/${language}/commands/`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords[language].all);
+    const card = page.locator('.sheet-cards section').nth(2);
+    await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
+    await expect(card).toContainText({ ko: '태스크 수 바꾸기', en: 'Change the number of tasks' }[language]);
+    expect(await violations(page)).toEqual([]);
+
+    await page.evaluate(() => {
+      globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
+    });
+    await page.getByRole('button', { name: cheatSheetWords[language].print }).click();
+    await expect(page.locator('html')).toHaveAttribute('data-printed');
+    await page.emulateMedia({ media: 'print' });
+    await expect(card).toBeVisible();
+    await expect(page.getByRole('button')).toHaveCount(0);
+    await expect(page.getByRole('banner')).toBeHidden();
+  });
+
+for (const size of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+])
+  test(`a lesson ends with its recap and commands, and leads to the next one: ${size.width} × ${size.height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    const phone = size.width < 900;
+    const showTerminal = (): Promise<void> =>
+      page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+    const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
+    const manager = await openLesson(page, 'en', '#on-your-own');
+    if (phone) await showTerminal();
+    await manager.enter();
+    await expect(card).toBeHidden();
+    await manager.run('docker service create --name agent --mode global nginx');
+    await manager.run('docker service create --name api --replicas 5 nginx');
+    await page.getByRole('button', { name: en.readOn }).click();
+    await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
+    await expect(card).toContainText('docker service scale SERVICE=N');
+    // The step's explanation comes before the recap and the card.
+    if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
+    expect(await violations(page, { within: '.work > main' })).toEqual([]);
+    await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
+    // There is only one such button, although the recap's text may link to that lesson too.
+    await page.locator('.work a.btn:visible').click();
+    await expect(page).toHaveURL('/en/self-healing/');
+  });
+
+test('a lab that was used for long says how far it is while it is replayed', async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  await manager.run('docker service create --name myweb --replicas 6 --health-cmd true --health-interval 1s nginx');
+  await page.getByRole('radio', { name: '100×' }).click();
+  await manager.run('sleep 90');
+  await page.getByRole('radio', { name: '1×', exact: true }).click();
+  await expectStored(page, 'sleep 90');
+  await page.addInitScript(() => {
+    const seen = new Set<string>();
+    Object.assign(globalThis, { seen });
+    new MutationObserver(() => {
+      const text = document.querySelector('.preparing')?.textContent;
+      if (text) seen.add(text);
+    }).observe(document, { subtree: true, childList: true, characterData: true });
+  });
+  await page.reload();
+  await manager.enter();
+  const seen = await page.evaluate(() => [...(globalThis as unknown as { seen: Set<string> }).seen]);
+  const shares = seen
+    .filter((text) => text.startsWith(en.replaying))
+    .map((text) => parseInt(text.slice(en.replaying.length)));
+  expect(
+    shares.some((share) => share > 0 && share < 100),
+    seen.join('\n'),
+  ).toBe(true);
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+  await expect(page.locator('.preparing')).toHaveCount(0);
+});

@@ -1,0 +1,27 @@
+import { globSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { test } from '../fixtures.ts';
+import { violations } from '../../axe.ts';
+
+/* axe on every page, in both languages and themes, from 320 to 1920 pixels. It takes several minutes. */
+
+const widths = [320, 768, 1180, 1920];
+const pages = globSync('dist/{ko,en}/**/index.html').map((file) => file.slice('dist'.length, -'index.html'.length));
+
+for (const path of pages.sort())
+  test(`axe finds nothing at any width: ${path}`, { tag: '@full' }, async ({ page }) => {
+    const found: string[] = [];
+    for (const theme of ['light', 'dark'] as const) {
+      // A task that is fading in has too little contrast for a moment, so turn animations off.
+      await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
+      await page.goto(path);
+      await page.waitForLoadState('networkidle');
+      for (const width of widths) {
+        await page.setViewportSize({ width, height: 800 });
+        for (const violation of await violations(page)) found.push(`${theme} ${width}: ${violation}`);
+        const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+        if (overflow > 0) found.push(`${theme} ${width}: ${overflow} pixels too wide`);
+      }
+    }
+    expect(found).toEqual([]);
+  });

@@ -1,0 +1,63 @@
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { parse, type HTMLElement } from 'node-html-parser';
+import { createSearch, type SearchEntry } from '../../../src/ui/search/search.ts';
+import { violations } from '../../axe.ts';
+import { test } from '../fixtures.ts';
+
+const origin = 'https://site.invalid';
+const fileOf = (path: string): string => `dist${path.replace(/\/$/, '/index.html')}`;
+const pathsOf = (pattern: string): string[] =>
+  globSync(`dist/${pattern}/index.html`).map((file) => file.slice('dist'.length, -'index.html'.length));
+
+const parsed = new Map<string, HTMLElement>();
+function pageAt(path: string): HTMLElement {
+  if (!parsed.has(path)) parsed.set(path, parse(readFileSync(fileOf(path), 'utf8')));
+  return parsed.get(path)!;
+}
+
+/** The links and pictures of a page that stay on the site. */
+const targetsOf = (path: string): URL[] =>
+  pageAt(path)
+    .querySelectorAll('a[href], img')
+    .map((each) => new URL(each.getAttribute('href') ?? each.getAttribute('src')!, origin + path))
+    .filter((target) => target.origin === origin);
+
+const exists = ({ pathname, hash }: URL): boolean =>
+  existsSync(fileOf(pathname)) &&
+  (hash === '' || pageAt(pathname).getElementById(decodeURIComponent(hash.slice(1))) !== null);
+
+test('no link in the manual, or to it, is dead', () => {
+  const dead = pathsOf('{en,ko}/{docs,docs/*,embed,teach,serve,workshop,menu}').flatMap((path) =>
+    targetsOf(path)
+      .filter((target) => `${path} ${target.pathname}`.includes('/docs/') && !exists(target))
+      .map(({ href }) => `${path}: ${href}`),
+  );
+  expect(dead).toEqual([]);
+});
+
+test('the index lists every page of the manual, in both languages', () => {
+  const pages = pathsOf('en/docs/*');
+  expect(pages).toContain('/en/docs/classroom/');
+  for (const index of ['/en/docs/', '/ko/docs/'])
+    expect(targetsOf(index).map(({ pathname }) => pathname)).toEqual(expect.arrayContaining(pages));
+});
+
+test('the search leads to a section of the manual', () => {
+  const find = createSearch(JSON.parse(readFileSync('dist/search/en.json', 'utf8')) as SearchEntry[]);
+  expect(find('SCORM packages')[0]?.entry.url).toBe('en/docs/embedding/#scorm-packages');
+});
+
+test('a reader on a phone gets from the Korean site to a page of the manual and back', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto('/ko/real/');
+  await page.locator('footer.site a[href$="docs/"]').click();
+  await page.getByRole('link', { name: 'Teaching a class' }).click();
+  await expect(page).toHaveURL('/en/docs/classroom/');
+  await expect(page.locator('.topic img').first()).not.toHaveJSProperty('naturalWidth', 0);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  expect(await violations(page)).toEqual([]);
+  await page.locator('[data-language="ko"]').click();
+  await expect(page).toHaveURL('/ko/docs/');
+});

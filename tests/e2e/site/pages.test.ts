@@ -1,0 +1,276 @@
+import { globSync, readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { parse } from 'node-html-parser';
+import { parseSync } from 'rolldown/utils';
+import { violations } from '../../axe.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
+import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { test } from '../fixtures.ts';
+import { hold } from '../hold.ts';
+import { HostTerminal, languages } from '../host-terminal.ts';
+
+const paths = { home: '', lesson: 'service-modes/' };
+const screens = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
+
+/** Waits until the page's lab shows a prompt, which is the last thing that a page loads by itself. */
+async function settled(page: Page): Promise<void> {
+  await expect
+    .poll(() => new HostTerminal(page, 'swarm-manager').text(), { timeout: 30_000 })
+    .toContain('root@swarm-manager');
+}
+
+for (const language of languages)
+  for (const [name, path] of Object.entries(paths))
+    test(`a page has no errors, requests nothing elsewhere, and axe finds nothing on any screen: ${name}, ${language}`, async ({
+      page,
+      context,
+      baseURL,
+    }) => {
+      const elsewhere: string[] = [];
+      const failures: string[] = [];
+      context.on('request', (request) => {
+        const { origin, protocol } = new URL(request.url());
+        if (origin !== baseURL && !['data:', 'blob:'].includes(protocol)) elsewhere.push(request.url());
+      });
+      page.on('pageerror', (error) => failures.push(error.message));
+      page.on('console', (message) => {
+        if (message.type() === 'error') failures.push(message.text());
+      });
+      page.on('response', (response) => {
+        if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`);
+      });
+      await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+      await page.setViewportSize(screens.desktop);
+      await page.goto(`/${language}/${path}`);
+      const root = page.locator('html');
+      await expect(root).toHaveAttribute('data-theme', 'dark');
+      const terminal = new HostTerminal(page, 'swarm-manager');
+      await terminal.enter();
+      await terminal.run(
+        'docker service create --help > /dev/null; docker node ls; seq 3 | sed s/2/x/ | awk "{print}"',
+      );
+      expect({ elsewhere, failures }).toEqual({ elsewhere: [], failures: [] });
+
+      const inBothThemes = async (): Promise<void> => {
+        for (const [theme, rules] of [['dark'], ['light', ['color-contrast']]] as const) {
+          await root.evaluate((html, name) => html.setAttribute('data-theme', name), theme);
+          expect(await violations(page, { rules })).toEqual([]);
+        }
+      };
+      await inBothThemes();
+      await page.setViewportSize(screens.phone);
+      if (name === 'home') return inBothThemes();
+      const views = page.getByRole('navigation', { name: { ko, en }[language].views });
+      for (const view of ['terminal', 'map', 'text'] as const) {
+        await views.getByRole('button', { name: { ko, en }[language][view] }).click();
+        await inBothThemes();
+      }
+    });
+
+for (const [preferred, shown] of [
+  ['ko-KR', 'ko'],
+  ['en-GB', 'en'],
+  ['fr-FR', 'en'],
+] as const)
+  test(`the first address leads to the language of the browser: ${preferred}`, async ({ browser, baseURL }) => {
+    const page = await browser.newPage({ locale: preferred, baseURL: baseURL! });
+    await page.goto('/');
+    await expect(page).toHaveURL(`/${shown}/`);
+    await page.close();
+  });
+
+test('the first address leads to the language chosen last', async ({ page }) => {
+  await page.goto('/en/glossary/');
+  await page.getByRole('link', { name: en.toOtherLabel }).click();
+  await expect(page).toHaveURL('/ko/glossary/');
+  await page.goto('/');
+  await expect(page).toHaveURL('/ko/');
+});
+
+test('without scripts the first address has links to both languages', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false, baseURL: baseURL! });
+  for (const [name, path] of [
+    ['한국어', '/ko/'],
+    ['English', '/en/'],
+  ] as const) {
+    await page.goto('/');
+    await page.getByRole('link', { name }).click();
+    await expect(page).toHaveURL(path);
+  }
+  await page.close();
+});
+
+test('the language switch opens the same page at the same step', async ({ page }) => {
+  await page.goto('/ko/service-modes/');
+  await page.getByRole('link', { name: ko.toOtherLabel }).click();
+  await expect(page).toHaveURL(/\/en\/service-modes\/#replicated$/);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+});
+
+test('the terminal does not take the focus; Enter enters it, Esc and Tab leave it', async ({ page }) => {
+  await page.goto('/en/service-modes/');
+  await settled(page);
+  const frame = page.locator('.screen[data-host="swarm-manager"]');
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
+  await frame.focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.type('echo typed');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('typed');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.screen') === null)).toBe(true);
+});
+
+const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
+
+for (const [name, size] of Object.entries(screens))
+  test(`the front page draws the cluster that its lab then has: ${name}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    const release = await hold(page, /\.js$/);
+    await page.goto('/en/', { waitUntil: 'commit' });
+    await expect(runningTasks(page)).toHaveCount(6);
+    const words = (): Promise<string[]> => page.locator('.map:visible').allInnerTexts();
+    const drawn = await words();
+    await release();
+    await expect(page.locator('.picture')).toHaveCount(0);
+    expect(await words()).toEqual(drawn);
+    for (const label of ['Power off swarm-manager', 'Unplug swarm-manager'])
+      await expect(page.locator('.map').getByRole('button', { name: label })).toBeVisible();
+
+    // A learner who returns gets the saved lab instead of the picture.
+    await page.getByRole('button', { name: 'docker service scale web=9' }).click();
+    await expect(runningTasks(page)).toHaveCount(9);
+    await page.reload({ waitUntil: 'domcontentloaded' });
+    expect(await page.locator('.picture').isVisible()).toBe(false);
+    await expect(runningTasks(page)).toHaveCount(9);
+  });
+
+test('the suggestions on the front page run in its terminal and change its cluster', async ({ page }) => {
+  await page.goto('/en/');
+  await settled(page);
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await page.getByRole('radio', { name: '10×', exact: true }).click();
+  await page.getByRole('button', { name: homeWords.en.endOne }).click();
+  const failed = page.locator('.map').getByRole('button', { name: /Failed$/ });
+  await expect(failed).toBeVisible();
+  await expect(runningTasks(page)).toHaveCount(6);
+  await page.getByRole('button', { name: 'docker service scale web=9' }).click();
+  // xterm does not draw a terminal outside of the window.
+  await terminal.screen.scrollIntoViewIfNeeded();
+  await expect.poll(() => terminal.text()).toContain('overall progress: 9 out of 9 tasks');
+  await terminal.expectPrompt();
+  await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
+  await terminal.screen.click();
+  await expect
+    .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'), { timeout: 20_000 })
+    .toContain('swarm-worker1 Down');
+});
+
+test('the address of a lesson that does not exist answers 404', async ({ page }) => {
+  const response = await page.goto('/en/no-such-lesson/');
+  expect(response?.status()).toBe(404);
+});
+
+for (const language of languages)
+  test(`the list of what is emulated can be unfolded and filtered, and axe finds nothing: ${language}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(screens.phone);
+    await page.goto(`/${language}/`);
+    await page.locator('footer.site').getByRole('link', { name: { ko, en }[language].emulated }).click();
+    const commands = page.locator('.family tbody th code:visible');
+    await expect(commands).toHaveCount(0);
+    await page.getByRole('navigation', { name: { ko, en }[language].contents }).getByText('docker node').click();
+    await expect(commands.first()).toHaveText('docker node demote');
+    expect(await violations(page)).toEqual([]);
+    await page.getByRole('searchbox').fill('service --replicas');
+    await expect(commands).toHaveText(['docker service create', 'docker service update']);
+    await page.getByRole('searchbox').fill('');
+    await page.getByRole('checkbox').check();
+    await expect(commands.filter({ hasText: 'docker scout' })).toHaveCount(1);
+    await expect(commands.filter({ hasText: 'docker service create' })).toHaveCount(0);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  });
+
+test('the front page marks lessons that are begun, and resumes them', async ({ page }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('swarmbox:progress:first-swarm', '{"steps":{"init":"solved","join-one":"begun"}}'),
+  );
+  await page.goto('/en/');
+  const resume = page.getByRole('link', { name: 'Resume lesson 1, step 2' });
+  await expect(resume).toHaveAttribute('href', /\/en\/first-swarm\/$/);
+  await expect(page.locator('.part .begun')).toContainText('Resume 1/6');
+});
+
+test('no script imports the entry file of the worker: WebKit would run it twice', () => {
+  const scripts = readdirSync('dist/_astro').filter((name) => name.endsWith('.js'));
+  const entries = scripts.filter((name) => name.startsWith('worker-'));
+  expect(entries).toHaveLength(1);
+  const imports = new RegExp(`(?:from|import)\\s*\\(?\\s*["'\`]\\./${entries[0]!.replaceAll('.', '\\.')}`);
+  expect(scripts.filter((name) => imports.test(readFileSync(`dist/_astro/${name}`, 'utf8')))).toEqual([]);
+});
+
+/** A script's imports, and theirs. */
+const importsOf = (name: string, found = new Set<string>()): Set<string> => {
+  const { staticImports } = parseSync(name, readFileSync(`dist/_astro/${name}`, 'utf8')).module;
+  for (const next of staticImports.map(({ moduleRequest }) => basename(moduleRequest.value)))
+    if (!found.has(next)) importsOf(next, found.add(next));
+  return found;
+};
+
+test('pages without a lab do not load its scripts', () => {
+  // Only the lab's code has the name of the channel between tabs.
+  const labCode = globSync('*.js', { cwd: 'dist/_astro' }).filter((name) =>
+    readFileSync(`dist/_astro/${name}`, 'utf8').includes('swarmbox:labs'),
+  );
+  expect(labCode).toHaveLength(1);
+  const wrong = globSync('dist/**/*.html').flatMap((file) => {
+    const page = parse(readFileSync(file, 'utf8'));
+    if (page.querySelector('#lab-page')) return [];
+    const scripts = page
+      .querySelectorAll('script[type="module"][src]')
+      .map((each) => basename(each.getAttribute('src')!));
+    return scripts
+      .filter((name) => [...importsOf(name)].some((other) => labCode.includes(other)))
+      .map((name) => [file, name]);
+  });
+  expect(wrong).toEqual([]);
+});
+
+test('a page with a lab preloads exactly the scripts that its first one imports, and its lesson', () => {
+  const known = new Map<string, string[]>();
+  let labs = 0;
+  for (const file of globSync('dist/**/*.html')) {
+    const page = parse(readFileSync(file, 'utf8'));
+    const preloaded = page.querySelectorAll('link[rel="modulepreload"]').map((link) => link.getAttribute('href')!);
+    const scripts = page
+      .querySelectorAll('head script[type="module"][src]')
+      .map((script) => script.getAttribute('src')!);
+    if (!page.querySelector('#lab-page[data-worker]')) {
+      expect(preloaded, file).toEqual([]);
+      continue;
+    }
+    labs++;
+    expect(scripts, file).toHaveLength(1);
+    const first = basename(scripts[0]!);
+    if (!known.has(first)) known.set(first, [...importsOf(first)].sort());
+    const names = preloaded.map((path) => basename(path));
+    const [lesson] = names.filter((name) => !known.get(first)!.includes(name));
+    const config = JSON.parse(page.querySelector('#lab-page')!.rawText) as object;
+    expect(lesson !== undefined, file).toBe('lesson' in config);
+    const needed = new Set([...known.get(first)!, ...(lesson === undefined ? [] : [lesson, ...importsOf(lesson)])]);
+    expect(names.sort(), file).toEqual([...needed].sort());
+  }
+  expect(labs).toBeGreaterThan(0);
+});
+
+test('code in the words of a page is shown as code, never as backticks', () => {
+  const hidden = /<(script|style|pre|code)\b[^>]*>[\s\S]*?<\/\1>|<astro-island[^>]*>|\sdata-(?:copy|items)="[^"]*"/g;
+  const found = globSync('dist/{ko,en}/**/*.html').filter((file) =>
+    readFileSync(file, 'utf8').replaceAll(hidden, '').includes('`'),
+  );
+  expect(found).toEqual([]);
+});

@@ -1,0 +1,76 @@
+/*
+ * Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
+ *
+ *   node tests/on-call/run.ts                    every cause in every application, then seeds 1 to 2000
+ *   node tests/on-call/run.ts --seeds 1-100      a range of seeds
+ *   node tests/on-call/run.ts 1-hard-77          one incident
+ *   node tests/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
+ *
+ * `--app NAME` keeps one application, and `--shard 1/2` every second case. `--run '[HOST:] COMMAND'`, which may be
+ * repeated, prints what commands show in the incident instead of proving it.
+ */
+import { parseArgs } from 'node:util';
+import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
+import { parseIncidentId } from '../../src/features/on-call/model/id.ts';
+import { namesOf } from '../../src/features/on-call/model/names.ts';
+import { commandOf } from '../../src/features/on-call/model/setup.ts';
+import { appsFor, caseOf, catalogue, chosenCase, seedCase, type Case } from './cases.ts';
+import { IncidentLab } from './incident-lab.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seeds: { type: 'string' },
+    app: { type: 'string' },
+    shard: { type: 'string', default: '1/1' },
+    run: { type: 'string', multiple: true },
+  },
+});
+
+function seedCases(range: string): Case[] {
+  const [from = 1, to = from] = range.split('-').map(Number);
+  return Array.from({ length: to - from + 1 }, (_, i) => seedCase(from + i));
+}
+
+function namedCases(name: string): Case[] {
+  const id = parseIncidentId(name);
+  if (typeof id === 'object') return [caseOf(id)];
+  const causes = name.split('+').map((each) => {
+    const cause = catalogue.causes.find((known) => known.id === each);
+    if (!cause) throw new Error(`There is no cause ${each}.`);
+    return cause;
+  });
+  return appsFor(causes).map((app, i) => chosenCase(causes, app, i + 1));
+}
+
+async function show({ name, id, plan }: Case, lines: readonly string[]): Promise<void> {
+  const incident = incidentFrom(id, plan);
+  const lab = await IncidentLab.open(incident);
+  console.log(`# ${name}\n# ${incident.report.text.en}`);
+  for (const text of lines) {
+    const [, host = '{manager}', line = text] = /^([\w{}-]+): (.*)/s.exec(text) ?? [];
+    const command = commandOf({ host, line }, namesOf(plan.app, plan.dbHost));
+    console.log(`${command.host}$ ${command.line}\n${(await lab.run(command)).output}`);
+  }
+  const { requests, failed, kinds } = await lab.watchTraffic(30);
+  console.log(`# ${failed} of the next ${requests} requests fail (${[...kinds].join(', ')})\n`);
+}
+
+const chosen = [...positionals.flatMap(namedCases), ...(values.seeds ? seedCases(values.seeds) : [])];
+const everything = (): Case[] => [...catalogue.causes.flatMap(({ id }) => namedCases(id)), ...seedCases('1-2000')];
+const [shard = 1, shards = 1] = values.shard.split('/').map(Number);
+const cases = (chosen.length > 0 ? chosen : everything())
+  .filter(({ plan }) => (values.app ?? plan.app.name) === plan.app.name)
+  .filter((_, i) => i % shards === shard - 1);
+
+if (values.run) for (const each of cases) await show(each, values.run);
+else {
+  let unfair = 0;
+  for (const { name, prove } of cases)
+    await prove().catch((error: unknown) => {
+      unfair++;
+      console.log(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+    });
+  console.log(`${cases.length - unfair} of ${cases.length} incidents are fair.`);
+  process.exitCode = unfair > 0 ? 1 : 0;
+}

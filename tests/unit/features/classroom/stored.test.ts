@@ -1,0 +1,136 @@
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { afterAll, expect, test } from 'vitest';
+import { Classes } from '../../../../src/features/classroom/server/classes.ts';
+import { upToDate, versionTable } from '../../../../src/features/classroom/server/schema.ts';
+import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
+import { linesFromText } from '../../../../src/sharing/index.ts';
+import { kinds } from './databases.ts';
+
+const hash = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
+
+/**
+ * A class in the format of the first release with classes. Never change this text: later releases must be able to
+ * migrate such a database.
+ */
+const firstFormat = `
+CREATE TABLE schema_version (version INTEGER NOT NULL);
+INSERT INTO schema_version VALUES (1);
+CREATE TABLE classes (code TEXT PRIMARY KEY, key_hash TEXT NOT NULL, settings TEXT NOT NULL, door_open INTEGER NOT NULL,
+  created BIGINT NOT NULL, used BIGINT NOT NULL, delete_at BIGINT NOT NULL);
+INSERT INTO classes VALUES ('calm-otter-47', '${hash('key')}', '{"lesson":"jobs","keepDays":7}', 1, 1000, 2000, 9000000000000);
+CREATE TABLE learners (id TEXT PRIMARY KEY, class TEXT NOT NULL, token_hash TEXT NOT NULL UNIQUE, name TEXT NOT NULL,
+  teacher INTEGER NOT NULL, joined BIGINT NOT NULL, seen BIGINT NOT NULL, batch BIGINT NOT NULL, lab BIGINT NOT NULL,
+  inputs INTEGER NOT NULL, now BIGINT NOT NULL, hand INTEGER NOT NULL, agreed INTEGER NOT NULL, standing TEXT, held TEXT,
+  held_since BIGINT, UNIQUE (class, name));
+INSERT INTO learners VALUES ('ada', 'calm-otter-47', '${hash('token')}', 'Ada', 0, 1500, 2000, 5, 3, 2, 1793610002000000, 1, 0,
+  '{"lesson":"jobs","step":"once","solved":[],"hints":1,"unmet":{"name":"svc(a)","text":{"ko":"없어요.","en":"None."}}}',
+  'once svc(a)', 1800);
+CREATE TABLE labs (learner TEXT NOT NULL, lab BIGINT NOT NULL, lesson TEXT, header TEXT NOT NULL, PRIMARY KEY (learner, lab));
+INSERT INTO labs VALUES ('ada', 3, 'jobs', '{"format":1,"emulator":"0.1.0","seed":"jobs","start":1793610000000000,
+  "topology":{"hosts":[{"name":"a","address":"10.0.0.1"}]},"images":"default"}');
+CREATE TABLE lines (learner TEXT NOT NULL, lab BIGINT NOT NULL, first INTEGER NOT NULL, since BIGINT NOT NULL,
+  lines TEXT NOT NULL, PRIMARY KEY (learner, lab, first));
+INSERT INTO lines VALUES ('ada', 3, 0, 1793610000000000, 'AoEFdGFiOmFscwEC');
+CREATE TABLE actions (class TEXT NOT NULL, n INTEGER NOT NULL, body TEXT NOT NULL, PRIMARY KEY (class, n));
+INSERT INTO actions VALUES ('calm-otter-47', 1, '{"deed":{"type":"pause","paused":true}}');
+CREATE INDEX classes_delete_at ON classes (delete_at);`;
+
+/** The same class in format 2. Never change this text either. */
+const secondFormat = `${firstFormat}
+CREATE TABLE records (learner TEXT NOT NULL, lesson TEXT NOT NULL, began BIGINT NOT NULL, body TEXT NOT NULL,
+  PRIMARY KEY (learner, lesson));
+INSERT INTO records VALUES ('ada', 'jobs', 1500, '{"solved":[],"hints":1}');
+ALTER TABLE learners ADD COLUMN hand_since BIGINT;
+UPDATE schema_version SET version = 2;`;
+
+/** The same class in format 3. Never change this text either. */
+const thirdFormat = `${secondFormat}
+ALTER TABLE learners ADD COLUMN too_large INTEGER NOT NULL DEFAULT 0;
+UPDATE schema_version SET version = 3;`;
+
+const all = await kinds();
+afterAll(() => Promise.all(all.map(({ leave }) => leave())));
+
+test.each(
+  all.flatMap((kind) =>
+    [firstFormat, secondFormat, thirdFormat].map((sql, i) => [kind.name, i + 1, kind, sql] as const),
+  ),
+)('a class that was stored on %s in format %d is complete', async (_name, _format, kind, stored) => {
+  await kind.replaceWith(stored);
+  const database = await kind.open();
+  const classes = new Classes(database);
+  expect((await classes.rows('calm-otter-47'))?.rows).toMatchObject([
+    {
+      name: 'Ada',
+      hand: true,
+      heldSince: 1800,
+      inputs: 2,
+      standing: { step: 'once', unmet: { name: 'svc(a)' } },
+      records: [{ lesson: 'jobs', solved: [], hints: 1 }],
+    },
+  ]);
+  const { parts, header } = await classes.labFor('calm-otter-47', 'key', 'ada', 0);
+  expect(header.topology.hosts).toHaveLength(1);
+  const typed = parts.flatMap(({ lines, since, first: from }) => linesFromText(lines, since, from));
+  expect(typed).toEqual([
+    { at: 1793610000000001, seq: 0, input: { type: 'terminal.input', terminal: 'tab:a', data: 'l' } },
+    { at: 1793610000000003, seq: 1, input: { type: 'terminal.input', terminal: 'tab:a', data: 's' } },
+  ]);
+  expect(await classes.rejoin('token')).toMatchObject({ name: 'Ada', last: 1, actions: [{ deed: { type: 'pause' } }] });
+  const before = await classes.rows('calm-otter-47');
+  await classes.remove('calm-otter-47', 'key', 'ada');
+  await classes.restore('calm-otter-47', 'key', 'ada');
+  expect(await classes.rows('calm-otter-47')).toEqual(before);
+  await database.close();
+});
+
+test('the file keeps nothing of a class that has ended', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
+  const database = await openSqlite(join(folder, 'class.db'));
+  const classes = new Classes(database);
+  const { code, key } = await classes.create({ keepDays: 1 });
+  await classes.join(code, { name: 'Grace Hopper', language: 'en' });
+  const holdsName = (): boolean =>
+    readdirSync(folder).some((file) => readFileSync(join(folder, file)).includes('Grace Hopper'));
+  expect(holdsName()).toBe(true);
+  await classes.end(code, key);
+  expect(holdsName()).toBe(false);
+  await database.close();
+  rmSync(folder, { recursive: true });
+});
+
+test('a database of a later release is refused, unchanged', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
+  const file = join(folder, 'class.db');
+  const later = new DatabaseSync(file);
+  later.exec('CREATE TABLE schema_version (version INTEGER NOT NULL); INSERT INTO schema_version VALUES (99)');
+  later.close();
+  await expect(openSqlite(file)).rejects.toThrow('is of a newer release');
+  const again = new DatabaseSync(file);
+  expect(again.prepare(`SELECT name FROM sqlite_master WHERE type = 'table'`).all()).toEqual([
+    { name: 'schema_version' },
+  ]);
+  again.close();
+  rmSync(folder, { recursive: true });
+});
+
+test('a database of an earlier release gets what later ones changed, and a new one too', () => {
+  const added = [["ALTER TABLE learners ADD COLUMN seat TEXT NOT NULL DEFAULT ''"], ['CREATE TABLE seats (name TEXT)']];
+  for (const [stored, before] of [
+    [1, firstFormat],
+    [undefined, versionTable],
+  ] as const) {
+    const database = new DatabaseSync(':memory:');
+    database.exec(before);
+    database.exec(upToDate(stored, added).join(';'));
+    expect(database.prepare('SELECT version FROM schema_version').all()).toMatchObject([{ version: 3 }]);
+    expect(database.prepare('SELECT seat FROM learners').all()).toHaveLength(stored === undefined ? 0 : 1);
+    expect(database.prepare('SELECT name FROM seats').all()).toEqual([]);
+    database.close();
+  }
+  expect(upToDate(3, added)).toEqual([]);
+});

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { effectOf } from '../../../../../src/features/on-call/model/debrief/effect.ts';
+
+test.each([
+  'docker service ls',
+  'docker service ps --no-trunc update',
+  'docker service update --help',
+  'docker service logs -f shop_web 2>&1 | grep "rm -rf; restart"',
+  'docker service inspect web --format "{{json .Spec}}" > /tmp/spec.json',
+  'for i in $(seq 6); do curl -sm 2 localhost >/dev/null || echo failed; done',
+  'docker exec -it -u root $(docker ps -q) sh',
+  'docker run --rm --network shop alpine nslookup db',
+  'docker swarm join-token worker',
+  'ssh swarm-worker1 iptables -L INPUT -n',
+  'ssh swarm-worker1',
+  'watch -n 1 docker node ls',
+  'systemctl status docker',
+  "sed -n '/image/p' stack.yml",
+  "awk '$3 > 1' list",
+  'ip route # then rm it',
+  'nano stack.yml',
+  'grep x <<EOF\nrm -rf /\nEOF',
+  'constructor',
+  '"unclosed',
+])('%j only looks', (command) => {
+  expect(effectOf(command)).toBe('looked');
+});
+
+test.each([
+  'docker service update --force shop_web',
+  'docker -H ssh://swarm-worker1 system prune -f',
+  'docker stack deploy -c stack.yml shop',
+  'docker compose -f a.yml up -d',
+  'docker run -d nginx',
+  'docker swarm ca --rotate',
+  'docker ps -q | xargs -n 1 docker rm -f',
+  'for s in a b; do docker service scale $s=2; done',
+  'docker exec -u root web sh -c "echo 1 > /etc/flag"',
+  'ssh swarm-worker2 "sudo iptables -D INPUT 1"',
+  'A=1 timeout 5 /usr/bin/systemctl restart docker',
+  'sed -i s/a/b/ stack.yml',
+  'cat > stack.yml <<EOF\nservices:\nEOF',
+  'echo x | tee -a /etc/hosts',
+  'ls\nufw allow 4789/udp',
+  'sh deploy.sh',
+  'docker exec db psql -c "ALTER USER shop NOLOGIN"',
+  './deploy',
+])('%j changes something', (command) => {
+  expect(effectOf(command)).toBe('changed');
+});

@@ -1,0 +1,67 @@
+// @module-tag slow
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeShiftHandIn } from '../../../../src/features/on-call/model/shift/hand-in.ts';
+import type { ShiftId } from '../../../../src/features/on-call/model/shift/id.ts';
+import { asText, attempt } from '../../../on-call/attempts.ts';
+
+const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 11 };
+const folder = mkdtempSync(join(tmpdir(), 'graded-'));
+const grade = (...args: string[]) =>
+  spawnSync(process.execPath, [resolve('scripts/swarmbox.mjs'), 'grade', ...args], { cwd: folder, encoding: 'utf8' });
+
+beforeAll(async () => {
+  const sections = [
+    { claim: 'resolved', lab: await asText(await attempt(shift, 0, 'repairs')) },
+    { claim: 'gaveUp', lab: await asText(await attempt(shift, 1, 'gives up')) },
+  ] as const;
+  const text = (name: string): string => writeShiftHandIn({ name, shift, sections });
+  writeFileSync(join(folder, 'ada.txt'), `\ufeff${text('Ada').replaceAll('\n', '\r\n')}`, 'utf16le');
+  writeFileSync(join(folder, 'cut.txt'), text('=Bo\x1b').slice(0, -20));
+  writeFileSync(join(folder, 'idle.txt'), writeShiftHandIn({ name: '', shift, sections: [] }));
+  writeFileSync(join(folder, 'notes.txt'), 'Hello');
+}, 60_000);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describe('swarmbox grade', { timeout: 60_000 }, () => {
+  it('prints a table with reasons and duplicates, and exits with 1 for a damaged incident', () => {
+    const { status, stdout } = grade('ada.txt', 'cut.txt');
+    expect(stdout).toMatch(/^Ada +1-easy-2-11 +1\/2 +Resolved \d+:\d\d +Given up \d+:\d\d +ada\.txt$/m);
+    expect(stdout).toMatch(/^=Bo +1-easy-2-11 +1\/2 +Resolved \d+:\d\d +No mark/m);
+    expect(stdout).toContain('cut.txt: Incident 2: This part of the file is damaged');
+    expect(stdout).toContain('cut.txt: Same work as Ada (ada.txt)');
+    expect(status).toBe(1);
+  });
+
+  it('exits with 0 for an intact file without marks, and prints CSV', () => {
+    const { status, stdout } = grade(
+      '--csv',
+      '--shift',
+      'https://example.com/en/on-call/#shift=1-easy-2-11',
+      'idle.txt',
+    );
+    expect(stdout.split('\r\n')[1]).toBe('idle.txt,idle.txt,1-easy-2-11,0,2,Not finished,,Not finished,,');
+    expect(status).toBe(0);
+  });
+
+  it('gives no marks for another shift, and goes on after files that it cannot read', () => {
+    const { status, stdout, stderr } = grade(
+      '--json',
+      '--shift',
+      '1-easy-2-12',
+      'notes.txt',
+      'lost.txt',
+      '.',
+      'ada.txt',
+    );
+    expect(JSON.parse(stdout)).toMatchObject({
+      files: [{ name: 'Ada', marks: 0, outOf: 2, incidents: [{ verdict: 'otherShift' }, { verdict: 'otherShift' }] }],
+      unreadable: [{ file: 'notes.txt' }, { file: 'lost.txt' }, { file: '.' }],
+    });
+    expect(stderr).toContain("notes.txt: This isn't a shift's hand-in file.");
+    expect(status).toBe(2);
+  });
+});

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { maxSeed, type IncidentId } from '../../../../src/features/on-call/model/id.ts';
+import { nextIncident, type Planner, type Wishes } from '../../../../src/features/on-call/model/next-seed.ts';
+
+const causes = [
+  { lesson: 'labels', area: 'placement' },
+  { lesson: 'drain', area: 'placement' },
+  { lesson: 'overlay', area: 'network' },
+];
+const plan: Planner = ({ seed, difficulty }) => ({
+  causes: [seed, ...(difficulty === 'hard' ? [seed + 1] : [])].map((n) => causes[(n - 1) % 3]!),
+});
+const easy = (seed: number): IncidentId => ({ version: 1, difficulty: 'easy', seed });
+const next = (wishes: Partial<Wishes>, random = 0): number | undefined =>
+  nextIncident({ difficulty: 'easy', lessons: undefined, played: [], ...wishes }, plan, random)?.seed;
+
+test('every cause of the next incident is from a finished lesson', () => {
+  expect(next({})).toBe(1);
+  expect(next({ lessons: new Set(['overlay']) })).toBe(3);
+  expect(next({ lessons: new Set(['drain', 'overlay']), difficulty: 'hard' })).toBe(2);
+});
+
+test("there is none if the learner's lessons don't cover one", () => {
+  expect(next({ lessons: new Set() })).toBeUndefined();
+  expect(next({ lessons: new Set(['overlay']), difficulty: 'hard' })).toBeUndefined();
+});
+
+test('it is new, and has another kind of cause than the last one if possible', () => {
+  expect(next({ played: [easy(1)] })).toBe(3);
+  expect(next({ played: [easy(1), easy(3)] })).toBe(6);
+  expect(next({ played: [easy(1)], lessons: new Set(['labels']) })).toBe(4);
+});
+
+test('the search wraps around after the last seed', () => {
+  expect(next({}, 0.9999999)).toBe(maxSeed);
+  expect(next({ played: [easy(maxSeed)] }, 0.9999999)).toBe(1);
+});

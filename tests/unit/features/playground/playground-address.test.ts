@@ -1,0 +1,64 @@
+import { deflateSync } from 'node:zlib';
+import { beforeEach, expect, test } from 'vitest';
+import { LabStore } from '../../../../src/client/storage/lab-store.ts';
+import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
+import { NamedLabs } from '../../../../src/features/playground/model/named-labs.ts';
+import { headerOf } from '../../../../src/lab/header.ts';
+import { starts } from '../../../../src/lessons/model/starts.ts';
+import { maxStackBytes, stackFragment, toText } from '../../../../src/sharing/index.ts';
+import { fileKind } from '../../../../src/features/playground/model/file-kind.ts';
+import { destinationOf } from '../../../../src/features/playground/model/playground-address.ts';
+
+const file = 'services:\n  web:\n    image: nginx # 웹\n';
+const header = headerOf(starts.S3, 'lab');
+let store: LabStore;
+beforeEach(() => void (store = new LabStore(new MemoryBackend())));
+
+const go = (address: string) => destinationOf(new URL(address, 'https://example.com/en/lab/'), store);
+/** A stack link as docs/playground.md describes it. */
+const linkTo = (content: string | Buffer): string => `#stack=1${deflateSync(content).toString('base64url')}`;
+
+test.each(['', '#text', '#map'])('the address "%s" opens the example without storing anything', async (address) => {
+  const { lab, preview, problem } = await go(address);
+  expect([lab.name, preview, problem]).toEqual(['example-shop', undefined, undefined]);
+  expect(await new NamedLabs(store).list()).toEqual([]);
+});
+
+test('the addresses of earlier releases lead to the same labs', async () => {
+  expect((await go('?lab=S3')).lab).toMatchObject({ key: 'lab S3', header });
+  expect((await go('?lab=M2')).lab).toMatchObject({ key: 'lab M2', header: { topology: starts.M2 } });
+  const classLink = `#class=${Buffer.from('{"seed":"monday"}').toString('base64url')}`;
+  expect((await go(classLink)).lab).toMatchObject({ key: 'class monday', header: { seed: 'monday' } });
+  expect(await go('?lab=constructor')).toMatchObject({ problem: { missing: 'constructor' } });
+});
+
+test('a shared lab keeps its name, and is previewed until it has been opened', async () => {
+  const text = await toText({ script: { header, lines: [] }, until: header.start, name: 'Outage' });
+  const { lab, preview } = await go(`#${text}`);
+  expect(lab).toMatchObject({ key: `shared ${text.slice(-16)}`, title: 'Outage' });
+  expect(preview).toBeDefined();
+  await store.update((labs) => labs.put(lab.key, lab.start!));
+  expect((await go(`#${text}`)).preview).toBeUndefined();
+});
+
+test('a stack link carries the file and its name, whoever compressed it', async () => {
+  expect((await go(await stackFragment({ name: 'shop', file }))).preview).toEqual({ stack: { name: 'shop', file } });
+  for (const link of [linkTo(file), `${linkTo(file)}==`, linkTo(Buffer.from(`\uFEFF${file}`, 'utf16le'))])
+    expect((await go(link)).preview).toEqual({ stack: { name: 'app', file } });
+});
+
+test.each([
+  ['a name with shell syntax', `${linkTo(file)}&name=a;reboot`, 'damaged'],
+  ['a name with a line break', `${linkTo(file)}&name=a%0A`, 'damaged'],
+  ['a name that is a flag', `${linkTo(file)}&name=--prune`, 'damaged'],
+  ['a missing end', linkTo(file).slice(0, -4), 'damaged'],
+  ['too large a file', linkTo('#'.repeat(maxStackBytes + 1)), 'large'],
+  ['a later format', '#stack=2abc', 'newer'],
+])('a stack link with %s is reported, and the example opens', async (_, link, fault) => {
+  expect(await go(link)).toMatchObject({ lab: { name: 'example-shop' }, problem: { link: 'stack', fault } });
+});
+
+test('opened files are told apart', () => {
+  const files = [file, `\uFEFF${file}`, '{ "services": {} }', '[{\n "ID": "a",\n "Spec": {}\n}]', 'https://a/#1abc'];
+  expect(files.map(fileKind)).toEqual(['stack', 'stack', 'stack', 'swarm', 'lab']);
+});

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { rehearse, type Rehearsal, type RehearsalInput } from '../../../../src/features/rehearsal/model/index.ts';
+import { findingIn, noRetries, quick, stackOf, twoHosts } from './stacks.ts';
+
+const file = (services: readonly string[]): string =>
+  `services:\n  ${services.join('\n  ')}\nvolumes: { vol-a: {}, vol-b: {}, vol-c: {}, vol-d: {} }\n`;
+
+const deploying = (services: readonly string[], more: Partial<RehearsalInput> = {}): Promise<Rehearsal> =>
+  rehearse({ name: 'shop', stack: stackOf(file(services)), ...quick, ...more });
+
+const aboutData = ({ findings }: Rehearsal): string[] =>
+  findings
+    .filter(({ kind }) => /volume|writers/.test(kind))
+    .map(({ service, severity, kind }) => `${service}: ${severity} ${kind}`)
+    .sort();
+
+const postgres = (more = ''): string => `image: "postgres:16", environment: { POSTGRES_PASSWORD: x${more} }`;
+const startFirst = 'deploy: { update_config: { order: start-first } }';
+
+describe('a new service', () => {
+  it('fails if it is a database that would lose its data', async () => {
+    const rehearsal = await deploying([
+      `db: { ${postgres()} }`,
+      `misplaced: { ${postgres()}, volumes: ["vol-a:/var/lib/postgresql"] }`,
+      'orders: { image: "mysql:8.4", environment: { MYSQL_ROOT_PASSWORD: x }, command: --skip-name-resolve }',
+      'docs: { image: "mongo:7" }',
+      'search: { image: "elasticsearch:8.15.0" }',
+    ]);
+    expect(aboutData(rehearsal)).toEqual([
+      'db: error unnamed-volume',
+      'docs: error unnamed-volume',
+      'misplaced: error unnamed-volume',
+      'orders: error unnamed-volume',
+      'search: error no-volume',
+    ]);
+    expect(rehearsal.verdict.text.en).toMatch(/^Not safe to deploy: db loses its data/);
+  });
+
+  it('only gets a warning if the loss is a guess, and none if its data is on another volume', async () => {
+    const rehearsal = await deploying([
+      'cache: { image: "redis:7" }',
+      'db: { image: "acme/store:1" }',
+      `db2: { image: "acme/store:1", volumes: ["vol-b:/data"], ${startFirst} }`,
+      `cron: { ${postgres()}, command: sleep 1d }`,
+      `inside: { ${postgres()}, volumes: ["vol-d:/var/lib/postgresql/data/base"] }`,
+      `moved: { ${postgres(', PGDATA: /pg/data')}, volumes: ["vol-a:/pg"] }`,
+      `unsure: { ${postgres()}, volumes: ["vol-c:\${DATA_PATH}"] }`,
+    ]);
+    expect(aboutData(rehearsal)).toEqual([
+      'cache: warning unnamed-volume',
+      'cron: warning unnamed-volume',
+      'db2: warning two-writers',
+      'db: warning no-volume',
+      'inside: warning unnamed-volume',
+      'unsure: warning unnamed-volume',
+    ]);
+  });
+
+  it('fails in a running stack too, where the same mistake in an unchanged service is an existing risk', async () => {
+    const old = [`old: { ${postgres()} }`, 'search: { image: "elasticsearch:8.15.0" }'];
+    const added = [`db: { ${postgres()} }`, `docs: { image: "mongo:7", volumes: ["vol-a:/data/db"], ${startFirst} }`];
+    expect(aboutData(await deploying([...old, ...added], { before: stackOf(file(old)) }))).toEqual([
+      'db: error unnamed-volume',
+      'docs: error two-writers',
+      'old: risk unnamed-volume',
+      'search: risk no-volume',
+    ]);
+  });
+});
+
+describe('a value from .env.example', () => {
+  const beside = { '.env.example': 'BLANK=\nSPACE=" "\nONE=1\nNAME=app\nFLAG=true\n' };
+  const environment = 'environment: { A: $BLANK, B: $SPACE, C: $ONE, D: $NAME, E: $FLAG }';
+  const withExample = (services: readonly string[], more: Partial<RehearsalInput> = {}) =>
+    deploying([], { stack: stackOf(file(services), beside), ...more });
+
+  it("doesn't excuse a data loss", async () => {
+    const app = `app: { image: "registry.example/app:1", ${environment}, volumes: ["vol-a:/uploads"], ${startFirst} }`;
+    const rehearsal = await withExample([app], { onlyChanges: false, ...twoHosts });
+    expect(findingIn(rehearsal, 'update-leaves-data').severity).toBe('error');
+  });
+
+  it('excuses only the failures of settings that use it', async () => {
+    const once = `deploy: { ${noRetries} }`;
+    const { findings } = await withExample([
+      `other: { image: "nginx:1.27", ${environment} }`,
+      `literal: { image: "alpine:3.19", command: [sh, -c, "exit 1", app, "true"], ${once} }`,
+      `placed: { image: "nginx:1.27", deploy: { placement: { constraints: [node.role == app] } } }`,
+      `using: { image: "alpine:3.19", command: [sh, -c, "exit 3", "$BLANK"], ${once} }`,
+      `db: { image: "postgres:16", environment: { POSTGRES_PASSWORD: $BLANK }, ${once} }`,
+    ]);
+    const failures = findings.filter(({ kind }) => kind === 'not-up' || kind === 'no-node');
+    expect(Object.fromEntries(failures.map(({ service = '', severity }) => [service, severity]))).toEqual({
+      literal: 'error',
+      placed: 'error',
+      using: 'warning',
+      db: 'warning',
+    });
+  });
+
+  it.each([
+    ['networks: [app]', 'error'],
+    ['networks: ["${NAME}"]', 'warning'],
+    ['volumes: ["${BLANK}:/data"]', 'warning'],
+  ])('makes the refusal of %s an %s', async (setting, severity) => {
+    const rehearsal = await withExample([`app:\n    image: nginx:1.27\n    ${environment}\n    ${setting}`]);
+    expect(findingIn(rehearsal, 'refused').severity).toBe(severity);
+  });
+});

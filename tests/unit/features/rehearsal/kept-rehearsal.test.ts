@@ -1,0 +1,69 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { emptyDraft, taskOf, type Draft } from '../../../../src/features/rehearsal/ui/state/draft.ts';
+import {
+  handOverFile,
+  keepRehearsal,
+  keptRehearsal,
+  takeHandedOver,
+} from '../../../../src/features/rehearsal/ui/state/saved-draft.ts';
+import { memoryStorage } from '../../ui/memory-storage.ts';
+
+const stack = 'services:\n  web:\n    image: nginx:$TAG\n';
+const draft: Draft = { ...emptyDraft, name: 'shop', stack, variables: { TAG: '1.27' }, prune: true };
+const report = { task: taskOf(draft), rehearsal: { name: 'x'.repeat(2_000) } as Rehearsal };
+
+afterEach(() => vi.unstubAllGlobals());
+
+/** Storage for values of this many characters. */
+function storageOf(room: number): Storage {
+  const storage = memoryStorage();
+  const { setItem } = storage;
+  storage.setItem = (key, value) => {
+    if (value.length > room) throw new DOMException('full', 'QuotaExceededError');
+    setItem(key, value);
+  };
+  vi.stubGlobal('sessionStorage', storage);
+  return storage;
+}
+
+test('the draft outlives a new release, but the report does not', () => {
+  storageOf(Infinity);
+  expect(keepRehearsal({ draft, report }, 'one')).toBe(true);
+  expect(keptRehearsal('one')).toEqual({ draft, report });
+  expect(keptRehearsal('two')).toEqual({ draft });
+});
+
+test('without enough room, the report goes first and then the swarm', () => {
+  storageOf(1_000);
+  expect(keepRehearsal({ draft, report }, '')).toBe(true);
+  expect(keptRehearsal('')).toEqual({ draft });
+  expect(keepRehearsal({ draft: { ...draft, swarm: 'a'.repeat(2_000) } }, '')).toBe(false);
+  expect(keptRehearsal('')).toEqual({ draft });
+  expect(keepRehearsal({ draft: { ...draft, stack: 'a'.repeat(2_000) } }, '')).toBe(false);
+  expect(keptRehearsal('')).toBeUndefined();
+});
+
+test('a draft from the former form opens with all its fields', () => {
+  const fields = { name: 'shop', stack: stack.replaceAll('\n', '\r\n'), before: 'services: {}', swarm: '[]' };
+  const former = { fields, done: { result: { rehearsal: { findings: [] } } }, open: [true], top: -300 };
+  storageOf(Infinity).setItem('swarmbox:rehearsal:2', JSON.stringify(former));
+  expect(keptRehearsal('')).toEqual({ draft: { ...emptyDraft, ...fields, stack, target: 'imported' } });
+  keepRehearsal({ draft }, '');
+  expect(keptRehearsal('')).toEqual({ draft });
+});
+
+test('a file from another page is taken once, and leaves the draft alone', () => {
+  storageOf(Infinity);
+  keepRehearsal({ draft }, '');
+  handOverFile('blog', 'services: {}');
+  expect(keptRehearsal('')).toEqual({ draft });
+  expect(takeHandedOver()).toEqual({ ...emptyDraft, name: 'blog', stack: 'services: {}' });
+  expect(takeHandedOver()).toBeUndefined();
+});
+
+test('a page without storage works', () => {
+  vi.stubGlobal('sessionStorage', undefined);
+  expect(keepRehearsal({ draft, report }, '')).toBe(false);
+  expect(keptRehearsal('')).toBeUndefined();
+});

@@ -1,8 +1,0 @@
-import type { DocumentNode, StepDocument } from '../../../src/lessons/document.ts';
-
-export const stepDocument = (id: string, body: DocumentNode[]): StepDocument => ({
-  id,
-  keywords: [],
-  body,
-  afterwards: [],
-});

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { condition, conditions } from '../../../../src/ui/words/conditions/index.ts';
+import { unmarkedNames } from '../../../course/style.ts';
+import { course } from '../../../../src/course/built-in.ts';
+
+test.each([
+  ['conv(myweb,2)', '`myweb`의 태스크 2개가 실행 중', '`myweb` is running 2 tasks'],
+  ['mode(global_web,global)', '`global_web`의 모드는 `global`', '`global_web` runs in `global` mode'],
+  ['conv(db,1)', '`db`의 태스크 1개가 실행 중', '`db` is running 1 task'],
+  [
+    'on(global_web,swarm-worker3)=1',
+    '`swarm-worker3`에 `global_web`의 태스크 1개',
+    '`swarm-worker3` has 1 `global_web` task',
+  ],
+  ['node(swarm-worker1,down)', '`swarm-worker1`의 상태는 `Down`', '`swarm-worker1` is `Down`'],
+  ['node(a,label disk=ssd)', '`a`에 라벨 `disk=ssd`가 있음', '`a` has the label `disk=ssd`'],
+  ['rows(a)=1', '노드 목록에 `a`가 1줄', '`a` has 1 row in the node list'],
+  ['spec(mem,limits.memory>0)', '`mem`에 메모리 제한이 있음', '`mem` has a memory limit'],
+  ['spec(a,update.delay=10s)', '`a`의 업데이트 간격은 `10s`', "`a`'s update delay is `10s`"],
+  ['cluster(taskHistory=2)', '태스크 기록 한도는 `2`', 'The task history limit is `2`'],
+  ['ask(replicas)', '질문에 답하기', 'Answer the question'],
+  ['vip(api,extra)', '`extra`에 `api`의 VIP가 있음', '`api` has a virtual IP on `extra`'],
+  [
+    'knows(client,api)>=2',
+    '`client`가 호출한 `api`의 태스크 2개 이상이 응답',
+    '`client` has reached 2 different `api` tasks',
+  ],
+  ['pub(web,80:80)', '`web`이 포트 `80:80`을 공개', '`web` publishes port `80:80`'],
+])('%s in words', (name, ko, en) => {
+  expect(condition({ name }, 'ko')).toBe(ko);
+  expect(condition({ name }, 'en')).toBe(en);
+});
+
+test('a condition on what was seen uses the words of the lesson', () => {
+  const what = { ko: 'web이 0개로 줄어든 것', en: 'web with no tasks' };
+  expect(condition({ name: 'seen(empty(web))', what }, 'en')).toBe('See web with no tasks');
+  expect(condition({ name: 'never(empty(web))', what }, 'ko')).toBe('web이 0개로 줄어든 것 피하기');
+});
+
+test('the name of an unknown check is shown as it is', () => {
+  expect(condition({ name: 'brandnew(x)' }, 'ko')).toBe('`brandnew(x)`');
+});
+
+test.each(course.lessons)('every check of a lesson has words: $id', (lesson) => {
+  for (const check of lesson.steps.flatMap((step) => step.checks))
+    for (const locale of ['ko', 'en'] as const)
+      expect(condition(check, locale), check.name).not.toMatch(/`\w+\(|^1 \w+s |\b\w+\.[a-z]+[A-Z]/);
+});
+
+test.each(course.lessons)('no two conditions of a step read the same: $id', (lesson) => {
+  for (const { id, checks } of lesson.steps)
+    for (const locale of ['ko', 'en'] as const)
+      expect(new Set(conditions(checks, locale)).size, `${id}: ${conditions(checks, locale).join(', ')}`).toBe(
+        checks.length,
+      );
+});
+
+test("the course's own labels are whole statements, with names marked as code", () => {
+  const steps = [...course.lessons, ...course.guides].flatMap((lesson) => lesson.steps);
+  for (const check of [...steps, ...course.challenges].flatMap(({ checks }) => checks)) {
+    if (!check.words && !check.what) continue;
+    const [en, ko] = [condition(check, 'en'), condition(check, 'ko')];
+    // A fragment such as "two tasks down at once" can read as the opposite of the goal.
+    expect(en).toMatch(/^[A-Z`]/);
+    expect(ko).not.toMatch(/(것|것 확인|것 피하기|상태|결과|요)$/);
+    expect([en, ko].flatMap(unmarkedNames)).toEqual([]);
+  }
+});

@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { readExercise } from '../../../../src/lessons/formats/exercise/index.ts';
+import { mistakeInWords } from '../../../../src/ui/words/mistakes.ts';
+
+const inKorean = (source: string): string[] => {
+  const read = readExercise(source);
+  return 'mistakes' in read ? read.mistakes.map((each) => mistakeInWords(each, 'ko')) : [];
+};
+
+const step = (more: object): object => ({ steps: [{ title: 'a', ...more }] });
+const check = (...one: unknown[]): object => step({ checks: [one], solution: ['ls'] });
+const question = (options: object, answer: string): object => ({ question: 'a', options, answer, reason: 'b' });
+
+test.each<[unknown, string]>([
+  [[], '실습: { … }처럼 쓴 객체여야 해요. 지금 값: 목록'],
+  [{ swarmbox: 2 }, 'swarmbox: 이 형식의 버전인 1이어야 해요. 지금 값: "2"'],
+  [{ hosts: 500 }, 'hosts: 1부터 9까지의 정수여야 해요. 지금 값: 500'],
+  [{ hosts: { managers: 9, workers: 9 } }, 'hosts: 호스트는 모두 합해 1대부터 9대까지여야 해요. 지금 값: 18'],
+  [{ hosts: { workers: 2 } }, 'hosts: 워커가 있으면 매니저도 있어야 해요'],
+  [{ steps: [{}] }, 'steps[0].title: "…"처럼 따옴표로 묶은 문자열이어야 해요. 지금은 비어 있어요'],
+  [{ setup: 'ls' }, 'setup: [ … ]처럼 쓴 목록이어야 해요. 지금 값: "ls"'],
+  [{ setup: Array(60).fill('ls') }, 'setup: 항목이 60개예요. 50개까지 쓸 수 있어요'],
+  [{ title: 'a'.repeat(5000) }, 'title: 4000자보다 길어요'],
+  [{ step: 1 }, '실습: "step" 필드는 없어요. 쓸 수 있는 필드: swarmbox, title'],
+  [step({ id: 'A b' }), 'steps[0].id: "A b"에는 영문 소문자와'],
+  [
+    {
+      steps: [
+        { title: 'a', id: 'x' },
+        { title: 'b', id: 'x' },
+      ],
+    },
+    'steps[1].id: "x" 이름이 두 번 나와요',
+  ],
+  [step({ checks: [['svc', 'web']] }), 'steps[0].solution: 풀이가 없어요'],
+  [step({ checks: ['svc'] }), 'steps[0].checks[0]: { … }처럼 쓴 객체여야 해요'],
+  [check(1), '조건의 이름으로 시작하는 목록이어야 해요: ["conv", "web", 6]'],
+  [check('convv', 'web'), 'steps[0].checks[0]: "convv" 조건은 없어요. 비슷한 조건: conv'],
+  [check('zzz'), 'steps[0].checks[0]: "zzz" 조건은 없어요'],
+  [check('img', 'web'), 'steps[0].checks[0]: [img,name,text]처럼 써야 해요'],
+  [check('running', 'web', '==', 2), 'steps[0].checks[0][2]: 다음 중 하나여야 해요: =, !='],
+  [check('idle', 'w9'), 'steps[0].checks[0][1]: "w9" 호스트는 없어요. 쓸 수 있는 호스트: swarm-manager'],
+  [check('only', 'web', 'zone'), '제약 조건이 아니에요: constraint expected one operator'],
+  [check('ask', question({ a: 'b' }, 'a')), '선택지가 두 개 이상 있어야 해요'],
+  [check('ask', question({ a: 'b', c: 'd' }, 'e')), '선택지 중 하나여야 해요: a, c'],
+  [{ setup: [{ type: 'flood' }] }, 'setup[0]: 실습에서 낼 수 있는 장애가 아니에요'],
+  [{ setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: /root/compose.yaml처럼 /로 시작하는 경로여야 해요'],
+  [{ images: { 'Shop: 1': {} } }, 'images["Shop: 1"]: 이미지 이름은 소문자로 적어야 해요'],
+  [{ images: { shop: { port: 'x' } } }, 'images["shop"].port: 포트 번호나 포트 번호의 목록이어야 해요'],
+  [{ images: { shop: { tags: 1 } } }, '태그의 목록이어야 해요'],
+  [{ images: { shop: { startsIn: -1 } } }, '0부터 86400까지의 초여야 해요'],
+  [{ images: { shop: { answers: { x: 'a' } } } }, '/로 시작하거나'],
+  [{ images: { shop: { answers: { '/': { status: 1 } } } } }, '200부터 599까지의 상태 코드여야 해요'],
+  [{ logins: { hub: 'me' } }, '"name:password" 형식의 문자열이어야 해요'],
+])('what is wrong with an exercise is told in Korean: %j', (exercise, words) => {
+  const told = inKorean(JSON.stringify(exercise));
+  expect(told.join('\n')).toContain(words);
+  for (const each of told) expect(each).toMatch(/: .*[가-힣]/);
+});
+
+test.each([
+  ['{\n  "hosts": 3,\n}', '3번째 줄, 1번째 글자: } 앞에 쉼표가 있어요'],
+  ['{ “hosts”: 3 }', '1번째 줄, 3번째 글자: JSON에서는 “ 대신 "로 묶어요'],
+  ['{ // three\n }', 'JSON에는 주석을 쓸 수 없어요'],
+  ['{', '내용이 중간에 끝났어요'],
+  ['{ "text": "one\ntwo" }', '줄을 바꿀 곳에는 \\n 기호를 쓰세요'],
+  ['{ "hosts" 3 }', '여기에는 올 수 없어요: "3 }"'],
+  [`"${'a'.repeat(300_000)}"`, '실습: 256 KB보다 길어요'],
+])('so is what is wrong with the JSON: %.20j', (source, words) => {
+  expect(inKorean(source).join()).toContain(words);
+});
+
+test('English pages show the words of the schema', () => {
+  expect(mistakeInWords('hosts: workers need a manager', 'en')).toBe('hosts: workers need a manager');
+});

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { patterns } from '../../../../src/ui/words/conditions/patterns.ts';
+import * as en from '../../../../src/ui/words/en/index.ts';
+import { fill, lookUp } from '../../../../src/ui/words/index.ts';
+import * as ko from '../../../../src/ui/words/ko/index.ts';
+import * as sections from '../../../../src/ui/words/sections.ts';
+
+/** Sections hold strings and groups of them, nothing else. */
+type Tree = string | { readonly [key: string]: Tree };
+
+/** All strings, each with its path. */
+function strings(tree: Tree, path = ''): [string, string][] {
+  if (typeof tree === 'string') return [[path, tree]];
+  return Object.entries(tree).flatMap(([key, value]) => strings(value, `${path}.${key}`));
+}
+
+/** The names of a string's placeholders, or of a pattern's groups. */
+const names = (text: string, name = /\{(\w+)[|}]/g): string[] =>
+  [...new Set([...text.matchAll(name)].map((match) => match[1]!))].sort();
+
+test('values and numbers are filled in', () => {
+  expect(fill(en.common.tasks, { n: 1 })).toBe('1 task');
+  expect(fill(en.common.tasks, { n: 3 })).toBe('3 tasks');
+  expect(fill(ko.common.updated, { all: 4, done: 1 })).toBe('새 태스크 4개 중 1개 실행 중');
+  expect(fill('{missing}', {})).toBe('{missing}');
+});
+
+test('a key that a group does not have finds nothing', () => {
+  expect(lookUp(en.common.links, 'cut')).toBe('cut');
+  expect(lookUp(en.common.links, 'constructor')).toBeUndefined();
+});
+
+test('both languages have the same keys and the same placeholders', () => {
+  const outline = (language: Tree): object =>
+    Object.fromEntries(strings(language).map(([path, text]) => [path, names(text)]));
+  expect(outline(ko)).toEqual(outline(en));
+});
+
+test('every section is exported with both of its languages', () => {
+  const pairs = Object.entries(en).map(([name, english]) => ({ en: english, ko: ko[name as keyof typeof ko] }));
+  expect(Object.values(sections)).toEqual(expect.arrayContaining(pairs));
+});
+
+test("a condition's placeholders are the groups of its pattern", () => {
+  for (const [pattern, key] of patterns)
+    expect(names(en.conditions[key]), key).toEqual(names(pattern.source, /\(\?<(\w+)>/g));
+});
+
+test('no text has an exclamation mark, and all Korean texts keep to the polite informal style', () => {
+  for (const [path, text] of [...strings(ko), ...strings(en)]) {
+    expect(text, path).not.toContain('!');
+    expect(text, path).not.toMatch(/니다\b|니다\./);
+  }
+});
