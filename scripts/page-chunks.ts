@@ -17,7 +17,8 @@ const files: Readonly<Record<string, readonly string[]>> = {
   common: [
     'words/from-page.ts',
     'storage/preferences.ts',
-    '../features/classroom/ui/state/membership.ts',
+    'storage/course-storage.ts',
+    'layout/site-root.ts',
     'lesson/go-to-step.ts',
     'controls/clipboard.ts',
     'challenge/challenge-result.ts',

@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import { findBrowser } from '../../scripts/browser.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
-import { classWords } from '../../src/ui/words/sections.ts';
+import { classWords } from '../../src/features/classroom/words/index.ts';
 import { User } from './user.ts';
 
 /* An author installs the package in an empty folder, creates a course in German, changes it, and uses it in every way. */

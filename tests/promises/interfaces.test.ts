@@ -52,6 +52,7 @@ test('the class server keeps its routes', async () => {
     classes,
     watchers: new Watchers(classes, database),
     address: () => undefined,
+    behindProxy: false,
   });
   const server = createServer((request, response) => void handle(request, response)).listen(0, '127.0.0.1');
   onTestFinished(async () => {

@@ -6,7 +6,7 @@ import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../lessons/model/text.ts';
 import { recalled, recallKey, stepsOf } from '../lesson/recall.ts';
 import { usagesOf, type Usage } from '../lesson/taught-commands.ts';
-import { challengeWords, commonWords, reviewWords, searchWords } from '../words/sections.ts';
+import { challengeWords, commonWords, searchWords } from '../words/sections.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { pagesOf } from './optional-pages.ts';
 
@@ -115,7 +115,7 @@ export class Edition {
   /** What a lesson is called beside the title of one of its steps: `Lesson 7`. */
   labelOf(lesson: Lesson): string {
     if (lesson.kind === 'guide') return lesson.title[this.locale];
-    if (lesson.kind === 'review') return reviewWords[this.locale].title;
+    if (lesson.kind === 'review') return searchWords[this.locale].review;
     const label = lesson.kind === 'challenge' ? challengeWords[this.locale].number : searchWords[this.locale].lesson;
     return fill(label, { n: this.numberOf(lesson) });
   }

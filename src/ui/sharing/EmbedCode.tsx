@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import { pageAddress, siteRoot } from '../../features/classroom/ui/state/membership.ts';
+import { pageAddress, siteRoot } from '../layout/site-root.ts';
 import { useLesson } from '../lab/context.tsx';
 import type { Locale, Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';

@@ -8,7 +8,6 @@ import { browserStore } from './browser-store.ts';
 import { coursePrefix } from './course-storage.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { savedWorkWords } from '../words/sections.ts';
-import { showProgress } from '../../site/home/progress.ts';
 import { inBrowser } from '../controls/in-browser.tsx';
 import { saveWork } from './save.ts';
 
@@ -34,7 +33,6 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
         return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
       });
       setSaid([fill(w.opened, added), ...problems].join(' '));
-      showProgress();
       dispatchEvent(new Event('swarmbox:imported'));
     } catch (error) {
       if (error instanceof EncodingError) setSaid(error.encoding === undefined ? w.faults.other : w.faults.encoding);

@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test';
 import { violations } from '../../axe.ts';
-import { classWords, planWords, sharingWords } from '../../../src/ui/words/sections.ts';
+import { sharingWords } from '../../../src/ui/words/sections.ts';
+import { planWords } from '../../../src/features/plans/words/index.ts';
+import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';

@@ -4,7 +4,8 @@ import { generateIncident } from '../../../src/features/on-call/model/generate.t
 import { parseShiftId, type ShiftId } from '../../../src/features/on-call/model/shift/id.ts';
 import { incidentsOf } from '../../../src/features/on-call/model/shift/incidents.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { classShiftWords, classWords, incidentWords, shiftWords } from '../../../src/ui/words/sections.ts';
+import { classShiftWords, incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
+import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { violations } from '../../axe.ts';
 import { startClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';

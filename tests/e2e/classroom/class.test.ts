@@ -4,7 +4,7 @@ import { findBrowser } from '../../../scripts/browser.ts';
 import type { BoardNews, SentLab } from '../../../src/features/classroom/model/protocol.ts';
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
 import { linesFromText } from '../../../src/sharing/index.ts';
-import { classWords } from '../../../src/ui/words/sections.ts';
+import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';

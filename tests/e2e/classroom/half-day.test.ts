@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type BrowserContext, type Page } from '@playwright/test';
-import { classWords } from '../../../src/ui/words/sections.ts';
+import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';

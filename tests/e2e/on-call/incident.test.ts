@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { generateIncident } from '../../../src/features/on-call/model/generate.ts';
-import { incidentWords } from '../../../src/ui/words/sections.ts';
+import { incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

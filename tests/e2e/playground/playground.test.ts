@@ -3,10 +3,12 @@ import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/in
 import { twinLine } from '../../../src/twin/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { denseMapWords, playgroundWords } from '../../../src/ui/words/sections.ts';
+import { denseMapWords } from '../../../src/ui/words/sections.ts';
+import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
+import { importErrorWords } from '../../../src/ui/words/sections.ts';
 
 const w = playgroundWords.en;
 /** The starting point that opens fastest. */
@@ -120,7 +122,7 @@ test('a swarm’s description becomes a copy of it, on a phone too', async ({ pa
   await page.getByRole('button', { name: w.importButton }).click();
   const field = page.getByLabel(w.importField);
   await field.fill('docker: command not found');
-  await expect(page.getByText(w.faults.empty)).toBeVisible();
+  await expect(page.getByText(importErrorWords.en.empty)).toBeVisible();
   await field.fill(described);
   await expect(page.getByRole('list', { name: w.differences })).toContainText('1 variable, 0 configs');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);

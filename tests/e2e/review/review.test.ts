@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { review } from '../../../src/ui/words/en/index.ts';
+import { review } from '../../../src/features/review/words/en/review.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

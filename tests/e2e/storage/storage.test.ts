@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { playgroundWords } from '../../../src/ui/words/sections.ts';
+import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { testOnDisk as test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

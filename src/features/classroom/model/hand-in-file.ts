@@ -1,5 +1,5 @@
 import { SharingError } from '../../../sharing/index.ts';
-import { cleanName } from './clean-name.ts';
+import { cleanName } from '../../../text/clean-name.ts';
 
 /*
  * What learners hand in as a file: a few lines that people can read, and after an empty line the labs in which the steps were

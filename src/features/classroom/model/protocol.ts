@@ -1,6 +1,6 @@
 import type { Ending } from '../../on-call/model/shift/attempt.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
-import type { Discussion, Who } from '../../plans/model/plan.ts';
+import type { Agenda } from '../../plans/model/agenda.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 
 /* Messages between the pages of a class and its server: JSON, described in docs/classroom.md. */
@@ -27,31 +27,6 @@ export interface ClassSettings {
   /** Days after the last input until everything is deleted. */
   readonly keepDays: number;
 }
-
-/** One part of the plan that a class follows. */
-export interface AgendaItem {
-  /** `lesson` includes challenges, and `joining` is the time for learners to join. */
-  readonly kind: 'lesson' | 'talk' | 'joining' | 'pause';
-  readonly title: Text;
-  readonly minutes: number;
-  /** The folder of the lesson or challenge. */
-  readonly folder?: string;
-  /** By default all steps of the lesson. */
-  readonly steps?: readonly string[];
-  readonly who?: Who;
-  readonly asks?: readonly Discussion[];
-}
-
-/** The plan that a class follows, as its teacher has arranged it, and where the class is in it. */
-export interface Agenda {
-  readonly items: readonly AgendaItem[];
-  /** The index of the current item; the number of items once the class is over. */
-  readonly at: number;
-  /** When the current item began. If a teacher leaves this out, the server fills in its own time. */
-  readonly since?: number;
-}
-
-export const agendaLimits = { items: 100, minutes: 600, title: 200 } as const;
 
 /** How far a learner is in a lesson, as their own page sees it. */
 export interface LearnerProgress {

@@ -19,7 +19,7 @@ import type {
 import { handInName, maxLearners } from '../model/protocol.ts';
 import { condition, statement, type Change, type Database, type Statement } from './database.ts';
 import { codeFrom } from '../model/class-code.ts';
-import { cleanName } from '../model/clean-name.ts';
+import { cleanName } from '../../../text/clean-name.ts';
 import { handedInLab, handInStatements } from './hand-ins.ts';
 import { animalFor, freeName, newCode } from './names.ts';
 import { recordsIn, recordStatements } from './records.ts';

@@ -24,7 +24,8 @@ import {
 } from '../../../lab/schema.ts';
 import { isHeader } from '../../../lab/valid-header.ts';
 import { isInput } from '../../../lab/valid.ts';
-import { agendaLimits, maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';
+import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';
+import { agendaLimits } from '../../plans/model/agenda.ts';
 import { Refused } from './refused.ts';
 
 /* Reads every field of a request's body by a schema, since any program can send requests. */

@@ -1,7 +1,7 @@
 import { clockText, duplicatesOf, gradeText, notesOn, scoreOf, type ShiftMarks } from '../model/shift/marks.ts';
 import { isOrdinary, type IncidentGrade } from '../model/shift/verdict.ts';
 import { emulatorVersion } from '../../../lab/header.ts';
-import { terminalText } from '../../rehearsal/model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 
 /* What `swarmbox grade` prints. */
 

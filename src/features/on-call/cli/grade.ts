@@ -1,14 +1,14 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { cleanName } from '../../classroom/model/clean-name.ts';
-import { toCsv } from '../../classroom/model/csv.ts';
+import { cleanName } from '../../../text/clean-name.ts';
+import { toCsv } from '../../../text/csv.ts';
 import { ShiftGrader } from '../model/shift/grader.ts';
 import { marksTable, type ShiftMarks } from '../model/shift/marks.ts';
 import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../model/shift/id.ts';
 import { isOrdinary, type IncidentGrade } from '../model/shift/verdict.ts';
 import { openLocalLab } from '../../../lab/local-port.ts';
-import { terminalText } from '../../rehearsal/model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 import { jsonReport, textReport, type Unreadable } from './grade-report.ts';
 import { fail, readOptions } from '../../../bin/options.ts';
 

@@ -8,7 +8,7 @@ import { IncidentPanel } from '../ui/IncidentPanel.tsx';
 import { IncidentTimeBar } from '../ui/IncidentTimeBar.tsx';
 import type { IncidentAttempt } from '../ui/state/incident.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { incidentPosterWords, incidentWords } from '../../../ui/words/sections.ts';
+import { incidentPosterWords, incidentWords } from '../words/index.ts';
 import { FrameLayout } from '../../../embed/lab/FrameLayout.tsx';
 import type { LabOptions } from '../../../embed/lab/options.ts';
 import { FramedReview } from './FramedReview.tsx';

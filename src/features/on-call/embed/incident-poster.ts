@@ -1,6 +1,6 @@
 import { parseIncidentId } from '../model/id.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { incidentPosterWords } from '../../../ui/words/sections.ts';
+import { incidentPosterWords } from '../words/index.ts';
 
 /* The script of frames for incidents, loaded before frame.ts, which uses it as `swarmboxIncidentPoster`. */
 

@@ -1,7 +1,7 @@
 import { useId, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 
 interface Props {
   locale: Locale;

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { LabContext } from '../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
 import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';

@@ -4,7 +4,7 @@ import type { Incident } from '../model/incident.ts';
 import { clockTime, markersOf, percent, recentShare, type MarkerKind } from './traffic-graph.ts';
 import type { IncidentAttempt } from './state/incident.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';

@@ -5,7 +5,7 @@ import { LabStore } from '../../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
 import type { EndedIncident } from './state/incident.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
 import { IncidentLayout } from './IncidentLayout.tsx';

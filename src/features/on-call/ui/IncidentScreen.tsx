@@ -10,7 +10,7 @@ import type { EndedIncident, IncidentAttempt } from './state/incident.ts';
 import type { LessonSteps } from './state/next-incident.ts';
 import { OnCallHistory } from './state/on-call-history.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { IncidentReplay } from './IncidentReplay.tsx';
 import { IncidentWorkbench } from './IncidentWorkbench.tsx';
 import { useFocusOnChange } from './OnCallPage.tsx';

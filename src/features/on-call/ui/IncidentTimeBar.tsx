@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { IncidentAttempt } from './state/incident.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 

@@ -5,7 +5,7 @@ import type { Incident } from '../model/incident.ts';
 import type { EndedIncident, IncidentAttempt } from './state/incident.ts';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { announceIncident } from './announce-incident.ts';
 import { HintBox } from './HintBox.tsx';
 import { IncidentGoal } from './IncidentGoal.tsx';

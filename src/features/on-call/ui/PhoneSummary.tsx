@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Micros } from '../../../client/phase.ts';
 import type { IncidentAttempt } from './state/incident.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { Clock, RecentFailures } from './IncidentPanel.tsx';
 

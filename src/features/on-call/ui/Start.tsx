@@ -5,7 +5,7 @@ import { formatIncidentId } from '../model/id.ts';
 import { browserHistory, finishedLessons, type LessonSteps } from './state/next-incident.ts';
 import { calendarDay, type PlayedIncidents } from './state/on-call-history.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { incidentWords, onCallStartWords } from '../../../ui/words/sections.ts';
+import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { StartByNumber } from './StartByNumber.tsx';
 import { StartNew } from './StartNew.tsx';
 import { RecentResults, Unfinished } from './StartPlayed.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { difficulties, maxSeed, type Difficulty, type IncidentIdProblem } from '../model/id.ts';
 import { typedIncident } from '../model/typed-id.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { incidentWords, onCallStartWords } from '../../../ui/words/sections.ts';
+import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { incidentHref } from './StartPlayed.tsx';
 
 /** Opens an incident that someone else has named. */

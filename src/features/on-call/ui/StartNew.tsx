@@ -4,7 +4,7 @@ import { difficulties, type Difficulty } from '../model/id.ts';
 import { pickIncident } from './state/next-incident.ts';
 import { preference, savePreference } from '../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { incidentWords, onCallStartWords } from '../../../ui/words/sections.ts';
+import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { incidentHref } from './StartPlayed.tsx';
 
 /** Starts an incident that the learner hasn't played, by default one that their finished lessons explain. */

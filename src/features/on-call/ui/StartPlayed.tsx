@@ -4,7 +4,7 @@ import type { IncidentResult } from '../model/result.ts';
 import { clockTime } from './traffic-graph.ts';
 import type { UnfinishedIncident } from './state/on-call-history.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { incidentWords, onCallStartWords } from '../../../ui/words/sections.ts';
+import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 
 /* The start screen's lists of incidents that the learner has opened before. */

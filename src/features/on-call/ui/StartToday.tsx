@@ -4,7 +4,7 @@ import { formatIncidentId, type IncidentId } from '../model/id.ts';
 import { countedDay, streakOf } from '../model/streak.ts';
 import { dayLength, type PlayedIncidents } from './state/on-call-history.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { onCallStartWords } from '../../../ui/words/sections.ts';
+import { onCallStartWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { incidentHref, incidentName, OutcomeBadge } from './StartPlayed.tsx';
 

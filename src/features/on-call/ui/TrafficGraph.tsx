@@ -11,7 +11,7 @@ import {
   type TrafficMarker,
 } from './traffic-graph.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 import './traffic-graph.css';
 
 interface Props {

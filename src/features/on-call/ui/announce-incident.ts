@@ -3,7 +3,7 @@ import { clockTime, percent, recentShare } from './traffic-graph.ts';
 import type { IncidentAttempt } from './state/incident.ts';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { incidentWords } from '../../../ui/words/sections.ts';
+import { incidentWords } from '../words/index.ts';
 
 /** Tells screen readers when requests start or stop failing, and when the incident is resolved. Returns how to stop. */
 export function announceIncident({ announcer, locale }: LabPage, attempt: IncidentAttempt): () => void {

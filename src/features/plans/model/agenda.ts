@@ -1,19 +1,45 @@
-import type { Agenda, AgendaItem, TeacherAction } from '../../classroom/model/protocol.ts';
+import type { Text } from '../../../lessons/model/text.ts';
+import type { Discussion, Who } from './plan.ts';
 
 /* Moving through the plan of a class, changing it, and telling its times. */
+
+/** One part of the plan that a class follows. */
+export interface AgendaItem {
+  /** `lesson` includes challenges, and `joining` is the time for learners to join. */
+  readonly kind: 'lesson' | 'talk' | 'joining' | 'pause';
+  readonly title: Text;
+  readonly minutes: number;
+  /** The folder of the lesson or challenge. */
+  readonly folder?: string;
+  /** By default all steps of the lesson. */
+  readonly steps?: readonly string[];
+  readonly who?: Who;
+  readonly asks?: readonly Discussion[];
+}
+
+/** The plan that a class follows, as its teacher has arranged it, and where the class is in it. */
+export interface Agenda {
+  readonly items: readonly AgendaItem[];
+  /** The index of the current item; the number of items once the class is over. */
+  readonly at: number;
+  /** When the current item began. If a teacher leaves this out, the server fills in its own time. */
+  readonly since?: number;
+}
+
+export const agendaLimits = { items: 100, minutes: 600, title: 200 } as const;
+
+/** A plan that a teacher can choose. */
+export interface PlanChoice {
+  readonly id: string;
+  readonly title: string;
+  readonly items: readonly AgendaItem[];
+}
 
 const minute = 60_000;
 
 /** Learners open the lesson of such an item. A demo runs on the teacher's screen only. */
-const isForLearners = (item: AgendaItem): item is AgendaItem & { readonly folder: string } =>
+export const isForLearners = (item: AgendaItem): item is AgendaItem & { readonly folder: string } =>
   item.folder !== undefined && item.who !== 'shown';
-
-/** What a teacher sends to take the class to an item, which also starts its clock. */
-export function actionsToReach(items: readonly AgendaItem[], at: number): TeacherAction[] {
-  const item = items[at];
-  const agenda: TeacherAction = { type: 'agenda', items, at };
-  return item && isForLearners(item) ? [agenda, { type: 'lesson', lesson: item.folder, title: item.title }] : [agenda];
-}
 
 /** The first lesson or challenge that learners open, from an index on. */
 export const nextForLearners = (

@@ -1,7 +1,7 @@
 import type { Question } from '../../../lessons/model/question.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { planWords } from '../../../ui/words/sections.ts';
+import { planWords } from '../words/index.ts';
 import { changesFirst } from '../../../ui/lesson/recall.ts';
 import type { Usage } from '../../../ui/lesson/taught-commands.ts';
 

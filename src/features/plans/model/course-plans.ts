@@ -1,11 +1,11 @@
 import { plans } from '../content/plans.ts';
-import type { AgendaItem } from '../../classroom/model/protocol.ts';
+import type { AgendaItem } from './agenda.ts';
 import { asLesson } from '../../../lessons/model/challenge.ts';
 import type { Plan } from './plan.ts';
-import type { PlanChoice } from '../../classroom/ui/teach/AgendaEditor.tsx';
+import type { PlanChoice } from './agenda.ts';
 import { scheduleOf, type Slot } from './schedule.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { planWords } from '../../../ui/words/sections.ts';
+import { planWords } from '../words/index.ts';
 import type { Edition } from '../../../ui/render/edition.ts';
 
 /** What a part of a plan is called. */

@@ -1,4 +1,4 @@
-import type { AgendaItem } from '../../classroom/model/protocol.ts';
+import type { AgendaItem } from '../model/agenda.ts';
 import { present } from './slides/presentation.ts';
 
 /** Makes the links to slides on a plan's page start the plan at their part. `data-present` is `DAY-PART`, both from 1. */

@@ -7,7 +7,7 @@ import { isStartingPoint } from '../model/new-lab.ts';
 import { sampleApps, type SampleAppName } from '../model/sample-apps.ts';
 import type { PlaygroundLab } from '../model/playground-address.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
 import { labTitle } from './lab-title.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../ui/words/index.ts';
-import type { PlaygroundWords } from '../../../ui/words/sections.ts';
+import type { PlaygroundWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 
 interface NumberProps {

@@ -3,7 +3,7 @@ import { hostsAfter } from '../../../lab/added-hosts.ts';
 import type { FromLab, Input } from '../../../lab/index.ts';
 import { maxPlaygroundHosts, nextHost } from '../model/new-lab.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 

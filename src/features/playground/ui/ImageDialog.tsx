@@ -4,7 +4,7 @@ import type { OwnImage } from '../../../lab/index.ts';
 import { isImageName } from '../../../lab/own-images.ts';
 import { behaviorOf, imageFailures, settingsOf, type ImageFailure } from '../model/defined-images.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { Dialog } from './Dialog.tsx';
 
 interface Props {

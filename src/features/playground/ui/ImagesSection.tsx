@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { OwnImage } from '../../../lab/index.ts';
 import { definedImages, settingsOf } from '../model/defined-images.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { ImageDialog } from './ImageDialog.tsx';

@@ -4,11 +4,12 @@ import type { SavedLab } from '../../../client/storage/saved-lab.ts';
 import { TwinError, twinLine, twinOf, type TwinFault, type TwinLab } from '../../../twin/index.ts';
 import { fileKind } from '../model/file-kind.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
 import { Dialog } from './Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
+import { importErrorWords } from '../../../ui/words/sections.ts';
 
 /** How long the imported swarm has run when it's first shown, in microseconds. By then most tasks have started. */
 const startTime = 30_000_000;
@@ -59,7 +60,7 @@ export default function ImportDialog(props: Props): JSX.Element {
               </button>
             </div>
           ) : (
-            fault && <p class="mistake">{w.faults[fault]}</p>
+            fault && <p class="mistake">{importErrorWords[locale][fault]}</p>
           )}
           {twin && <Summary twin={twin} locale={locale} />}
         </div>

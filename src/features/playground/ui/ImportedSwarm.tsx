@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Twin } from '../../../lab/index.ts';
 import { differencesOf, servicesAsImported } from '../../../twin/index.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 
 /** How closely the open lab matches the swarm that it was imported from. */

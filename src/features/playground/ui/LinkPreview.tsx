@@ -6,7 +6,8 @@ import type { LinkedStack, SharedLab } from '../../../sharing/index.ts';
 import { deployCommand } from '../model/new-lab.ts';
 import type { LinkContent, PlaygroundLab } from '../model/playground-address.ts';
 import { fill, lookUp, type Locale } from '../../../ui/words/index.ts';
-import { commonWords, playgroundWords, sharingWords } from '../../../ui/words/sections.ts';
+import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';
 import { LabPoster } from './LabPoster.tsx';
 

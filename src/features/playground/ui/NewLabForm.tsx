@@ -12,7 +12,7 @@ import {
 import { sampleApps, type SampleAppName } from '../model/sample-apps.ts';
 import { maxNameLength } from '../model/playground-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { Counter, NumberInput } from './Counter.tsx';
 
 /** The kinds of hosts, with the limits of each. */

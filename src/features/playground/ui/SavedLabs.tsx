@@ -5,7 +5,7 @@ import { problemOf } from '../../../client/storage/backend.ts';
 import type { NamedLab, NamedLabs } from '../model/named-labs.ts';
 import { builtInStart, maxNameLength } from '../model/playground-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
 import { displayName } from './lab-title.ts';

@@ -6,7 +6,8 @@ import { fileKind } from '../model/file-kind.ts';
 import type { SampleAppName } from '../model/sample-apps.ts';
 import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { playgroundWords, sharingWords } from '../../../ui/words/sections.ts';
+import { sharingWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 import { AboutLab } from './AboutLab.tsx';
@@ -18,6 +19,7 @@ import { labTitle } from './lab-title.ts';
 import { NewLabForm } from './NewLabForm.tsx';
 import { SavedLabs } from './SavedLabs.tsx';
 import { StartingPoints } from './StartingPoints.tsx';
+import { importErrorWords } from '../../../ui/words/sections.ts';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
 const ImportedSwarm = lazy(() => import('./ImportedSwarm.tsx'));
@@ -88,7 +90,11 @@ export function SidePanel({ current, app, problem, rehearsalPage }: Props): JSX.
         <button type="button" class="btn s" onClick={() => setDialog({ kind: 'stack', text: '' })}>
           {w.stackButton}
         </button>
-        <OpenFile label={w.openFile} onText={openFile} onUnreadable={() => setError(w.faults.encoding)} />
+        <OpenFile
+          label={w.openFile}
+          onText={openFile}
+          onUnreadable={() => setError(importErrorWords[locale].encoding)}
+        />
       </footer>
       {dialog?.kind === 'swarm' && (
         <ImportDialog

@@ -4,11 +4,12 @@ import type { SavedLab } from '../../../client/storage/saved-lab.ts';
 import { isStackName, maxStackBytes, stackFragment } from '../../../sharing/index.ts';
 import { stackLab } from '../model/new-lab.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
 import { Dialog } from './Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
+import { importErrorWords } from '../../../ui/words/sections.ts';
 
 /** The longest link that chat and email apps leave intact. */
 const longestSafeLink = 8192;
@@ -54,7 +55,9 @@ export default function StackDialog({ locale, t, initialText, rehearsalPage, onS
           <FileField label={w.stackField} text={file} rows={8} {...fileEvents} />
           <OpenFile label={w.chooseFile} {...fileEvents} />
           <small class="mistake" role="status">
-            {isUnreadable ? w.faults.encoding : isTooLarge && fill(w.stackTooLarge, { n: maxStackBytes / 1024 })}
+            {isUnreadable
+              ? importErrorWords[locale].encoding
+              : isTooLarge && fill(w.stackTooLarge, { n: maxStackBytes / 1024 })}
           </small>
         </div>
         <div class="field">

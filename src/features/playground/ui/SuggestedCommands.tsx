@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { shownLine } from '../../../lessons/model/actions.ts';
 import type { SampleAppName } from '../model/sample-apps.ts';
 import { suggestedCommands } from '../model/suggested-commands.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 
 /** Commands to try, below the terminal. `command-buttons.ts` listens to their buttons. */

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { sampleAppIn } from '../model/sample-apps.ts';
 import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { playgroundWords } from '../../../ui/words/sections.ts';
+import { playgroundWords } from '../words/index.ts';
 import { LabContext } from '../../../ui/lab/context.tsx';
 import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
 import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';

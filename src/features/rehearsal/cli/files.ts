@@ -3,7 +3,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { faultsOf } from '../../../lab/compose-files.ts';
 import { stackName, type Stack } from '../model/index.ts';
-import { terminalText } from '../model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 import { folderBeside } from './disk-files.ts';
 import { fail } from '../../../bin/options.ts';
 import { readText } from '../../../bin/read-text.ts';

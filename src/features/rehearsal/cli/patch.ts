@@ -1,7 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Fix } from '../model/index.ts';
-import { terminalText } from '../model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 import { quoted } from '../model/supply/index.ts';
 import { fail } from '../../../bin/options.ts';
 

@@ -1,5 +1,5 @@
 import type { ServiceChange, TrialName } from '../model/index.ts';
-import { terminalText } from '../model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 import { changesText, type TextOptions } from '../model/report/text.ts';
 
 interface Stream {

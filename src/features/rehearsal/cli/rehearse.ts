@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../model/env-file.ts';
 import { failsOn, rehearse, type RehearsalInput } from '../model/index.ts';
 import { annotationsOf } from '../model/report/annotations.ts';
-import { terminalText } from '../model/report/escape.ts';
+import { terminalText } from '../../../text/escape.ts';
 import { jsonOf } from '../model/report/json.ts';
 import { markdownOf } from '../model/report/markdown.ts';
 import { textOf } from '../model/report/text.ts';

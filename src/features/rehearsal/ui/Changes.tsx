@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { FieldChange, ServiceChange } from '../model/index.ts';
 import { fill } from '../../../ui/words/index.ts';
-import type { RehearsalWords } from '../../../ui/words/sections.ts';
+import type { RehearsalWords } from '../words/index.ts';
 import { useRehearsal } from './context.ts';
 import { ServiceName } from './parts.tsx';
 

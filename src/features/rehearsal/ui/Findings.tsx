@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Finding, Rehearsal } from '../model/index.ts';
 import { bySimilarity, changedLines, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
 import { canWatch } from './state/replay.ts';
-import { pageAddress } from '../../classroom/ui/state/membership.ts';
+import { pageAddress } from '../../../ui/layout/site-root.ts';
 import { fill, lookUp } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';

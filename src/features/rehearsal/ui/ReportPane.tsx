@@ -7,7 +7,8 @@ import { groupsOf } from './state/findings.ts';
 import type { Report } from './state/saved-draft.ts';
 import type { Attempt } from './state/session.ts';
 import { fill, lookUp } from '../../../ui/words/index.ts';
-import { playgroundWords, type RehearsalWords } from '../../../ui/words/sections.ts';
+import type { RehearsalWords } from '../words/index.ts';
+import { importErrorWords } from '../../../ui/words/sections.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Changes } from './Changes.tsx';
 import { useRehearsal } from './context.ts';
@@ -107,7 +108,7 @@ function Header({ attempt, report }: { attempt: Attempt | undefined; report: Rep
     if (status === 'running') return { title: w.progress.title, about: progressText(attempt, w) };
     if (status === 'cancelled') return w.cancelled;
     if (status === 'crashed') return { ...w.crashed, outcome: 'fails' };
-    return { title: w.swarm.unreadable, about: playgroundWords[locale].faults[status], outcome: 'fails' };
+    return { title: w.swarm.unreadable, about: importErrorWords[locale][status], outcome: 'fails' };
   })();
   const isRunning = attempt?.status === 'running';
   const progress = attempt?.progress;

@@ -2,7 +2,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { RehearsalSession } from './state/session.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import type { RehearsalWords } from '../../../ui/words/sections.ts';
+import type { RehearsalWords } from '../words/index.ts';
 
 interface RehearsalContextValue {
   readonly session: RehearsalSession;

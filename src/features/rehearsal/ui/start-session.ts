@@ -1,7 +1,7 @@
 import { effect, signal, type ReadonlySignal } from '@preact/signals';
 import type { Answer } from '../model/worker.ts';
 import { releaseTag } from '../../../ui/offline/protocol.ts';
-import { siteRoot } from '../../classroom/ui/state/membership.ts';
+import { siteRoot } from '../../../ui/layout/site-root.ts';
 import { keepRehearsal, keptRehearsal, takeHandedOver } from './state/saved-draft.ts';
 import { RehearsalSession, type StartWorker } from './state/session.ts';
 

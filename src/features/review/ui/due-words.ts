@@ -1,6 +1,6 @@
 import type { Agenda, Schedule } from '../../../client/review-schedule.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { reviewWords } from '../../../ui/words/sections.ts';
+import { reviewWords } from '../words/index.ts';
 
 /** `tomorrow`, `in 4 days`. */
 export const inDays = (days: number, locale: Locale): string =>

@@ -1,6 +1,6 @@
 import { currentAgenda, watchAgenda, type ListedTask, type ScheduledTask } from '../model/reviews.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { reviewWords } from '../../../ui/words/sections.ts';
+import { reviewWords } from '../words/index.ts';
 import { inDays, summaryOf } from './due-words.ts';
 
 /** Fills the lists of ReviewList.astro, and keeps them up to date. */

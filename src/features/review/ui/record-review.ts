@@ -3,7 +3,7 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { dayOf, scheduleOf } from '../../../client/review-schedule.ts';
 import { browserReviews } from '../model/reviews.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { reviewWords } from '../../../ui/words/sections.ts';
+import { reviewWords } from '../words/index.ts';
 import { inDays } from './due-words.ts';
 
 /**

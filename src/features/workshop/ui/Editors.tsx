@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { preference, savePreference } from '../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { lessonEditorWords } from '../../../ui/words/sections.ts';
+import { lessonEditorWords } from '../words/index.ts';
 import { Tabs } from '../../../ui/controls/Tabs.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 

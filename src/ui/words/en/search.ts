@@ -5,6 +5,8 @@ export const search = {
   failed: 'Search could not be loaded.',
   /** The search shows the lesson of each result. */
   lesson: 'Lesson {n}',
+  lessonNumber: '{n}',
+  review: 'Review',
   instead: 'Other ways to find it',
   nothing: 'No results. Try fewer words, a command or an error message.',
 };

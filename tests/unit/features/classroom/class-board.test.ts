@@ -3,7 +3,7 @@ import type { LearnerRow } from '../../../../src/features/classroom/model/protoc
 import { connectToClass, type ClassConnection } from '../../../../src/features/classroom/model/server-connection.ts';
 import { inBoardOrder, isAway } from '../../../../src/features/classroom/ui/state/board-order.ts';
 import { BoardState } from '../../../../src/features/classroom/ui/state/board.ts';
-import { siteRoot } from '../../../../src/features/classroom/ui/state/membership.ts';
+import { siteRoot } from '../../../../src/ui/layout/site-root.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 
 const minute = 60_000;

@@ -11,7 +11,7 @@ import {
   sameWorkAs,
   stepStatesOf,
 } from '../../../../src/features/classroom/ui/state/handed-in.ts';
-import { classWords } from '../../../../src/ui/words/sections.ts';
+import { classWords } from '../../../../src/features/classroom/words/index.ts';
 import { openLocalLab } from '../../../../src/lab/local-port.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { readLesson } from '../../../content.ts';

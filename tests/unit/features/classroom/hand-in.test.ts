@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codesIn, mistypedIn } from '../../../../src/features/classroom/model/chat-log.ts';
-import { cleanName } from '../../../../src/features/classroom/model/clean-name.ts';
-import { toCsv } from '../../../../src/features/classroom/model/csv.ts';
+import { cleanName } from '../../../../src/text/clean-name.ts';
+import { toCsv } from '../../../../src/text/csv.ts';
 import {
   codeNumber,
   codeOf,

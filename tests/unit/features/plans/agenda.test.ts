@@ -1,18 +1,14 @@
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
-  actionsToReach,
   itemAfter,
   minutesLeft,
   startTimes,
   withoutItem,
   withSwap,
 } from '../../../../src/features/plans/model/agenda.ts';
-import type {
-  AgendaItem,
-  Batch,
-  LearnerProgress,
-  LearnerRow,
-} from '../../../../src/features/classroom/model/protocol.ts';
+import { actionsToReach } from '../../../../src/features/classroom/model/agenda-actions.ts';
+import type { Batch, LearnerProgress, LearnerRow } from '../../../../src/features/classroom/model/protocol.ts';
+import type { AgendaItem } from '../../../../src/features/plans/model/agenda.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
 import { headerOf, topologyOf } from '../../../../src/lab/index.ts';

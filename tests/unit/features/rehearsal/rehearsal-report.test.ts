@@ -13,7 +13,7 @@ import {
 } from '../../../../src/features/rehearsal/ui/state/findings.ts';
 import { replayOf } from '../../../../src/features/rehearsal/ui/state/replay.ts';
 import { lossRows, serviceRows } from '../../../../src/features/rehearsal/ui/state/what-if.ts';
-import { rehearsal as words } from '../../../../src/ui/words/en/index.ts';
+import { rehearsal as words } from '../../../../src/features/rehearsal/words/en/rehearsal.ts';
 
 const secret = 'hunter2';
 let rehearsal: Rehearsal;

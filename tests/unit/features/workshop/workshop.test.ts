@@ -16,7 +16,7 @@ import {
   written,
 } from '../../../../src/features/workshop/ui/exercise/draft.ts';
 import { mistakeInForm, placeInWords } from '../../../../src/features/workshop/ui/exercise/places.ts';
-import { workshopWords } from '../../../../src/ui/words/sections.ts';
+import { workshopWords } from '../../../../src/features/workshop/words/index.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];
 

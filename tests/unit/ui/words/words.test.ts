@@ -1,3 +1,5 @@
+import { globSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { patterns } from '../../../../src/ui/words/conditions/patterns.ts';
 import * as en from '../../../../src/ui/words/en/index.ts';
@@ -7,6 +9,11 @@ import * as sections from '../../../../src/ui/words/sections.ts';
 
 /** Sections hold strings and groups of them, nothing else. */
 type Tree = string | { readonly [key: string]: Tree };
+
+const ofFeatures = await Promise.all(globSync('src/features/*/words/index.ts').map((file) => import(resolve(file))));
+const allSections: Record<string, Record<'en' | 'ko', Tree>> = Object.assign({}, sections, ...ofFeatures);
+const allIn = (locale: 'en' | 'ko'): Tree =>
+  Object.fromEntries(Object.entries(allSections).map(([name, section]) => [name, section[locale]]));
 
 /** All strings, each with its path. */
 function strings(tree: Tree, path = ''): [string, string][] {
@@ -33,7 +40,7 @@ test('a key that a group does not have finds nothing', () => {
 test('both languages have the same keys and the same placeholders', () => {
   const outline = (language: Tree): object =>
     Object.fromEntries(strings(language).map(([path, text]) => [path, names(text)]));
-  expect(outline(ko)).toEqual(outline(en));
+  expect(outline(allIn('ko'))).toEqual(outline(allIn('en')));
 });
 
 test('every section is exported with both of its languages', () => {
@@ -47,7 +54,7 @@ test("a condition's placeholders are the groups of its pattern", () => {
 });
 
 test('no text has an exclamation mark, and all Korean texts keep to the polite informal style', () => {
-  for (const [path, text] of [...strings(ko), ...strings(en)]) {
+  for (const [path, text] of [...strings(allIn('ko')), ...strings(allIn('en'))]) {
     expect(text, path).not.toContain('!');
     expect(text, path).not.toMatch(/니다\b|니다\./);
   }

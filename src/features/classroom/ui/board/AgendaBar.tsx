@@ -2,8 +2,9 @@ import type { JSX } from 'preact';
 import type { BoardState } from '../state/board.ts';
 import { slidesOf } from '../../../plans/ui/slides/presentation.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, planWords } from '../../../../ui/words/sections.ts';
-import { AgendaEditor, BookletLink, type PlanChoice } from '../teach/AgendaEditor.tsx';
+import { agendaWords, planWords } from '../../../plans/words/index.ts';
+import { AgendaEditor, BookletLink } from '../teach/AgendaEditor.tsx';
+import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import { TimeLeft } from '../../../plans/ui/slides/TimeLeft.tsx';
 

@@ -1,11 +1,12 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { toCsv } from '../../model/csv.ts';
+import { toCsv } from '../../../../text/csv.ts';
 import type { LearnerRow, LessonRecord } from '../../model/protocol.ts';
 import { scoreOf, type ShiftMarks } from '../../../on-call/model/shift/marks.ts';
 import { scoreIn } from '../state/revisions.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classShiftWords, classWords } from '../../../../ui/words/sections.ts';
+import { classShiftWords } from '../../../on-call/words/index.ts';
+import { classWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 

@@ -4,7 +4,7 @@ import type { Input } from '../../../../lab/index.ts';
 import type { BoardState } from '../state/board.ts';
 import { switchTo } from '../state/people.ts';
 import { fill, type Messages } from '../../../../ui/words/index.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { ShowButton } from './ShowButton.tsx';
 import { itemOf, LessonOptions, type LessonChoice } from '../teach/LessonOptions.tsx';
 

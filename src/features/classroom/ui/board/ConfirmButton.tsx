@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 
 interface Props {
   readonly w: ClassWords;

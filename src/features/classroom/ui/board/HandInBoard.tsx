@@ -11,7 +11,7 @@ import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { loadGrader } from '../../../on-call/ui/shift/load-grader.ts';
 import { textIn } from '../../../../ui/controls/read-text-file.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classWords, type ClassWords } from '../../../../ui/words/sections.ts';
+import { classWords, type ClassWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { ConfirmButton } from './ConfirmButton.tsx';
 import { LessonTable } from './LessonTable.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { classPath, type ServerInfo } from '../../model/protocol.ts';
-import { siteRoot } from '../state/membership.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import { siteRoot } from '../../../../ui/layout/site-root.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 
 const isOnlyHere = ({ hostname }: URL): boolean => /^(localhost|127\.|\[::1\]$)/.test(hostname);

@@ -4,7 +4,7 @@ import type { LearnerRow } from '../../model/protocol.ts';
 import { hintAsMessage } from '../../../../lessons/model/hints.ts';
 import type { BoardState } from '../state/board.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { loadLesson } from '../../../../ui/lab/load-lesson.ts';
 import { MirrorView } from './MirrorView.tsx';

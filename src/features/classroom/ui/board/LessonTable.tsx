@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 
 /** The learners of one lesson, with a column for each step. The board names the last column. */

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { RemovedLearner } from '../../model/protocol.ts';
 import type { BoardState } from '../state/board.ts';
 import { fill } from '../../../../ui/words/index.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { ConfirmButton } from './ConfirmButton.tsx';
 
 interface Props {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { LearnerProgress } from '../../model/protocol.ts';
-import { toCsv } from '../../model/csv.ts';
+import { toCsv } from '../../../../text/csv.ts';
 import {
   clockText,
   gradeText,
@@ -11,7 +11,8 @@ import {
 } from '../../../on-call/model/shift/marks.ts';
 import { isOrdinary, type IncidentGrade } from '../../../on-call/model/shift/verdict.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classShiftWords, classWords } from '../../../../ui/words/sections.ts';
+import { classShiftWords } from '../../../on-call/words/index.ts';
+import { classWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { BoardState } from '../state/board.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 
 /** Shows a learner's cluster to the whole class, and stops showing it. */
 export function ShowButton(props: { w: ClassWords; board: BoardState; learner: string; word: string }): JSX.Element {

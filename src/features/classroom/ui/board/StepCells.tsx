@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { Icon, type IconName } from '../../../../ui/controls/icons.tsx';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 
 /** `shown`: solved after the solution was shown; `reported`: a hand-in code says that it is solved; `unknown`: a hand-in file could not be checked. */
 export type StepState = 'solved' | 'shown' | 'stuck' | 'doing' | 'open' | 'reported' | 'unknown';

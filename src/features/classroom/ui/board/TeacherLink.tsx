@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { teacherFragment } from '../state/board-address.ts';
 import type { Teacher } from '../state/own-classes.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { useInvitation } from './Invitation.tsx';
 

@@ -1,7 +1,7 @@
 import { maxShiftFile, readShiftFile } from '../../../on-call/model/shift/hand-in.ts';
 import type { ShiftGrading } from '../state/shift-grading.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { classWords } from '../../../../ui/words/sections.ts';
+import { classWords } from '../../words/index.ts';
 
 /** Passes the hand-in files of shifts on for grading. Returns the other files, and a message for each that's beyond repair. */
 export async function takeShiftFiles(

@@ -7,7 +7,7 @@ import { solutionsOf } from '../../model/solutions.ts';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { pagePerson } from '../state/people.ts';
 import type { Locale, Messages } from '../../../../ui/words/index.ts';
-import { classWords } from '../../../../ui/words/sections.ts';
+import { classWords } from '../../words/index.ts';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 

@@ -3,10 +3,10 @@ import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
 import { codeFrom } from '../../model/class-code.ts';
 import { joinAgain, joinAsNew } from '../state/join.ts';
-import { pageAddress, siteRoot } from '../state/membership.ts';
+import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
 import { people, personNamed, switchTo, type Person } from '../state/people.ts';
 import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
-import { classWords } from '../../../../ui/words/sections.ts';
+import { classWords } from '../../words/index.ts';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 
 /** Joins a class with the code from the address or a typed one. */

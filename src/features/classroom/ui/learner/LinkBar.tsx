@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { classWords } from '../../../../ui/words/sections.ts';
+import { classWords } from '../../words/index.ts';
 import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
 
 /** The hints that a teacher prepared with a class link. */

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { cleanName } from '../../model/clean-name.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { savePage } from '../../../../ui/offline/reload.ts';
 import { newProfile, pagePerson, personNamed, switchTo, type Person } from '../state/people.ts';
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classWords } from '../../../../ui/words/sections.ts';
+import { classWords } from '../../words/index.ts';
 
 interface Props {
   readonly locale: Locale;

@@ -1,9 +1,7 @@
 import { signal } from '@preact/signals';
-import { actionsToReach } from '../../../plans/model/agenda.ts';
+import { actionsToReach } from '../../model/agenda-actions.ts';
 import {
   keyCookie,
-  type Agenda,
-  type AgendaItem,
   type BoardNews,
   type HandedInLab,
   type HandInClaim,
@@ -12,6 +10,7 @@ import {
   type RemovedLearner,
   type SentLab,
 } from '../../model/protocol.ts';
+import type { Agenda, AgendaItem } from '../../../plans/model/agenda.ts';
 import type { ClassConnection } from '../../model/server-connection.ts';
 import { dropClass, keepClass, type Teacher } from './own-classes.ts';
 import { present } from '../../../plans/ui/slides/presentation.ts';

@@ -1,13 +1,13 @@
 import { signal } from '@preact/signals';
 import { codesIn } from '../../model/chat-log.ts';
 import { checkScript, type CheckedScript } from '../../model/check-script.ts';
-import { toCsv } from '../../model/csv.ts';
+import { toCsv } from '../../../../text/csv.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
 import type { LabPort } from '../../../../lab/index.ts';
 import { allRevisions, revisionOf } from '../../../../lessons/model/revisions.ts';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
 import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../../sharing/index.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 

@@ -1,6 +1,7 @@
 import { effect, signal } from '@preact/signals';
 import { itemAfter } from '../../../plans/model/agenda.ts';
-import type { Action, Agenda, JoinAnswer, LearnerProgress, SentLab, TeacherAction } from '../../model/protocol.ts';
+import type { Action, JoinAnswer, LearnerProgress, SentLab, TeacherAction } from '../../model/protocol.ts';
+import type { Agenda } from '../../../plans/model/agenda.ts';
 import { Sender, type LearnerState } from '../../model/sender.ts';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
 import { headerOf, topologyOf } from '../../../../lab/header.ts';
@@ -13,13 +14,12 @@ import type { Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import {
   membershipKey,
-  pageAddress,
-  siteRoot,
   storedMembership,
   updateMembership,
   type Membership,
   type TeacherMessage,
 } from './membership.ts';
+import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
 import { keepEmulator } from './offline.ts';
 import { switchTo } from './people.ts';
 

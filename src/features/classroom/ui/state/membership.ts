@@ -53,13 +53,3 @@ export function updateMembership({ token }: Membership, changed: Membership | un
     // If storage is full, the teacher's latest messages are shown again after a reload.
   }
 }
-
-/**
- * The first folder of the site, which contains the class server's folder. The top bar links to the folder of the
- * language.
- */
-export const siteRoot = (): URL => new URL('../', document.querySelector<HTMLAnchorElement>('a.brand')!.href);
-
-/** The whole address of a page in the language of this one: `nodes/`. */
-export const pageAddress = (path: string): string =>
-  new URL(`${document.documentElement.lang}/${path}`, siteRoot()).href;

@@ -1,5 +1,5 @@
 import { whenSet } from '../../../../ui/offline/attribute.ts';
-import { siteRoot } from './membership.ts';
+import { siteRoot } from '../../../../ui/layout/site-root.ts';
 
 /** The file that lists the parts of the emulator: see `src/publish/astro/write-toolkit.ts`. */
 const list = 'emulator-files.json';

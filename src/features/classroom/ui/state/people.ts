@@ -1,4 +1,4 @@
-import { cleanName } from '../../model/clean-name.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles, pageProfile, switchProfile } from '../../../../ui/storage/course-storage.ts';
 import { membershipKey, storedMembership, type Membership } from './membership.ts';
 

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { cleanName } from '../../model/clean-name.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { handInName, type HandedInLab, type HandInClaim, type LearnerRow } from '../../model/protocol.ts';
 import type { ShiftGrader } from '../../../on-call/model/shift/grader.ts';
 import type { ShiftMarks } from '../../../on-call/model/shift/marks.ts';

@@ -1,22 +1,18 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { startTimes, withoutItem, withSwap } from '../../../plans/model/agenda.ts';
-import { agendaLimits, type Agenda, type AgendaItem } from '../../model/protocol.ts';
+import { agendaLimits, type Agenda, type AgendaItem } from '../../../plans/model/agenda.ts';
 import type { Who } from '../../../plans/model/plan.ts';
 import { clockAfter, timeOfDay } from '../../../plans/model/clock.ts';
-import { pageAddress } from '../state/membership.ts';
+import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, classWords, planWords } from '../../../../ui/words/sections.ts';
+import { agendaWords, planWords } from '../../../plans/words/index.ts';
+import { classWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { itemOf, LessonOptions, type LessonChoice } from './LessonOptions.tsx';
+import type { PlanChoice } from '../../../plans/model/agenda.ts';
 
 /** One day of a ready-made plan. */
-export interface PlanChoice {
-  readonly id: string;
-  readonly title: string;
-  readonly items: readonly AgendaItem[];
-}
-
 interface Props {
   readonly locale: Locale;
   readonly lessons: readonly LessonChoice[];

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import type { AgendaItem } from '../../model/protocol.ts';
+import type { AgendaItem } from '../../../plans/model/agenda.ts';
 import type { Text } from '../../../../lessons/model/text.ts';
-import type { ClassWords } from '../../../../ui/words/sections.ts';
+import type { ClassWords } from '../../words/index.ts';
 
 /** A lesson or challenge that a class can work on. */
 export interface LessonChoice {

@@ -1,11 +1,12 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { AgendaItem } from '../../model/protocol.ts';
+import type { AgendaItem } from '../../../plans/model/agenda.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { present, slidesOf } from '../../../plans/ui/slides/presentation.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, planWords } from '../../../../ui/words/sections.ts';
-import { AgendaEditor, BookletLink, type PlanChoice } from './AgendaEditor.tsx';
+import { agendaWords, planWords } from '../../../plans/words/index.ts';
+import { AgendaEditor, BookletLink } from './AgendaEditor.tsx';
+import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import type { LessonChoice } from './LessonOptions.tsx';
 
 interface Props {

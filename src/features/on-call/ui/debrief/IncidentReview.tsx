@@ -10,7 +10,7 @@ import { postMortem, type LessonLinks } from './post-mortem.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { findLooseEnds } from './loose-ends.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';

@@ -8,7 +8,7 @@ import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { GuidedCommand, Incident } from '../../model/incident.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords, incidentWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { TimeBar } from '../../../../ui/lab/time/TimeBar.tsx';

@@ -3,7 +3,7 @@ import type { Micros } from '../../../../client/phase.ts';
 import { isDailyIncident } from '../../model/daily.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import { shareText } from './incident-share.ts';
-import { pageAddress } from '../../../classroom/ui/state/membership.ts';
+import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import type { LessonSteps } from '../state/next-incident.ts';
 import { calendarDay, type OnCallHistory } from '../state/on-call-history.ts';

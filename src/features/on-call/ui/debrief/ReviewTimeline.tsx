@@ -4,7 +4,7 @@ import { foldLooks, signOf, type Review, type ReviewEvent } from '../../model/de
 import { eventWords, neverShown, printable, revealedLabel } from './incident-events.ts';
 import { clockTime, type MarkerKind } from '../traffic-graph.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';

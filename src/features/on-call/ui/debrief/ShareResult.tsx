@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords } from '../../words/index.ts';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 

@@ -1,7 +1,7 @@
 import { Fragment, type JSX } from 'preact';
 import type { PathStep, Review } from '../../model/debrief/review.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';

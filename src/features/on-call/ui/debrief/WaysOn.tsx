@@ -4,7 +4,7 @@ import { formatIncidentId, type Difficulty } from '../../model/id.ts';
 import { finishedLessons, pickIncident, type LessonSteps } from '../state/next-incident.ts';
 import { preference } from '../../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 
 interface Props {

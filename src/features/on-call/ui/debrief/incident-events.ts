@@ -4,7 +4,7 @@ import type { Activity } from '../../model/debrief/activity.ts';
 import { wasRefused } from '../../model/debrief/impact.ts';
 import type { ActivityEvent, Review, ReviewEvent } from '../../model/debrief/review.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords } from '../../words/index.ts';
 import { clockTime, percent } from '../traffic-graph.ts';
 
 /* Puts a review into words, for its page and its post-mortem alike. */

@@ -1,7 +1,7 @@
 import type { CalendarDay } from '../../model/daily.ts';
 import { signOf, type Review } from '../../model/debrief/review.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords, incidentWords } from '../../words/index.ts';
 import { clockTime } from '../traffic-graph.ts';
 
 export interface ShareContext {

@@ -1,7 +1,7 @@
 import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
 import { foldLooks, type PathStep, type Review, type ReviewRow } from '../../model/debrief/review.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../../../ui/words/sections.ts';
+import { incidentReviewWords, incidentWords } from '../../words/index.ts';
 import {
   eventWords,
   looseEndText,

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { cleanName } from '../../../classroom/model/clean-name.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { membership } from '../../../classroom/ui/state/membership.ts';
 import { pagePerson } from '../../../classroom/ui/state/people.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 
 /** Saves the hand-in file, with the incidents that have ended so far. */

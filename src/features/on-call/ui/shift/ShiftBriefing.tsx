@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { clockText } from '../../model/shift/marks.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 import { OnCallPage } from '../OnCallPage.tsx';
 import { HandInForm } from './HandInForm.tsx';
 import { ShiftHeading } from './ShiftHeading.tsx';

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { generatorVersion, maxSeed } from '../../model/id.ts';
 import { formatShiftId, shiftLengths, shiftLevels, type ShiftLevel } from '../../model/shift/id.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 
 const lengths = Array.from({ length: shiftLengths.max - shiftLengths.min + 1 }, (_, i) => shiftLengths.min + i);
 

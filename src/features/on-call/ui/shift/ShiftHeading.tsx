@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 
 /** Names a shift, and warns if the browser hasn't stored it. */
 export function ShiftHeading({ locale, progress }: { locale: Locale; progress: ShiftProgress }): JSX.Element {

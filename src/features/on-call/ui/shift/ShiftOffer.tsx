@@ -3,7 +3,7 @@ import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import { formatShiftId } from '../../model/shift/id.ts';
 import { storedShifts } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 import { ShiftForm } from './ShiftForm.tsx';
 
 /** The start screen's section for opening a new shift, or returning to an earlier one. */

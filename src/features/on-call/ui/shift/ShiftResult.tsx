@@ -6,7 +6,7 @@ import type { IncidentGrade } from '../../model/shift/verdict.ts';
 import { loadGrader } from './load-grader.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { shiftWords } from '../../../../ui/words/sections.ts';
+import { shiftWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { HandInForm } from './HandInForm.tsx';

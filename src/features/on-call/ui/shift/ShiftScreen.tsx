@@ -10,7 +10,7 @@ import { forgetIncidentLab } from '../state/incident-labs.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale, type Messages } from '../../../../ui/words/index.ts';
-import { incidentWords, shiftWords } from '../../../../ui/words/sections.ts';
+import { incidentWords, shiftWords } from '../../words/index.ts';
 import { IncidentWorkbench } from '../IncidentWorkbench.tsx';
 import { useFocusOnChange } from '../OnCallPage.tsx';
 import { ShiftBriefing } from './ShiftBriefing.tsx';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { cleanName } from '../../../classroom/model/clean-name.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import { endedAttempt, outcomes, type Ending } from '../../model/shift/attempt.ts';
 import { writeShiftHandIn, type Section } from '../../model/shift/hand-in.ts';

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { openSlides, presentation, type Presentation } from './presentation.ts';
 import { connectSlides, openTeacherWindow, type SlideNews } from './channels.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, planWords } from '../../../../ui/words/sections.ts';
+import { agendaWords, planWords } from '../../words/index.ts';
 import { Interlude, Screen } from './Screen.tsx';
 import { PlanFollower } from './plan-follower.ts';
 import { useClock } from './use-clock.ts';

@@ -1,10 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { startTimes } from '../../model/agenda.ts';
-import type { Agenda } from '../../../classroom/model/protocol.ts';
+import type { Agenda } from '../../model/agenda.ts';
 import { timeOfDay } from '../../model/clock.ts';
-import { siteRoot } from '../../../classroom/ui/state/membership.ts';
+import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, classWords, planWords } from '../../../../ui/words/sections.ts';
+import { agendaWords, planWords } from '../../words/index.ts';
+import { classWords } from '../../../classroom/words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { useInvitation } from '../../../classroom/ui/board/Invitation.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { Agenda } from '../../../classroom/model/protocol.ts';
+import type { Agenda } from '../../model/agenda.ts';
 import { newsChannel, requestChannel, whenTurned, type SlideNews, type SlideRequest } from './channels.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { agendaWords, planWords } from '../../../../ui/words/sections.ts';
+import { agendaWords, planWords } from '../../words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useClock } from './use-clock.ts';

@@ -1,6 +1,6 @@
-import type { Agenda } from '../../../classroom/model/protocol.ts';
+import type { Agenda } from '../../model/agenda.ts';
 import type { Answered } from '../../model/answers.ts';
-import { pageAddress } from '../../../classroom/ui/state/membership.ts';
+import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 
 /* What the slides and the teacher's window tell each other. Both are pages of one browser, so no server is needed. */

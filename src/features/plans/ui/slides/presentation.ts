@@ -1,8 +1,9 @@
-import { actionsToReach } from '../../model/agenda.ts';
-import type { Agenda, AgendaItem, BoardNews } from '../../../classroom/model/protocol.ts';
+import { actionsToReach } from '../../../classroom/model/agenda-actions.ts';
+import type { BoardNews } from '../../../classroom/model/protocol.ts';
+import type { Agenda, AgendaItem } from '../../model/agenda.ts';
 import { connectToClass } from '../../../classroom/model/server-connection.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
-import { pageAddress, siteRoot } from '../../../classroom/ui/state/membership.ts';
+import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
 import { ownClasses } from '../../../classroom/ui/state/own-classes.ts';
 
 /* The plan that the slides in this browser follow. The board, the slides and the teacher's window all share it. */

@@ -6,11 +6,11 @@ import type { LessonRunner } from '../../../../client/lesson-runner.ts';
 import { currentPage } from '../../../../ui/lab/current-page.ts';
 import { goBack, goForward } from '../../../../ui/lesson/steps.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { pageAddress } from '../../../classroom/ui/state/membership.ts';
+import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import { presentation, slidesOf } from './presentation.ts';
 import { connectSlides, openTeacherWindow, type SlideNews } from './channels.ts';
 import { redirectWayOn, wayOn } from '../../../../ui/lesson/next-lesson-link.ts';
-import { agendaWords, planWords } from '../../../../ui/words/sections.ts';
+import { agendaWords, planWords } from '../../words/index.ts';
 import { hasMoreBelow, turnPage } from './pages.ts';
 import { PlanFollower } from './plan-follower.ts';
 

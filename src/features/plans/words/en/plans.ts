@@ -2,7 +2,6 @@
 export const plans = {
   plans: 'Plans',
   // A lesson's number, as a link in a plan
-  lessonNumber: '{n}',
   begins: 'Start time',
   print: 'Print',
   day: 'Day {n}',

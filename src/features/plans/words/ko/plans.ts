@@ -3,7 +3,6 @@ import type * as en from '../en/plans.ts';
 export const plans: typeof en.plans = {
   plans: '진행안',
   // A lesson's number, as a link in a plan
-  lessonNumber: '{n}과',
   begins: '시작 시각',
   print: '인쇄',
   day: '{n}일째',

@@ -1,5 +1,5 @@
 import type { Finding, Place, Rehearsal } from '../types.ts';
-import { annotationText } from './escape.ts';
+import { annotationText } from '../../../../text/escape.ts';
 import type { ReportOptions } from './outline.ts';
 import { reportWords } from './words.ts';
 

@@ -1,5 +1,5 @@
 import type { Rehearsal } from '../types.ts';
-import { markdownBlock as block, markdownText as text } from './escape.ts';
+import { markdownBlock as block, markdownText as text } from '../../../../text/escape.ts';
 import { Outliner, type ChangesSection, type FindingsSection, type ReportOptions, type Table } from './outline.ts';
 import type { ReportWords } from './words.ts';
 

@@ -1,5 +1,5 @@
 import type { Rehearsal } from '../types.ts';
-import { terminalText } from './escape.ts';
+import { terminalText } from '../../../../text/escape.ts';
 import { Outliner, type ChangesSection, type FindingsSection, type ReportOptions, type Table } from './outline.ts';
 import { reportWords } from './words.ts';
 

@@ -1,6 +1,6 @@
 import type { Availability, BrokenRelease, Loss, Rehearsal } from '../../model/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
-import type { RehearsalWords } from '../../../../ui/words/sections.ts';
+import type { RehearsalWords } from '../../words/index.ts';
 import { groupsOf, type ListedFinding } from './findings.ts';
 
 /* The results of the what-if trials, as the cells of tables. */

@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import type { WorkshopWords } from '../../../../ui/words/sections.ts';
+import type { WorkshopWords } from '../../words/index.ts';
 import { mistakesAt, textIn, withText, type Json } from './draft.ts';
 import { mistakeInForm } from './places.ts';
 

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Problem } from '../../../../lessons/formats/exercise/prove.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import type { WorkshopWords } from '../../../../ui/words/sections.ts';
+import type { WorkshopWords } from '../../words/index.ts';
 import { placeInWords } from './places.ts';
 
 /** Problems or warnings, each after its place. */

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import type { WorkshopWords } from '../../../../ui/words/sections.ts';
+import type { WorkshopWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { CodeToCopy } from '../../../../ui/sharing/CodeToCopy.tsx';
 import { packageMaker } from '../../../../ui/sharing/package-maker.ts';

@@ -4,10 +4,10 @@ import { hostCounts, hostNames } from '../../../../lessons/formats/exercise/host
 import { readExercise } from '../../../../lessons/formats/exercise/index.ts';
 import { markdownWarnings } from '../../../../lessons/formats/exercise/warnings.ts';
 import { exerciseFragment } from '../../../../sharing/exercise-address.ts';
-import { siteRoot } from '../../../classroom/ui/state/membership.ts';
+import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { preference, savePreference } from '../../../../ui/storage/preferences.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { lessonEditorWords, workshopWords, type WorkshopWords } from '../../../../ui/words/sections.ts';
+import { lessonEditorWords, workshopWords, type WorkshopWords } from '../../words/index.ts';
 import { ActionsField } from './ActionsField.tsx';
 import { changed, draftFrom, objects, textIn, written, type Json } from './draft.ts';
 import { Field, TextField, type Form } from './Field.tsx';

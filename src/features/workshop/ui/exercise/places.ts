@@ -1,6 +1,6 @@
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { mistakeInWords } from '../../../../ui/words/mistakes.ts';
-import { workshopWords, type WorkshopWords } from '../../../../ui/words/sections.ts';
+import { workshopWords, type WorkshopWords } from '../../words/index.ts';
 
 /** A place in the JSON, such as `steps[0].solution[1]`, in the words of the form. What the form lacks keeps its name. */
 export function placeInWords(place: string, w: WorkshopWords): string {

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX, TargetedSubmitEvent } from 'preact';
 import type { Mistake } from '../../../../course/mistakes.ts';
 import { fill } from '../../../../ui/words/index.ts';
-import type { LessonEditorWords } from '../../../../ui/words/sections.ts';
+import type { LessonEditorWords } from '../../words/index.ts';
 import { Tabs } from '../../../../ui/controls/Tabs.tsx';
 import { canRemove, DraftError, namesIn, placeOf, withNewFile, withoutFile } from './draft.ts';
 import { FileEditor } from './FileEditor.tsx';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { Mistake } from '../../../../course/mistakes.ts';
 import { fill } from '../../../../ui/words/index.ts';
-import type { LessonEditorWords } from '../../../../ui/words/sections.ts';
+import type { LessonEditorWords } from '../../words/index.ts';
 import type { JobResult } from './protocol.ts';
 import type { LessonSession } from './session.ts';
 

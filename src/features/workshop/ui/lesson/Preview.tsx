@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import type { LessonEditorWords } from '../../../../ui/words/sections.ts';
+import type { LessonEditorWords } from '../../words/index.ts';
 import { PreviewFrames } from './preview-frames.ts';
 import type { FromPreview } from './protocol.ts';
 import type { LessonSession } from './session.ts';

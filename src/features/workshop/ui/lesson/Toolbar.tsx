@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import type { LessonEditorWords } from '../../../../ui/words/sections.ts';
+import type { LessonEditorWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { courseName, exportCourse, openFiles, type FoundLesson } from './archive.ts';
 import { DraftError, lessonId, serialize, type Draft } from './draft.ts';

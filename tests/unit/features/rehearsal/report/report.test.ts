@@ -6,12 +6,7 @@ import { unified } from 'unified';
 import { describe, expect, it } from 'vitest';
 import type { Finding, Rehearsal } from '../../../../../src/features/rehearsal/model/index.ts';
 import { annotationsOf } from '../../../../../src/features/rehearsal/model/report/annotations.ts';
-import {
-  annotationText,
-  markdownBlock,
-  markdownText,
-  terminalText,
-} from '../../../../../src/features/rehearsal/model/report/escape.ts';
+import { annotationText, markdownBlock, markdownText, terminalText } from '../../../../../src/text/escape.ts';
 import { jsonOf } from '../../../../../src/features/rehearsal/model/report/json.ts';
 import { markdownOf } from '../../../../../src/features/rehearsal/model/report/markdown.ts';
 import { changesText, textOf } from '../../../../../src/features/rehearsal/model/report/text.ts';
