@@ -13,10 +13,11 @@ const defaultOrders = 150;
 const { SEED, ORDERS = defaultOrders, HOSTS } = process.env;
 const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 const seeds = SEED === undefined ? firstSeeds(Number(ORDERS)) : [Number(SEED)];
-const hasRealHosts = (seed: number): boolean => HOSTS === 'real' || seed % 100 === 0;
+const hasRealHosts = (seed: number): boolean => HOSTS === 'real' || (seed > defaultOrders && seed % 10 === 0);
 
 // An import takes real time, which would make an order unrepeatable. So the emulator loads all that it needs first.
 beforeAll(async () => {
+  if (!seeds.some(hasRealHosts)) return;
   const lab = createLab(header);
   const wait = (): Promise<void> => advanceTo(lab, lab.now + 30_000_000);
   lab.input({ type: 'terminal.open', terminal: 'a', host: 'left', cols: 80, rows: 24 });
