@@ -132,7 +132,7 @@ export class Simulation {
     if (meanwhile.includes('undo')) tab.undo();
     if (meanwhile === 'reset') tab.reset();
     if (meanwhile.includes('query')) tab.track('ask', tab.health.ask());
-    if (random.percent(40)) await this.#rest();
+    if (random.percent(fault === 'busy' ? 90 : 30)) await this.#rest();
     return `${fault} ${when}, then ${meanwhile}`;
   }
 
@@ -142,10 +142,10 @@ export class Simulation {
     const { trouble } = health;
     const ways = [
       trouble === 'not-loaded' ? 'reloading' : 'starting over',
-      ...(trouble === 'silent' && mayUndo ? (['waiting', 'waiting', 'waiting'] as const) : []),
       ...(mayUndo && timeline.undoTarget() ? (['undo', 'undo', 'undo'] as const) : []),
     ] as const;
-    const way = this.#random.pick(ways);
+    const waits = trouble === 'silent' && mayUndo && this.#random.percent(70);
+    const way = waits ? 'waiting' : this.#random.pick(ways);
     this.#log(`tab ${this.#tabs.indexOf(tab)} (${trouble}): recover by ${way}`);
     tab.wanted = undefined;
     if (way === 'reloading') this.#reload(tab);
