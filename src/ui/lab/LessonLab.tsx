@@ -9,15 +9,11 @@ import { StepNotice } from '../lesson/StepNotice.tsx';
 import { ControlSwitch } from './ControlSwitch.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { PhoneBar } from './PhoneBar.tsx';
-import { PhoneInput } from './terminal/PhoneInput.tsx';
-import { Shortcuts } from './Shortcuts.tsx';
-import { Splitter } from '../controls/Splitter.tsx';
 import { lazy } from '../controls/lazy.tsx';
 import { Suggestions } from './terminal/Suggestions.tsx';
-import { TerminalFoot, Terminals } from './terminal/Terminals.tsx';
 import { Tip } from './terminal/Tip.tsx';
 import { TimeBar } from './time/TimeBar.tsx';
-import { UpperPanes } from './UpperPanes.tsx';
+import { LabPanes, TextSplitter } from './LabPanes.tsx';
 
 const SafariNotice = lazy(() => import('../storage/SafariNotice.tsx'));
 const StickyStep = lazy(() => import('./StickyStep.tsx'));
@@ -38,34 +34,23 @@ function Parts(): JSX.Element {
   const [forgets, setForgets] = useState(false);
   useEffect(() => setForgets(isForgetful()), []);
   const hasWork = runner?.lesson.steps.some(({ id }) => runner.progress.isSolved(id)) === true;
+  const notices = (
+    <>
+      <Tip t={t} />
+      {hasWork && forgets && <SafariNotice locale={locale} t={t} />}
+      <StepNotice t={t} />
+    </>
+  );
   return (
     <>
-      <Splitter label={t.textAndLab} property="--text-w" orientation="vertical" min={360} max={640} initial={448} />
+      <TextSplitter t={t} />
       {layout.phoneView.value !== 'text' && <StickyStep t={t} />}
-      <UpperPanes t={t}>
-        <ControlSwitch t={t} />
-      </UpperPanes>
-      <Splitter
-        label={t.mapAndTerminal}
-        property="--term-h"
-        orientation="horizontal"
-        min={180}
-        max={720}
-        initial={352}
-      />
-      <Terminals t={t}>
-        <Tip t={t} />
-        {hasWork && forgets && <SafariNotice locale={locale} t={t} />}
-        <StepNotice t={t} />
-        <TerminalFoot t={t} />
-        <Suggestions t={t} />
-        <PhoneInput t={t} />
-      </Terminals>
-      <TimeBar t={t} onReset={() => runner?.restartLesson()}>
-        <ShareLab t={t} />
-      </TimeBar>
-      <PhoneBar t={t} />
-      <Shortcuts t={t} />
+      <LabPanes t={t} tools={<ControlSwitch t={t} />} notices={notices} suggestions={<Suggestions t={t} />}>
+        <TimeBar t={t} onReset={() => runner?.restartLesson()}>
+          <ShareLab t={t} />
+        </TimeBar>
+        <PhoneBar t={t} />
+      </LabPanes>
       <LiveRegion />
     </>
   );

@@ -4,13 +4,9 @@ import { incidentWords } from '../words/index.ts';
 import { LabContext } from '../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
 import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
-import { Shortcuts } from '../../../ui/lab/Shortcuts.tsx';
-import { Splitter } from '../../../ui/controls/Splitter.tsx';
-import { PhoneInput } from '../../../ui/lab/terminal/PhoneInput.tsx';
-import { TerminalFoot, Terminals } from '../../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../../ui/lab/terminal/Tip.tsx';
-import { UpperPanes } from '../../../ui/lab/UpperPanes.tsx';
 import './incident.css';
+import { LabPanes, TextSplitter } from '../../../ui/lab/LabPanes.tsx';
 
 interface Props {
   page: LabPage;
@@ -29,25 +25,12 @@ export function IncidentLayout({ page, summary, timeBar, children }: Props): JSX
       <div class="work incident">
         <main>{children}</main>
         <section class="lab" aria-label={t.lab}>
-          <Splitter label={t.textAndLab} property="--text-w" orientation="vertical" min={360} max={640} initial={448} />
+          <TextSplitter t={t} />
           {layout.phoneView.value !== 'text' && summary}
-          <UpperPanes t={t} />
-          <Splitter
-            label={t.mapAndTerminal}
-            property="--term-h"
-            orientation="horizontal"
-            min={180}
-            max={720}
-            initial={352}
-          />
-          <Terminals t={t}>
-            <Tip t={t} />
-            <TerminalFoot t={t} />
-            <PhoneInput t={t} />
-          </Terminals>
-          {timeBar}
-          <PhoneBar t={t} textLabel={incidentWords[locale].tab} />
-          <Shortcuts t={t} />
+          <LabPanes t={t} notices={<Tip t={t} />}>
+            {timeBar}
+            <PhoneBar t={t} textLabel={incidentWords[locale].tab} />
+          </LabPanes>
         </section>
         {/* A phone hides the lab while it shows the panel, and announcements must be heard there too. */}
         <LiveRegion />

@@ -8,26 +8,23 @@ import { LabContext } from '../../../ui/lab/context.tsx';
 import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
 import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
 import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
-import { Shortcuts } from '../../../ui/lab/Shortcuts.tsx';
 import { createSitePage, startSitePage } from '../../../ui/lab/site-page.ts';
 import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
 import { Splitter } from '../../../ui/controls/Splitter.tsx';
-import { PhoneInput } from '../../../ui/lab/terminal/PhoneInput.tsx';
-import { TerminalFoot, Terminals } from '../../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../../ui/lab/terminal/Tip.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
-import { UpperPanes } from '../../../ui/lab/UpperPanes.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { asksForImport } from './address.ts';
 import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
+import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
 
 interface Props {
   locale: Locale;
   lab: PlaygroundLab;
   problem: AddressProblem | undefined;
-  rehearsalPage: string;
+  rehearsalPage: string | undefined;
 }
 
 /** A running lab in a lesson's layout, with the side panel in place of the text. */
@@ -56,26 +53,20 @@ export function Workbench({ locale, lab, problem, rehearsalPage }: Props): JSX.E
             max={480}
             initial={300}
           />
-          <UpperPanes t={t} />
-          <Splitter
-            label={t.mapAndTerminal}
-            property="--term-h"
-            orientation="horizontal"
-            min={180}
-            max={720}
-            initial={352}
-          />
-          <Terminals t={t}>
-            <Tip t={t} />
-            <SuggestedCommands app={app} />
-            <TerminalFoot t={t} />
-            <PhoneInput t={t} />
-          </Terminals>
-          <TimeBar t={t}>
-            <ShareLab t={t} name={lab.name === undefined ? lab.title : displayName(lab.name, locale)} />
-          </TimeBar>
-          <PhoneBar t={t} textLabel={w.panelTab} />
-          <Shortcuts t={t} />
+          <LabPanes
+            t={t}
+            notices={
+              <>
+                <Tip t={t} />
+                <SuggestedCommands app={app} />
+              </>
+            }
+          >
+            <TimeBar t={t}>
+              <ShareLab t={t} name={lab.name === undefined ? lab.title : displayName(lab.name, locale)} />
+            </TimeBar>
+            <PhoneBar t={t} textLabel={w.panelTab} />
+          </LabPanes>
           <LiveRegion />
         </section>
       </div>

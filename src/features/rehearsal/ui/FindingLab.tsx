@@ -14,15 +14,11 @@ import { LabContext } from '../../../ui/lab/context.tsx';
 import { keepFocus } from '../../../ui/lab/keep-focus.ts';
 import { LiveRegion } from '../../../ui/lab/LiveRegion.tsx';
 import { startShortcuts } from '../../../ui/lab/shortcuts.ts';
-import { Shortcuts } from '../../../ui/lab/Shortcuts.tsx';
 import { createSitePage } from '../../../ui/lab/site-page.ts';
-import { Splitter } from '../../../ui/controls/Splitter.tsx';
-import { PhoneInput } from '../../../ui/lab/terminal/PhoneInput.tsx';
-import { TerminalFoot, Terminals } from '../../../ui/lab/terminal/Terminals.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
-import { UpperPanes } from '../../../ui/lab/UpperPanes.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { useRehearsal } from './context.ts';
+import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
 
 interface Props {
   rehearsal: Rehearsal;
@@ -80,23 +76,11 @@ export default function FindingLab({ rehearsal, finding, t, onClose }: Props): J
         <FailedRequests page={page} replay={replay} />
       </div>
       <section class="lab" aria-label={t.lab} data-view={view} ref={lab}>
-        <UpperPanes t={t} />
-        <Splitter
-          label={t.mapAndTerminal}
-          property="--watch-h"
-          orientation="horizontal"
-          min={120}
-          max={720}
-          initial={300}
-        />
-        <Terminals t={t}>
-          <TerminalFoot t={t} />
-          <PhoneInput t={t} />
-        </Terminals>
-        <TimeBar t={t}>
-          <ShareLab t={t} />
-        </TimeBar>
-        <Shortcuts t={t} />
+        <LabPanes t={t} height={{ property: '--watch-h', min: 120, initial: 300 }}>
+          <TimeBar t={t}>
+            <ShareLab t={t} />
+          </TimeBar>
+        </LabPanes>
         <LiveRegion />
       </section>
       <nav class="mbar" aria-label={t.views}>

@@ -1,0 +1,46 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { Splitter } from '../controls/Splitter.tsx';
+import type { Messages } from '../words/index.ts';
+import { Shortcuts } from './Shortcuts.tsx';
+import { PhoneInput } from './terminal/PhoneInput.tsx';
+import { TerminalFoot, Terminals } from './terminal/Terminals.tsx';
+import { UpperPanes } from './UpperPanes.tsx';
+
+interface Props {
+  t: Messages;
+  /** The CSS property that holds the terminals' height, and its range in pixels. */
+  height?: { property: string; min: number; initial: number };
+  /** Controls beside the tabs of the upper panes. */
+  tools?: ComponentChildren;
+  /** Tips and other messages, directly below the terminal. */
+  notices?: ComponentChildren;
+  /** Commands to tap, above a phone's input field. */
+  suggestions?: ComponentChildren;
+  /** The bars below the terminals. */
+  children: ComponentChildren;
+}
+
+const usualHeight = { property: '--term-h', min: 180, initial: 352 };
+
+/** The layout of every lab on the site: the map and its sibling panes, with the terminals below them. */
+export function LabPanes({ t, height = usualHeight, tools, notices, suggestions, children }: Props): JSX.Element {
+  return (
+    <>
+      <UpperPanes t={t}>{tools}</UpperPanes>
+      <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
+      <Terminals t={t}>
+        {notices}
+        <TerminalFoot t={t} />
+        {suggestions}
+        <PhoneInput t={t} />
+      </Terminals>
+      {children}
+      <Shortcuts t={t} />
+    </>
+  );
+}
+
+/** Resizes the text beside a lab. */
+export const TextSplitter = ({ t }: { t: Messages }): JSX.Element => (
+  <Splitter label={t.textAndLab} property="--text-w" orientation="vertical" min={360} max={640} initial={448} />
+);
