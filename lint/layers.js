@@ -1,78 +1,74 @@
 import path from 'node:path';
 
+const core = ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'text'];
+
 /**
- * The layers of the source, and the layers that each may import: the table of docs/design.md as data. `packages` are
- * the npm packages that a layer may use; the site and the command-line tools may use any.
+ * The layers of the source, and the layers that each may import. `packages` are the npm packages that it may use.
+ * docs/design.md explains them.
  *
  * @type {Readonly<Record<string, { may: readonly string[]; packages?: readonly string[] | 'any' }>>}
  */
 export const layers = {
+  bin: { may: ['publish', 'embed', 'features', 'library', ...core, 'emulator/sim'], packages: 'any' },
+  publish: { may: ['site', 'embed', 'ui', ...core], packages: 'any' },
+  site: { may: ['features', 'ui', ...core], packages: 'any' },
+  embed: { may: ['features', 'ui', ...core], packages: 'any' },
+  features: { may: ['ui', ...core, 'emulator/api', 'emulator/sim'], packages: 'any' },
+  ui: { may: core, packages: 'any' },
   content: { may: ['lessons'] },
-  publish: { may: ['embed', 'site', 'course', 'lessons', 'lab'], packages: 'any' },
-  embed: { may: ['site', 'course', 'client', 'lessons', 'lab', 'sharing', 'rehearsal', 'incidents'], packages: 'any' },
-  site: {
-    may: ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'rehearsal', 'classroom', 'incidents', 'content'],
-    packages: 'any',
+  course: { may: ['lessons', 'lab', 'text'], packages: 'any' },
+  client: { may: ['lessons', 'lab', 'sharing', 'text'], packages: ['@preact/signals-core', 'idb'] },
+  lessons: { may: ['lab', 'text'] },
+  library: {
+    may: ['lab', 'twin', 'text', 'emulator/sim'],
+    packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
   },
-  client: { may: ['lessons', 'lab', 'sharing'], packages: ['@preact/signals-core', 'idb'] },
-  course: { may: ['lessons', 'lab'], packages: 'any' },
-  lessons: { may: ['lab'] },
-  library: { may: ['lab', 'twin', 'sim'], packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'] },
-  rehearsal: { may: ['lessons', 'lab', 'twin', 'api', 'sim'], packages: ['yaml'] },
-  incidents: { may: ['lessons', 'lab', 'sharing', 'sim'], packages: ['yaml'] },
   sharing: { may: ['lab'] },
   twin: { may: ['lab'] },
-  classroom: {
-    may: ['incidents', 'lessons', 'lab', 'sharing'],
-    packages: ['pg', 'node:crypto', 'node:http', 'node:sqlite', 'node:timers'],
-  },
-  bin: {
-    may: [
-      'publish',
-      'course',
-      'classroom',
-      'library',
-      'embed',
-      'rehearsal',
-      'incidents',
-      'lessons',
-      'lab',
-      'sharing',
-      'twin',
-      'docker',
-      'api',
-      'sim',
-    ],
-    packages: 'any',
-  },
-  lab: {
-    may: ['internet', 'images', 'docker', 'engine', 'programs', 'bash', 'swarm', 'text', 'host', 'api', 'net', 'sim'],
-  },
-  internet: { may: ['net', 'sim'] },
-  images: { may: ['programs', 'bash', 'text', 'host', 'api', 'net', 'sim'] },
-  docker: { may: ['api', 'text', 'host', 'sim'], packages: ['yaml'] },
-  engine: { may: ['api', 'swarm', 'text', 'host', 'net', 'sim'] },
-  programs: { may: ['bash', 'text', 'host', 'api', 'sim'], packages: ['unbash'] },
-  bash: { may: ['text', 'host', 'sim'], packages: ['unbash'] },
-  swarm: { may: ['api', 'net', 'sim'] },
-  text: { may: ['host', 'api', 'sim'] },
-  host: { may: ['net', 'sim'], packages: ['fflate'] },
-  api: { may: [] },
-  net: { may: ['sim'] },
-  sim: { may: [] },
+  text: { may: [] },
+  lab: { may: emulator('internet images docker engine programs bash swarm text host api net sim') },
+  'emulator/internet': { may: emulator('net sim') },
+  'emulator/images': { may: emulator('programs bash text host api net sim') },
+  'emulator/docker': { may: emulator('api text host sim'), packages: ['yaml'] },
+  'emulator/engine': { may: emulator('api swarm text host net sim') },
+  'emulator/programs': { may: emulator('bash text host api sim'), packages: ['unbash'] },
+  'emulator/bash': { may: emulator('text host sim'), packages: ['unbash'] },
+  'emulator/swarm': { may: emulator('api net sim') },
+  'emulator/text': { may: emulator('host api sim') },
+  'emulator/host': { may: emulator('net sim'), packages: ['fflate'] },
+  'emulator/api': { may: [] },
+  'emulator/net': { may: emulator('sim') },
+  'emulator/sim': { may: [] },
 };
 
 /**
- * The layer of a file; undefined for tests, scripts and configuration.
+ * Features don't import each other, except for these.
+ *
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+const featureImports = { classroom: ['on-call', 'plans'] };
+
+/** @param {string} names */
+function emulator(names) {
+  return names.split(' ').map((name) => `emulator/${name}`);
+}
+
+/** @type {(file: string) => string | undefined} */
+const featureOf = (file) => /^src\/features\/([^/]+)\//.exec(file)?.[1];
+
+/**
+ * The layer of a file; undefined for tests, scripts and configuration. A feature's commands and its part of the embeds
+ * plug into those programs, and belong to their layers.
  *
  * @param {string} file path from the project's root, with slashes
  */
 export function layerOf(file) {
-  const [top, folder = '', part = ''] = file.split('/');
+  const [top, folder = '', part = '', subfolder] = file.split('/');
   if (top === 'content') return 'content';
   if (top !== 'src') return undefined;
-  const name = folder === 'emulator' ? part : folder;
-  return Object.hasOwn(layers, name) ? name : undefined;
+  if (folder === 'features' && subfolder === 'cli') return 'bin';
+  if (folder === 'features' && subfolder === 'embed') return 'embed';
+  return folder === 'emulator' ? `emulator/${part}` : folder;
 }
 
 /**
@@ -88,21 +84,21 @@ export const fileOf = (context) => path.relative(context.cwd, context.filename).
  * @param {string} file the importing file, from the project's root
  * @param {string} specifier the text in the import statement
  */
-export function importProblem(file, specifier) {
+function importProblem(file, specifier) {
   const layer = layerOf(file);
-  const rule = layer === undefined ? undefined : layers[layer];
-  if (layer === undefined || rule === undefined) return undefined;
+  if (layer === undefined) return undefined;
+  const { may, packages = [] } = layers[layer] ?? {};
+  if (!may) return `Add ${layer} to the layers in lint/layers.js`;
   if (!specifier.startsWith('.')) {
-    if (
-      rule.packages === 'any' ||
-      rule.packages?.some((name) => specifier === name || specifier.startsWith(`${name}/`))
-    )
-      return undefined;
-    return `${layer} may not use the package ${specifier}`;
+    const isAllowed = packages === 'any' || packages.some((name) => `${specifier}/`.startsWith(`${name}/`));
+    return isAllowed ? undefined : `${layer} may not use the package ${specifier}`;
   }
-  const target = path.posix.normalize(path.posix.join(path.posix.dirname(file), specifier));
+  const target = path.posix.join(path.posix.dirname(file), specifier);
+  const [from, to] = [featureOf(file), featureOf(target)];
+  if (from && to && from !== to && !featureImports[from]?.includes(to))
+    return `${from} may not import ${to}: move what both need into the core`;
   const imported = layerOf(target);
-  if (imported === layer || (imported !== undefined && rule.may.includes(imported))) return undefined;
+  if (imported === layer || (imported !== undefined && may.includes(imported))) return undefined;
   return `${layer} may not import ${imported ?? target}: see the layers in docs/design.md`;
 }
 

@@ -46,12 +46,19 @@ const forbiddenImports = [
   ['src/emulator/host/a.ts', '../engine/index.ts'],
   ['src/emulator/host/b.ts', 'unbash'],
   ['src/site/a.ts', '../emulator/engine/index.ts'],
+  ['src/ui/a.ts', '../features/review/model/reviews.ts'],
+  ['src/features/plans/a.ts', '../classroom/model/protocol.ts'],
+  ['src/features/on-call/cli/a.ts', '../../rehearsal/model/index.ts'],
+  ['src/features/review/ui/a.ts', '../../../site/render/paths.ts'],
+  ['src/new-layer/a.ts', '../lab/index.ts'],
   ['src/lab/a.ts', '../../scripts/browser.ts'],
   ['content/a/lab.ts', '../../src/lab/index.ts'],
 ] as const;
 const allowedImports = [
   ['src/emulator/engine/a.ts', '../host/index.ts'],
   ['src/emulator/bash/a.ts', 'unbash'],
+  ['src/features/classroom/a.ts', '../plans/model/plan.ts'],
+  ['src/features/rehearsal/cli/a.ts', '../../../bin/options.ts'],
   ['src/site/b.ts', '@xterm/xterm'],
   ['content/b/lab.ts', '../../src/lessons/index.ts'],
 ] as const;
