@@ -1,12 +1,12 @@
 /*
  * The pages of a site besides its lessons. Routes, the link check and the names that lessons can't have all come from
- * here. It's a table because the installed package and the workshop can't read `content/pages`.
+ * here. It's a table because the installed package and the workshop can't list the folders of pages.
  */
 
 /** Which sites have a page: those of all courses, only ours, or those of courses that teach commands. */
 export type PageScope = 'all' | 'ours' | 'with commands';
 
-/** The folders of `content/pages`. The build fails if one is missing here. */
+/** The pages written in MDX: the folders of `content/pages`, and of each feature's `pages`. */
 export const textPages: Readonly<Record<string, PageScope>> = {
   board: 'all',
   commands: 'with commands',

@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
 import type { Course } from '../../../src/course/index.ts';
@@ -8,12 +9,13 @@ import { brokenReferences } from '../../../src/ui/render/references.ts';
 import { linkGroups } from '../../../src/ui/render/site-links.ts';
 import { Site, type SiteSource } from '../../../src/ui/render/site.ts';
 
-const namesIn = (folder: string): string[] => readdirSync(folder).map((name) => name.replace('.astro', ''));
+const namesOf = (paths: string[]): string[] => paths.map((path) => basename(path, '.astro'));
 
-test('the table of pages has the folders of content/pages, and every route is reserved', () => {
-  expect(Object.keys(textPages).sort()).toEqual(namesIn('content/pages').filter((name) => !name.endsWith('.mdx')));
-  const routes = namesIn('src/site/pages/[language]').filter((name) => !name.startsWith('['));
-  expect(reservedNames).toEqual(expect.arrayContaining(routes));
+test('the table of pages lists those written in MDX, and every route is reserved', () => {
+  const texts = namesOf(globSync('{content,src/features/*}/pages/*/en.mdx').map(dirname));
+  expect(Object.keys(textPages).sort()).toEqual(texts.sort());
+  const routes = namesOf(globSync(['src/site/pages/*language*/*', 'src/features/*/pages/*']));
+  expect(reservedNames).toEqual(expect.arrayContaining(routes.filter((name) => !name.startsWith('['))));
 });
 
 function problemWith(target: string): string | undefined {

@@ -18,7 +18,7 @@ interface Props {
   locale: Locale;
   t: Messages;
   initialText: string;
-  rehearsalPage: string;
+  rehearsalPage: string | undefined;
   onStart: (name: string, start: SavedLab) => void;
   onStackFile: (text: string) => void;
   onClose: () => void;

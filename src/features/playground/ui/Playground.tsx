@@ -13,7 +13,7 @@ import { Workbench } from './Workbench.tsx';
 interface Props {
   locale: Locale;
   keywords: string | undefined;
-  rehearsalPage: string;
+  rehearsalPage: string | undefined;
 }
 
 /** The page for labs without a lesson. It opens the lab that the address names, or shows a link's content first. */

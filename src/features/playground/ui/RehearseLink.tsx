@@ -1,12 +1,19 @@
 import type { JSX } from 'preact';
-import { emptyDraft } from '../../rehearsal/ui/state/draft.ts';
-import { handOverFile } from '../../rehearsal/ui/state/saved-draft.ts';
+import { handOverStack } from '../../../ui/storage/handed-over-stack.ts';
+
+interface Props {
+  /** The address of the rehearsal page, if the site has one. */
+  page: string | undefined;
+  file: string;
+  name?: string;
+  label: string;
+}
 
 /** A link to the rehearsal page, which then opens with this stack file. */
-export function RehearseLink(props: { page: string; file: string; name?: string; label: string }): JSX.Element {
-  const { page, file, name = emptyDraft.name, label } = props;
+export function RehearseLink({ page, file, name, label }: Props): JSX.Element | null {
+  if (page === undefined) return null;
   const handOver = (): void => {
-    if (file.trim() !== '') handOverFile(name, file);
+    if (file.trim() !== '') handOverStack({ name, stack: file });
   };
   return (
     <a href={page} onClick={handOver}>

@@ -29,7 +29,7 @@ interface Props {
   current: PlaygroundLab;
   app: SampleAppName | undefined;
   problem: AddressProblem | undefined;
-  rehearsalPage: string;
+  rehearsalPage: string | undefined;
 }
 
 /** Everything around the running lab: what it is, the other labs, its hosts and images, and ways to start a new one. */

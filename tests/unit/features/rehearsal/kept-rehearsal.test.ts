@@ -2,12 +2,12 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
 import { emptyDraft, taskOf, type Draft } from '../../../../src/features/rehearsal/ui/state/draft.ts';
 import {
-  handOverFile,
   keepRehearsal,
   keptRehearsal,
   takeHandedOver,
 } from '../../../../src/features/rehearsal/ui/state/saved-draft.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
+import { handOverStack } from '../../../../src/ui/storage/handed-over-stack.ts';
 
 const stack = 'services:\n  web:\n    image: nginx:$TAG\n';
 const draft: Draft = { ...emptyDraft, name: 'shop', stack, variables: { TAG: '1.27' }, prune: true };
@@ -56,7 +56,7 @@ test('a draft from the former form opens with all its fields', () => {
 test('a file from another page is taken once, and leaves the draft alone', () => {
   storageOf(Infinity);
   keepRehearsal({ draft }, '');
-  handOverFile('blog', 'services: {}');
+  handOverStack({ name: 'blog', stack: 'services: {}' });
   expect(keptRehearsal('')).toEqual({ draft });
   expect(takeHandedOver()).toEqual({ ...emptyDraft, name: 'blog', stack: 'services: {}' });
   expect(takeHandedOver()).toBeUndefined();

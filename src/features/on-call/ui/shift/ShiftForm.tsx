@@ -4,6 +4,7 @@ import { generatorVersion, maxSeed } from '../../model/id.ts';
 import { formatShiftId, shiftLengths, shiftLevels, type ShiftLevel } from '../../model/shift/id.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
+import './shift-form.css';
 
 const lengths = Array.from({ length: shiftLengths.max - shiftLengths.min + 1 }, (_, i) => shiftLengths.min + i);
 

@@ -11,6 +11,7 @@ import { useInvitation } from '../../../classroom/ui/board/Invitation.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useFit } from './use-fit.ts';
+import './projector.css';
 
 /* What the projector view and the slides between lessons share. */
 

@@ -2,6 +2,7 @@ import type { Rehearsal } from '../../model/index.ts';
 import type { Task } from '../../model/worker.ts';
 import { emptyDraft, normalized, type Draft } from './draft.ts';
 import { inCourse } from '../../../../ui/storage/course-storage.ts';
+import { takeHandedOverStack } from '../../../../ui/storage/handed-over-stack.ts';
 
 /*
  * Keeps the rehearsal page's inputs and report across reloads. Stack files may contain passwords, so they go into
@@ -9,7 +10,6 @@ import { inCourse } from '../../../../ui/storage/course-storage.ts';
  */
 
 const key = (): string => inCourse('swarmbox:rehearsal:3');
-const handOverKey = (): string => inCourse('swarmbox:rehearsal:file');
 /** The key from when the rehearsal was a form on the playground's page. It had `fields` in place of `draft`. */
 const formerKey = 'swarmbox:rehearsal:2';
 
@@ -62,25 +62,15 @@ export function keepRehearsal({ draft, report }: KeptRehearsal, release: string)
   return false;
 }
 
-/** Leaves a stack file for the rehearsal page. It's kept apart from the draft, so that replacing the draft can be undone. */
-export function handOverFile(name: string, stack: string): void {
-  store({ draft: { ...emptyDraft, name, stack: normalized(stack) } }, handOverKey());
-}
-
-/** The draft with a file that another page has handed over. It can only be taken once. */
+/** A draft with the file that another page has handed over. It can be taken only once. */
 export function takeHandedOver(): Draft | undefined {
-  try {
-    const { draft } = JSON.parse(sessionStorage.getItem(handOverKey()) ?? '{}') as Stored;
-    sessionStorage.removeItem(handOverKey());
-    return draft;
-  } catch {
-    return undefined;
-  }
+  const { name = emptyDraft.name, stack } = takeHandedOverStack() ?? {};
+  return stack === undefined ? undefined : { ...emptyDraft, name, stack: normalized(stack) };
 }
 
-function store(value: Stored, name = key()): boolean {
+function store(value: Stored): boolean {
   try {
-    sessionStorage.setItem(name, JSON.stringify(value));
+    sessionStorage.setItem(key(), JSON.stringify(value));
     return true;
   } catch {
     return false;
