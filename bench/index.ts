@@ -1,6 +1,6 @@
 /*
  * `npm run bench`: time and memory for swarms of different sizes. Each measurement runs in a process of its own with at most
- * 1.5 GB of heap. See docs/performance.md for the options and the output.
+ * 1.5 GB of heap. See docs/contributing/performance.md for the options and the output.
  */
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';

@@ -9,7 +9,7 @@ import { User } from './user.ts';
 
 /*
  * Tests installations from the last commit, which download all packages and take minutes: a new clone, and the package
- * built for users who install it from a git address. `npm run test:more` runs them.
+ * built for users who install it from a git address. `npm run test:full` runs them.
  */
 
 const source = new User();

@@ -20,7 +20,7 @@ Records scenarios on a real Docker Swarm, replays them in the emulator, and show
   --install         download and unpack the engine first
   --clean           remove what killed runs have left behind, without recording
 
-Exits with 1 if a step differs with every seed, and with 2 after an error. See docs/recording.md.`;
+Exits with 1 if a step differs with every seed, and with 2 after an error. See docs/contributing/recording.md.`;
 
 const { values, positionals: files } = readOptions(usage, {
   allowPositionals: true,

@@ -1,6 +1,6 @@
 import { basename, extname } from 'node:path';
 
-/* Parses scenarios. docs/recording.md describes the format. */
+/* Parses scenarios. docs/contributing/recording.md describes the format. */
 
 export interface HostAddress {
   host: string;

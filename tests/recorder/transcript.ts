@@ -1,7 +1,7 @@
 import type { Step } from '../../src/bin/transcript.ts';
 import type { HostAddress } from './scenario.ts';
 
-/** A step with what the real swarm answered. docs/recording.md describes the fields. */
+/** A step with what the real swarm answered. docs/contributing/recording.md describes the fields. */
 export interface RecordedStep extends Step {
   stdout?: string;
   stderr?: string;

@@ -6,10 +6,10 @@ import { differences } from './differences.ts';
 import { plans } from './plan.ts';
 import { isRecorded } from './recordings.ts';
 
-/* The two files that list the checked steps: coverage.json, which the site shows, and a part of docs/conformance.md. */
+/* The two files that list the checked steps: coverage.json, which the site shows, and a part of docs/contributing/conformance.md. */
 
 const jsonPath = new URL('coverage.json', import.meta.url);
-const docPath = new URL('../../../docs/conformance.md', import.meta.url);
+const docPath = new URL('../../../docs/contributing/conformance.md', import.meta.url);
 
 /** The part of the page that is generated. */
 const generated = /(?<=<!-- course:start -->\n)[\s\S]*(?=<!-- course:end -->)/;
@@ -55,7 +55,8 @@ function contents(course: readonly Lesson[]): [URL, string][] {
     .filter(({ id }) => id in plans || isRecorded(id))
     .map((lesson) => coverageOf(lesson, plans[lesson.id] ?? {}, differences[lesson.id] ?? [], isRecorded(lesson.id)));
   const doc = readFileSync(docPath, 'utf8');
-  if (!generated.test(doc)) throw new Error('docs/conformance.md has lost its course:start or course:end comment');
+  if (!generated.test(doc))
+    throw new Error('docs/contributing/conformance.md has lost its course:start or course:end comment');
   return [
     [jsonPath, `${JSON.stringify(covered, null, 2)}\n`],
     [docPath, doc.replace(generated, () => section(course, covered))],

@@ -21,7 +21,7 @@ updates the list of checked steps. Needs root.
 
   --print  only print the generated scenarios
 
-Exits with 1 if there is a difference that is not explained, and with 2 after an error. See docs/conformance.md.`;
+Exits with 1 if there is a difference that is not explained, and with 2 after an error. See docs/contributing/conformance.md.`;
 
 const { values, positionals } = readOptions(usage, { allowPositionals: true, options: { print: { type: 'boolean' } } });
 if (positionals.length === 0) fail(usage);

@@ -18,7 +18,7 @@ import {
 
 const w = offlineWords.en;
 
-/* Downloads that go wrong, and what else lives beside the site. Part of `npm run test:more`. */
+/* Downloads that go wrong, and what else lives beside the site. Part of `npm run test:full`. */
 
 const glossary = `${folder}en/glossary/`;
 /** A file that is downloaded after all scripts. */

@@ -28,7 +28,7 @@ they settle. Needs root.
   -o, --out FOLDER  where to keep the recordings, which later runs reuse (default: test-results/fuzz)
   --print           only print the scenarios
 
-Exits with 1 if a scenario shows a true difference, and with 2 after an error. See docs/conformance.md.`;
+Exits with 1 if a scenario shows a true difference, and with 2 after an error. See docs/contributing/conformance.md.`;
 
 const { values } = readOptions(usage, {
   options: {

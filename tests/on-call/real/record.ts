@@ -17,7 +17,7 @@ tests/on-call/real/results.json. Needs root, and takes about three minutes for e
 
   --transcripts FOLDER  also save every command with its output
 
-Exits with 1 if a cause behaves differently from what its file says. See docs/conformance.md.`;
+Exits with 1 if a cause behaves differently from what its file says. See docs/contributing/conformance.md.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
