@@ -6,7 +6,8 @@ import type { Command } from '../../lessons/model/schema.ts';
 import { suggest } from '../suggest.ts';
 import type { Path, YamlFile } from '../yaml-file.ts';
 import { actionSchemas } from './action-schemas.ts';
-import { allOf, type CheckReader } from './checks.ts';
+import { allOf } from '../../lessons/checks/index.ts';
+import type { CheckReader } from './checks.ts';
 import type { HostFiles } from './host-files.ts';
 import { hostProblem } from './hosts.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isPlain } from '../../lab/checks.ts';
-import { readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
+import { allOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../lessons/model/text.ts';
 import type { Path, YamlFile } from '../yaml-file.ts';
@@ -24,10 +24,6 @@ export const checkSchemas = {
   question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
   custom: z.strictObject({ custom: z.string().describe('A check that lab.ts exports in "checks".'), id }),
 };
-
-/** One call that holds when all of these do; undefined if there are none. */
-export const allOf = (calls: readonly CheckCall[]): CheckCall | undefined =>
-  calls.length > 0 ? calls.reduce((first, second) => ['both', first, second]) : undefined;
 
 /** Reads the checks of one YAML file. */
 export class CheckReader {

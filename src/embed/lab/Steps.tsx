@@ -31,14 +31,14 @@ export function Steps({ exercise, scope }: Props): JSX.Element {
       <StepBar runner={runner} scope={scope} />
       <div class="steps-side" ref={column} lang={exercise.lang}>
         {exercise.lesson.steps.map((step) => (
-          <StepSection key={step.id} {...{ exercise, scope, step, runner }} />
+          <StepSection key={step.id} {...{ scope, step, runner }} />
         ))}
       </div>
     </>
   );
 }
 
-function StepSection({ exercise, scope, step, runner }: Props & { step: Step; runner: LessonRunner }): JSX.Element {
+function StepSection({ scope, step, runner }: { scope: TextScope; step: Step; runner: LessonRunner }): JSX.Element {
   const { lesson, locale, text } = scope;
   const { introduction, steps, recap } = text.documents[locale];
   const own = steps.find(({ id }) => id === step.id);
@@ -64,7 +64,7 @@ function StepSection({ exercise, scope, step, runner }: Props & { step: Step; ru
           locale={locale}
           step={step.id}
           goal={step.goal[locale] === step.title[locale] ? '' : step.goal[locale]}
-          checks={step.checks.map((check) => exercise.words.get(check.name)?.[locale] ?? condition(check, locale))}
+          checks={step.checks.map((check) => condition(check, locale))}
         />
       )}
       {own && isDone && <TextNodes nodes={own.afterwards} scope={inStep} />}

@@ -37,5 +37,4 @@ const plain = (lesson: Exercise['lesson']): Exercise => ({
   lang: undefined,
   run: [],
   texts: new Map(),
-  words: new Map(),
 });

@@ -7,6 +7,10 @@ export type CheckCall = readonly [name: string, ...args: unknown[]];
 /** Whether an argument is a nested call. */
 export const isCall = (value: unknown): value is CheckCall => Array.isArray(value) && typeof value[0] === 'string';
 
+/** One call that holds when all of these do; undefined if there are none. */
+export const allOf = (calls: readonly CheckCall[]): CheckCall | undefined =>
+  calls.length > 0 ? calls.reduce((first, second) => ['both', first, second]) : undefined;
+
 /** The names of the predicates that a call needs, each once. */
 export function namesIn(call: CheckCall): string[] {
   const collect = (value: unknown): string[] => {

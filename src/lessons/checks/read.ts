@@ -1,5 +1,5 @@
 import { isPlain, type Plain } from '../../lab/checks.ts';
-import { namesIn, type CheckCall } from './call.ts';
+import { allOf, namesIn, type CheckCall } from './call.ts';
 import { readPositional } from './positional.ts';
 import type { Subject, Target } from './subject.ts';
 import { suggestion } from './suggestion.ts';
@@ -35,9 +35,7 @@ const has = (table: object, key: string): boolean => Object.hasOwn(table, key);
 const quote = (key: string): string => JSON.stringify(key.slice(0, 64));
 const alternatives = (keys: readonly string[]): string => keys.map(quote).join(' or ');
 
-/** One call that holds when all of these do. */
-const together = (calls: readonly CheckCall[]): CheckCall[] =>
-  calls.length > 0 ? [calls.reduce((first, second) => ['both', first, second])] : [];
+const together = (calls: readonly CheckCall[]): CheckCall[] => (calls.length > 0 ? [allOf(calls)!] : []);
 
 /** JSON has no undefined, so arguments that were left out are dropped. */
 const trimmed = ([name, ...args]: CheckCall): CheckCall => [

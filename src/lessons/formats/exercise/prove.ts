@@ -10,7 +10,7 @@ const second = 1_000_000;
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
 const idle = 60 * second;
 
-type Provable = Pick<Exercise, 'lesson' | 'run' | 'places'>;
+type Provable = Pick<Exercise, 'lesson' | 'run' | 'checkPlaces'>;
 
 export interface Problem {
   /** The place in the JSON, such as `steps[0].solution[1]`. */
@@ -52,7 +52,7 @@ function placeOf(id: string, { steps }: Lesson): string {
   return `steps[${step}].${list.endsWith('.setup') ? 'setup' : 'solution'}[${i}]`;
 }
 
-function* goThrough({ lesson, run, places }: Provable, problems: Problem[]): LabWork<void> {
+function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[]): LabWork<void> {
   const lab = localLabFor(lesson, lesson.id);
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
@@ -85,7 +85,7 @@ function* goThrough({ lesson, run, places }: Provable, problems: Problem[]): Lab
       // A command that a check runs isn't tried while other checks fail, so it has nothing to say yet.
       if (!verdict.met && verdict.message?.en !== probeMessages.notRun.en)
         problems.push({
-          place: places?.get(step.checks[n]!) ?? `${place}.checks[${n}]`,
+          place: checkPlaces?.[i]?.[n] ?? `${place}.checks[${n}]`,
           what: say(unsolved, { why: verdict.message ?? step.checks[n]!.name }),
         });
   }

@@ -87,7 +87,7 @@ function inText(text: string, hosts: readonly string[]): Text[] {
 }
 
 /** The warnings for all texts of an exercise, each once for its place. They don't keep the exercise from running. */
-export function markdownWarnings({ lesson, texts, words, places }: Exercise): Problem[] {
+export function markdownWarnings({ lesson, texts, checkPlaces }: Exercise): Problem[] {
   const hosts = startOf(lesson.start).hosts.map(({ name }) => name);
   const warnings = new Map<string, Problem>();
   const look = (place: string, text: Text | undefined, find = inLine): void => {
@@ -100,10 +100,9 @@ export function markdownWarnings({ lesson, texts, words, places }: Exercise): Pr
     look(`${step}.text`, texts.get(id), (text) => inText(text, hosts));
     if (goal !== title) look(`${step}.goal`, goal);
     look(`${step}.hint`, hint, (text) => inText(text, hosts));
-    for (const check of checks) {
-      const { name, question } = check;
+    for (const [n, { words, question }] of checks.entries()) {
       const asked = question ? [question.question, ...Object.values(question.options), question.reason] : [];
-      for (const text of [words.get(name), ...asked]) look(places?.get(check) ?? `${step}.checks`, text);
+      for (const text of [words, ...asked]) look(checkPlaces?.[i]?.[n] ?? `${step}.checks`, text);
     }
   }
   return [...warnings.values()];

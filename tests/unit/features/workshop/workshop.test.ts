@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checks } from '../../../../src/lessons/formats/exercise/checks.ts';
+import { signatures } from '../../../../src/lessons/checks/positional.ts';
 import { readExercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { checkChoices, checkInWords, sampleOf } from '../../../../src/features/workshop/ui/exercise/check-choices.ts';
 import {
@@ -27,7 +27,7 @@ test('every check but a question and those of other checks is offered, in words 
     return all.map(({ name }) => name);
   });
   expect(names[0]).toEqual(names[1]);
-  const others = Object.keys(checks).filter((name) => !names[0]!.includes(name));
+  const others = Object.keys(signatures).filter((name) => !names[0]!.includes(name));
   expect(others.sort()).toEqual(['ask', 'both', 'confirmed', 'lasting', 'never', 'seen']);
 });
 

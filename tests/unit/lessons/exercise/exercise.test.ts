@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { advanceTo } from '../../../../src/lab/index.ts';
-import { checks } from '../../../../src/lessons/formats/exercise/checks.ts';
+import { signatures } from '../../../../src/lessons/checks/positional.ts';
 import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import { syntaxMistake } from '../../../../src/lessons/formats/exercise/syntax.ts';
@@ -44,14 +44,23 @@ async function problems(value: unknown): Promise<string[]> {
 
 describe('an exercise', () => {
   it('has the hosts, texts and checks that its writer gave it', () => {
-    const { lesson, lang, texts, words } = read(scaling);
+    const { lesson, lang, texts } = read(scaling);
     expect(lesson.start).toMatchObject({ swarm: ['swarm-manager', 'swarm-worker1', 'swarm-worker2'] });
     expect(lesson.steps[0]!.checks.map(({ name }) => name)).toEqual(['conv(shop,6)', 'even(shop)']);
-    expect([lang, texts.get('six')?.ko, words.get('even(shop)')?.en]).toEqual([
+    expect([lang, texts.get('six')?.ko, lesson.steps[0]!.checks[1]!.words?.en]).toEqual([
       'de',
       'Skaliere `shop` auf sechs Tasks.',
       'gleichmäßig verteilt',
     ]);
+  });
+
+  it('can give the same check different words in different steps', () => {
+    const steps = ['before', 'after'].map((text) => ({
+      title: 'a',
+      checks: [{ check: ['leader'], text }],
+      solution: ['ls'],
+    }));
+    expect(read({ steps }).lesson.steps.map(({ checks }) => checks[0]!.words?.en)).toEqual(['before', 'after']);
   });
 
   it('may be nothing but hosts and commands', () => {
@@ -98,6 +107,11 @@ describe('an exercise', () => {
     ['an unknown field', { step: [] }, 'exercise: has no field "step": there are swarmbox, title'],
     ['another version', { swarmbox: 2 }, 'swarmbox: must be 1'],
     ['too many hosts', { hosts: 500 }, 'hosts: must be a whole number from 1 to 9, not 500'],
+    [
+      'a fault that also waits',
+      { setup: [{ type: 'disk', host: 'swarm-manager', full: true, until: 5 }] },
+      'setup[0]: is no fault',
+    ],
     ['workers alone', { hosts: { workers: 2 } }, 'hosts: workers need a manager'],
     [
       'an unknown check',
@@ -224,7 +238,7 @@ describe('a proof', () => {
 
 it('knows every check of the lessons', async () => {
   const all = await import('../../../../src/lessons/predicates/index.ts');
-  const others = Object.keys(all).filter((name) => !Object.hasOwn(checks, name));
+  const others = Object.keys(all).filter((name) => !Object.hasOwn(signatures, name));
   expect(others.sort()).toEqual([
     'common',
     'configText',

@@ -1,5 +1,8 @@
-import { checks, kinds, readCheck } from '../../../../lessons/formats/exercise/checks.ts';
-import { Reader } from '../../../../lessons/formats/exercise/reader.ts';
+import { allOf } from '../../../../lessons/checks/call.ts';
+import * as library from '../../../../lessons/checks/library.ts';
+import { makeCheck } from '../../../../lessons/checks/make.ts';
+import { kinds, signatures } from '../../../../lessons/checks/positional.ts';
+import { readNamedCheck } from '../../../../lessons/checks/read.ts';
 import { condition } from '../../../../ui/words/conditions/index.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 
@@ -14,8 +17,7 @@ export interface CheckValue {
 }
 
 export function valuesOf(name: string): CheckValue[] {
-  const [, names = ''] = (Object.hasOwn(checks, name) && checks[name]) || [];
-  return names
+  return (Object.hasOwn(signatures, name) ? signatures[name]! : '')
     .split(' ')
     .filter(Boolean)
     .map((each) => {
@@ -114,15 +116,15 @@ export interface CheckChoice {
 
 /** A check in words; undefined where it has a mistake. */
 export function checkInWords(check: unknown, hosts: readonly string[], locale: Locale): string | undefined {
-  const predicate = readCheck(new Reader(), '', check, hosts);
-  return predicate && condition(predicate, locale).replaceAll('`', '');
+  const call = allOf(readNamedCheck(check, { hosts, report: () => undefined }));
+  return call && condition(makeCheck(call, library), locale).replaceAll('`', '');
 }
 
 export function checkChoices(locale: Locale): Readonly<Record<CheckGroup, readonly CheckChoice[]>> {
   const hosts = ['swarm-manager', 'swarm-worker1'];
   const found = Object.fromEntries(Object.keys(groups).map((group) => [group, [] as CheckChoice[]]));
   let group = '';
-  for (const name of Object.keys(checks)) {
+  for (const name of Object.keys(signatures)) {
     group = Object.entries(groups).find(([, first]) => first === name)?.[0] ?? group;
     if (isOffered(name))
       found[group]!.push({ name, words: checkInWords(sampleOf(name, hosts), hosts, locale) ?? name });
