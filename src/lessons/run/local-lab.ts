@@ -1,8 +1,9 @@
 import type { Lab, View } from '../../lab/index.ts';
 import { runProbes } from '../../lab/probe.ts';
-import type { Instruction, Walkthrough } from './walkthrough.ts';
+import { interpret, type Driver, type Pause } from './interpreter.ts';
+import type { Walkthrough } from './walkthrough.ts';
 import { say, type Text } from '../model/text.ts';
-import { createTracker, type Tracker } from './tracker.ts';
+import type { Tracker } from './tracker.ts';
 
 const second = 1_000_000;
 /** The longest virtual time that a command, or a step's checks after its solution, may take. */
@@ -43,17 +44,18 @@ export type LabWork<T> = Generator<Lab, T>;
 /** A lab in this thread that tracks the checks of the current step. Tests and the site's build run lessons with it. */
 export class LocalLab {
   readonly lab: Lab;
-  #tracker: Tracker | undefined;
+  readonly #driver: Driver;
   #results = new Map<string, CommandResult>();
 
   constructor(lab: Lab) {
     this.lab = lab;
+    this.#driver = { tracker: undefined, view: () => lab.view(), send: (input) => lab.input(input) };
     lab.output.subscribe((message) => {
-      if (message.type === 'patch') this.#tracker?.update(lab.view());
-      if (message.type === 'script.line') this.#tracker?.polling?.noteInput(message.line.input);
+      if (message.type === 'patch') this.#driver.tracker?.update(lab.view());
+      if (message.type === 'script.line') this.#driver.tracker?.polling?.noteInput(message.line.input);
       if (message.type !== 'exec.done') return;
       this.#results.set(message.id, message);
-      this.#tracker?.polling?.noteInput();
+      this.#driver.tracker?.polling?.noteInput();
     });
   }
 
@@ -66,17 +68,17 @@ export class LocalLab {
    * @throws Error before the first step has begun
    */
   get tracker(): Tracker {
-    if (!this.#tracker) throw new Error('no step has begun');
-    return this.#tracker;
+    if (!this.#driver.tracker) throw new Error('no step has begun');
+    return this.#driver.tracker;
   }
 
   /** Advances by `span` virtual microseconds, or until `stop` returns true. The step's checks are updated every second. */
   *advance(span: number, stop: () => boolean = () => false): LabWork<void> {
-    yield* this.#advance(span, stop, this.#tracker);
+    yield* this.#advance(span, stop, this.#driver.tracker);
   }
 
   /** Carries out the probes that are due, for callers that let the lab's time pass by other means than `advance`. */
-  *probe(tracker = this.#tracker): LabWork<void> {
+  *probe(tracker = this.#driver.tracker): LabWork<void> {
     if (!tracker?.polling) return;
     tracker.update(this.view);
     // What the files contain can make the commands due.
@@ -92,7 +94,7 @@ export class LocalLab {
       if (stop()) return;
       const reached = this.lab.advance(Math.min(end, this.lab.now + second), stop);
       if (reached === 'held') yield this.lab;
-      this.#tracker?.update(this.view);
+      this.#driver.tracker?.update(this.view);
     }
   }
 
@@ -102,24 +104,17 @@ export class LocalLab {
    */
   *run(walkthrough: Walkthrough<unknown>): LabWork<CommandResult[]> {
     const results: CommandResult[] = [];
-    for (let next = walkthrough.next(this.view); !next.done; next = walkthrough.next(this.view)) {
-      const instruction = next.value;
-      if (instruction.type === 'begin') this.#tracker = createTracker(instruction.step, this.view);
-      else if (instruction.type === 'settle') yield* this.advance(timeout, () => this.tracker.settled());
-      else if (instruction.type === 'wait') yield* this.#waitUntil(instruction);
-      else {
-        this.lab.input(instruction.input);
-        if (instruction.input.type === 'exec') results.push(yield* this.#resultOf(instruction.input.id));
-      }
-    }
+    for (const pause of interpret(walkthrough, this.#driver))
+      if (pause?.type === 'command') results.push(yield* this.#resultOf(pause.id));
+      else if (pause) yield* this.#waitFor(pause);
     return results;
   }
 
-  *#waitUntil({ until, id }: Extract<Instruction, { type: 'wait' }>): LabWork<void> {
-    const waiting = createTracker({ checks: [until] }, this.view);
+  /** A step that stays unsolved is no error: the caller reads its tracker. */
+  *#waitFor(pause: Exclude<Pause, { type: 'command' }>): LabWork<void> {
     let met = false;
-    yield* this.#advance(timeout, () => (met = waiting.update(this.view).met), waiting);
-    if (!met) throw new UnendedError(id, say(vain, { what: until.name }));
+    yield* this.#advance(timeout, () => (met = pause.holds()), pause.tracker);
+    if (!met && pause.type === 'wait') throw new UnendedError(pause.id, say(vain, { what: pause.until.name }));
   }
 
   *#resultOf(id: string): LabWork<CommandResult> {

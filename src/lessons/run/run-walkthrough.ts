@@ -1,7 +1,8 @@
 import type { Input, View } from '../../lab/index.ts';
 import type { ProbeRequest } from '../predicates/predicate.ts';
 import type { Walkthrough } from './walkthrough.ts';
-import { createTracker, type Tracker } from './tracker.ts';
+import { interpret, type Driver, type Pause } from './interpreter.ts';
+import type { Tracker } from './tracker.ts';
 
 /** A walkthrough that is running. The caller passes on the messages of its lab. */
 export interface WalkthroughRun {
@@ -29,48 +30,34 @@ export function runWalkthrough(
   walkthrough: Walkthrough<unknown>,
   { view, tracker, send, onDone }: { view: View; tracker?: Tracker; send: (input: Input) => void; onDone?: () => void },
 ): WalkthroughRun {
-  let current = tracker;
-  /** ID of the execution that must finish before the walkthrough continues. */
-  let execution: string | undefined;
-  /** The condition that must hold before it continues. */
-  let pending: ((now: View) => boolean) | undefined;
-  /** The tracker of that condition. */
-  let awaited: Tracker | undefined;
+  let latest = view;
+  const driver: Driver = {
+    tracker,
+    view: () => latest,
+    send: (input) => {
+      driver.tracker?.polling?.noteInput(input);
+      send(input);
+    },
+  };
+  const pauses = interpret(walkthrough, driver);
+  let pause: Pause | undefined;
   let done = false;
   let instructions = 0;
 
-  const holds = (test: (now: View) => boolean, now: View): boolean => {
-    pending = test(now) ? undefined : test;
-    return !pending;
-  };
-
-  const resume = (now: View): void => {
-    for (let next = walkthrough.next(now); ; next = walkthrough.next(now)) {
-      if (next.done) {
-        done = true;
-        onDone?.();
+  const resume = (): void => {
+    pause = undefined;
+    for (let next = pauses.next(); !next.done; next = pauses.next()) {
+      instructions++;
+      if (next.value && (next.value.type === 'command' || !next.value.holds())) {
+        pause = next.value;
         return;
       }
-      instructions++;
-      const instruction = next.value;
-      if (instruction.type === 'begin') current = createTracker(instruction.step, now);
-      else if (instruction.type === 'settle') {
-        awaited = current;
-        const { settled } = current ?? { settled: () => true };
-        if (!holds(() => settled(), now)) return;
-      } else if (instruction.type === 'wait') {
-        const waiting = (awaited = createTracker({ checks: [instruction.until] }, now));
-        if (!holds((later) => waiting.update(later).met, now)) return;
-      } else {
-        execution = instruction.input.type === 'exec' ? instruction.input.id : undefined;
-        current?.polling?.noteInput(instruction.input);
-        send(instruction.input);
-        if (execution !== undefined) return;
-      }
     }
+    done = true;
+    onDone?.();
   };
 
-  resume(view);
+  resume();
   return {
     get done() {
       return done;
@@ -79,18 +66,18 @@ export function runWalkthrough(
       return instructions;
     },
     get tracker() {
-      return current;
+      return driver.tracker;
     },
     finished: (id, now) => {
-      current?.update(now);
-      if (id !== execution) return;
-      execution = undefined;
-      resume(now);
+      latest = now;
+      driver.tracker?.update(now);
+      if (pause?.type === 'command' && pause.id === id) resume();
     },
-    dueProbes: () => (pending && awaited?.polling?.due()) ?? [],
+    dueProbes: () => (pause?.type === 'command' ? [] : (pause?.tracker?.polling?.due() ?? [])),
     changed: (now) => {
-      current?.update(now);
-      if (pending && holds(pending, now)) resume(now);
+      latest = now;
+      driver.tracker?.update(now);
+      if (pause?.type !== 'command' && pause?.holds()) resume();
     },
   };
 }

@@ -4,7 +4,7 @@ import type { Predicate } from '../predicates/predicate.ts';
 import type { Action, Lesson, Step } from '../model/schema.ts';
 
 /**
- * One instruction of a walkthrough. The caller carries it out, then resumes the generator with the lab's new view:
+ * One instruction of a walkthrough. `interpret` carries it out, then resumes the generator with the lab's new view:
  * `begin`: a step begins; track its checks from now on (see createTracker);
  * `send`: send the input to the lab and, for an `exec`, wait for its `exec.done`;
  * `wait`: let time pass until the condition holds. The ID is for messages;
