@@ -1,9 +1,7 @@
-import { nearest } from '../lessons/nearest.ts';
+import { nearest } from '../text/nearest.ts';
 
 /** A sentence that helps with a mistyped name: the most similar of the known names, or else all of them. */
 export function suggest(typed: string, known: readonly string[]): string {
-  const lowercase = known.map((name) => name.toLowerCase());
-  const similar = nearest(typed, lowercase);
-  const meant = known.find((name) => name.toLowerCase() === similar);
+  const meant = nearest(typed, known);
   return meant === undefined ? `Choose from: ${known.join(', ')}.` : `Did you mean "${meant}"?`;
 }

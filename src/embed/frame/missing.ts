@@ -1,6 +1,6 @@
+import { nearest } from '../../text/nearest.ts';
 import { fill } from '../../ui/words/index.ts';
 import { embedWords } from '../../ui/words/sections.ts';
-import { nearestLesson } from './nearest-lesson.ts';
 import { framePageId, type FramePage } from './page.ts';
 
 /*
@@ -12,7 +12,7 @@ const { locale, lessons = [] } = JSON.parse(document.getElementById(framePageId)
 const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
-const near = nearestLesson(name, lessons);
+const near = nearest(name, lessons, { loose: true });
 document.getElementById('full')!.hidden = true;
 const text = document.createElement('h1');
 text.textContent = query.has('file')

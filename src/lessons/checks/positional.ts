@@ -1,6 +1,7 @@
 import { constraintFault } from '../../lab/constraints.ts';
 import type { ServiceModeName } from '../../lab/index.ts';
 import { oneOf } from '../../lab/schema.ts';
+import { nearest } from '../../text/nearest.ts';
 import type { Comparison } from '../predicates/predicate.ts';
 import { specFields } from '../predicates/spec.ts';
 import type { Question } from '../model/question.ts';
@@ -181,7 +182,10 @@ function readCall(
   if (!Array.isArray(value) || typeof name !== 'string')
     return reader.mistake(place, 'must be a list that begins with the name of a check: ["conv", "web", 6]');
   const wanted = Object.hasOwn(signatures, name) ? signatures[name] : undefined;
-  if (wanted === undefined) return reader.mistake(place, `there is no check ${quoted(name)}${nearest(name)}`);
+  if (wanted === undefined) {
+    const meant = nearest(name, Object.keys(signatures), { loose: true });
+    return reader.mistake(place, `there is no check ${quoted(name)}${meant ? `; there is ${meant}` : ''}`);
+  }
   const names = wanted.split(' ').filter(Boolean);
   const least = names.filter((each) => !each.endsWith('?')).length;
   if (given.length < least || given.length > names.length || depth > 2)
@@ -267,10 +271,4 @@ const units: Readonly<Record<string, number>> = {
 function asStored(field: string, value: unknown): unknown {
   const [, number, unit = ''] = /^(\d+)(ms|s|m|h|K|M|G)$/.exec(String(value)) ?? [];
   return /\.(?:delay|memory)$/.test(field) && number !== undefined ? Number(number) * units[unit]! : value;
-}
-
-/** Names that begin like a mistyped one, to show in the error. */
-function nearest(name: string): string {
-  const like = Object.keys(signatures).filter((each) => each.toLowerCase().startsWith(name.slice(0, 2).toLowerCase()));
-  return like.length > 0 ? `; there is ${like.join(', ')}` : '';
 }

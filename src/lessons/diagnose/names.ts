@@ -1,6 +1,6 @@
 import type { TaskView, View } from '../../lab/index.ts';
 import type { Rule } from './diagnosis.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../text/nearest.ts';
 import { imageMeant, knownImage } from './nearest-image.ts';
 import { serviceNamed, tagged, tasksOf } from '../predicates/lookup.ts';
 import type { Text } from '../model/text.ts';

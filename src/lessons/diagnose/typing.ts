@@ -1,6 +1,6 @@
 import type { Rule } from './diagnosis.ts';
 import { latinKeys } from '../model/keyboard.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../text/nearest.ts';
 import { serviceLine } from './service-verbs.ts';
 
 /* Explains mistakes in typing and pasting: the line differs from the one that the learner meant. */

@@ -1,3 +1,5 @@
+import { editDistance } from '../../text/nearest.ts';
+
 /* Turns a search query into patterns that find its words in a text. */
 
 /** Single letters of the Hangul alphabet: while a syllable is being typed, it begins as one. */
@@ -43,23 +45,6 @@ export function patternOf(each: string, beginning = false): string {
 /** A word for comparison with others: Hangul syllables are split into letters, since a typo changes a single letter. */
 const letters = (each: string): string => each.normalize('NFD');
 
-/** How many letters have to change, be added, left out or swapped with the next one, until `known` begins with `typed`. */
-export function distance(typed: string, known: string): number {
-  const [a, b] = [letters(typed), letters(known)];
-  let before: number[] = [];
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i += 1) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j += 1) {
-      const changed = row[j - 1]! + Number(a[i - 1] !== b[j - 1]);
-      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? before[j - 2]! + 1 : Infinity;
-      next.push(Math.min(changed, swapped, row[j]! + 1, next[j - 1]! + 1));
-    }
-    [before, row] = [row, next];
-  }
-  return Math.min(...row);
-}
-
 /** The known word that the learner probably meant; undefined where none is similar. */
 export function nearest(typed: string, known: Iterable<string>): string | undefined {
   const { length } = letters(typed);
@@ -68,7 +53,7 @@ export function nearest(typed: string, known: Iterable<string>): string | undefi
   for (const each of known) {
     // People rarely mistype the first letter.
     if (letters(each)[0] !== letters(typed)[0]) continue;
-    const far = distance(typed, each);
+    const far = editDistance(letters(typed), letters(each), { prefix: true });
     if (far > least || (far === least && found !== undefined && found.length <= each.length)) continue;
     [least, found] = [far, each];
   }

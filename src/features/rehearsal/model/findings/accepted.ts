@@ -1,6 +1,6 @@
 import { isMap, isScalar, LineCounter, parseDocument } from 'yaml';
-import { isOneOff } from '../../../../lab/image-names.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
+import { nearest } from '../../../../text/nearest.ts';
 import { commentsIn } from '../comments.ts';
 import type { Place, StackFile } from '../types.ts';
 import type { Draft } from './context.ts';
@@ -61,8 +61,7 @@ function scopesIn(text: string): (offset: number) => { line: number; service: st
 
 function problemWith(kind: string, reason: string, isMisplaced: boolean): Text | undefined {
   if (kind !== '' && !kinds.has(kind)) {
-    const plain = kind.toLowerCase().replaceAll('_', '-');
-    const meant = [...kinds.keys()].find((each) => each === plain || isOneOff(plain, each));
+    const meant = nearest(kind, [...kinds.keys()]);
     return meant === undefined ? say(problems.unknown, { kind }) : say(problems.mistyped, { kind, meant });
   }
   if (kind === '' || reason === '') return say(problems.incomplete, { kind: kind || 'KIND' });
