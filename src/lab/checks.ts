@@ -20,10 +20,6 @@ export const isWhole =
   (value) =>
     Number.isInteger(value) && isNumber(low, high)(value);
 
-export const ifGiven =
-  (check: Check): Check =>
-  (value) =>
-    value === undefined || check(value);
 /** Whether a value has these fields. It may have others. */
 export const hasFields =
   (fields: Readonly<Record<string, Check>>): Check =>

@@ -28,7 +28,7 @@ const answer = exactly({
   body: optional(text()),
 });
 
-const image = exactly({
+export const imageSchema = exactly({
   port: optional(like((value) => isPort(value) || isList(value, isPort), 'a port, or a list of them')),
   answers: optional(
     entriesLike(/^(\/|\*$)/, 'must begin with /, or be * for all others', (value, place, mistakes) =>
@@ -63,10 +63,9 @@ function entriesLike<T>(pattern: RegExp, what: string, of: Schema<T>): Schema<Re
 const imageName = /^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?(:\w[\w.-]{0,127})?$/;
 
 export const isImageName = (value: unknown): boolean => typeof value === 'string' && imageName.test(value);
-export const isOwnImage = (value: unknown): boolean => mistakesIn(image, value).length === 0;
 
 export const ownSchema = exactly({
-  images: optional(entriesLike(imageName, 'must be a lowercase image name, with or without a tag', image)),
+  images: optional(entriesLike(imageName, 'must be a lowercase image name, with or without a tag', imageSchema)),
   logins: optional(entries(matching(/^[^:]+:./, 'a text like "name:password"'))),
 });
 

@@ -42,7 +42,7 @@ const kindOf = (value: unknown): string =>
         ? 'a list'
         : typeof value === 'object'
           ? 'an object'
-          : JSON.stringify(value).slice(0, 60);
+          : (isText(value) ? JSON.stringify(value) : String(value as number)).slice(0, 60);
 
 export const anything: Schema<unknown> = (value) => value;
 

@@ -1,59 +1,73 @@
 import { hostNamePattern, isAddress } from './added-hosts.ts';
-import { hasFields, ifGiven, isNumber, isPlain, isText, isTruth, isWhole, type Check } from './checks.ts';
-import { isImageName, isOwnImage } from './own-images.ts';
+import { isPlain, isText } from './checks.ts';
+import { imageSchema, isImageName } from './own-images.ts';
 import type { Input, ScriptLine } from './port.ts';
+import {
+  like,
+  list,
+  matching,
+  mistakesIn,
+  number,
+  oneOf,
+  optional,
+  record,
+  text,
+  truth,
+  variants,
+  whole,
+  type Fields,
+} from './schema.ts';
 
 /* Checks every field of a script's lines, because a script may come from anywhere. */
 
-const pair: Check = (value) => Array.isArray(value) && value.length === 2 && value.every(isText);
-const oneWay = ifGiven(isTruth);
+const string = text();
+const pair = like((value) => Array.isArray(value) && value.length === 2 && value.every(isText), 'two hosts');
+const oneWay = optional(truth);
 /** A terminal's rows and columns. */
-const cells = isWhole(1, 1_000);
-const signal: Check = (value) => value === 'SIGINT' || value === 'SIGTERM' || value === 'SIGKILL';
+const cells = whole(1, 1_000);
 /** Upper limits for a link's latency and a clock's skew. */
 const [minute, decade] = [60_000_000, 315_360_000_000_000];
 
-const fields: { readonly [K in Input['type']]: Readonly<Record<string, Check>> } = {
-  'terminal.open': { terminal: isText, host: isText, cols: cells, rows: cells },
-  'terminal.input': { terminal: isText, data: isText },
-  'terminal.resize': { terminal: isText, cols: cells, rows: cells },
-  'terminal.close': { terminal: isText },
-  exec: { id: isText, host: isText, command: isText, terminal: ifGiven(hasFields({ cols: cells, rows: cells })) },
-  'exec.signal': { id: isText, signal },
-  'file.write': { host: isText, path: isText, content: isText },
+const fields: { readonly [K in Input['type']]: Fields } = {
+  'terminal.open': { terminal: string, host: string, cols: cells, rows: cells },
+  'terminal.input': { terminal: string, data: string },
+  'terminal.resize': { terminal: string, cols: cells, rows: cells },
+  'terminal.close': { terminal: string },
+  exec: { id: string, host: string, command: string, terminal: optional(record({ cols: cells, rows: cells })) },
+  'exec.signal': { id: string, signal: oneOf('SIGINT', 'SIGTERM', 'SIGKILL') },
+  'file.write': { host: string, path: string, content: string },
   'host.add': {
-    host: (value) => isText(value) && hostNamePattern.test(value),
-    address: (value) => isText(value) && isAddress(value),
+    host: matching(hostNamePattern, 'the name of a host'),
+    address: like((value) => isText(value) && isAddress(value), 'an IPv4 address'),
   },
-  'image.define': { image: isImageName, behavior: isOwnImage },
-  power: { host: isText, on: isTruth },
-  engine: { host: isText, running: isTruth },
-  link: { between: pair, cut: isTruth, oneWay },
+  'image.define': { image: like(isImageName, 'the name of an image'), behavior: imageSchema },
+  power: { host: string, on: truth },
+  engine: { host: string, running: truth },
+  link: { between: pair, cut: truth, oneWay },
   'link.quality': {
     between: pair,
-    latency: isWhole(0, minute),
-    loss: isNumber(0, 1),
-    mtu: ifGiven(isWhole(576, 9_000)),
+    latency: whole(0, minute),
+    loss: number(0, 1),
+    mtu: optional(whole(576, 9_000)),
     oneWay,
   },
-  disk: { host: isText, full: isTruth },
-  clock: { host: isText, skew: isWhole(-decade, decade) },
-  registry: { reachable: isTruth, slowness: isNumber(1, 1_000) },
-  request: { id: isText, url: isText, form: ifGiven(isText), preview: ifGiven(isTruth) },
+  disk: { host: string, full: truth },
+  clock: { host: string, skew: whole(-decade, decade) },
+  registry: { reachable: truth, slowness: number(1, 1_000) },
+  request: { id: string, url: string, form: optional(string), preview: optional(truth) },
   traffic: {
-    hosts: (value) => Array.isArray(value) && value.every(isText),
-    port: isWhole(1, 65_535),
-    expect: isText,
-    caFile: ifGiven(isText),
+    hosts: list(string),
+    port: whole(1, 65_535),
+    expect: string,
+    caFile: optional(string),
   },
-  mark: { name: isText },
+  mark: { name: string },
 };
 
+const inputSchema = variants(fields);
+
 /** Whether a value is an input with all fields in range. Whether its host or terminal exists is not checked. */
-export function isInput(value: unknown): value is Input {
-  const type = isPlain(value) ? String(value['type']) : '';
-  return Object.hasOwn(fields, type) && hasFields(fields[type as Input['type']])(value);
-}
+export const isInput = (value: unknown): value is Input => mistakesIn(inputSchema, value).length === 0;
 
 /** The first mistake in an input that a person wrote, including unknown fields; undefined where it is valid. */
 export function inputProblem(input: Readonly<Record<string, unknown>>): string | undefined {
@@ -62,7 +76,7 @@ export function inputProblem(input: Readonly<Record<string, unknown>>): string |
   const known = fields[type as Input['type']];
   const unknown = Object.keys(input).find((name) => name !== 'type' && !Object.hasOwn(known, name));
   if (unknown !== undefined) return `it has no field ${JSON.stringify(unknown)}`;
-  const wrong = Object.entries(known).find(([name, check]) => !check(input[name]))?.[0];
+  const wrong = mistakesIn(record(known), input)[0]?.place.split(/[.[]/)[0];
   return wrong === undefined
     ? undefined
     : `its ${JSON.stringify(wrong)} is ${wrong in input ? 'out of range' : 'missing'}`;
