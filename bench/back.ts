@@ -5,7 +5,7 @@
 import { catalogue, hub } from '../src/emulator/images/index.ts';
 import { second } from '../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Script } from '../src/lab/index.ts';
-import { Keeper } from '../src/lab/checkpoint-pool.ts';
+import { CheckpointPool } from '../src/lab/checkpoint-pool.ts';
 import type { Run } from '../src/lab/run.ts';
 import { LabSession } from '../src/lab/session.ts';
 import { median } from './measure.ts';
@@ -54,7 +54,7 @@ const wholes: number[] = [];
 for (let i = 0; i < 9; i++) wholes.push(await goTo(lab.now));
 
 const runs = new Set<Run>();
-session.keeper = new Keeper((header) => {
+session.checkpoints = new CheckpointPool((header) => {
   const run = session.create(header);
   runs.add(run);
   return run;

@@ -1,7 +1,7 @@
 import type { Micros } from '../emulator/sim/index.ts';
 import type { LabHeader, Script, ScriptLine } from './port.ts';
 import type { Place, Run } from './run.ts';
-import type { LabKeeper } from './session.ts';
+import type { Checkpoints } from './session.ts';
 
 /*
  * Labs cannot be copied. To go back quickly, some wait at earlier moments of the present script: while nobody types, they
@@ -17,7 +17,7 @@ const shortScript = 2000;
 /** Milliseconds without an input before labs are replayed. */
 const quiet = 1500;
 
-export class Keeper implements LabKeeper {
+export class CheckpointPool implements Checkpoints {
   readonly #open: (header: LabHeader) => Run;
   #waiting: Run[] = [];
   /** The lab with the script in which the others wait. It may wait itself, at the end. */

@@ -26,8 +26,8 @@ export interface LabOptions {
 }
 
 /** The code that only imported swarms and those with latency need at their start. */
-export const beginning = () => import('./beginning.ts');
-const begin = lazy(beginning, 'begin');
+export const initialState = () => import('./initial-state.ts');
+const applyInitialState = lazy(initialState, 'applyInitialState');
 /** The number of lines between two digests of the view in the script. */
 const digestEvery = 50;
 
@@ -249,7 +249,7 @@ export class Lab {
     if (failure) throw failure;
     const { topology, twin } = this.header;
     if (twin || topology.latency)
-      run(clock, begin(this.cluster, this.header), (outcome) => {
+      run(clock, applyInitialState(this.cluster, this.header), (outcome) => {
         if (!outcome.ok) throw outcome.error;
       });
   }

@@ -6,7 +6,7 @@ import { Cached } from './cached.ts';
 import { containerChangesOf } from './container-changes.ts';
 import { peek } from './peek.ts';
 import { withoutLeader } from './leaderless.ts';
-import type { Follower } from './view-differ.ts';
+import type { ViewDiffer } from './view-differ.ts';
 import { diff } from './patch.ts';
 import type { LabHeader } from './port.ts';
 import * as present from './present.ts';
@@ -23,7 +23,7 @@ interface Outside {
   readonly traffic: () => View['traffic'];
 }
 
-const follower = () => import('./view-differ.ts');
+const viewDiffer = () => import('./view-differ.ts');
 
 /** With more containers than these, comparing whole views costs more than following what changes. */
 const few = 50;
@@ -54,7 +54,7 @@ export class Observer {
   #cuts: Cluster['fabric']['cuts'] | undefined;
   /** The view that the next patches are based on. */
   #published: View | undefined;
-  #follower: Follower | undefined;
+  #differ: ViewDiffer | undefined;
   #isLearning = false;
   #containerChanges: readonly (() => Patch[])[] | undefined;
   /** The last view of the swarm with a leader. */
@@ -76,7 +76,7 @@ export class Observer {
     cluster.hostAdded.subscribe((machine) => {
       this.#hosts.push(hostOf(machine));
       this.#containersOf.push(containersOf(machine));
-      this.#follower?.add(machine);
+      this.#differ?.add(machine);
     });
     this.#faults = faultsOf(cluster);
     this.#requests = requestsOf(cluster);
@@ -115,7 +115,7 @@ export class Observer {
 
   /** Changes since the last call; none if only the clock moved. */
   changes(): Patch[] {
-    if (this.#follower) return this.#follower.changes();
+    if (this.#differ) return this.#differ.changes();
     const after = this.observe();
     const patches = this.#published ? diff(this.#published, after) : [{ path: [], value: after }];
     if (patches.every(({ path }) => path[0] === 'clock')) return [];
@@ -136,8 +136,8 @@ export class Observer {
   }
 
   *#learnToFollow(): Co<void> {
-    const { Follower } = yield* load(follower);
-    this.#follower = new Follower(this, [...this.#cluster.machines.values()], this.#published!);
+    const { ViewDiffer } = yield* load(viewDiffer);
+    this.#differ = new ViewDiffer(this, [...this.#cluster.machines.values()], this.#published!);
   }
 
   /** The swarm from the leader's store, or from the last leader's if there is none. */

@@ -1,4 +1,4 @@
-import { isPlain } from './checks.ts';
+import { isPlain } from './guards.ts';
 import {
   entries,
   exactly,

@@ -3,7 +3,7 @@ import type { Execution, ExecuteOptions } from './exec.ts';
 import type { Lab } from './lab.ts';
 import type { Probe, ProbeMoment, ProbeResult } from './port.ts';
 
-/* Below the site only this file, keeper.ts and the worker's read the real time or await promises. */
+/* Advances a lab in step with real time. The emulator itself never reads real time or awaits a promise. */
 
 /**
  * Awaits the imports that hold a lab, passes each module or error to the lab, and lets time continue. Returns the

@@ -1,4 +1,4 @@
-import { isNumber, isPlain, isText, isTruth, isWhole, type Plain } from './checks.ts';
+import { isNumber, isPlain, isText, isBoolean, isWhole, type Plain } from './guards.ts';
 
 /*
  * Reads what comes from outside: links, files, other people's pages and programs, the browser's storage. A schema returns what it
@@ -63,7 +63,7 @@ export const whole = (low: number, high: number, should = `a whole number from $
   like(isWhole(low, high), should);
 /** A whole number from 0 on. */
 export const count: Schema<number> = whole(0, Number.MAX_SAFE_INTEGER);
-export const truth: Schema<boolean> = like(isTruth, 'true or false');
+export const boolean: Schema<boolean> = like(isBoolean, 'true or false');
 /* @__NO_SIDE_EFFECTS__ */
 export const oneOf = <const T>(...all: readonly T[]): Schema<T> =>
   like((value) => all.includes(value as T), all.length === 1 ? JSON.stringify(all[0]) : `one of ${all.join(', ')}`);

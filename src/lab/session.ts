@@ -7,8 +7,8 @@ import { Run } from './run.ts';
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
 const timeless: ReadonlySet<string> = new Set(['mark', 'file.write', 'traffic']);
 
-/** Keeps labs at earlier moments, so that going back there takes less time: see keeper.ts. */
-export interface LabKeeper {
+/** Keeps labs at earlier moments, so that going back there takes less time: see checkpoint-pool.ts. */
+export interface Checkpoints {
   /** There was an input to the lab that the user sees. */
   follow: (run: Run) => void;
   /** A lab has done a slice of work. */
@@ -26,7 +26,7 @@ export interface LabKeeper {
  * order. Patches are not merged, so that a check sees every state of the cluster, however fast time runs.
  */
 export class LabSession {
-  keeper: LabKeeper | undefined;
+  checkpoints: Checkpoints | undefined;
   readonly #send: (message: FromLab) => void;
   readonly #createLab: (header: LabHeader) => Lab;
   #run: Run | undefined;
@@ -65,7 +65,7 @@ export class LabSession {
       case 'replay': {
         const { script } = message;
         const until = message.until ?? script.lines.at(-1)?.at ?? script.header.start;
-        const run = this.keeper?.take(script, until) ?? this.#newRun(script.header);
+        const run = this.checkpoints?.take(script, until) ?? this.#newRun(script.header);
         const rest = script.lines.slice(run.lab.script().lines.length);
         run.lab.replay(message.goesOn ? rest : rest.filter(({ at }) => at <= until));
         run.pace.runTo(until);
@@ -83,7 +83,7 @@ export class LabSession {
         this.#run?.lab.input(message.input);
         if (!this.#stopsAfterExec || !timeless.has(message.input.type)) this.#run?.pace.wake();
         this.#flush();
-        if (this.#run) this.keeper?.follow(this.#run);
+        if (this.#run) this.checkpoints?.follow(this.#run);
         return;
       case 'rate':
         this.#stopsAfterExec = message.stopAfterExec ?? false;
@@ -146,12 +146,12 @@ export class LabSession {
       this.#createLab(header),
       (worked) => {
         if (worked === this.#run) this.#flush();
-        this.keeper?.worked(worked);
+        this.checkpoints?.worked(worked);
       },
       (failed, error, missing) => {
         if (failed === this.#run)
           this.#send({ type: 'failed', message: describe(error), ...(missing && { missing }), ...this.#id });
-        else if (!missing) this.keeper?.drop(failed);
+        else if (!missing) this.checkpoints?.drop(failed);
       },
     );
     run.lab.output.subscribe(({ type }) => {
@@ -164,7 +164,7 @@ export class LabSession {
   #show(run: Run, rate = 1): void {
     const before = this.#run;
     this.#run = run;
-    if (before && this.keeper) this.keeper.keep(before);
+    if (before && this.checkpoints) this.checkpoints.keep(before);
     else before?.pace.dispose();
     this.#stopsAfterExec = false;
     run.pace.setRate(rate);

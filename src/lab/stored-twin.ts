@@ -1,4 +1,4 @@
-import { isPlain } from './checks.ts';
+import { isPlain } from './guards.ts';
 import type { LabHeader, Twin } from './port.ts';
 
 /* Updates the imported swarms in labs that earlier versions saved or shared. */

@@ -1,8 +1,8 @@
 import { hostNamePattern, isAddress, maxHosts } from './added-hosts.ts';
 import { ownSchema } from './own-images.ts';
 import type { LabHeader } from './port.ts';
-import { isPlain } from './checks.ts';
-import { count, entries, like, list, matching, optional, oneOf, read, record, text, truth, whole } from './schema.ts';
+import { isPlain } from './guards.ts';
+import { count, entries, like, list, matching, optional, oneOf, read, record, text, boolean, whole } from './schema.ts';
 
 const address = like(isAddress, 'an IPv4 address');
 const [megabyte, terabyte] = [1e6, 1e12];
@@ -28,7 +28,7 @@ const twin = record({
       plugins: list(text()),
       skipped: list(text()),
       readdressed: list(text()),
-      withoutTasks: truth,
+      withoutTasks: boolean,
     }),
   ),
 });

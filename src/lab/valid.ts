@@ -1,5 +1,5 @@
 import { hostNamePattern, isAddress } from './added-hosts.ts';
-import { isPlain, isText } from './checks.ts';
+import { isPlain, isText } from './guards.ts';
 import { imageSchema, isImageName } from './own-images.ts';
 import type { Input, ScriptLine } from './port.ts';
 import {
@@ -12,7 +12,7 @@ import {
   optional,
   record,
   text,
-  truth,
+  boolean,
   variants,
   whole,
   type Fields,
@@ -22,7 +22,7 @@ import {
 
 const string = text();
 const pair = like((value) => Array.isArray(value) && value.length === 2 && value.every(isText), 'two hosts');
-const oneWay = optional(truth);
+const oneWay = optional(boolean);
 /** A terminal's rows and columns. */
 const cells = whole(1, 1_000);
 /** Upper limits for a link's latency and a clock's skew. */
@@ -41,9 +41,9 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     address: like((value) => isText(value) && isAddress(value), 'an IPv4 address'),
   },
   'image.define': { image: like(isImageName, 'the name of an image'), behavior: imageSchema },
-  power: { host: string, on: truth },
-  engine: { host: string, running: truth },
-  link: { between: pair, cut: truth, oneWay },
+  power: { host: string, on: boolean },
+  engine: { host: string, running: boolean },
+  link: { between: pair, cut: boolean, oneWay },
   'link.quality': {
     between: pair,
     latency: whole(0, minute),
@@ -51,10 +51,10 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     mtu: optional(whole(576, 9_000)),
     oneWay,
   },
-  disk: { host: string, full: truth },
+  disk: { host: string, full: boolean },
   clock: { host: string, skew: whole(-decade, decade) },
-  registry: { reachable: truth, slowness: number(1, 1_000) },
-  request: { id: string, url: string, form: optional(string), preview: optional(truth) },
+  registry: { reachable: boolean, slowness: number(1, 1_000) },
+  request: { id: string, url: string, form: optional(string), preview: optional(boolean) },
   traffic: {
     hosts: list(string),
     port: whole(1, 65_535),

@@ -21,7 +21,7 @@ interface Reader {
  * Finds what changes in the view of a lab with many containers and tasks. Of these, it looks only at those that may have
  * changed; the rest of the view is small, and is compared as a whole.
  */
-export class Follower {
+export class ViewDiffer {
   readonly #observer: Reader;
   readonly #machines: Machine[];
   readonly #containerChanges: (() => Patch[])[];

@@ -16,7 +16,7 @@ const session = new LabSession({ images: catalogue(), hub }, (message) => {
   if (message.type === 'script.line' && message.line.input.type === 'terminal.input' && !used) {
     used = true;
     import('./checkpoint-pool.ts').then(
-      ({ Keeper }) => (session.keeper = new Keeper((header) => session.create(header))),
+      ({ CheckpointPool }) => (session.checkpoints = new CheckpointPool((header) => session.create(header))),
       () => undefined,
     );
   }

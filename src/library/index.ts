@@ -1,9 +1,9 @@
 import { provide, second } from '../emulator/sim/index.ts';
-import * as beginningCode from '../lab/beginning.ts';
+import * as initialStateCode from '../lab/initial-state.ts';
 import { startImportedSwarm } from '../twin/start.ts';
 import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';
-import { beginning } from '../lab/lab.ts';
+import { initialState } from '../lab/lab.ts';
 import { twinOf } from '../twin/index.ts';
 import { whole } from './checks.ts';
 import { internalsOf, open } from './lab.ts';
@@ -53,7 +53,7 @@ export function createLab(options: LabOptions = {}): Lab {
   };
   if (twin === undefined) return open(make(), make);
   // `view` can't wait for code to load, and should show the imported services from the start.
-  provide(beginning, beginningCode);
+  provide(initialState, initialStateCode);
   const first = make();
   const count = header.twin?.objects.services.length ?? 0;
   first.advance(first.now + second, () => count === 0 || Object.keys(first.view().swarm?.services ?? {}).length > 0);

@@ -1,4 +1,4 @@
-import { isPlain } from '../lab/checks.ts';
+import { isPlain } from '../lab/guards.ts';
 import type { Twin } from '../lab/index.ts';
 import { list, plain } from './objects.ts';
 

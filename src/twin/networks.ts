@@ -1,4 +1,4 @@
-import type { Plain } from '../lab/checks.ts';
+import type { Plain } from '../lab/guards.ts';
 import type { ServiceSpec } from '../lab/spec-defaults.ts';
 import { idOf, list, plain, text } from './objects.ts';
 

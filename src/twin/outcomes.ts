@@ -3,15 +3,15 @@ import type { History, TaskRow } from './task-rows.ts';
 
 /* Tells from the task histories of a service whether its program keeps running, finishes or fails. */
 
-export type Outcome = NonNullable<Twin['objects']['services'][number]['Outcome']>;
+export type TaskOutcome = NonNullable<Twin['objects']['services'][number]['Outcome']>;
 
-export const [running, complete]: readonly [Outcome, Outcome] = [{ State: 'running' }, { State: 'complete' }];
+export const [running, complete]: readonly [TaskOutcome, TaskOutcome] = [{ State: 'running' }, { State: 'complete' }];
 
 /** The swarm itself ends a task with these errors. They say nothing about the program. */
 const bySwarm = /no longer meets constraints|node is missing network attachments/;
 
 /** How a task ended by itself; undefined if it is still there or was stopped. */
-function endOf({ state, error }: TaskRow): Outcome | undefined {
+function endOf({ state, error }: TaskRow): TaskOutcome | undefined {
   if (state === 'complete') return complete;
   const hasFailed = (state === 'failed' || state === 'rejected') && !bySwarm.test(error);
   return hasFailed ? { State: state, ...(error === '' ? {} : { Error: error }) } : undefined;
@@ -22,7 +22,7 @@ const neverRan = ({ state, error }: TaskRow): boolean =>
   state === 'rejected' || error.startsWith('starting container failed');
 
 /** The outcome in one slot, with the task that shows it; undefined if no task has got far enough. */
-function evidenceIn(history: History): { readonly outcome: Outcome; readonly row: TaskRow } | undefined {
+function evidenceIn(history: History): { readonly outcome: TaskOutcome; readonly row: TaskRow } | undefined {
   const [latest, ...earlier] = history;
   if (latest.state === 'running') {
     // A task in a crash loop may be caught in its few seconds of running. What kept earlier tasks from starting at all
@@ -37,15 +37,15 @@ function evidenceIn(history: History): { readonly outcome: Outcome; readonly row
   return outcome && row && { outcome, row };
 }
 
-const hasFailed = ({ State }: Outcome): boolean => State === 'failed' || State === 'rejected';
+const hasFailed = ({ State }: TaskOutcome): boolean => State === 'failed' || State === 'rejected';
 
 /**
  * The outcome of a spec, given the histories of the slots that have it. If it works in some slots, then the failures in
  * others are put down to their nodes.
  */
 export function outcomeIn(histories: readonly History[]): {
-  readonly outcome: Outcome | undefined;
-  readonly failsOn: Readonly<Record<string, Outcome>>;
+  readonly outcome: TaskOutcome | undefined;
+  readonly failsOn: Readonly<Record<string, TaskOutcome>>;
 } {
   const evidence = histories.flatMap((history) => evidenceIn(history) ?? []);
   const working = evidence.filter(({ outcome }) => !hasFailed(outcome));
@@ -59,7 +59,7 @@ export function outcomeIn(histories: readonly History[]): {
 }
 
 /** The failure of an image in earlier tasks, if none of them ran until it was replaced. */
-export function earlierFailureOf(image: string | undefined, histories: readonly History[]): Outcome | undefined {
+export function earlierFailureOf(image: string | undefined, histories: readonly History[]): TaskOutcome | undefined {
   const rows = histories.flat().filter((row) => row.image === image);
   const failure = rows.flatMap((row) => endOf(row) ?? []).find(hasFailed);
   return rows.some((row) => row.state === 'running') || rows.filter(endOf).length * 2 <= rows.length

@@ -1,4 +1,4 @@
-import { isPlain, type Plain } from '../lab/checks.ts';
+import { isPlain, type Plain } from '../lab/guards.ts';
 import type { Twin } from '../lab/index.ts';
 import type { ServiceSpec } from '../lab/spec-defaults.ts';
 import { allowed, environmentOf, healthTest, isSwitch, keep, labels, type AllowList } from './allow-list.ts';

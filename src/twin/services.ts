@@ -1,11 +1,11 @@
-import { isPlain, type Plain } from '../lab/checks.ts';
+import { isPlain, type Plain } from '../lab/guards.ts';
 import { allows, constraintFault } from '../lab/constraints.ts';
 import type { NodeView, Twin } from '../lab/index.ts';
 import type { ServiceSpec } from '../lab/spec-defaults.ts';
 import type { ImportedNode } from './hosts.ts';
 import { withHostNetwork } from './networks.ts';
 import { list, number, plain, text } from './objects.ts';
-import { complete, earlierFailureOf, outcomeIn, running, type Outcome } from './outcomes.ts';
+import { complete, earlierFailureOf, outcomeIn, running, type TaskOutcome } from './outcomes.ts';
 import { isSameTask, storedSpec } from './stored-spec.ts';
 import type { History, TaskRow } from './task-rows.ts';
 
@@ -91,7 +91,7 @@ function tasksIn(history: History): { readonly row: TaskRow; readonly State: Tas
 }
 
 /** The outcome of a service without any evidence in its tasks. */
-function presumedOutcome(spec: ServiceSpec, finished: readonly Task[], around: Surroundings): Outcome {
+function presumedOutcome(spec: ServiceSpec, finished: readonly Task[], around: Surroundings): TaskOutcome {
   if (isJob(spec) || finished.length > 0) return complete;
   const { Reservations = {} } = spec.TaskTemplate.Resources ?? {};
   const mayWait = Object.keys(Reservations).length > 0 || !nodesFor(spec, around.nodes).some(isAvailable);

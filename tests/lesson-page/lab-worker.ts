@@ -1,7 +1,7 @@
 import { parentPort, type MessagePort } from 'node:worker_threads';
 import { catalogue, hub } from '../../src/emulator/images/index.ts';
 import type { ToLab } from '../../src/lab/index.ts';
-import { Keeper } from '../../src/lab/checkpoint-pool.ts';
+import { CheckpointPool } from '../../src/lab/checkpoint-pool.ts';
 import { LabSession } from '../../src/lab/session.ts';
 
 /*
@@ -11,7 +11,7 @@ import { LabSession } from '../../src/lab/session.ts';
 
 parentPort!.on('message', (port: MessagePort) => {
   const session = new LabSession({ images: catalogue(), hub }, (message) => port.postMessage(message));
-  session.keeper = new Keeper((header) => session.create(header));
+  session.checkpoints = new CheckpointPool((header) => session.create(header));
   port.on('message', (message: ToLab) => session.receive(message));
   port.on('close', () => session.receive({ type: 'rate', rate: 0 }));
 });

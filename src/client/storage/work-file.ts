@@ -1,4 +1,4 @@
-import { isPlain } from '../../lab/checks.ts';
+import { isPlain } from '../../lab/guards.ts';
 import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
 import { mergeProgress } from '../../lessons/model/progress.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';

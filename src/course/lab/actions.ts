@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { isPlain } from '../../lab/checks.ts';
+import { isPlain } from '../../lab/guards.ts';
 import { isInput } from '../../lab/valid.ts';
 import type { ActionData } from '../../lessons/formats/data.ts';
 import type { Command } from '../../lessons/model/schema.ts';

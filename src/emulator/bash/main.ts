@@ -1,7 +1,7 @@
 import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
 import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
 import { takeOptions } from './builtins/options.ts';
-import { Editor, type Outcome } from './editor/editor.ts';
+import { Editor, type ReadLineResult } from './editor/editor.ts';
 import { oneLine, remember } from './editor/history.ts';
 import { Exit, Leave, Return, ShellError } from './flow.ts';
 import { complain, readLine, write } from './io.ts';
@@ -271,7 +271,7 @@ class Prompt {
     }
   }
 
-  *#readLine(text: string): Co<Outcome> {
+  *#readLine(text: string): Co<ReadLineResult> {
     if (this.#editor) return yield* this.#editor.read(text);
     const input = this.#io.get(0);
     yield* write(this.#io, 2, text);

@@ -6,7 +6,7 @@ import type { Visit } from './nginx-variables.ts';
 /* Runs `return`, `rewrite`, `set`, `if` and `break` in their order (models ngx_http_rewrite_module). */
 
 /** An answer, or whether to look for a location again. Undefined if the directives have run to their end. */
-type Outcome = Reply | 'last' | 'break' | undefined;
+type RewriteResult = Reply | 'last' | 'break' | undefined;
 
 function holds(visit: Visit, directive: Directive): boolean {
   const [first = '', operator, operand = ''] = conditionOf(directive) ?? [];
@@ -40,7 +40,7 @@ function returned(visit: Visit, [first = '', second = '']: readonly string[]): R
   };
 }
 
-function rewritten(visit: Visit, [source = '', replacement = '', flag]: readonly string[]): Outcome {
+function rewritten(visit: Visit, [source = '', replacement = '', flag]: readonly string[]): RewriteResult {
   if (!visit.matches(source, false, visit.uri)) return undefined;
   const [, uri = '', own = ''] = /^([^?]*)\??(.*?)\??$/s.exec(visit.expand(replacement)) ?? [];
   const args = [own, replacement.endsWith('?') ? '' : visit.args].filter(Boolean).join('&');
@@ -49,14 +49,14 @@ function rewritten(visit: Visit, [source = '', replacement = '', flag]: readonly
   visit.uri = uri;
   visit.args = args;
   visit.isInternal = true;
-  return flag as Outcome;
+  return flag as RewriteResult;
 }
 
 /** @param inLocation whether the block of an `if` that holds takes over from the location */
-export function runRewrites(visit: Visit, block: Block, inLocation: boolean): Outcome {
+export function runRewrites(visit: Visit, block: Block, inLocation: boolean): RewriteResult {
   for (const directive of block) {
     const { name, args, block: inner = [] } = directive;
-    let outcome: Outcome;
+    let outcome: RewriteResult;
     if (name === 'return') outcome = returned(visit, args);
     else if (name === 'rewrite') outcome = rewritten(visit, args);
     else if (name === 'break') outcome = 'break';

@@ -281,7 +281,7 @@ export function lazy<Module, Name extends keyof Module>(part: Part<Module>, name
   } as Module[Name];
 }
 
-export type Outcome<T> = { ok: true; value: T } | { ok: false; error: unknown };
+export type Settled<T> = { ok: true; value: T } | { ok: false; error: unknown };
 
 /** A running coroutine. */
 export interface Routine {
@@ -303,7 +303,7 @@ export interface Routine {
 }
 
 /** Runs a coroutine: at once up to its first wait, then on the clock. `onEnd` is called once with its outcome. */
-export function run<T>(clock: Clock, co: Co<T>, onEnd: (outcome: Outcome<T>) => void): Routine {
+export function run<T>(clock: Clock, co: Co<T>, onEnd: (outcome: Settled<T>) => void): Routine {
   const running = new Running(clock, co, onEnd);
   running.go({ ok: true, value: undefined });
   return running;
@@ -321,28 +321,28 @@ class Running<T> implements Routine {
   stopped = false;
   readonly #clock: Clock;
   readonly #co: Co<T>;
-  readonly #onEnd: (outcome: Outcome<T>) => void;
+  readonly #onEnd: (outcome: Settled<T>) => void;
   /** The present wait; undefined when it has ended, even if the coroutine has not continued yet. */
   #wait: Resume<unknown> | undefined;
   #cancel: Cancel | undefined;
   /** Set while a wait starts: a wait that ends in that time needs no event. */
   #starting = false;
-  #early: Outcome<unknown> | undefined;
+  #early: Settled<unknown> | undefined;
   /** The result of a wait that ended while the coroutine was stopped. */
-  #held: Outcome<unknown> | undefined;
+  #held: Settled<unknown> | undefined;
   /** Errors that have not been thrown into the coroutine yet. */
   #pending: unknown[] = [];
   readonly #budget = new Budget(MOST_WAITS);
 
-  constructor(clock: Clock, co: Co<T>, onEnd: (outcome: Outcome<T>) => void) {
+  constructor(clock: Clock, co: Co<T>, onEnd: (outcome: Settled<T>) => void) {
     this.#clock = clock;
     this.#co = co;
     this.#onEnd = onEnd;
   }
 
   /** Continues with the result of the last wait, up to the next wait that does not end immediately. */
-  go(resumed: Outcome<unknown>): void {
-    let next: Outcome<unknown> | undefined = resumed;
+  go(resumed: Settled<unknown>): void {
+    let next: Settled<unknown> | undefined = resumed;
     while (next && !this.done) {
       this.#cancel = undefined;
       let result: IteratorResult<Wait<unknown>, T>;
@@ -361,7 +361,7 @@ class Running<T> implements Routine {
     }
   }
 
-  #checked(): Outcome<unknown> | undefined {
+  #checked(): Settled<unknown> | undefined {
     try {
       this.#budget.spend(this.#clock.now);
       return undefined;
@@ -370,18 +370,18 @@ class Running<T> implements Routine {
     }
   }
 
-  #finish(outcome: Outcome<T>): void {
+  #finish(outcome: Settled<T>): void {
     this.done = true;
     this.#onEnd(outcome);
   }
 
-  #takePending(): Outcome<unknown> | undefined {
+  #takePending(): Settled<unknown> | undefined {
     return this.#pending.length > 0 && !this.stopped ? { ok: false, error: this.#pending.shift() } : undefined;
   }
 
   /** Starts a wait; returns its outcome if it ends immediately. */
-  #start(wait: Wait<unknown>): Outcome<unknown> | undefined {
-    const end = (outcome: Outcome<unknown>): void => {
+  #start(wait: Wait<unknown>): Settled<unknown> | undefined {
+    const end = (outcome: Settled<unknown>): void => {
       if (this.#wait !== resume) return;
       this.#wait = undefined;
       if (this.stopped) this.#held = outcome;
@@ -405,7 +405,7 @@ class Running<T> implements Routine {
   }
 
   /** Continues at the present instant, after the present piece of work. */
-  #resume(outcome: Outcome<unknown>): void {
+  #resume(outcome: Settled<unknown>): void {
     this.waiting = false;
     if (this.#starting) this.#early = outcome;
     else this.#clock.soon(() => this.go(outcome));

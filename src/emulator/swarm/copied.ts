@@ -28,7 +28,7 @@ export interface CopiedNode extends Copied<NodeSpec> {
 }
 
 /** What becomes of the tasks of one spec in the original swarm. */
-export interface Outcome {
+export interface TaskOutcome {
   readonly State: 'running' | 'complete' | 'failed' | 'rejected';
   readonly Error?: string;
 }
@@ -40,10 +40,10 @@ export interface CopiedService extends Copied<ServiceSpec> {
   readonly VirtualIPs?: readonly { readonly NetworkID: string; readonly Addr: string }[];
   readonly UpdateStatus?: { readonly State: UpdateState; readonly Message: string };
   /** Without an outcome, tasks run their image's emulated programs. */
-  readonly Outcome?: Outcome;
-  readonly PreviousOutcome?: Outcome;
+  readonly Outcome?: TaskOutcome;
+  readonly PreviousOutcome?: TaskOutcome;
   /** The exceptions to `Outcome`: nodes on which its tasks fail, by their IDs. */
-  readonly FailsOn?: Readonly<Record<string, Outcome>>;
+  readonly FailsOn?: Readonly<Record<string, TaskOutcome>>;
   /** Fields in which the original may have spelled out a default that `Spec` omits, or the other way round. */
   readonly Uncertain?: readonly DefaultedField[];
 }

@@ -150,7 +150,7 @@ export function serve(
 /** Pauses between attempts to connect: the first, the factor by which each is longer than the last, and the jitter. */
 const PAUSE = { first: second, growth: 1.6, jitter: 0.2 };
 
-type Outcome = { readonly connection: Connection } | { readonly error: unknown };
+type ConnectResult = { readonly connection: Connection } | { readonly error: unknown };
 
 /**
  * A connection to a manager that is opened in advance, and again after each failure (models a gRPC ClientConn). A call
@@ -158,7 +158,7 @@ type Outcome = { readonly connection: Connection } | { readonly error: unknown }
  */
 export class ClientConn {
   readonly #scope: Scope;
-  #last: Outcome | undefined;
+  #last: ConnectResult | undefined;
   #waiting: (() => void) | undefined;
 
   constructor(scope: Scope, caller: Caller, address: string, chance: Chance) {
@@ -173,7 +173,7 @@ export class ClientConn {
         this.#waiting = () => resume.value();
         return () => (this.#waiting = undefined);
       });
-    const last = this.#last as unknown as Outcome;
+    const last = this.#last as unknown as ConnectResult;
     if ('error' in last) throw last.error;
     return last.connection;
   }

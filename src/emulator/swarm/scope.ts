@@ -1,10 +1,10 @@
-import { run, type Cancel, type Clock, type Co, type Micros, type Outcome } from '../sim/index.ts';
+import { run, type Cancel, type Clock, type Co, type Micros, type Settled } from '../sim/index.ts';
 import { SwarmError } from './control.ts';
 
 /**
  * Handles the result of work for which no code waits: emulated failures are ignored, programming errors are rethrown.
  */
-export function rethrowBugs(outcome: Outcome<unknown>): void {
+export function rethrowBugs(outcome: Settled<unknown>): void {
   if (!outcome.ok && (outcome.error instanceof TypeError || outcome.error instanceof RangeError)) throw outcome.error;
 }
 
@@ -37,7 +37,7 @@ export class Scope {
   }
 
   /** Runs a coroutine that is cancelled when the scope ends. */
-  run<T>(co: Co<T>, onEnd: (outcome: Outcome<T>) => void = rethrowBugs): Cancel {
+  run<T>(co: Co<T>, onEnd: (outcome: Settled<T>) => void = rethrowBugs): Cancel {
     const held: Cancel[] = [];
     const routine = run(this.clock, co, (outcome) => {
       for (const release of held) release();

@@ -11,7 +11,7 @@ import {
 } from '../../../src/lab/index.ts';
 import { catalogue, hub } from '../../../src/emulator/images/index.ts';
 import { Chance, second } from '../../../src/emulator/sim/index.ts';
-import { Keeper } from '../../../src/lab/checkpoint-pool.ts';
+import { CheckpointPool } from '../../../src/lab/checkpoint-pool.ts';
 import type { Run } from '../../../src/lab/run.ts';
 import { LabSession } from '../../../src/lab/session.ts';
 
@@ -91,17 +91,17 @@ async function goBackTo(moments: number): Promise<void> {
   const page = new Page();
   const made: Run[] = [];
   let taken = 0;
-  const keeper = new Keeper((of) => {
+  const pool = new CheckpointPool((of) => {
     made.push(page.session.create(of));
     return made.at(-1)!;
   });
-  const take = keeper.take.bind(keeper);
-  keeper.take = (...of) => {
+  const take = pool.take.bind(pool);
+  pool.take = (...of) => {
     const run = take(...of);
     if (run) taken++;
     return run;
   };
-  page.session.keeper = keeper;
+  page.session.checkpoints = pool;
   const script = await work(page);
   const isBuilt = (): void => expect(made.length >= 5 && made.every(({ pace }) => !pace.isUnderway)).toBe(true);
   await vi.waitFor(isBuilt, { timeout: 60_000 });

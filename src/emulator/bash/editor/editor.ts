@@ -23,7 +23,7 @@ export interface EditorOptions {
 }
 
 /** The result of reading a line. */
-export type Outcome = { kind: 'line'; text: string } | { kind: 'interrupted' } | { kind: 'end' };
+export type ReadLineResult = { kind: 'line'; text: string } | { kind: 'interrupted' } | { kind: 'end' };
 
 /** A line editor with the keys of readline (emacs mode). Keys typed ahead are kept for the next line. */
 export class Editor {
@@ -38,7 +38,7 @@ export class Editor {
   }
 
   /** Reads a line after a prompt. The terminal is raw until then, and cooked afterwards. */
-  *read(prompt: string): Co<Outcome> {
+  *read(prompt: string): Co<ReadLineResult> {
     const { terminal } = this.#options;
     terminal.mode = 'raw';
     yield* this.#screen.write('\x1b[?2004h');
@@ -50,7 +50,7 @@ export class Editor {
     }
   }
 
-  *#edit(prompt: string): Co<Outcome> {
+  *#edit(prompt: string): Co<ReadLineResult> {
     const buffer = new Buffer();
     const walk = new HistoryPosition(this.#options.history);
     let tabs = 0;

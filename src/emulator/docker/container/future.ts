@@ -1,9 +1,9 @@
-import { run, wait, type Clock, type Co, type Outcome, type Resume, type Routine } from '../../sim/index.ts';
+import { run, wait, type Clock, type Co, type Settled, type Resume, type Routine } from '../../sim/index.ts';
 
 /** A coroutine that runs in parallel with its program; `result` waits until it ends. */
 export class Future<T> {
   readonly #routine: Routine;
-  #outcome: Outcome<T> | undefined;
+  #outcome: Settled<T> | undefined;
   #waiting: Resume<T>[] = [];
 
   constructor(clock: Clock, co: Co<T>) {
@@ -28,7 +28,7 @@ export class Future<T> {
   }
 }
 
-function settle<T>(resume: Resume<T>, outcome: Outcome<T>): void {
+function settle<T>(resume: Resume<T>, outcome: Settled<T>): void {
   if (outcome.ok) resume.value(outcome.value);
   else resume.error(outcome.error);
 }

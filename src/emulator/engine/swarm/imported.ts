@@ -1,6 +1,6 @@
 import type { ContainerSpec, Mount, Platform, TaskSpec } from '../../api/index.ts';
 import { describedAs } from '../../swarm/control/copy.ts';
-import type { CopiedNode, CopiedService, Outcome, SwarmCopy } from '../../swarm/index.ts';
+import type { CopiedNode, CopiedService, SwarmCopy, TaskOutcome } from '../../swarm/index.ts';
 import type { Task } from '../../swarm/objects.ts';
 import { same } from '../../swarm/same.ts';
 import type { Daemon } from '../daemon.ts';
@@ -17,7 +17,7 @@ import { exitStatusOf, programsOf, withStandIn } from './stand-in.ts';
 /** One spec of an imported service, with what became of its tasks. */
 interface Version {
   readonly spec: TaskSpec;
-  readonly outcome: Outcome;
+  readonly outcome: TaskOutcome;
 }
 
 const repositoryOf = ({ Image = '' }: ContainerSpec = {}): string => parseReference(Image)?.name ?? Image;
@@ -43,7 +43,7 @@ const versionsOf = ({ Spec, Outcome, PreviousSpec, PreviousOutcome }: CopiedServ
 ];
 
 /** A failure is repeated until any setting changes, since that may be the fix. Success lasts as long as the program does. */
-function outcomeOf(service: CopiedService, { spec, nodeId }: Task): Outcome | undefined {
+function outcomeOf(service: CopiedService, { spec, nodeId }: Task): TaskOutcome | undefined {
   const versions = versionsOf(service);
   const unchanged = versions.find((version) => same(settingsOf(version.spec), settingsOf(spec)));
   if (unchanged) return (unchanged === versions[0] ? service.FailsOn?.[nodeId] : undefined) ?? unchanged.outcome;

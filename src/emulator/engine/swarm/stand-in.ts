@@ -2,7 +2,7 @@ import type { ContainerSpec } from '../../api/index.ts';
 import { Errno, NetError, signalNamed, type Process, type Program, type TreeSource } from '../../host/index.ts';
 import type { HttpHandler } from '../../net/index.ts';
 import { second, sleep, wait, within, type Co } from '../../sim/index.ts';
-import type { Outcome } from '../../swarm/index.ts';
+import type { TaskOutcome } from '../../swarm/index.ts';
 
 /*
  * The program that takes the place of an imported service's own. The lab has neither the service's real image nor its data
@@ -16,7 +16,7 @@ const lifetime = second;
 
 export interface StandIn {
   readonly service: string;
-  readonly outcome: Outcome;
+  readonly outcome: TaskOutcome;
   /** Seconds until it answers. */
   readonly startsIn: number;
   /** The ports on which it answers HTTP; 0 means all. */
@@ -24,7 +24,7 @@ export interface StandIn {
 }
 
 /** The exit status in a task's error; undefined if its container never ran. */
-export function exitStatusOf({ Error: error = '' }: Outcome): number | undefined {
+export function exitStatusOf({ Error: error = '' }: TaskOutcome): number | undefined {
   const [, status] = /non-zero exit \((\d+)\)/.exec(error) ?? [];
   return status === undefined ? undefined : Number(status);
 }

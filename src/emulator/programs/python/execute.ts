@@ -14,13 +14,13 @@ import {
   truth,
   Tuple,
   type Interpreter,
-  type Outcome,
+  type BlockExit,
   type Value,
 } from './values.ts';
 
-export function* execute(py: Interpreter, block: Block, scope: Scope): Co<Outcome> {
+export function* execute(py: Interpreter, block: Block, scope: Scope): Co<BlockExit> {
   for (const statement of block) {
-    let outcome: Outcome;
+    let outcome: BlockExit;
     try {
       outcome = yield* run(py, statement, scope);
     } catch (error) {
@@ -32,7 +32,7 @@ export function* execute(py: Interpreter, block: Block, scope: Scope): Co<Outcom
   return undefined;
 }
 
-function* run(py: Interpreter, statement: Statement, scope: Scope): Co<Outcome> {
+function* run(py: Interpreter, statement: Statement, scope: Scope): Co<BlockExit> {
   switch (statement.s) {
     case 'expression':
       yield* py.evaluate(statement.value, scope);
@@ -139,8 +139,8 @@ function* run(py: Interpreter, statement: Statement, scope: Scope): Co<Outcome> 
   }
 }
 
-function* attempt(py: Interpreter, statement: Extract<Statement, { s: 'try' }>, scope: Scope): Co<Outcome> {
-  let outcome: Outcome;
+function* attempt(py: Interpreter, statement: Extract<Statement, { s: 'try' }>, scope: Scope): Co<BlockExit> {
+  let outcome: BlockExit;
   let failure: Raised | undefined;
   try {
     outcome = yield* py.execute(statement.body, scope);
@@ -172,7 +172,7 @@ function* attempt(py: Interpreter, statement: Extract<Statement, { s: 'try' }>, 
   return last ?? outcome;
 }
 
-function* within(py: Interpreter, { items, body }: Extract<Statement, { s: 'with' }>, scope: Scope): Co<Outcome> {
+function* within(py: Interpreter, { items, body }: Extract<Statement, { s: 'with' }>, scope: Scope): Co<BlockExit> {
   const open: Value[] = [];
   for (const [node, target] of items) {
     const value = yield* py.evaluate(node, scope);
@@ -181,7 +181,7 @@ function* within(py: Interpreter, { items, body }: Extract<Statement, { s: 'with
     const inner = enter === undefined ? value : yield* py.call(enter);
     if (target) yield* assign(py, target, inner, scope);
   }
-  let [outcome, failure]: [Outcome, Raised | undefined] = [undefined, undefined];
+  let [outcome, failure]: [BlockExit, Raised | undefined] = [undefined, undefined];
   try {
     outcome = yield* py.execute(body, scope);
   } catch (error) {

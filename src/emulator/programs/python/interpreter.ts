@@ -20,7 +20,7 @@ import {
   typeName,
   type Interpreter,
   type Named,
-  type Outcome,
+  type BlockExit,
   type Raised,
   type Value,
 } from './values.ts';
@@ -66,7 +66,7 @@ export class PythonInterpreter implements Interpreter {
     return evaluate(this, node, scope);
   }
 
-  execute(block: Block, scope: Scope): Co<Outcome> {
+  execute(block: Block, scope: Scope): Co<BlockExit> {
     return execute(this, block, scope);
   }
 

@@ -69,7 +69,7 @@ export type Named = Readonly<Record<string, Value | undefined>>;
 export type Call = (args: readonly Value[], named: Named, py: Interpreter) => Value | Co<Value>;
 
 /** How a block ended: it ran out, or something left it. */
-export type Outcome = undefined | 'break' | 'continue' | { readonly value: Value };
+export type BlockExit = undefined | 'break' | 'continue' | { readonly value: Value };
 
 /** What evaluates and executes a program: functions that are written here get it. */
 export interface Interpreter {
@@ -81,7 +81,7 @@ export interface Interpreter {
   readonly name: string;
   readonly globals: Scope;
   readonly evaluate: (node: Node, scope: Scope) => Co<Value>;
-  readonly execute: (block: Block, scope: Scope) => Co<Outcome>;
+  readonly execute: (block: Block, scope: Scope) => Co<BlockExit>;
   /** Computing takes virtual time, so that an endless loop can be interrupted. */
   readonly step: () => Co<void>;
   readonly call: (callee: Value, args?: readonly Value[], named?: Named) => Co<Value>;

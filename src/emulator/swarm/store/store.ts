@@ -1,4 +1,4 @@
-import { Signal, wait, type Chance, type Clock, type Co, type Outcome } from '../../sim/index.ts';
+import { Signal, wait, type Chance, type Clock, type Co, type Settled } from '../../sim/index.ts';
 import { SwarmError, type Kinds } from '../control.ts';
 import type { Cluster, StoreObject, Task } from '../objects.ts';
 import { rethrowBugs, type Scope } from '../scope.ts';
@@ -18,7 +18,7 @@ export interface Proposer {
 
 interface Pending {
   work: (tx: Transaction) => unknown;
-  done: (outcome: Outcome<unknown>) => void;
+  done: (outcome: Settled<unknown>) => void;
 }
 
 /**
@@ -76,7 +76,7 @@ export class Store implements View {
   }
 
   /** Queues a write. `done` is called with its result, or with the error of `work` or of the commit. */
-  update<T>(work: (tx: Transaction) => T, done: (outcome: Outcome<T>) => void = rethrowBugs): void {
+  update<T>(work: (tx: Transaction) => T, done: (outcome: Settled<T>) => void = rethrowBugs): void {
     this.#queue.push({ work, done: done as Pending['done'] });
     if (!this.#busy) this.#clock.soon(() => this.#next());
   }

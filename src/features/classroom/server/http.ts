@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Plain } from '../../../lab/checks.ts';
-import { count, text, truth, type Fields, type ReadFields } from '../../../lab/schema.ts';
+import type { Plain } from '../../../lab/guards.ts';
+import { count, text, boolean, type Fields, type ReadFields } from '../../../lab/schema.ts';
 import { classPath, handInName, keyCookie, protocolVersion, type ServerInfo } from '../model/protocol.ts';
 import type { Classes } from './classes.ts';
 import { Refused } from './refused.ts';
@@ -92,7 +92,7 @@ export function createClassServer({
     ),
     shown: reading({ ...learner, ...part }, ({ token, from, lab }) => classes.labShown(token, from, lab)),
     act: reading({ ...teacher, ...action }, ({ code, key, deed, to }) => classes.act(code, key, deed, to)),
-    door: reading({ ...teacher, open: truth }, ({ code, key, open }) => classes.setDoor(code, key, open)),
+    door: reading({ ...teacher, open: boolean }, ({ code, key, open }) => classes.setDoor(code, key, open)),
     remove: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.remove(code, key, id)),
     restore: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) =>
       classes.restore(code, key, id),

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { outcomes } from '../../on-call/model/shift/attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths } from '../../on-call/model/shift/id.ts';
-import { isPlain, type Plain } from '../../../lab/checks.ts';
+import { isPlain, type Plain } from '../../../lab/guards.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
 import {
   anything,
@@ -15,7 +15,7 @@ import {
   read,
   record,
   text,
-  truth,
+  boolean,
   variants,
   whole,
   type Fields,
@@ -110,7 +110,7 @@ const standing = record({
   command: optional(sentence),
   commandId: optional(count),
   guesses: optional(entries(text(60))),
-  runs: optional(truth),
+  runs: optional(boolean),
   shift: optional(record({ id: shiftId, index: incident.index, seconds: count })),
 });
 
@@ -131,10 +131,10 @@ export const batch = {
   since: count,
   now: count,
   lines: encodedLines,
-  tooLarge: optional(truth),
+  tooLarge: optional(boolean),
   standing: optional(standing),
-  hand: truth,
-  agreed: truth,
+  hand: boolean,
+  agreed: boolean,
 } satisfies { readonly [K in keyof Batch]-?: Schema<unknown> };
 
 const faults = ['power', 'engine', 'link', 'link.quality', 'disk', 'clock', 'registry'];
@@ -154,7 +154,7 @@ const agendaItem = record({
 
 const teacherAction = variants({
   open: { steps: orNull(whole(0, 50)) },
-  pause: { paused: truth },
+  pause: { paused: boolean },
   lesson: { lesson: folder, title: optional(title) },
   agenda: { items: list(agendaItem, agendaLimits.items), at: whole(0, agendaLimits.items), since: optional(count) },
   shift: { shift: orNull(shiftId) },

@@ -5,7 +5,7 @@ import type { Beside } from '../model/index.ts';
 /** Bytes of the largest file that a lab gets. Settings are smaller; backups and the like are not needed. */
 const largest = 5_000_000;
 
-/** A folder of this machine, as what stands beside a stack file. */
+/** Reads the files that a stack file refers to from disk. */
 export function folderBeside(folder: string): Beside {
   const inside = (path: string): string | undefined => {
     const clean = normalize(path);

@@ -1,9 +1,9 @@
 import type { ServiceView, TaskView, View } from '../../../lab/index.ts';
 import { defaultedFields, isRespelled, spelledLike, type ServiceSpec } from '../../../lab/spec-defaults.ts';
 import { compareSpecs, keyOfField } from './fields.ts';
-import type { Scene } from './scene.ts';
+import type { RehearsalSetup } from './setup.ts';
 import { servicesOf, tasksByService } from './stack-view.ts';
-import type { Output } from './stage.ts';
+import type { Output } from './stack-lab.ts';
 import type { FieldChange, ServiceChange } from './types.ts';
 
 /** The tasks of a service that run, and are meant to. */
@@ -60,7 +60,7 @@ export function changesOf(
   names: readonly string[],
   { before, after, settled }: Views,
   output: Output,
-  { lines, showValues }: Pick<Scene, 'lines' | 'showValues'>,
+  { lines, showValues }: Pick<RehearsalSetup, 'lines' | 'showValues'>,
 ): ServiceChange[] {
   const [old, current] = [servicesOf(before, stack), servicesOf(after, stack)];
   const refused = output.exit === 0 ? undefined : refusedIn(output.stderr, stack);

@@ -3,10 +3,10 @@ import type { View } from '../../../lab/index.ts';
 import { changesOf } from './changes.ts';
 import { observeDeployment, type Observations } from './observations.ts';
 import { answeringPorts, follow, portsOf } from './release.ts';
-import type { Deployed, Scene } from './scene.ts';
+import type { Deployed, RehearsalSetup } from './setup.ts';
 import { contentOf } from './stack-content.ts';
 import { isUnnamed, mountsOf, servicesOf, unsettledIn } from './stack-view.ts';
-import { limit, type Stage } from './stage.ts';
+import { limit, type StackLab } from './stack-lab.ts';
 import { folder } from './supply/index.ts';
 import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
 import type { Start } from './trials/trial.ts';
@@ -29,18 +29,18 @@ const unnamedVolumes = (view: View, stack: string): Facts['unnamedVolumes'] =>
  * @param only limits the update and the requests to these services
  */
 export async function nextRelease(
-  stage: Stage,
+  stackLab: StackLab,
   answering: readonly number[],
   only?: readonly string[],
 ): Promise<Release> {
-  const services = only ?? [...servicesOf(stage.lab.view(), stage.name).keys()];
-  const names = [...new Set(services)].map((service) => `${stage.name}_${service}`);
-  const published = portsOf(stage.lab, stage.name);
+  const services = only ?? [...servicesOf(stackLab.lab.view(), stackLab.name).keys()];
+  const names = [...new Set(services)].map((service) => `${stackLab.name}_${service}`);
+  const published = portsOf(stackLab.lab, stackLab.name);
   const ports = answering.filter((port) => services.some((service) => published.get(service)?.includes(port)));
-  const down = unsettledIn(stage.lab.view(), stage.name);
-  const { result, availability } = await follow(stage, ports, async (ask) => {
-    for (const name of names) await stage.run(`docker service update -d --force ${name}`);
-    return await stage.settle(limit, visitEvery, ask, down);
+  const down = unsettledIn(stackLab.lab.view(), stackLab.name);
+  const { result, availability } = await follow(stackLab, ports, async (ask) => {
+    for (const name of names) await stackLab.run(`docker service update -d --force ${name}`);
+    return await stackLab.settle(limit, visitEvery, ask, down);
   });
   return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: availability };
 }
@@ -48,7 +48,7 @@ export async function nextRelease(
 /** A deployment that has been watched until it settled. */
 export interface Deployment {
   readonly facts: Omit<Facts, 'broken' | 'losses'>;
-  readonly stage: Stage;
+  readonly stackLab: StackLab;
   readonly deployed: Deployed;
   readonly settled: View;
   readonly observed: Observations;
@@ -57,39 +57,39 @@ export interface Deployment {
 }
 
 /** Deploys the stack in a new lab, and watches what happens. */
-export async function deploy(scene: Scene): Promise<Deployment> {
-  const stage = await scene.open();
-  const { lab, name } = stage;
+export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
+  const stackLab = await setup.open();
+  const { lab, name } = stackLab;
   const before = lab.view();
   const ran = servicesOf(before, name).size > 0;
-  const { answering } = await answeringPorts(stage);
-  const { result, availability } = await follow(stage, answering, async (ask) => {
-    const deployed = await scene.deploy(stage);
+  const { answering } = await answeringPorts(stackLab);
+  const { result, availability } = await follow(stackLab, answering, async (ask) => {
+    const deployed = await setup.deploy(stackLab);
     const after = lab.view();
-    const took = deployed.refusal === undefined ? await stage.settle(limit, visitEvery, ask) : undefined;
+    const took = deployed.refusal === undefined ? await stackLab.settle(limit, visitEvery, ask) : undefined;
     return { deployed, after, took };
   });
   const { deployed, after, took } = result;
   const settled = lab.view();
-  const { services = {} } = contentOf(deployed.printed, scene.lines);
+  const { services = {} } = contentOf(deployed.printed, setup.lines);
   const names = Object.keys(services);
-  const changes = changesOf(name, names, { before, after, settled }, deployed.output, scene);
+  const changes = changesOf(name, names, { before, after, settled }, deployed.output, setup);
   const error = deployed.refusal ?? (deployed.output.exit === 0 ? undefined : deployed.output.stderr.trim());
   const refusal = error?.replaceAll(`${folder}/`, './');
   const facts = { name, ...(refusal === undefined ? {} : { refusal }), changes, deployedAt: settled.clock.now };
-  scene.input.onChanges?.(changes, refusal === undefined ? undefined : scene.quote(refusal));
-  const observed = await observeDeployment(stage, before, deployed.output.stderr, refusal !== undefined);
+  setup.input.onChanges?.(changes, refusal === undefined ? undefined : setup.quote(refusal));
+  const observed = await observeDeployment(stackLab, before, deployed.output.stderr, refusal !== undefined);
   if (refusal !== undefined)
     return {
       facts: { ...facts, notUp: [], silentPorts: [], pathlessPorts: [], unnamedVolumes: [] },
-      stage,
+      stackLab,
       deployed,
       settled,
       observed,
     };
   const failures = observed.problems.filter(({ isUp }) => !isUp);
-  const { notUp: late, unchecked } = splitFailures(failures, services, scene.assumedVariables, name, scene.ownImages);
-  const ports = await answeringPorts(stage);
+  const { notUp: late, unchecked } = splitFailures(failures, services, setup.assumedVariables, name, setup.ownImages);
+  const ports = await answeringPorts(stackLab);
   const release: Release = {
     isNext: false,
     ...(took === undefined ? {} : { took: seconds(took) }),
@@ -107,7 +107,7 @@ export async function deploy(scene: Scene): Promise<Deployment> {
       unnamedVolumes: unnamedVolumes(settled, name),
       ...(ran ? { release } : {}),
     },
-    stage,
+    stackLab,
     deployed,
     settled,
     observed,

@@ -1,4 +1,4 @@
-import { isPlain } from '../../../lab/checks.ts';
+import { isPlain } from '../../../lab/guards.ts';
 import { asStored, same, updateDefaults, type DefaultedField, type ServiceSpec } from '../../../lab/spec-defaults.ts';
 import { fieldOf, isHarmlessLabel, isVariableName, type AllowList } from '../../../twin/allow-list.ts';
 import { serviceFields } from '../../../twin/public-swarm.ts';

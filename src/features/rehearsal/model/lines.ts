@@ -1,7 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type Document, type Pair } from 'yaml';
 import type { Place, StackFile } from './types.ts';
 
-/* Finds the lines of stack files that say something. */
+/* Maps a field of a stack file to its line number. */
 
 /** Stack files with the positions of their keys. */
 export interface ReadFiles {

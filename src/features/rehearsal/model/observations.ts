@@ -2,7 +2,7 @@ import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
 import { readyContainers, servicesOf, tasksByService } from './stack-view.ts';
-import type { Stage } from './stage.ts';
+import type { StackLab } from './stack-lab.ts';
 import { diagnose, isBetweenCrashes, notUp } from './standing.ts';
 import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
@@ -85,12 +85,12 @@ function loadOf(view: View): Map<string, number> {
  *
  * @param since updates that started before this time don't count
  */
-async function problemsOn(stage: Stage, since: Micros): Promise<Problem[]> {
-  const view = stage.lab.view();
+async function problemsOn(stackLab: StackLab, since: Micros): Promise<Problem[]> {
+  const view = stackLab.lab.view();
   const tasksOf = tasksByService(view);
   const down = new Set(notUp(view));
   const problems: Problem[] = [];
-  for (const [name, service] of servicesOf(view, stage.name)) {
+  for (const [name, service] of servicesOf(view, stackLab.name)) {
     const state = (service.update?.startedAt ?? 0) > since ? (service.update?.state ?? '') : '';
     const isWaiting = (): boolean => tasksOf(service.id).some((task) => task.state === 'pending' && task.error !== '');
     const update = state.endsWith('paused')
@@ -102,18 +102,18 @@ async function problemsOn(stage: Stage, since: Micros): Promise<Problem[]> {
           : undefined;
     const isUp = !down.has(service) && !isBetweenCrashes(view, service);
     if (isUp && update === undefined) continue;
-    const diagnosis = await diagnose(stage.lab, (line) => stage.run(line), service);
+    const diagnosis = await diagnose(stackLab.lab, (line) => stackLab.run(line), service);
     problems.push({ service: name, isUp, ...(update ? { update } : {}), ...diagnosis });
   }
   return problems;
 }
 
 /** The networks that the stack had in an earlier view, with their driver options, which the view doesn't have. */
-async function networksOn(stage: Stage, before: View): Promise<NetworkState[]> {
-  if (servicesOf(before, stage.name).size === 0) return [];
+async function networksOn(stackLab: StackLab, before: View): Promise<NetworkState[]> {
+  if (servicesOf(before, stackLab.name).size === 0) return [];
   const format = "'{{.Name}} {{json .Options}}'";
-  const filter = quoted(`label=com.docker.stack.namespace=${stage.name}`);
-  const { stdout } = await stage.run(`docker network inspect -f ${format} $(docker network ls -q -f ${filter})`);
+  const filter = quoted(`label=com.docker.stack.namespace=${stackLab.name}`);
+  const { stdout } = await stackLab.run(`docker network inspect -f ${format} $(docker network ls -q -f ${filter})`);
   const options = new Map([...stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, name, json = 'null']) => [name, json]));
   return Object.values(before.swarm?.networks ?? {}).flatMap((network) => {
     const json = options.get(network.name);
@@ -121,26 +121,30 @@ async function networksOn(stage: Stage, before: View): Promise<NetworkState[]> {
   });
 }
 
-/** Looks at a stage whose deployment has settled. Call it before the next release replaces the tasks that show problems. */
+/** Looks at a lab whose deployment has settled. Call it before the next release replaces the tasks that show problems. */
 export async function observeDeployment(
-  stage: Stage,
+  stackLab: StackLab,
   before: View,
   stderr: string,
   isRefused: boolean,
 ): Promise<Observations> {
   return {
-    before: stateOf(before, stage.name),
-    deployed: stateOf(stage.lab.view(), stage.name),
-    problems: isRefused ? [] : await problemsOn(stage, before.clock.now),
+    before: stateOf(before, stackLab.name),
+    deployed: stateOf(stackLab.lab.view(), stackLab.name),
+    problems: isRefused ? [] : await problemsOn(stackLab, before.clock.now),
     stderr,
-    networks: await networksOn(stage, before),
+    networks: await networksOn(stackLab, before),
     load: loadOf(before),
     volumes: new Set(Object.values(before.hosts).flatMap(({ volumes }) => volumes)),
   };
 }
 
 /** Adds the result of the next release, which began after `since`. */
-export async function observeNextRelease(stage: Stage, observed: Observations, since: Micros): Promise<Observations> {
-  const [state, at] = [stateOf(stage.lab.view(), stage.name), stage.lab.now];
-  return { ...observed, next: { state, at, problems: await problemsOn(stage, since) } };
+export async function observeNextRelease(
+  stackLab: StackLab,
+  observed: Observations,
+  since: Micros,
+): Promise<Observations> {
+  const [state, at] = [stateOf(stackLab.lab.view(), stackLab.name), stackLab.lab.now];
+  return { ...observed, next: { state, at, problems: await problemsOn(stackLab, since) } };
 }

@@ -1,8 +1,8 @@
 import { deploy } from './deploy.ts';
-import { findingsIn } from './findings/of-scene.ts';
+import { findingsIn } from './findings/of-setup.ts';
 import { withFixes } from './fixes/index.ts';
 import { excerptsOf } from './hiding/stack-file.ts';
-import { Scene } from './scene.ts';
+import { RehearsalSetup } from './setup.ts';
 import { contentOf } from './stack-content.ts';
 import { nodesOf } from './trials/losses.ts';
 import { mostLosses } from './trials/plan.ts';
@@ -14,7 +14,7 @@ import { verdictOf } from './verdict.ts';
 import { assumptionsOf, untriedOf } from './words.ts';
 
 /** Adds the text of its line to each finding. */
-function withExcerpts({ input, showValues }: Scene, findings: readonly Finding[]): Finding[] {
+function withExcerpts({ input, showValues }: RehearsalSetup, findings: readonly Finding[]): Finding[] {
   const linesOf = (text: string) => new Map(text.split('\n').map((line, i) => [i + 1, line.trim()]));
   const files = new Map(
     input.stack.files.map(({ name, text }) => [name, showValues ? linesOf(text) : excerptsOf(text)]),
@@ -32,30 +32,30 @@ function withExcerpts({ input, showValues }: Scene, findings: readonly Finding[]
  * @param threads lets the trials of a large swarm use further cores
  */
 export async function rehearse(input: RehearsalInput, threads?: Threads): Promise<Rehearsal> {
-  const scene = new Scene(input);
+  const setup = new RehearsalSetup(input);
   input.onTrial?.('release');
-  const deployment = await deploy(scene);
+  const deployment = await deploy(setup);
   const { deployed, settled } = deployment;
   const nodes = nodesOf(settled, input.name);
-  const { facts, observed, scripts } = await runTrials(scene, deployment, nodes, threads);
-  const content = contentOf(deployed.printed, scene.lines);
-  const supplied = [...scene.suppliedBefore, ...deployed.supplied];
-  const assessed = findingsIn(scene, { facts, content, deployed, observed });
-  const { findings, fix } = await withFixes(scene, assessed, facts.deployedAt);
-  const unknowns = unknownsOf(scene, facts, content, deployed.supplied);
-  const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: scene.quote(why) });
+  const { facts, observed, scripts } = await runTrials(setup, deployment, nodes, threads);
+  const content = contentOf(deployed.printed, setup.lines);
+  const supplied = [...setup.suppliedBefore, ...deployed.supplied];
+  const assessed = findingsIn(setup, { facts, content, deployed, observed });
+  const { findings, fix } = await withFixes(setup, assessed, facts.deployedAt);
+  const unknowns = unknownsOf(setup, facts, content, deployed.supplied);
+  const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: setup.quote(why) });
   return {
     ...facts,
-    ...(facts.refusal === undefined ? {} : { refusal: scene.quote(facts.refusal) }),
+    ...(facts.refusal === undefined ? {} : { refusal: setup.quote(facts.refusal) }),
     notUp: facts.notUp.map(quoted),
     ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
-    valuesHidden: !scene.showValues,
+    valuesHidden: !setup.showValues,
     verdict: verdictOf(facts, findings),
-    findings: withExcerpts(scene, findings),
+    findings: withExcerpts(setup, findings),
     ...(fix ? { fix } : {}),
     ...(unknowns.length > 0 ? { unknowns } : {}),
-    assumptions: assumptionsOf(scene, facts, supplied),
-    untried: untriedOf(scene, facts, content, nodes, mostLosses),
+    assumptions: assumptionsOf(setup, facts, supplied),
+    untried: untriedOf(setup, facts, content, nodes, mostLosses),
     scripts,
   };
 }

@@ -1,7 +1,7 @@
 import { second, type Micros } from '../../../emulator/sim/index.ts';
 import type { Lab } from '../../../lab/index.ts';
 import { servicesOf } from './stack-view.ts';
-import type { Stage } from './stage.ts';
+import type { StackLab } from './stack-lab.ts';
 import type { Availability } from './types.ts';
 import { visitEvery, Visitors } from './visitors.ts';
 import { Watch } from './watch.ts';
@@ -30,11 +30,11 @@ const afterChange: Micros = 3 * second;
  *   have just been lost
  */
 export async function follow<T>(
-  stage: Stage,
+  stackLab: StackLab,
   ports: readonly number[],
   during: (ask: () => void, isFailing: (service: string) => boolean) => Promise<T>,
 ): Promise<{ readonly result: T; readonly availability: readonly Availability[] }> {
-  const { lab, name } = stage;
+  const { lab, name } = stackLab;
   const services = servicesOf(lab.view(), name);
   const published = portsOf(lab, name);
   const watch = new Watch(lab);
@@ -46,7 +46,7 @@ export async function follow<T>(
     (service) => published.get(service)?.some((port) => visitors.isFailing(port)) ?? false,
   );
   const readiness = watch.end();
-  await stage.pass(grace);
+  await stackLab.pass(grace);
   const visited = visitors.end();
   const remaining = servicesOf(lab.view(), name);
   const kept = portsOf(lab, name);
@@ -79,14 +79,14 @@ interface TriedPorts {
 }
 
 /** Tries each published port a few times. */
-export async function answeringPorts(stage: Stage): Promise<TriedPorts> {
-  const ports = [...portsOf(stage.lab, stage.name).values()].flat();
-  const visitors = new Visitors(stage.lab, ports);
+export async function answeringPorts(stackLab: StackLab): Promise<TriedPorts> {
+  const ports = [...portsOf(stackLab.lab, stackLab.name).values()].flat();
+  const visitors = new Visitors(stackLab.lab, ports);
   for (let i = 0; i < 6; i++) {
     visitors.ask();
-    await stage.pass(visitEvery);
+    await stackLab.pass(visitEvery);
   }
-  await stage.pass(grace);
+  await stackLab.pass(grace);
   const visited = visitors.end();
   const answering = visited.flatMap(({ port, asked, lost }) => (lost < asked ? [port] : []));
   const silent = ports.filter((port) => !answering.includes(port));

@@ -1,6 +1,6 @@
 import { runCommand, type Lab, type ServiceView, type View } from '../../../lab/index.ts';
 import { hasTasks, tasksByService } from './stack-view.ts';
-import { steady } from './stage.ts';
+import { steady } from './stack-lab.ts';
 
 /* Tells which services of a lab are not up, and why. */
 

@@ -1,5 +1,5 @@
 import { say } from '../../../lessons/model/text.ts';
-import type { Scene } from './scene.ts';
+import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
 import { folder, repositoryOf, type Supplied } from './supply/index.ts';
 import type { Facts, ServiceChange, Unknown } from './types.ts';
@@ -46,7 +46,7 @@ function isRace({ updateState, ran }: ServiceChange, { deploy }: ServiceContent)
 
 /** What a deployment newly relies on, and that only the real registry, nodes or swarm could confirm. */
 export function unknownsOf(
-  { input, isInvented, ownImages, lines }: Scene,
+  { input, isInvented, ownImages, lines }: RehearsalSetup,
   { changes, notUp, refusal }: Facts,
   content: StackContent,
   supplied: readonly Supplied[],

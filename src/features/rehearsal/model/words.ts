@@ -1,7 +1,7 @@
 import { say, type Text, type Values } from '../../../lessons/model/text.ts';
 import { leftOut, type TwinLab } from '../../../twin/index.ts';
 import type { StackNode } from './trials/losses.ts';
-import type { Scene } from './scene.ts';
+import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
 import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
 import type { Facts } from './types.ts';
@@ -119,9 +119,9 @@ function importedServices({ header }: TwinLab, stack: string): Text[] {
   ];
 }
 
-export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
-  const { twin, beforeRefusal, showValues } = scene;
-  const { cpus, memory, startsIn } = scene.assumptions;
+export function assumptionsOf(setup: RehearsalSetup, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
+  const { twin, beforeRefusal, showValues } = setup;
+  const { cpus, memory, startsIn } = setup.assumptions;
   const suppliedAs = (wanted: Supplied['kind']): string[] => {
     const all = supplied.filter(({ kind }) => kind === wanted);
     return all.map(({ name }) => {
@@ -130,7 +130,7 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
     });
   };
   const variables = (guessed: boolean): string[] =>
-    scene.assumedVariables
+    setup.assumedVariables
       .filter(({ isGuessed, isNamed }) => isNamed && isGuessed === guessed)
       .map(({ name, value }) =>
         (guessed ? !placeholders.has(value) : showValues) ? `${name}=${JSON.stringify(value)}` : name,
@@ -138,13 +138,13 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
   // The client iterates over a Go map, whose order is random.
   const isOrderUnknown = changes.length > 1 && changes.some(({ change }) => change === 'refused');
   return [
-    twin ? texts.copy : say(texts.size, { ...scene.size, cpus, memory }),
+    twin ? texts.copy : say(texts.size, { ...setup.size, cpus, memory }),
     ...(beforeRefusal === undefined ? [] : [say(texts.earlier, { why: beforeRefusal })]),
     ...(isOrderUnknown ? [texts.order] : []),
-    ...(twin ? importedServices(twin, scene.input.name) : []),
+    ...(twin ? importedServices(twin, setup.input.name) : []),
     ...about(texts.drivers, twin?.plugins ?? []),
     ...about(texts.rejoined, twin?.skipped ?? []),
-    ...about(texts.ownImages, scene.ownImages, { startsIn }),
+    ...about(texts.ownImages, setup.ownImages, { startsIn }),
     ...(['network', 'secret', 'config', 'label', 'file', 'plugin'] as const).flatMap((kind) =>
       about(texts[kind], suppliedAs(kind)),
     ),
@@ -154,13 +154,13 @@ export function assumptionsOf(scene: Scene, { changes }: Facts, supplied: readon
 }
 
 export function untriedOf(
-  scene: Scene,
+  setup: RehearsalSetup,
   { release, losses, unchecked = [] }: Facts,
   { services = {} }: StackContent,
   nodes: readonly StackNode[],
   most: number,
 ): Text[] {
-  const isPublic = ({ image = '' }: ServiceContent): boolean => !scene.ownImages.includes(repositoryOf(image));
+  const isPublic = ({ image = '' }: ServiceContent): boolean => !setup.ownImages.includes(repositoryOf(image));
   const udp = Object.entries(services).flatMap(([name, { ports = [] }]) =>
     ports
       .filter(({ protocol }) => protocol === 'udp')
@@ -168,8 +168,8 @@ export function untriedOf(
   );
   const spared = losses.length > 0 ? nodes.slice(most).map(({ name }) => name) : [];
   return [
-    ...unchecked.map(({ service, why }) => say(texts.unchecked, { service, why: scene.quote(why) })),
-    ...(scene.ownImages.length > 0 ? [texts.ownPrograms] : []),
+    ...unchecked.map(({ service, why }) => say(texts.unchecked, { service, why: setup.quote(why) })),
+    ...(setup.ownImages.length > 0 ? [texts.ownPrograms] : []),
     ...(release && Object.values(services).some(isPublic) ? [texts.publicPrograms] : []),
     ...(release?.isNext ? [texts.forced] : []),
     ...(losses.length > 0 ? [texts.chance] : []),

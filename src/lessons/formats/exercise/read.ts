@@ -1,4 +1,4 @@
-import { isPlain } from '../../../lab/checks.ts';
+import { isPlain } from '../../../lab/guards.ts';
 import { ownSchema } from '../../../lab/own-images.ts';
 import { isInput } from '../../../lab/valid.ts';
 import type { HostSpec, OwnRegistries, Topology } from '../../../lab/index.ts';

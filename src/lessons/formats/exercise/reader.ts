@@ -1,4 +1,4 @@
-import type { Plain } from '../../../lab/checks.ts';
+import type { Plain } from '../../../lab/guards.ts';
 import { anything, fieldsIn, list, refuseOthers, text, whole, type Mistake, type Schema } from '../../../lab/schema.ts';
 import type { Text } from '../../model/text.ts';
 

@@ -10,7 +10,7 @@ import {
   type NetFault,
   type Plug,
 } from '../../../../src/emulator/net/index.ts';
-import { Channel, Clock, run, second, sleep, type Co, type Outcome } from '../../../../src/emulator/sim/index.ts';
+import { Channel, Clock, run, second, sleep, type Co, type Settled } from '../../../../src/emulator/sim/index.ts';
 
 function twoMachines() {
   const clock = new Clock(0);
@@ -47,7 +47,7 @@ function recorded() {
 }
 
 function finish<T>(clock: Clock, co: Co<T>, then: (value: T) => void, failed?: (error: unknown) => void): void {
-  run(clock, co, (outcome: Outcome<T>) => (outcome.ok ? then(outcome.value) : failed?.(outcome.error)));
+  run(clock, co, (outcome: Settled<T>) => (outcome.ok ? then(outcome.value) : failed?.(outcome.error)));
 }
 
 function dialled(clock: Clock, plug: Plug, address: string, port: number): { fault: string; at: number } {

@@ -7,7 +7,7 @@ import {
   sleep,
   wait,
   type Co,
-  type Outcome,
+  type Settled,
   type Resume,
 } from '../../../../src/emulator/sim/index.ts';
 
@@ -15,7 +15,7 @@ import {
 function start<T>(make: (clock: Clock, say: (word: string) => void) => Co<T>) {
   const clock = new Clock(0);
   const said: string[] = [];
-  const ends: Outcome<T>[] = [];
+  const ends: Settled<T>[] = [];
   const co = make(clock, (word) => said.push(`${clock.now} ${word}`));
   const routine = run(clock, co, (outcome) => ends.push(outcome));
   return { clock, said, ends, routine };
@@ -169,7 +169,7 @@ describe('an interrupt', () => {
 
   it('from within, while the coroutine runs, is thrown at its next wait', () => {
     const clock = new Clock(0);
-    const ends: Outcome<unknown>[] = [];
+    const ends: Settled<unknown>[] = [];
     const seen: string[] = [];
     function* program(): Co<unknown> {
       yield* sleep(clock, 1);

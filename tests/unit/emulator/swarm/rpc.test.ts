@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Fabric } from '../../../../src/emulator/net/index.ts';
-import { Chance, Clock, run, second, type Outcome } from '../../../../src/emulator/sim/index.ts';
+import { Chance, Clock, run, second, type Settled } from '../../../../src/emulator/sim/index.ts';
 import type { Connection } from '../../../../src/emulator/net/index.ts';
 import { ClientConn } from '../../../../src/emulator/swarm/rpc.ts';
 import { Scope } from '../../../../src/emulator/swarm/scope.ts';
@@ -15,8 +15,8 @@ it('fails calls at once after a refused attempt until the next attempt succeeds'
     '10.0.0.2:2377',
     new Chance('conn'),
   );
-  const call = (): Outcome<Connection> | undefined => {
-    let outcome: Outcome<Connection> | undefined;
+  const call = (): Settled<Connection> | undefined => {
+    let outcome: Settled<Connection> | undefined;
     run(clock, conn.connection(), (came) => (outcome = came));
     clock.advance(clock.now + second / 10);
     return outcome;

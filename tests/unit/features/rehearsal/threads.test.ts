@@ -8,7 +8,7 @@ import {
   type RehearsalInput,
   type Threads,
 } from '../../../../src/features/rehearsal/model/index.ts';
-import { Scene } from '../../../../src/features/rehearsal/model/scene.ts';
+import { RehearsalSetup } from '../../../../src/features/rehearsal/model/setup.ts';
 import { trialNamed } from '../../../../src/features/rehearsal/model/trials/plan.ts';
 import { TrialRunner } from '../../../../src/features/rehearsal/model/trials/runner.ts';
 import { oneHost, stackOf } from './stacks.ts';
@@ -60,7 +60,7 @@ describe('the trials of a rehearsal', () => {
         },
       };
     };
-    const deployment = await deploy(new Scene(input));
+    const deployment = await deploy(new RehearsalSetup(input));
     const trials = ['exits', 'node swarm-manager'].map((name) => trialNamed(name, deployment.start!));
     const ignore = (): void => undefined;
     const runner = new TrialRunner(trials, ignore, ignore);

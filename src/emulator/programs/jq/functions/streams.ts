@@ -7,11 +7,11 @@ import { argument, asNumber, choices, passing, type Functions } from './native.t
 /* jq's functions that select from the results of filters, or repeat filters. Selected values keep their paths. */
 
 /** An outcome for a value: a result, or further values to explore before all others. */
-type Outcome = { readonly result: Found } | { readonly next: Iterable<Found> };
+type Exploration = { readonly result: Found } | { readonly next: Iterable<Found> };
 
 /** Explores a value and all that follow from it, depth first. This is endless if `look` always finds more. */
-function* explore(start: Found, look: (found: Found) => Iterable<Outcome>): Iterable<Found> {
-  function* outcomes(all: Iterable<Found>): Iterator<Outcome, undefined> {
+function* explore(start: Found, look: (found: Found) => Iterable<Exploration>): Iterable<Found> {
+  function* outcomes(all: Iterable<Found>): Iterator<Exploration, undefined> {
     for (const found of all) yield* look(found);
   }
   // An explicit stack, because programs nest deeper than JavaScript calls may.

@@ -4,7 +4,7 @@ import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import { endedAttempt, outcomes, type Ending } from '../../model/shift/attempt.ts';
 import { writeShiftHandIn, type Section } from '../../model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../../model/shift/id.ts';
-import { hasFields, isText, isWhole } from '../../../../lab/checks.ts';
+import { hasFields, isText, isWhole } from '../../../../lab/guards.ts';
 import type { Script } from '../../../../lab/index.ts';
 import { SharingError, toText } from '../../../../sharing/index.ts';
 

@@ -2,7 +2,7 @@ import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import type { CalendarDay } from '../../model/daily.ts';
 import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
 import type { IncidentResult, Outcome } from '../../model/result.ts';
-import { count, number, read, record, truth, whole, type Read, type Schema } from '../../../../lab/schema.ts';
+import { count, number, read, record, boolean, whole, type Read, type Schema } from '../../../../lab/schema.ts';
 
 /*
  * The incidents that a learner has played. Each attempt has a key of its own, and a result is never rewritten, so two
@@ -19,7 +19,7 @@ const day = whole(-1e8, 1e8);
 /** `attempt` counts from 1. Unlike `at`, it doesn't depend on the clock being right. */
 const begunFields = { attempt: count, began: day, at: time };
 const begun = record(begunFields);
-const ended = record({ ...begunFields, ended: day, resolved: truth, took: number(0, Infinity), hints: count });
+const ended = record({ ...begunFields, ended: day, resolved: boolean, took: number(0, Infinity), hints: count });
 
 export const dayLength = 24 * 60 * 60 * 1000;
 

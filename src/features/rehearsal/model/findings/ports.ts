@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/checks.ts';
+import { isPlain } from '../../../../lab/guards.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
 import { guessesIn } from '../unchecked.ts';

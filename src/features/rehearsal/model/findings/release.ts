@@ -20,7 +20,7 @@ import { runsOnce, seemsDatabase, seemsStateful, tcpPorts, writesData } from './
 /* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
 
 /** How a service fared in the release. */
-interface Outcome {
+interface ReleaseOutcome {
   readonly service: string;
   readonly availability: Availability;
   readonly asked: number;
@@ -32,7 +32,7 @@ interface Outcome {
 type Explanation = Omit<Draft, 'moment'>;
 
 /** The measurements of this deployment. Those of the next release are left to its table, so that its findings read alike. */
-function measured({ availability, asked, lost, running }: Outcome): Text | undefined {
+function measured({ availability, asked, lost, running }: ReleaseOutcome): Text | undefined {
   if (!running) return undefined;
   const values = { seconds: Math.ceil(downtimeSeconds(availability)), asked, lost };
   if (availability.fewest > 0)
@@ -49,7 +49,7 @@ function measured({ availability, asked, lost, running }: Outcome): Text | undef
 }
 
 /** Whether the running version's settings would keep a task running throughout an update. */
-function wouldStayUp(context: Context, { service, running, availability }: Outcome): boolean {
+function wouldStayUp(context: Context, { service, running, availability }: ReleaseOutcome): boolean {
   if (!running) return false;
   const { Parallelism = 1, Order } = running.spec.UpdateConfig ?? {};
   if (Parallelism > 0 && Parallelism < availability.before) return true;
@@ -63,12 +63,12 @@ const avoidable: Text = {
 };
 
 /** Requests that fail in the next release are worth a warning. Other pauses in it are just Docker's default. */
-const usualSeverity = ({ running, lost }: Outcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
+const usualSeverity = ({ running, lost }: ReleaseOutcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
 
 /** Restores the running version's way of updating. */
 function restoring(
   context: Context,
-  { service, running }: Outcome,
+  { service, running }: ReleaseOutcome,
 ): Pick<Draft, 'suggestion' | 'proposal'> | undefined {
   const { Parallelism: parallelism = 1, Order: order = 'stop-first' } = running?.spec.UpdateConfig ?? {};
   const now = contentFor(context, service).deploy?.update_config ?? {};
@@ -114,7 +114,7 @@ function overlapping(context: Context, service: string): Pick<Draft, 'suggestion
 }
 
 /** A time without any ready task. */
-function downtime(context: Context, outcome: Outcome): Explanation {
+function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   const { service, availability, asked } = outcome;
   const content = contentFor(context, service);
   const values = { S: service };
@@ -188,7 +188,7 @@ function downtime(context: Context, outcome: Outcome): Explanation {
 }
 
 /** Requests that fail although a task is ready all the time. */
-function failedRequests(context: Context, outcome: Outcome): Explanation {
+function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation {
   const { service, availability, running } = outcome;
   const content = contentFor(context, service);
   const told = (what: Text, port = 0): Text => joined(say(what, { S: service, port }), measured(outcome));

@@ -1,7 +1,7 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { Assessed } from '../findings/index.ts';
 import { kinds } from '../findings/kinds.ts';
-import type { Scene } from '../scene.ts';
+import type { RehearsalSetup } from '../setup.ts';
 import type { Finding, Fix, RehearsalInput } from '../types.ts';
 import type { Proposal } from './edit.ts';
 import { Editor } from './editor.ts';
@@ -37,7 +37,7 @@ class FixRehearsal {
   readonly #knownErrors: ReadonlySet<string>;
   #attempts = 0;
 
-  constructor({ input, lines, showValues }: Scene, findings: readonly Finding[], deployedAt: number) {
+  constructor({ input, lines, showValues }: RehearsalSetup, findings: readonly Finding[], deployedAt: number) {
     this.#input = input;
     this.#editor = new Editor(input.stack.files, lines, showValues);
     this.#deployedAt = deployedAt;
@@ -116,12 +116,12 @@ class FixRehearsal {
  * @param deployedAt the end of the deployment. Later moments belong to the next release
  */
 export async function withFixes(
-  scene: Scene,
+  setup: RehearsalSetup,
   assessed: readonly Assessed[],
   deployedAt: number,
 ): Promise<{ readonly findings: readonly Finding[]; readonly fix?: Fix }> {
-  const rehearsal = new FixRehearsal(scene, assessed, deployedAt);
-  const candidates = scene.input.skipFixes ? [] : assessed.flatMap((each) => rehearsal.candidateFor(each) ?? []);
+  const rehearsal = new FixRehearsal(setup, assessed, deployedAt);
+  const candidates = setup.input.skipFixes ? [] : assessed.flatMap((each) => rehearsal.candidateFor(each) ?? []);
   const { working, failed } = await rehearsal.sort(candidates);
   const findings = assessed.map((each): Finding => {
     const { proposal: _, suggestion, ...finding } = each;

@@ -1,7 +1,7 @@
 import { deploy, nextRelease } from '../deploy.ts';
-import { findingsIn } from '../findings/of-scene.ts';
+import { findingsIn } from '../findings/of-setup.ts';
 import { observeNextRelease } from '../observations.ts';
-import { Scene } from '../scene.ts';
+import { RehearsalSetup } from '../setup.ts';
 import { contentOf } from '../stack-content.ts';
 import { trialNamed } from '../trials/plan.ts';
 import { runTrial, type TrialResult } from '../trials/trial.ts';
@@ -17,23 +17,23 @@ export interface Checks {
 /** Rehearses edited files with only the given checks, and returns the findings. */
 export async function retry(input: RehearsalInput, { updated, trials }: Checks): Promise<readonly Finding[]> {
   const { onChanges: _, ...quiet } = input;
-  const scene = new Scene(quiet);
-  const deployment = await deploy(scene);
-  const { stage, deployed, start } = deployment;
+  const setup = new RehearsalSetup(quiet);
+  const deployment = await deploy(setup);
+  const { stackLab, deployed, start } = deployment;
   let { observed, facts } = deployment;
   const results: TrialResult[] = [];
   if (start) for (const name of trials) results.push(await runTrial(trialNamed(name, start)));
   if (start && !facts.release && updated.length > 0) {
-    facts = { ...facts, release: await nextRelease(stage, start.ports, updated) };
-    observed = await observeNextRelease(stage, observed, facts.deployedAt);
+    facts = { ...facts, release: await nextRelease(stackLab, start.ports, updated) };
+    observed = await observeNextRelease(stackLab, observed, facts.deployedAt);
   }
-  return findingsIn(scene, {
+  return findingsIn(setup, {
     facts: {
       ...facts,
       broken: results.flatMap(({ broken }) => broken),
       losses: results.flatMap(({ losses }) => losses),
     },
-    content: contentOf(deployed.printed, scene.lines),
+    content: contentOf(deployed.printed, setup.lines),
     deployed,
     observed,
   });

@@ -1,6 +1,6 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
 import type { Document, Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
-import { isPlain, type Plain } from '../../../../lab/checks.ts';
+import { isPlain, type Plain } from '../../../../lab/guards.ts';
 
 /*
  * Changes the data in a YAML file by replacing as little of its text as possible. Printing the parsed document again would

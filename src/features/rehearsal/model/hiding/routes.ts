@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/checks.ts';
+import { isPlain } from '../../../../lab/guards.ts';
 import { leftOut } from '../../../../twin/index.ts';
 
 /* A path in a Traefik rule may be all that protects a webhook or an admin page, so reports hide every path but `/`. */

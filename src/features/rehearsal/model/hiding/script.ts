@@ -3,7 +3,7 @@ import type { Input, Script } from '../../../../lab/index.ts';
 import { Placeholders } from '../../../../twin/placeholders.ts';
 import { publicSwarm } from '../../../../twin/public-swarm.ts';
 import type { StackContent } from '../stack-content.ts';
-import type { Stage, Upload } from '../stage.ts';
+import type { StackLab, Upload } from '../stack-lab.ts';
 import type { ServiceChange, Stack } from '../types.ts';
 import { folder } from '../supply/index.ts';
 import { withoutRoutedPaths } from './routes.ts';
@@ -43,10 +43,10 @@ function publicFiles(upload: Upload, changed: readonly string[], placeholders: P
  * @param stack the rehearsed stack, as opposed to the one that ran before
  * @param changes what deploying it changed
  */
-export function publicScript(stage: Stage, stack: Stack, changes: readonly ServiceChange[]): Script {
-  const { header, lines } = stage.lab.script();
+export function publicScript(stackLab: StackLab, stack: Stack, changes: readonly ServiceChange[]): Script {
+  const { header, lines } = stackLab.lab.script();
   const placeholders = new Placeholders();
-  const placement = stage.uploads
+  const placement = stackLab.uploads
     .flatMap((upload) => Object.values(contentIn(upload).services ?? {}))
     .flatMap(({ deploy: { placement: { constraints = [], preferences = [] } = {} } = {} }) => [
       ...constraints,
@@ -56,12 +56,12 @@ export function publicScript(stage: Stage, stack: Stack, changes: readonly Servi
   const changed = changes
     .filter(({ fields }) => fields.some(({ hidden, restarts }) => hidden && restarts))
     .map(({ service }) => service);
-  const uploads = stage.uploads.map((upload) => ({
+  const uploads = stackLab.uploads.map((upload) => ({
     firstLine: upload.firstLine,
     contentOf: publicFiles(upload, upload.stack === stack ? changed : [], placeholders),
   }));
   const publicInput = (input: Input, line: number): Input => {
-    if (input.type === 'exec') return { ...input, command: stage.withoutVariables(input.command) };
+    if (input.type === 'exec') return { ...input, command: stackLab.withoutVariables(input.command) };
     if (input.type !== 'file.write') return input;
     const upload = uploads.findLast(({ firstLine }) => firstLine <= line);
     return { ...input, content: upload?.contentOf(input.path, input.content) ?? '' };

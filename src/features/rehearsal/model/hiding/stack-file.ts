@@ -1,5 +1,5 @@
 import { isMap, isNode, isScalar, isSeq, LineCounter, parse, parseDocument, stringify } from 'yaml';
-import { isPlain, type Plain } from '../../../../lab/checks.ts';
+import { isPlain, type Plain } from '../../../../lab/guards.ts';
 import {
   allowed,
   environmentOf,
@@ -11,7 +11,7 @@ import {
 } from '../../../../twin/allow-list.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
-import type { Upload } from '../stage.ts';
+import type { Upload } from '../stack-lab.ts';
 import { documentOf } from '../supply/index.ts';
 import { isImageName } from './image-names.ts';
 import { ellipsis } from './messages.ts';

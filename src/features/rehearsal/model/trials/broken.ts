@@ -1,7 +1,7 @@
 import { second } from '../../../../emulator/sim/index.ts';
 import type { ServiceView, View } from '../../../../lab/index.ts';
 import { lastUpdateOf, readyContainers, servicesOf } from '../stack-view.ts';
-import { limit, longest, type Stage } from '../stage.ts';
+import { limit, longest, type StackLab } from '../stack-lab.ts';
 import type { BrokenRelease } from '../types.ts';
 
 /*
@@ -37,19 +37,19 @@ const outcomes: Readonly<Record<string, BrokenRelease['outcome']>> = {
 };
 
 /** What an update of all services to a broken image leads to. */
-export async function releaseBroken(stage: Stage, kind: Kind): Promise<BrokenRelease[]> {
-  const { lab, name } = stage;
+export async function releaseBroken(stackLab: StackLab, kind: Kind): Promise<BrokenRelease[]> {
+  const { lab, name } = stackLab;
   const services = [...servicesOf(lab.view(), name)].filter(([, { mode }]) => !mode.endsWith('job'));
   const before = readyContainers(lab.view());
   const checked = checkedServices(lab.view());
-  await stage.run('docker pull -q busybox');
+  await stackLab.run('docker pull -q busybox');
   const began = lab.now;
-  for (const [, service] of services) await stage.run(update(service, kind, checked.has(service.id)));
+  for (const [, service] of services) await stackLab.run(update(service, kind, checked.has(service.id)));
   const isOver = (view: View): boolean =>
     services.every(([, { id }]) => (view.swarm?.services[id]?.update?.state ?? '') in outcomes) ||
     lab.now - Math.max(began, lastUpdateOf(view, name)) >= limit;
-  while (lab.now - began < longest && !isOver(lab.view())) await stage.pass(2 * second);
-  await stage.pass(10 * second);
+  while (lab.now - began < longest && !isOver(lab.view())) await stackLab.pass(2 * second);
+  await stackLab.pass(10 * second);
   const working = readyContainers(lab.view(), ({ image }) => !image.startsWith('busybox'));
   const states = servicesOf(lab.view(), name);
   return services.map(([service, { id }]) => ({

@@ -2,7 +2,7 @@ import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { View } from '../../../../lab/index.ts';
 import { follow } from '../release.ts';
 import { isUnnamed, mountsOf, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
-import { limit, lookEvery, steady, type Stage } from '../stage.ts';
+import { limit, lookEvery, steady, type StackLab } from '../stack-lab.ts';
 import type { Loss } from '../types.ts';
 import { visitEvery } from '../visitors.ts';
 
@@ -38,9 +38,9 @@ const volumesOn = (view: View, serviceId: string, host?: string): string[] =>
   );
 
 /** Tasks that wait for a place, with the scheduler's reason. */
-function waitingIn(stage: Stage): Loss['waiting'] {
-  const tasksOf = tasksByService(stage.lab.view());
-  const found = [...servicesOf(stage.lab.view(), stage.name)].flatMap(([service, { id }]) =>
+function waitingIn(stackLab: StackLab): Loss['waiting'] {
+  const tasksOf = tasksByService(stackLab.lab.view());
+  const found = [...servicesOf(stackLab.lab.view(), stackLab.name)].flatMap(([service, { id }]) =>
     tasksOf(id)
       .filter((task) => task.desiredState === 'running' && task.state === 'pending')
       .map((task) => ({ service, why: task.error || task.message })),
@@ -95,15 +95,15 @@ function hasRecovered(
  * @param fault `registry`: whether the registry has been lost before
  */
 export async function lose(
-  stage: Stage,
+  stackLab: StackLab,
   ports: readonly number[],
   { node, registry }: { readonly node: string; readonly registry: boolean },
 ): Promise<Loss> {
-  const { lab, name } = stage;
+  const { lab, name } = stackLab;
   const before = lab.view();
   const ready = readyContainers(before);
   const leader = nodesOf(before, name).find((each) => each.name === node)?.leader ?? false;
-  const { availability, result: at } = await follow(stage, ports, async (ask, isFailing) => {
+  const { availability, result: at } = await follow(stackLab, ports, async (ask, isFailing) => {
     if (registry) lab.input({ type: 'registry', reachable: false, slowness: 1 });
     lab.input({ type: 'power', host: node, on: false });
     const cut = lab.now;
@@ -111,7 +111,7 @@ export async function lose(
     while (lab.now - troubled < steady / 2) {
       // A large image, or a health check with a long interval, takes longer.
       if (lab.now - cut >= watched && (lab.now - cut >= limit || !isComingBack(lab.view(), name, cut))) break;
-      await stage.passWith(lookEvery, visitEvery, ask);
+      await stackLab.passWith(lookEvery, visitEvery, ask);
       if (!hasRecovered(lab.view(), name, node, ready, isFailing)) troubled = lab.now;
     }
     return lab.now;
@@ -132,6 +132,6 @@ export async function lose(
     isLed: lab.view().swarm?.leader !== undefined,
     services: availability,
     leftData,
-    waiting: waitingIn(stage),
+    waiting: waitingIn(stackLab),
   };
 }

@@ -1,6 +1,6 @@
 import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { Script, ScriptLine, View } from '../../../../lab/index.ts';
-import { steady } from '../stage.ts';
+import { steady } from '../stack-lab.ts';
 import type { TrialName } from '../types.ts';
 import type { StackNode } from './losses.ts';
 import type { Start, Trial } from './trial.ts';

@@ -1,7 +1,7 @@
 import type { Script } from '../../../../lab/index.ts';
 import { nextRelease, type Deployment } from '../deploy.ts';
 import { observeNextRelease, type Observations } from '../observations.ts';
-import type { Scene } from '../scene.ts';
+import type { RehearsalSetup } from '../setup.ts';
 import type { Facts, TrialName } from '../types.ts';
 import type { StackNode } from './losses.ts';
 import { numbered, scriptUpTo, trialsOf } from './plan.ts';
@@ -16,15 +16,15 @@ interface Tried {
 
 /** Runs all that follows a deployment: the next release if nothing ran before, and the what-if trials. */
 export async function runTrials(
-  scene: Scene,
+  setup: RehearsalSetup,
   deployment: Deployment,
   nodes: readonly StackNode[],
   threads?: Threads,
 ): Promise<Tried> {
-  const { onlyChanges, onTrial, onProgress } = scene.input;
-  const { facts, stage, settled, start } = deployment;
+  const { onlyChanges, onTrial, onProgress } = setup.input;
+  const { facts, stackLab, settled, start } = deployment;
   let { observed } = deployment;
-  const releaseScript = (): Script => scene.scriptOf(stage, facts.changes);
+  const releaseScript = (): Script => setup.scriptOf(stackLab, facts.changes);
   if (onlyChanges || !start)
     return { facts: { ...facts, broken: [], losses: [] }, observed, scripts: { release: releaseScript() } };
 
@@ -44,8 +44,8 @@ export async function runTrials(
   let { release } = facts;
   if (!release) {
     announce('release');
-    release = await nextRelease(stage, start.ports);
-    observed = await observeNextRelease(stage, observed, facts.deployedAt);
+    release = await nextRelease(stackLab, start.ports);
+    observed = await observeNextRelease(stackLab, observed, facts.deployedAt);
     done++;
   }
   const results = await runner.finish();

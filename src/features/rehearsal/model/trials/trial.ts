@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../emulator/sim/index.ts';
 import { advanceTo, type Script, type ScriptLine } from '../../../../lab/index.ts';
-import { rehearsalLab, Stage } from '../stage.ts';
+import { rehearsalLab, StackLab } from '../stack-lab.ts';
 import type { BrokenRelease, Loss, TrialName } from '../types.ts';
 import { releaseBroken } from './broken.ts';
 import { lose } from './losses.ts';
@@ -36,8 +36,8 @@ export async function runTrial({ name, start, fault }: Trial): Promise<TrialResu
   const lab = rehearsalLab(start.script.header);
   lab.replay(start.script.lines);
   await advanceTo(lab, start.at);
-  const stage = new Stage(lab, start.stack, {}, undefined);
-  const broken = 'image' in fault ? await releaseBroken(stage, fault.image) : [];
-  const losses = 'node' in fault ? [await lose(stage, start.ports, fault)] : [];
+  const stackLab = new StackLab(lab, start.stack, {}, undefined);
+  const broken = 'image' in fault ? await releaseBroken(stackLab, fault.image) : [];
+  const losses = 'node' in fault ? [await lose(stackLab, start.ports, fault)] : [];
   return { name, broken, losses, lines: lab.script().lines.slice(start.script.lines.length) };
 }

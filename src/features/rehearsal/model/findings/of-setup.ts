@@ -1,5 +1,5 @@
 import type { Observations } from '../observations.ts';
-import type { Deployed, Scene } from '../scene.ts';
+import type { Deployed, RehearsalSetup } from '../setup.ts';
 import type { StackContent } from '../stack-content.ts';
 import type { Facts } from '../types.ts';
 import { findingsOf, type Assessed } from './index.ts';
@@ -13,8 +13,8 @@ export interface Evidence {
 }
 
 /** The findings of a rehearsal. */
-export function findingsIn(scene: Scene, { facts, content, deployed, observed }: Evidence): Assessed[] {
-  const { input, lines, showValues } = scene;
+export function findingsIn(setup: RehearsalSetup, { facts, content, deployed, observed }: Evidence): Assessed[] {
+  const { input, lines, showValues } = setup;
   return findingsOf({
     facts,
     observed,
@@ -24,11 +24,11 @@ export function findingsIn(scene: Scene, { facts, content, deployed, observed }:
     isNameStated: input.isNameStated ?? false,
     files: input.stack.files,
     ...(input.before ? { filesBefore: input.before.files } : {}),
-    supplied: [...scene.suppliedBefore, ...deployed.supplied],
-    variables: scene.assumedVariables,
-    unset: scene.unsetVariables,
-    namedVariables: scene.namedVariables,
-    standIns: scene.ownImages,
-    swarm: !scene.isInvented ? 'imported' : scene.size.hosts > scene.assumptions.hosts ? 'enlarged' : 'sized',
+    supplied: [...setup.suppliedBefore, ...deployed.supplied],
+    variables: setup.assumedVariables,
+    unset: setup.unsetVariables,
+    namedVariables: setup.namedVariables,
+    standIns: setup.ownImages,
+    swarm: !setup.isInvented ? 'imported' : setup.size.hosts > setup.assumptions.hosts ? 'enlarged' : 'sized',
   });
 }

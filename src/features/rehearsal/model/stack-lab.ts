@@ -53,8 +53,8 @@ interface Brought {
   readonly supplied: readonly Supplied[];
 }
 
-/** A lab on which one thing is tried, as a person at a manager would do it. */
-export class Stage {
+/** A lab in which one stack is deployed and tested, with the commands that a person would run on a manager. */
+export class StackLab {
   readonly lab: Lab;
   readonly name: string;
   /** The shell commands that export the user's variables. */

@@ -4,16 +4,16 @@ import type { Cluster } from './cluster.ts';
 import type { LabHeader, Topology, Twin } from './port.ts';
 import { currentTwin } from './stored-twin.ts';
 
-/* What few labs have at their start, once their swarm is formed. */
+/* Applies the optional parts of a header once the swarm has formed: latency between hosts, and an imported swarm. */
 
-export function* begin(cluster: Cluster, header: LabHeader): Co<void> {
+export function* applyInitialState(cluster: Cluster, header: LabHeader): Co<void> {
   const { topology } = header;
   const twin = currentTwin(header);
   if (topology.latency) spread(cluster, topology);
   if (twin) yield* copyTwin(cluster, topology, twin);
 }
 
-/** Sets hosts apart that stand in different places. */
+/** Adds latency between hosts in different places. */
 function spread({ fabric, machines }: Cluster, { latency = 0 }: Topology): void {
   const isNear = (a: string, b: string): boolean => {
     const place = machines.get(a)?.spec.place;

@@ -12,7 +12,7 @@ import { isImageName } from './hiding/image-names.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { readFiles, type ReadFiles } from './lines.ts';
-import { limit, rehearsalLab, Stage, type Output } from './stage.ts';
+import { limit, rehearsalLab, StackLab, type Output } from './stack-lab.ts';
 import { documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../../../twin/index.ts';
@@ -24,7 +24,7 @@ export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, 
 /** Names of images that the lab can describe. */
 const describable = /^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?$/;
 
-/** The result of deploying a stack on a stage. */
+/** The result of deploying a stack in a lab. */
 export interface Deployed {
   /** Why the client refuses the files; then nothing was sent. */
   readonly refusal?: string;
@@ -35,8 +35,8 @@ export interface Deployed {
   readonly supplied: readonly Supplied[];
 }
 
-/** Makes the labs of a rehearsal: each trial has its own, all of them alike. */
-export class Scene {
+/** The input and assumptions of a rehearsal. It opens an identical lab for each trial. */
+export class RehearsalSetup {
   readonly input: RehearsalInput;
   readonly assumptions: Assumptions;
   readonly lines: ReadFiles;
@@ -92,25 +92,25 @@ export class Scene {
   }
 
   /** A new lab with what runs before the deployment. */
-  async open(): Promise<Stage> {
+  async open(): Promise<StackLab> {
     const { name, before } = this.input;
     const lab = this.twin ? await this.#copy() : await this.#invent();
-    const stage = new Stage(lab, name, this.#variables, this.twin && leftOut);
+    const stackLab = new StackLab(lab, name, this.#variables, this.twin && leftOut);
     if (before) {
-      const { refusal, supplied } = await stage.bring(before);
+      const { refusal, supplied } = await stackLab.bring(before);
       this.suppliedBefore = supplied;
-      const { stderr, exit } = refusal === undefined ? await stage.deploy(before) : { stderr: refusal, exit: 1 };
+      const { stderr, exit } = refusal === undefined ? await stackLab.deploy(before) : { stderr: refusal, exit: 1 };
       if (exit !== 0) this.beforeRefusal = this.quote(stderr.trim()).split('\n').at(-1) ?? '';
-      await stage.settle(limit);
+      await stackLab.settle(limit);
     }
-    return stage;
+    return stackLab;
   }
 
-  async deploy(stage: Stage): Promise<Deployed> {
-    const brought = await stage.bring(this.input.stack);
+  async deploy(stackLab: StackLab): Promise<Deployed> {
+    const brought = await stackLab.bring(this.input.stack);
     const output =
       brought.refusal === undefined
-        ? await stage.deploy(this.input.stack, this.input.prune)
+        ? await stackLab.deploy(this.input.stack, this.input.prune)
         : { stdout: '', stderr: '', exit: 0 };
     return { ...brought, output };
   }
@@ -120,9 +120,9 @@ export class Scene {
     return this.showValues ? message : hideValuesIn(message, this.namedVariables);
   }
 
-  /** The script of a stage, as the report may contain it. */
-  scriptOf(stage: Stage, changes: readonly ServiceChange[]): Script {
-    return this.showValues ? stage.lab.script() : publicScript(stage, this.input.stack, changes);
+  /** The script of a lab, as the report may contain it. */
+  scriptOf(stackLab: StackLab, changes: readonly ServiceChange[]): Script {
+    return this.showValues ? stackLab.lab.script() : publicScript(stackLab, this.input.stack, changes);
   }
 
   /** The tasks of an imported swarm start with the lab. */
