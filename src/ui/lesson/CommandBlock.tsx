@@ -6,7 +6,7 @@ import { placeName } from '../../lessons/model/places.ts';
 import { Icon } from '../controls/icons.tsx';
 import { isLong, CommandWords } from '../controls/CommandWords.tsx';
 
-/** A command with its buttons, the same as `Run.astro` renders; `command-buttons.ts` handles both. */
+/** A command with its buttons. `command-buttons.ts` handles their clicks, so it also works as static HTML. */
 export function CommandBlock({ host, line, locale }: { host: string; line: string; locale: Locale }): JSX.Element {
   const t = commonWords[locale];
   const place = placeName(host)[locale];
@@ -20,7 +20,7 @@ export function CommandBlock({ host, line, locale }: { host: string; line: strin
           </code>
         </pre>
       </div>
-      <div class="acts">
+      <div class="acts needs-js">
         <button type="button" data-run={line} data-host={host} title={fill(t.runOn, { host: place })}>
           <Icon name="prompt" size={14} />
           {t.run}
