@@ -33,16 +33,13 @@ export type ReadFields<F extends Fields> = {
 
 export const quoted = (value: unknown): string => JSON.stringify(String(value).slice(0, 60));
 
-const kindOf = (value: unknown): string =>
-  value === undefined
-    ? 'missing'
-    : value === null
-      ? 'null'
-      : Array.isArray(value)
-        ? 'a list'
-        : typeof value === 'object'
-          ? 'an object'
-          : (isText(value) ? JSON.stringify(value) : String(value as number)).slice(0, 60);
+function kindOf(value: unknown): string {
+  if (value === undefined) return 'missing';
+  if (Array.isArray(value)) return 'a list';
+  if (isPlain(value)) return 'an object';
+  if (isText(value)) return JSON.stringify(value).slice(0, 60);
+  return value === null || typeof value === 'number' || isBoolean(value) ? String(value) : `a ${typeof value}`;
+}
 
 export const anything: Schema<unknown> = (value) => value;
 
