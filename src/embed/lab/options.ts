@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import type { LabPage } from '../../ui/lab/lab-page.ts';
+import type { LabCapabilities, LabPage } from '../../ui/lab/lab-page.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import type { LabEvent } from '../messages.ts';
 import type { LessonText } from './lesson-text.ts';
@@ -38,6 +38,7 @@ export interface LabOptions {
 /** What incident.js exports. It adds everything about incidents to the lab, so that other labs don't load it. */
 export interface EmbeddedIncident {
   readonly lesson: Lesson;
+  readonly capabilities: LabCapabilities;
   /** Call this before the page's lab is opened. */
   readonly attach: (page: LabPage) => RunningIncident;
 }

@@ -105,7 +105,15 @@ export function run(options: Prepared): RunningLab {
 }
 
 /** An embedded lab stores nothing in the browser, and gets its worker from the frame. */
-function createPage({ exercise: { lesson }, recorded, step, locale, worker, startWorker }: Prepared): LabPage {
+function createPage({
+  exercise: { lesson },
+  incident,
+  recorded,
+  step,
+  locale,
+  worker,
+  startWorker,
+}: Prepared): LabPage {
   const header = headerFor(lesson);
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
@@ -114,6 +122,7 @@ function createPage({ exercise: { lesson }, recorded, step, locale, worker, star
     locale,
     header,
     name: lesson.id,
+    capabilities: incident?.capabilities,
     lesson: { content: lesson, first: { id: first.id, from: 'progress' } },
     store: new LabStore(new MemoryBackend(recorded ? { [lesson.id]: asSaved(recorded, header) } : {})),
     connect: () => portTo(started.pop() ?? startWorker()),

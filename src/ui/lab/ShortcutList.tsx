@@ -21,13 +21,13 @@ const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
   ['help', '?'],
 ];
 
-/** An incident has a simpler time bar, without these. */
+/** The shortcuts that control time. */
 const ofTimeBar: readonly string[] = ['pause', 'step', 'timeline'];
 
 /** The dialog with the keyboard shortcuts. */
 export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
-  const { layout, isIncident } = useLab();
-  const shown = shortcuts.filter(([name]) => !isIncident || !ofTimeBar.includes(name));
+  const { layout, capabilities } = useLab();
+  const shown = shortcuts.filter(([name]) => capabilities.canControlTime || !ofTimeBar.includes(name));
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (

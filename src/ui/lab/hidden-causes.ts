@@ -9,9 +9,3 @@ export function withoutTaskErrors(view: View): View {
   const tasks = Object.fromEntries(Object.entries(swarm.tasks).map(([id, task]) => [id, { ...task, error: '' }]));
   return { ...view, swarm: { ...swarm, tasks } };
 }
-
-/** Hides full disks and wrong clocks, which Docker doesn't report. */
-export const withoutHostFaults = (view: View): View => ({
-  ...view,
-  faults: { ...view.faults, fullDisks: [], clocks: {} },
-});

@@ -1,3 +1,5 @@
+import { signal } from '@preact/signals';
+import type { ComponentType } from 'preact';
 import { LabController, type LabOptions } from '../../client/controller.ts';
 import { FastForward } from '../../client/fast-forward.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
@@ -9,7 +11,6 @@ import type { HostSpec, Input, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Walkthrough } from '../../lessons/run/walkthrough.ts';
-import { withoutHostFaults, withoutTaskErrors } from './hidden-causes.ts';
 import type { Locale, Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
 import { Advice } from './terminal/advice.ts';
@@ -26,6 +27,17 @@ import type { Screen } from './terminal/screen.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
 
+/** What a learner can do with a lab and see of it. By default, that's everything. */
+export interface LabCapabilities {
+  readonly canUndo?: boolean;
+  /** Whether the map has tools for faults. A host's power, cable and availability can always be changed. */
+  readonly canInjectFaults?: boolean;
+  /** Whether the time bar can pause, step and show the timeline. */
+  readonly canControlTime?: boolean;
+  /** Removes from a view what the learner has to find out. */
+  readonly hideCauses?: (view: View) => View;
+}
+
 /** What differs between lessons, challenges, the playground, the home page, embeds and the class board. */
 export interface LabPageOptions extends LabOptions {
   readonly locale: Locale;
@@ -34,6 +46,7 @@ export interface LabPageOptions extends LabOptions {
   readonly setup?: readonly Input[] | undefined;
   /** Where the lesson's progress is kept, if not with the labs. */
   readonly progress?: ProgressStore | undefined;
+  readonly capabilities?: LabCapabilities | undefined;
 }
 
 /**
@@ -62,15 +75,25 @@ export class LabPage {
   readonly faults: Faults;
   /** The checks of each step in words. They are written when the site is built, and the goal boxes enter them here. */
   readonly checkTexts = new Map<string, readonly string[]>();
+  /** A further section of the Share dialog, which a feature's script can set. */
+  readonly shareSection = signal<ComponentType<{ locale: Locale; t: Messages }> | undefined>(undefined);
+  readonly capabilities: Required<LabCapabilities>;
   readonly #setup: readonly Input[];
   #isOpen = false;
 
-  constructor({ locale, lesson, setup = [], progress, ...options }: LabPageOptions) {
+  constructor({ locale, lesson, setup = [], progress, capabilities, ...options }: LabPageOptions) {
     const lab = (this.lab = new LabController(options));
     const t = (): Messages => this.t;
     this.locale = locale;
     this.store = options.store;
     this.#setup = setup;
+    this.capabilities = {
+      canUndo: true,
+      canInjectFaults: true,
+      canControlTime: true,
+      hideCauses: (view) => this.challenge?.hideCauses(view) ?? view,
+      ...capabilities,
+    };
     this.drawn = new DrawnView(lab);
     this.terminals = new Terminals(lab);
     this.timeline = new Timeline(lab);
@@ -104,11 +127,6 @@ export class LabPage {
     return this.#isOpen;
   }
 
-  /** An incident is investigated from the terminals. It has no undo, and its map has no fault tools. */
-  get isIncident(): boolean {
-    return this.lesson?.lesson.kind === 'incident';
-  }
-
   /** Opens the lab as the learner left it, or a new one. */
   open({ isFirstVisit = false } = {}): Promise<void> {
     this.#isOpen = true;
@@ -122,8 +140,7 @@ export class LabPage {
 
   /** A view as the learner may see it. Challenges and incidents hide the causes of their faults. */
   asShown(view: View): View {
-    if (this.isIncident) return withoutHostFaults(withoutTaskErrors(view));
-    return this.challenge?.hideCauses(view) ?? view;
+    return this.capabilities.hideCauses(view);
   }
 
   *#setUp(view: View): Walkthrough {

@@ -5,6 +5,7 @@ import { hintKinds } from '../ui/state/incident-hints.ts';
 import { IncidentAttempt } from '../ui/state/incident.ts';
 import type { EmbeddedIncident } from '../../../embed/lab/options.ts';
 import { FramedIncident } from './FramedIncident.tsx';
+import { incidentCapabilities } from '../ui/capabilities.ts';
 
 /* The entry of incident.js, which runs after lab.js. The poster has already refused an ID that can't be read. */
 
@@ -12,6 +13,7 @@ const incident = generateIncident(parseIncidentId(new URLSearchParams(location.s
 
 export default {
   lesson: incident.lesson,
+  capabilities: incidentCapabilities,
   attach: (page) => {
     const attempt = new IncidentAttempt(incident, page.lab);
     // Starting over doesn't make the reader forget a repair.

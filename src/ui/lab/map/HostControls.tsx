@@ -22,7 +22,8 @@ interface Props {
  * instead of the last two, and its availability in the menu: map.css chooses.
  */
 export function HostControls({ row, view, t }: Props): JSX.Element {
-  const { faults, isIncident } = useLab();
+  const { faults, capabilities } = useLab();
+  const { canInjectFaults } = capabilities;
   const [open, setOpen] = useState(false);
   const menu = useId();
   const { name, node } = row;
@@ -60,20 +61,20 @@ export function HostControls({ row, view, t }: Props): JSX.Element {
         onClick={() => faults.setCable(view, name, !cut)}
       />
       {availability}
-      {!isIncident && (
+      {canInjectFaults && (
         <button type="button" class="btn s quiet" data-control="tools" {...opener(t.toolsOf)}>
           <Icon name="tools" size={14} />
           <span aria-hidden="true">{t.tools}</span>
         </button>
       )}
-      {(node !== undefined || !isIncident) && (
+      {(node !== undefined || canInjectFaults) && (
         <button type="button" class="btn s quiet more-actions" {...opener(t.moreActions)}>
           <Icon name="more" size={16} />
         </button>
       )}
       <Popover id={menu} class="faults" isOpen={open} onToggle={setOpen}>
         {availability}
-        {!isIncident && (
+        {canInjectFaults && (
           <div class="tools" data-control="tools">
             <HostTools row={row} view={view} t={t} />
           </div>

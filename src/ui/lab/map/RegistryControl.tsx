@@ -6,8 +6,8 @@ import { useLab } from '../context.tsx';
 
 /** The registry that all hosts pull from, and a choice of its faults. */
 export function RegistryControl({ view, t }: { view: View; t: Messages }): JSX.Element | null {
-  const { faults, isIncident } = useLab();
-  if (isIncident) return null;
+  const { faults, capabilities } = useLab();
+  if (!capabilities.canInjectFaults) return null;
   const state = registryState(view);
   return (
     <label class={`registry ${state}`} data-control="tools">

@@ -25,7 +25,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (!trouble || trouble.text === closed) return null;
-  const last = trouble.offersUndo && !page.isIncident ? page.timeline.undoTarget() : undefined;
+  const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.undoTarget() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
     <div class="stopped" role="alert">
