@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
-import { ReviewStore } from '../../src/client/storage/review-store.ts';
+import { ReviewStore } from '../../src/features/review/model/review-store.ts';
 import { ShiftGrader } from '../../src/features/on-call/model/shift/grader.ts';
 import { readShiftFile, type ShiftHandIn } from '../../src/features/on-call/model/shift/hand-in.ts';
 import { storedShifts } from '../../src/features/on-call/ui/shift/shift-progress.ts';

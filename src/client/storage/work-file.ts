@@ -2,13 +2,12 @@ import { isPlain } from '../../lab/guards.ts';
 import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
 import { mergeProgress } from '../../lessons/model/progress.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
-import { mergeHistories, parseHistory } from '../review-schedule.ts';
 import { startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import type { LabStore } from './lab-store.ts';
 import { applyWrite } from './lab-write.ts';
 import { progressKey, progressPrefix, storedProgress } from './progress-store.ts';
-import { reviewPrefix } from './review-store.ts';
+import { mergeHistories, parseHistory, reviewPrefix } from './review-history.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 
 /*

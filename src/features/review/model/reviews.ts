@@ -1,5 +1,5 @@
-import { agendaOf, dayOf, scheduleOf, type Agenda, type Schedule } from '../../../client/review-schedule.ts';
-import { ReviewStore } from '../../../client/storage/review-store.ts';
+import { agendaOf, dayOf, scheduleOf, type Agenda, type Schedule } from './schedule.ts';
+import { ReviewStore } from './review-store.ts';
 import { isDone, isSolved, storedLesson, storedProgress } from '../../../ui/storage/course-progress.ts';
 import { followProfile, inCourse } from '../../../ui/storage/course-storage.ts';
 

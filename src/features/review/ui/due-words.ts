@@ -1,4 +1,4 @@
-import type { Agenda, Schedule } from '../../../client/review-schedule.ts';
+import type { Agenda, Schedule } from '../model/schedule.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { reviewWords } from '../words/index.ts';
 

@@ -1,6 +1,6 @@
 import { effect } from '@preact/signals';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
-import { dayOf, scheduleOf } from '../../../client/review-schedule.ts';
+import { dayOf, scheduleOf } from '../model/schedule.ts';
 import { browserReviews } from '../model/reviews.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { reviewWords } from '../words/index.ts';

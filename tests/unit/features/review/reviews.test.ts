@@ -1,11 +1,12 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { progressKey } from '../../../../src/client/storage/progress-store.ts';
-import { reviewPrefix, ReviewStore } from '../../../../src/client/storage/review-store.ts';
+import { ReviewStore } from '../../../../src/features/review/model/review-store.ts';
 import { exportWork, importWork } from '../../../../src/client/storage/work-file.ts';
 import { reviewTask } from '../../../../src/lessons/model/review-task.ts';
 import { browserReviews, currentAgenda } from '../../../../src/features/review/model/reviews.ts';
 import { readLesson } from '../../../content.ts';
 import { newBrowser, restoreBrowser } from '../../client/browser-storage.ts';
+import { reviewPrefix } from '../../../../src/client/storage/review-history.ts';
 
 afterEach(restoreBrowser);
 

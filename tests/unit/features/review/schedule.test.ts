@@ -2,15 +2,17 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import {
   agendaOf,
   dayOf,
-  mergeHistories,
-  parseHistory,
   scheduleOf,
   withAttempt,
+  type Schedule,
+} from '../../../../src/features/review/model/schedule.ts';
+import { hintLevels } from '../../../../src/lessons/model/hints.ts';
+import {
+  mergeHistories,
+  parseHistory,
   type Attempt,
   type History,
-  type Schedule,
-} from '../../../src/client/review-schedule.ts';
-import { hintLevels } from '../../../src/lessons/model/hints.ts';
+} from '../../../../src/client/storage/review-history.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -1,8 +1,12 @@
-import { parseHistory, withAttempt, type Attempt, type Day, type History } from '../review-schedule.ts';
-import type { KeyValueStore } from './backend.ts';
-
-/** A lesson's ID follows it. The value is the `History` of the lesson's review task, as JSON. */
-export const reviewPrefix = 'swarmbox:review:';
+import type { KeyValueStore } from '../../../client/storage/backend.ts';
+import {
+  parseHistory,
+  reviewPrefix,
+  type Attempt,
+  type Day,
+  type History,
+} from '../../../client/storage/review-history.ts';
+import { withAttempt } from './schedule.ts';
 
 /** Stores the history of each lesson's review task. Every change reads first, so that it keeps the work of other tabs. */
 export class ReviewStore {
