@@ -2,8 +2,6 @@ import type { Input, LabPort } from '../../lab/index.ts';
 import { openLab } from '../../lab/open.ts';
 import { browserStore, tabChannel } from '../storage/browser-store.ts';
 import { readFragment } from './class-link.ts';
-import { membership } from '../../features/classroom/ui/state/membership.ts';
-import { pageProfile } from '../storage/course-storage.ts';
 import { publishPage } from './current-page.ts';
 import { LabPage, type LabPageOptions } from './lab-page.ts';
 import { connectPage } from './connect-page.ts';
@@ -51,19 +49,10 @@ export function createSitePage(options: SiteLab): LabPage {
   return page;
 }
 
-/** Opens a page's lab once its elements exist, and joins the learner's class. */
+/** Opens a page's lab once its elements exist. Features find it through `currentPage`. */
 export function startSitePage(page: LabPage): void {
   void page.open({ isFirstVisit: page.lesson?.progress.isFirstVisit ?? false });
   connectPage(page);
   publishPage(page);
   markPrompt(page);
-  // A class's board would take a review for the learner's progress in the lesson.
-  if (page.lesson?.lesson.kind === 'review') return;
-  const [member, link] = [membership(), readFragment(location.hash)];
-  // `connectPage` reports code that cannot be fetched.
-  if (member || link || pageProfile() !== '')
-    import('../../features/classroom/ui/learner/mount.tsx').then(
-      ({ showClassBars }) => showClassBars(page, member, link),
-      () => undefined,
-    );
 }

@@ -8,7 +8,6 @@ import { momentInWords } from '../lab/time/moment-words.ts';
 import { copyText } from '../controls/clipboard.ts';
 import { posterOf } from './poster.ts';
 import { transcriptText } from './transcript-text.ts';
-import { HandIn } from '../../features/classroom/ui/learner/HandIn.tsx';
 import { saveFile } from '../controls/save-file.ts';
 import { EmbedCode } from './EmbedCode.tsx';
 
@@ -26,10 +25,11 @@ export default function ShareDialog(props: {
   const page = useLab();
   const { lab, timeline, locale } = page;
   const { header } = lab;
-  // A review task is shared as a plain lab: it can't be handed in or embedded.
+  // A review task is shared as a plain lab: it can't be embedded.
   const own = page.lesson?.lesson.kind === 'review' ? undefined : page.lesson?.lesson;
   const lesson = own?.id;
   const commands = page.transcript.commands.value;
+  const Section = page.shareSection.value;
   const w = sharingWords[locale];
   const [moments] = useState(() => timeline.moments());
   const [isTooLarge, setTooLarge] = useState(false);
@@ -132,7 +132,7 @@ export default function ShareDialog(props: {
           {copied && w.copied}
         </span>
       </div>
-      {lesson && <HandIn locale={locale} t={t} />}
+      {Section && <Section locale={locale} t={t} />}
       {own && <EmbedCode locale={locale} lesson={own} t={t} />}
     </dialog>
   );

@@ -1,9 +1,11 @@
-import type { Ending } from '../../on-call/model/shift/attempt.ts';
+import type { HandedInLab, HandInClaim } from '../../on-call/model/shift/upload.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
 import type { Agenda } from '../../plans/model/agenda.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 
 /* Messages between the pages of a class and its server: JSON, described in docs/classroom.md. */
+
+export type { HandedInLab, HandInClaim };
 
 /** The folder of the server's addresses, from the root of the site. */
 export const classPath = 'class/';
@@ -49,19 +51,6 @@ export interface LearnerProgress {
   readonly runs?: boolean;
   /** The incident of a shift that the learner is working on, counted from 0, and about how long it has taken so far. */
   readonly shift?: { readonly id: string; readonly index: number; readonly seconds: number };
-}
-
-/** How an incident of a shift ended, according to the learner's page. */
-export interface HandInClaim extends Ending {
-  readonly shift: string;
-  /** The incident's position in the shift, from 0. */
-  readonly index: number;
-}
-
-/** The whole script of an attempt. Its lines are written by `linesToText`, from the lab's start. */
-export interface HandedInLab {
-  readonly header: LabHeader;
-  readonly lines: string;
 }
 
 /** What a learner's page sends when an incident of the class's shift has ended. Only the first one for each incident counts. */

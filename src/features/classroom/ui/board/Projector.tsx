@@ -10,6 +10,7 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { Poll } from './Guesses.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import { Interlude, Screen } from '../../../plans/ui/slides/Screen.tsx';
+import { JoinPanel } from './JoinPanel.tsx';
 
 /** The most lines for steps, and the most hexagons in a line. Beyond these, steps share a line and people a hexagon. */
 const [maxLines, maxHexagons] = [7, 30];
@@ -38,8 +39,7 @@ export function Projector({ locale, board, lesson, learners, onClose }: Props): 
   return (
     <Screen
       {...{ locale, agenda, now }}
-      code={board.teacher.code}
-      joined={learners.length}
+      invitation={<JoinPanel locale={locale} code={board.teacher.code} joined={learners.length} />}
       label={[shown?.label, item?.who && planWords[locale].formats[item.who]].filter(Boolean).join(' · ')}
       title={isInterlude ? (item?.title[locale] ?? w.thanks) : (shown?.name[locale] ?? classWords[locale].live)}
       controls={

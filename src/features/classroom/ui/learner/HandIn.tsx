@@ -12,7 +12,7 @@ import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 
 /** A code and a file that tell a teacher how far the learner came in the lesson. */
-export function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
+export default function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
   const w = classWords[locale];
   const [name, setName] = useState(() => pagePerson()?.name ?? '');
   const [copied, setCopied] = useState(false);

@@ -1,15 +1,15 @@
-import { effect, untracked, type ReadonlySignal } from '@preact/signals';
+import { effect, untracked } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { connectToClass } from '../../model/server-connection.ts';
 import { formatShiftId } from '../../../on-call/model/shift/id.ts';
 import { whenSaving } from '../../../../ui/offline/reload.ts';
-import { Learner, type OpenIncident } from '../state/learner.ts';
+import { Learner } from '../state/learner.ts';
 import type { ClassLink } from '../../../../ui/lab/class-link.ts';
 import type { Membership } from '../state/membership.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { ShiftHandIns } from '../state/shift-hand-ins.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
-import type { ShiftProgress } from '../../../on-call/ui/shift/shift-progress.ts';
+import type { OpenShift } from '../../../on-call/ui/shift/current-shift.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
@@ -44,18 +44,13 @@ export function showClassBars(page: LabPage, member: Membership | undefined, lin
 }
 
 /** Joins the live class from a shift, and hands its incidents in if it's the class's shift. Returns how to disconnect. */
-export function showShiftBar(
-  locale: Locale,
-  member: Membership,
-  progress: ShiftProgress,
-  open: ReadonlySignal<OpenIncident | undefined>,
-): () => void {
+export function showShiftBar({ locale, progress, incident }: OpenShift, member: Membership): () => void {
   const id = formatShiftId(progress.shift);
   const learner = new Learner(locale, member);
   const handIns = new ShiftHandIns(progress, connectToClass(siteRoot()).post, member.token);
   const stopAttaching = effect(() => {
-    if (!open.value) return;
-    const { index, attempt, page } = open.value;
+    if (!incident.value) return;
+    const { index, attempt, page } = incident.value;
     // Each change of the time costs a request, so it's rounded down to ten seconds.
     return untracked(() =>
       learner.attach(page, () => ({ id, index, seconds: 10 * Math.floor(attempt.elapsed / 10e6) })),

@@ -7,7 +7,6 @@ import { connectToClass, RefusedByServer } from '../../model/server-connection.t
 import { headerOf, topologyOf } from '../../../../lab/header.ts';
 import { savePage, whenSaving } from '../../../../ui/offline/reload.ts';
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
-import type { IncidentAttempt } from '../../../on-call/ui/state/incident.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import { redirectWayOn } from '../../../../ui/lesson/next-lesson-link.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
@@ -30,13 +29,6 @@ const checkEvery = 3_000;
 
 /** What the server gets while the page has no lab, as between two incidents of a shift. */
 const emptyLab = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'none');
-
-/** The incident of a shift that a page is showing. */
-export interface OpenIncident {
-  readonly index: number;
-  readonly attempt: IncidentAttempt;
-  readonly page: LabPage;
-}
 
 /** The learner's side of a class: sends the learner's inputs, and carries out the teacher's actions. */
 export class Learner {

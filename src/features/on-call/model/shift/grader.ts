@@ -10,7 +10,7 @@ import type { IncidentGrade, Verdict } from './verdict.ts';
 import { isOfOtherVersion } from '../../../../lab/header.ts';
 import type { LabPort, Script } from '../../../../lab/index.ts';
 import { fromText, linesFromText, SharingError } from '../../../../sharing/index.ts';
-import type { HandedInLab, HandInClaim } from '../../../classroom/model/protocol.ts';
+import type { HandedInLab, HandInClaim } from './upload.ts';
 
 /** Why a lab can't be read. The file's version has been checked by then, so a lab in an unknown format is damaged too. */
 const verdictOf = (error: unknown): Verdict =>

@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { cleanName } from '../../../../text/clean-name.ts';
-import { membership } from '../../../classroom/ui/state/membership.ts';
-import { pagePerson } from '../../../classroom/ui/state/people.ts';
+import { currentShift } from './current-shift.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
@@ -11,7 +10,8 @@ import { saveFile } from '../../../../ui/controls/save-file.ts';
 /** Saves the hand-in file, with the incidents that have ended so far. */
 export function HandInForm({ locale, progress }: { locale: Locale; progress: ShiftProgress }): JSX.Element {
   const w = shiftWords[locale];
-  const [name, setName] = useState(() => (membership() ?? pagePerson())?.name ?? '');
+  const [typedName, setName] = useState<string>();
+  const name = typedName ?? currentShift().value?.learnerName.value ?? '';
   const save = (event: Event): void => {
     event.preventDefault();
     const words = cleanName(name).match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
@@ -15,7 +16,7 @@ import { IncidentWorkbench } from '../IncidentWorkbench.tsx';
 import { useFocusOnChange } from '../OnCallPage.tsx';
 import { ShiftBriefing } from './ShiftBriefing.tsx';
 import { ShiftResult } from './ShiftResult.tsx';
-import { useClass } from './use-class.ts';
+import { currentShift, type OpenShift } from './current-shift.ts';
 import './shift.css';
 
 interface Props {
@@ -44,7 +45,11 @@ export default function ShiftScreen({ locale, shift, store, lessonTitles }: Prop
   // An incident that has ended stays on the screen until the learner goes on.
   const [index, setIndex] = useState(progress.current);
   const recording = useRef(Promise.resolve());
-  const reportToClass = useClass(locale, progress);
+  const [open] = useState((): OpenShift => ({ locale, progress, incident: signal(), learnerName: signal('') }));
+  useEffect(() => {
+    currentShift().value = open;
+    return () => void (currentShift().value = undefined);
+  }, [open]);
   useFocusOnChange(index);
   useEffect(() => {
     const { title } = document;
@@ -85,7 +90,12 @@ export default function ShiftScreen({ locale, shift, store, lessonTitles }: Prop
         onward: index + 1 < shift.length ? w.goOn : w.seeResult,
         giveUp: incidentWords[locale].confirm.giveUpAction,
       }}
-      onOpen={(attempt, page) => reportToClass({ index, attempt, page })}
+      onOpen={(attempt, page) => {
+        open.incident.value = { index, attempt, page };
+        return () => {
+          if (open.incident.peek()?.page === page) open.incident.value = undefined;
+        };
+      }}
       onResult={record}
       onEnd={() => void recording.current.then(() => setIndex(undefined))}
     />

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import type { JSX } from 'preact';
-import { openSlides, presentation, type Presentation } from './presentation.ts';
+import type { ComponentType, JSX } from 'preact';
+import { openSlides, presentation, type FindLiveClass, type Presentation } from './presentation.ts';
 import { connectSlides, openTeacherWindow, type SlideNews } from './channels.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { agendaWords, planWords } from '../../words/index.ts';
@@ -23,15 +23,22 @@ function newsOf(agenda: Presentation, locale: Locale): SlideNews {
   };
 }
 
+interface Props {
+  readonly locale: Locale;
+  readonly findClass: FindLiveClass;
+  /** Shows how to join the live class. */
+  readonly Invitation: ComponentType<{ locale: Locale; code: string }>;
+}
+
 /** The slides of a plan that aren't a lesson's: the welcome, discussions, breaks and the end. */
-export default function PlanSlide({ locale }: { locale: Locale }): JSX.Element {
+export function PlanSlide({ locale, findClass, Invitation }: Props): JSX.Element {
   const w = planWords[locale];
   const [plan, setPlan] = useState<PlanFollower>();
   const now = useClock();
   useEffect(() => {
     const shown = presentation();
     if (!shown || openSlides(shown)) return;
-    const follower = new PlanFollower(shown);
+    const follower = new PlanFollower(shown, findClass);
     setPlan(follower);
     effect(
       connectSlides(
@@ -39,7 +46,7 @@ export default function PlanSlide({ locale }: { locale: Locale }): JSX.Element {
         () => newsOf(follower.shown.value, locale),
       ),
     );
-  }, [locale]);
+  }, [locale, findClass]);
   if (!plan || now === undefined)
     return (
       <p>
@@ -50,7 +57,7 @@ export default function PlanSlide({ locale }: { locale: Locale }): JSX.Element {
   return (
     <Screen
       {...{ locale, agenda, now }}
-      code={agenda.code}
+      invitation={agenda.code !== undefined && <Invitation locale={locale} code={agenda.code} />}
       title={newsOf(agenda, locale).title}
       controls={
         <>

@@ -5,10 +5,7 @@ import { timeOfDay } from '../../model/clock.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { agendaWords, planWords } from '../../words/index.ts';
-import { classWords } from '../../../classroom/words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
-import { useInvitation } from '../../../classroom/ui/board/Invitation.tsx';
-import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useFit } from './use-fit.ts';
 import './projector.css';
@@ -17,9 +14,8 @@ import './projector.css';
 
 interface Props {
   readonly locale: Locale;
-  /** The code of the live class. */
-  readonly code: string | undefined;
-  readonly joined?: number;
+  /** How to join the live class, if there is one. */
+  readonly invitation: ComponentChildren;
   readonly agenda: Agenda | undefined;
   readonly now: number;
   /** The line above the title. */
@@ -30,11 +26,11 @@ interface Props {
 }
 
 /** One screen for the whole room, which scales with the window and never scrolls. */
-export function Screen({ locale, code, joined, agenda, now, label, title, controls, children }: Props): JSX.Element {
+export function Screen({ locale, invitation, agenda, now, label, title, controls, children }: Props): JSX.Element {
   const w = agendaWords[locale];
   return (
     <div class="projector">
-      {code !== undefined && <JoinPanel {...{ locale, code, joined }} />}
+      {invitation}
       <div class="now">
         <div class="grow">
           <p>{label}</p>
@@ -48,33 +44,6 @@ export function Screen({ locale, code, joined, agenda, now, label, title, contro
       <div class="panels">{children}</div>
       {agenda && <Coming {...{ locale, agenda, now }} />}
       <div class="controls">{controls}</div>
-    </div>
-  );
-}
-
-function JoinPanel({
-  locale,
-  code,
-  joined,
-}: {
-  locale: Locale;
-  code: string;
-  joined: number | undefined;
-}): JSX.Element {
-  const [w, c] = [agendaWords[locale], classWords[locale]];
-  const { link, address, isOnlyHere } = useInvitation(code);
-  return (
-    <div class="join">
-      <p class="site-name">{document.querySelector('a.brand')?.textContent}</p>
-      <QrCode text={link} label={c.qr} />
-      <dl>
-        <dt>{w.joinAt}</dt>
-        <dd>{address}</dd>
-        <dt>{c.code}</dt>
-        <dd class="code mono">{code}</dd>
-      </dl>
-      {isOnlyHere && <p class="warn">{c.onlyHere}</p>}
-      {joined !== undefined && <p class="joined num">{fill(w.joined, { n: joined })}</p>}
     </div>
   );
 }

@@ -1,10 +1,6 @@
-import { actionsToReach } from '../../../classroom/model/agenda-actions.ts';
-import type { BoardNews } from '../../../classroom/model/protocol.ts';
 import type { Agenda, AgendaItem } from '../../model/agenda.ts';
-import { connectToClass } from '../../../classroom/model/server-connection.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
-import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
-import { ownClasses } from '../../../classroom/ui/state/own-classes.ts';
+import { pageAddress } from '../../../../ui/layout/site-root.ts';
 
 /* The plan that the slides in this browser follow. The board, the slides and the teacher's window all share it. */
 
@@ -13,6 +9,16 @@ export interface Presentation extends Agenda {
   /** The live class that follows the same plan. */
   readonly code?: string;
 }
+
+/** A class that the slides take along. */
+export interface LiveClass {
+  readonly agenda: Agenda | undefined;
+  /** Takes the class to an item. Never rejects. */
+  readonly goTo: (items: readonly AgendaItem[], at: number) => Promise<void>;
+}
+
+/** Resolves to undefined unless this browser teaches the class and can reach it. */
+export type FindLiveClass = (code: string) => Promise<LiveClass | undefined>;
 
 const place = 'swarmbox:presentation';
 
@@ -57,16 +63,17 @@ export function openSlides({ items, at }: Agenda): boolean {
 }
 
 /** Goes to the next or the previous item, and takes a live class along. Resolves to where the slides are now. */
-export async function turnPresentation(shown: Presentation, by: 1 | -1): Promise<Presentation> {
-  const teacher = ownClasses().find(({ code }) => code === shown.code);
-  const { post } = connectToClass(siteRoot());
-  // Another teacher may have changed the plan. The slides go on even if the server can't be reached.
-  const news = teacher && (await post<BoardNews>('board', teacher).catch(() => undefined));
-  const { items, at: before } = news?.lasting.find((action) => action.type === 'agenda') ?? shown;
+export async function turnPresentation(
+  shown: Presentation,
+  by: 1 | -1,
+  findClass: FindLiveClass,
+): Promise<Presentation> {
+  const live = shown.code === undefined ? undefined : await findClass(shown.code);
+  // Another teacher may have changed the plan.
+  const { items, at: before } = live?.agenda ?? shown;
   const at = before + by;
   if (at < 0 || at > items.length) return shown;
-  if (news)
-    for (const deed of actionsToReach(items, at)) await post('act', { ...teacher, deed }).catch(() => undefined);
+  await live?.goTo(items, at);
   const turned = { ...shown, items, at, since: Date.now() };
   present(turned);
   return turned;

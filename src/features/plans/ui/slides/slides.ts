@@ -7,7 +7,7 @@ import { currentPage } from '../../../../ui/lab/current-page.ts';
 import { goBack, goForward } from '../../../../ui/lesson/steps.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
-import { presentation, slidesOf } from './presentation.ts';
+import { presentation, slidesOf, type FindLiveClass } from './presentation.ts';
 import { connectSlides, openTeacherWindow, type SlideNews } from './channels.ts';
 import { redirectWayOn, wayOn } from '../../../../ui/lesson/next-lesson-link.ts';
 import { agendaWords, planWords } from '../../words/index.ts';
@@ -15,7 +15,7 @@ import { hasMoreBelow, turnPage } from './pages.ts';
 import { PlanFollower } from './plan-follower.ts';
 
 /** Shows the page's lesson as slides: one step at a time in large type, beside its lab. */
-export async function startSlides(): Promise<void> {
+export async function startSlides(findClass: FindLiveClass): Promise<void> {
   document.documentElement.classList.add('slides');
   const { lesson: runner, layout, locale } = await currentPage();
   if (!runner) return;
@@ -27,7 +27,7 @@ export async function startSlides(): Promise<void> {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-language]')) link.search = location.search;
   const text = document.querySelector('.work main > .body')!;
   text.scrollTo({ top: 0 });
-  const plan = followPlan(locale);
+  const plan = followPlan(locale, findClass);
   // A plan's lesson begins at its first step, wherever the teacher stopped while preparing it.
   if (plan && location.hash === '') runner.goTo(runner.lesson.steps[0]!.id);
   addWindowLink(locale);
@@ -43,10 +43,10 @@ export async function startSlides(): Promise<void> {
 }
 
 /** Follows the plan if these slides were opened from one, and are those of its current item. */
-function followPlan(locale: Locale): PlanFollower | undefined {
+function followPlan(locale: Locale, findClass: FindLiveClass): PlanFollower | undefined {
   const shown = new URLSearchParams(location.search).get('slides') === 'plan' ? presentation() : undefined;
   if (!shown || new URL(slidesOf(shown.items[shown.at])).pathname !== location.pathname) return undefined;
-  const plan = new PlanFollower(shown);
+  const plan = new PlanFollower(shown, findClass);
   effect(() => {
     const { items, at } = plan.shown.value;
     const next = items[at + 1];

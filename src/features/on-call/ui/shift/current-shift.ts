@@ -1,0 +1,29 @@
+import { signal, type Signal } from '@preact/signals';
+import type { LabPage } from '../../../../ui/lab/lab-page.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import type { IncidentAttempt } from '../state/incident.ts';
+import type { ShiftProgress } from './shift-progress.ts';
+
+/** The incident of a shift that a page is showing. */
+export interface OpenIncident {
+  readonly index: number;
+  readonly attempt: IncidentAttempt;
+  readonly page: LabPage;
+}
+
+export interface OpenShift {
+  readonly locale: Locale;
+  readonly progress: ShiftProgress;
+  readonly incident: Signal<OpenIncident | undefined>;
+  /** The name to suggest for the hand-in file. Whoever knows the learner can set it. */
+  readonly learnerName: Signal<string>;
+}
+
+declare global {
+  interface Document {
+    openShift?: Signal<OpenShift | undefined>;
+  }
+}
+
+/** The shift that the page is showing. Other scripts find it through the document, as they do its lab. */
+export const currentShift = (): Signal<OpenShift | undefined> => (document.openShift ??= signal());
