@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { codeOf } from '../../src/features/classroom/model/hand-in-code.ts';
 import { readHandIn, writeHandIn } from '../../src/features/classroom/model/hand-in-file.ts';
-import { checkScript } from '../../src/features/classroom/model/check-script.ts';
+import { checkScript } from '../../src/client/grading/check-script.ts';
 import { LessonProgress } from '../../src/client/lesson-progress.ts';
 import { markedStep } from '../../src/client/script.ts';
 import { LabStore } from '../../src/client/storage/lab-store.ts';

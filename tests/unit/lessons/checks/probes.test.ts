@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkScript } from '../../../../src/features/classroom/model/check-script.ts';
+import { checkScript } from '../../../../src/client/grading/check-script.ts';
 import { advanceTo, type Probe, type Script } from '../../../../src/lab/index.ts';
 import { runProbes } from '../../../../src/lab/probe.ts';
 import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';

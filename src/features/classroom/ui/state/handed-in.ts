@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { codesIn } from '../../model/chat-log.ts';
-import { checkScript, type CheckedScript } from '../../model/check-script.ts';
+import { checkScript, type CheckedScript } from '../../../../client/grading/check-script.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
 import type { LabPort } from '../../../../lab/index.ts';

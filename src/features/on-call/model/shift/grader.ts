@@ -5,8 +5,9 @@ import type { Section } from './hand-in.ts';
 import type { ShiftId } from './id.ts';
 import { incidentsOf } from './incidents.ts';
 import { inspect } from './inspect.ts';
-import { ReplayJudge } from './replay-judge.ts';
+import { verifyAttempt } from './verify-attempt.ts';
 import type { IncidentGrade, Verdict } from './verdict.ts';
+import { replay } from '../../../../client/grading/replay.ts';
 import { isOfOtherVersion } from '../../../../lab/header.ts';
 import type { LabPort, Script } from '../../../../lab/index.ts';
 import { fromText, linesFromText, SharingError } from '../../../../sharing/index.ts';
@@ -87,20 +88,14 @@ export class ShiftGrader {
 
   async #replay({ lesson }: Incident, script: Script): Promise<Verdict> {
     const { events, milliseconds = 300_000 } = this.#limits;
-    const judge = new ReplayJudge(lesson, events);
     const port = this.#openLab();
     let timer: ReturnType<typeof setTimeout> | undefined;
+    const timeout = new Promise<Verdict>((resolve) => (timer = setTimeout(resolve, milliseconds, 'tooLarge')));
     try {
-      return await new Promise<Verdict>((resolve) => {
-        timer = setTimeout(() => resolve('tooLarge'), milliseconds);
-        const stop = port.listen((message) => {
-          const verdict = judge.receive(message);
-          if (!verdict) return;
-          stop();
-          resolve(verdict);
-        });
-        port.post({ type: 'replay', script, rate: 0 });
-      });
+      const replaying = replay(port, { script }, verifyAttempt(lesson, events));
+      return await Promise.race([replaying.then(({ result }) => result), timeout]);
+    } catch {
+      return 'failed';
     } finally {
       clearTimeout(timer);
       port.close();

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { checkScript } from '../../../../src/features/classroom/model/check-script.ts';
-import { advanceTo, createLab, headerOf, type Lab } from '../../../../src/lab/index.ts';
-import { asCommand } from '../../../../src/lessons/model/actions.ts';
-import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
-import { startOf } from '../../../../src/lessons/model/starts.ts';
-import { openLocalLab } from '../../../../src/lab/local-port.ts';
-import { readLesson } from '../../../content.ts';
+import { checkScript } from '../../../src/client/grading/check-script.ts';
+import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
+import { asCommand } from '../../../src/lessons/model/actions.ts';
+import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
+import { startOf } from '../../../src/lessons/model/starts.ts';
+import { openLocalLab } from '../../../src/lab/local-port.ts';
+import { readLesson } from '../../content.ts';
 
 const jobs = await readLesson('jobs');
 const modes = await readLesson('service-modes');

@@ -1,8 +1,10 @@
-import type { FromLab, LabPort, Probe, ProbeMoment, ProbeResult, Script, ToLab } from '../../../lab/index.ts';
-import { gradedStep } from '../../../lessons/model/revisions.ts';
-import { withParts } from '../../../lessons/predicates/predicate.ts';
-import type { Lesson } from '../../../lessons/model/schema.ts';
-import type { SharedLab } from '../../../sharing/index.ts';
+import type { LabPort, Probe, ProbeMoment, ProbeResult, Script } from '../../lab/index.ts';
+import { gradedStep } from '../../lessons/model/revisions.ts';
+import { withParts } from '../../lessons/predicates/predicate.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { SharedLab } from '../../sharing/index.ts';
+import { markedStep } from '../script.ts';
+import { ask, replay } from './replay.ts';
 
 /** What a step's probes found at the moment at which the step is judged. */
 export interface ProbedStep {
@@ -25,10 +27,11 @@ export async function probeScript(
   const probed = new Map<number, ProbedStep>();
   const wanted = momentsToProbe(lesson, script, until);
   if (wanted.length === 0) return probed;
-  await ask(port, { type: 'replay', script, until, rate: 0 }, (reply) => reply.type === 'clock' && reply.now >= until);
+  await replay(port, { script, until }, (reply) => (reply.type === 'clock' && reply.now >= until) || undefined);
   for (const { begin, probes, at } of wanted) {
-    const reply = await ask(port, { type: 'probe', id: begin, probes, at }, ({ type }) => type === 'probe.done');
-    const results = reply.type === 'probe.done' ? reply.results : undefined;
+    const { results } = await ask(port, { type: 'probe', id: begin, probes, at }, (reply) =>
+      reply.type === 'probe.done' ? reply : undefined,
+    );
     if (!results) throw new Error('The checks of a step could not be carried out');
     probed.set(begin, { at, resultOf: (probe) => results[probes.indexOf(probe)] });
   }
@@ -40,27 +43,14 @@ function momentsToProbe(lesson: Lesson, script: Script, until: number) {
   const moments: { begin: number; probes: Probe[]; at: ProbeMoment }[] = [];
   let open: { id: string; begin: number; probes: Probe[] } | undefined;
   for (const [i, { input, at }] of lines.entries()) {
-    if (input.type !== 'mark') continue;
-    const step = gradedStep(lesson, /^step (.*)/.exec(input.name)?.[1]);
+    const step = gradedStep(lesson, markedStep(input, 'step'));
     if (step)
       open = { id: step.id, begin: i, probes: step.checks.flatMap(withParts).flatMap(({ probe }) => probe ?? []) };
-    else if (open && input.name === `goal ${open.id}`) {
+    else if (open && markedStep(input, 'goal') === open.id) {
       moments.push({ ...open, at: { now: at, lines: i } });
       open = undefined;
     }
   }
   if (open) moments.push({ ...open, at: { now: until, lines: lines.length } });
   return moments.filter(({ probes }) => probes.length > 0);
-}
-
-function ask(port: LabPort, message: ToLab, isReply: (reply: FromLab) => boolean): Promise<FromLab> {
-  return new Promise((resolve, reject) => {
-    const stop = port.listen((reply) => {
-      if (reply.type !== 'failed' && !isReply(reply)) return;
-      stop();
-      if (reply.type === 'failed') reject(new Error(reply.message));
-      else resolve(reply);
-    });
-    port.post(message);
-  });
 }

@@ -1,0 +1,80 @@
+import { isOfOtherVersion } from '../../lab/header.ts';
+import type { Input, LabPort, View } from '../../lab/index.ts';
+import { gradedStep } from '../../lessons/model/revisions.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Text } from '../../lessons/model/text.ts';
+import type { SharedLab } from '../../sharing/index.ts';
+import { probeScript, type ProbedStep } from './probe-script.ts';
+import { markedStep } from '../script.ts';
+import { replay, viewAt } from './replay.ts';
+import { StepJudge } from './step-judge.ts';
+
+/** What a replayed script shows of a learner's way through a lesson. */
+export interface CheckedScript {
+  /** The steps, current or removed, whose goals were met by what the learner did. */
+  readonly solved: readonly string[];
+  /** The step that the lab was at in the end, and its condition that did not hold. */
+  readonly step?: string;
+  readonly unmet?: { readonly name: string; readonly text: Text };
+  readonly view: View;
+  /** The replay led to another state than the one recorded, or may have, because the emulator's rules have changed. */
+  readonly diverged: boolean;
+}
+
+/** Inputs that the page adds by itself, such as opening a terminal: they are not the learner's work. */
+const isByPage = ({ type }: Input): boolean => /^(exec|mark|terminal\.(open|resize|close))$/.test(type);
+
+/**
+ * Replays a lab's script and checks the goals of its lesson on the way, without trusting what the learner's page
+ * reported. Answers to questions are not in a script, so they count as right.
+ *
+ * @param port of a lab that has no other user
+ * @throws Error where the emulator fails
+ */
+export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort): Promise<CheckedScript> {
+  const { script, until } = lab;
+  const probedSteps = await probeScript(lesson, lab, port);
+  const judges: StepJudge[] = [];
+  /** The judge of the step that the lab is at. */
+  let judge: StepJudge | undefined;
+  /** Set for a step that has probes: it is judged only at their moment. */
+  let probed: ProbedStep | undefined;
+  /** Whether the learner has done anything since the step began. */
+  let isOwn = false;
+  let lineCount = 0;
+
+  const judgeProbed = (view: View): void => {
+    if (probed?.at.lines === lineCount) judge?.look(viewAt(view, probed.at.now), isOwn);
+  };
+  const note = (input: Input, view: View): void => {
+    const step = gradedStep(lesson, markedStep(input, 'step'));
+    if (step) {
+      probed = probedSteps.get(lineCount);
+      judge = new StepJudge(step, view, probed?.resultOf);
+      judges.push(judge);
+      isOwn = false;
+    } else if (!isByPage(input)) isOwn = true;
+    // To skip a step, the page runs its solution with `exec`.
+    else if (input.type === 'exec') judge = undefined;
+  };
+
+  const { result: view, diverged } = await replay(port, { script, until }, (message, now) => {
+    if (message.type === 'view' || message.type === 'patch') judge?.look(now, isOwn && !probed);
+    else if (message.type === 'script.line') {
+      judgeProbed(now);
+      note(message.line.input, now);
+      lineCount++;
+    }
+    return message.type === 'clock' && message.now >= until ? now : undefined;
+  });
+  judgeProbed(view);
+  const solved = new Set(judges.filter(({ isSolved }) => isSolved).map(({ step }) => step.id));
+  const unmet = judge?.unmet;
+  return {
+    solved: [...lesson.steps, ...(lesson.removed ?? [])].map(({ id }) => id).filter((id) => solved.has(id)),
+    ...(judge && { step: judge.step.id }),
+    ...(unmet && { unmet }),
+    view,
+    diverged: diverged || isOfOtherVersion(script.header),
+  };
+}

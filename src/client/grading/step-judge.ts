@@ -1,0 +1,39 @@
+import type { View } from '../../lab/index.ts';
+import type { Step } from '../../lessons/model/schema.ts';
+import type { Text } from '../../lessons/model/text.ts';
+import { createTracker, type Tracker } from '../../lessons/run/tracker.ts';
+import type { ProbedStep } from './probe-script.ts';
+
+/**
+ * Decides whether a step was solved during a replay. It stays solved once its checks have held, because a page writes its
+ * mark a moment later, when they may have stopped holding. Answers aren't in a script, so questions count as answered.
+ */
+export class StepJudge {
+  readonly step: Pick<Step, 'id' | 'checks'>;
+  readonly #tracker: Tracker;
+  #isSolved = false;
+
+  /** @param resultOf the results of the step's probes, if it has any */
+  constructor(step: Pick<Step, 'id' | 'checks'>, start: View, resultOf?: ProbedStep['resultOf']) {
+    this.step = step;
+    this.#tracker = createTracker(step, start, resultOf);
+  }
+
+  get isSolved(): boolean {
+    return this.#isSolved;
+  }
+
+  /** The first check that doesn't hold in the latest view. */
+  get unmet(): { name: string; text: Text } | undefined {
+    const { verdicts } = this.#tracker.standing;
+    const index = verdicts.findIndex(({ met }) => !met);
+    const text = verdicts[index]?.message;
+    return text && { name: this.step.checks[index]!.name, text };
+  }
+
+  /** @param counts false for a view that the checks must follow, but that can't solve the step */
+  look(view: View, counts = true): void {
+    this.#tracker.update(view);
+    if (counts && this.#tracker.settled()) this.#isSolved = true;
+  }
+}
