@@ -8,6 +8,7 @@ import {
   type StorageBackend,
 } from './backend.ts';
 import type { SavedLab } from './saved-lab.ts';
+import { webStorage } from './web-storage.ts';
 
 interface Schema extends DBSchema {
   labs: { key: string; value: SavedLab };
@@ -122,21 +123,4 @@ function abort(transaction: { abort: () => void }, error: unknown): never {
   throw error;
 }
 
-/** Even reading the global `localStorage` throws where storage is blocked. */
-function withLocalStorage<T>(work: (storage: Storage) => T): T {
-  try {
-    return work(localStorage);
-  } catch (error) {
-    throw new StorageError(problemOf(error), { cause: error });
-  }
-}
-
-export const localValues = (prefix = ''): KeyValueStore => ({
-  keys: () =>
-    withLocalStorage((storage) => Array.from({ length: storage.length }, (_, i) => storage.key(i)!))
-      .filter((key) => key.startsWith(prefix))
-      .map((key) => key.slice(prefix.length)),
-  get: (key) => withLocalStorage((storage) => storage.getItem(prefix + key) ?? undefined),
-  set: (key, value) => withLocalStorage((storage) => storage.setItem(prefix + key, value)),
-  delete: (key) => withLocalStorage((storage) => storage.removeItem(prefix + key)),
-});
+export const localValues = (prefix = ''): KeyValueStore => webStorage(() => localStorage, prefix);

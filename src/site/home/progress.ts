@@ -2,17 +2,9 @@ import { fill } from '../../ui/words/index.ts';
 import { continuation, isDone, solvedIn, storedLesson, type LessonState } from '../../ui/storage/course-progress.ts';
 import { lastLessonKey } from '../../client/storage/progress-store.ts';
 import { inCourse } from '../../ui/storage/course-storage.ts';
+import { localStore } from '../../ui/storage/safe-store.ts';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
-
-/** The lesson that the learner worked on last; undefined if the browser has not stored it. */
-function lastLesson(): string | undefined {
-  try {
-    return localStorage.getItem(inCourse(lastLessonKey)) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
 export function showProgress(): void {
@@ -30,7 +22,7 @@ export function showProgress(): void {
   if (lessons.every(({ states }) => !states)) return;
   showHowFar(lessons);
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
-  const next = continuation(lessons, lastLesson());
+  const next = continuation(lessons, localStore.readText(inCourse(lastLessonKey)));
   const { begin, resume, finished, after } = button.dataset;
   if (next) {
     const link = linkOf(next.id);

@@ -1,6 +1,7 @@
 import { list, number, read, record, text, type Schema } from '../../lab/schema.ts';
 import { fill } from '../words/index.ts';
 import { inCourse } from '../storage/course-storage.ts';
+import { localStore } from '../storage/safe-store.ts';
 
 /** How a learner solved a challenge, as the browser stores it. */
 export interface ChallengeResult {
@@ -19,11 +20,7 @@ const result: Schema<ChallengeResult> = record({
 
 /** Reads a stored result; undefined where there is none, or it is invalid. */
 export function readResult(key: string): ChallengeResult | undefined {
-  try {
-    return read(result, JSON.parse(localStorage.getItem(inCourse(key)) ?? 'null'));
-  } catch {
-    return undefined;
-  }
+  return read(result, localStore.readJson(inCourse(key)));
 }
 
 /** A span of virtual time (microseconds) in words such as `{m} min {s} s`. */

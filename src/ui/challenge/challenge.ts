@@ -8,6 +8,7 @@ import { readResult, resultKey, type ChallengeResult } from './challenge-result.
 import { withoutTaskErrors } from '../lab/hidden-causes.ts';
 import type { Transcript } from '../lab/terminal/transcript.ts';
 import { inCourse } from '../storage/course-storage.ts';
+import { localStore } from '../storage/safe-store.ts';
 
 /** A learner's work on a challenge: what they may see of it, and how they solved it. */
 export class ChallengeAttempt {
@@ -54,11 +55,8 @@ export class ChallengeAttempt {
     const began = run?.lines.findLast(({ input }) => markedStep(input, 'step') !== undefined)?.at ?? now;
     const commands = transcript.commands.value.map(({ host, command }) => ({ host, command }));
     this.result.value = { took: now - began, commands };
-    try {
-      localStorage.setItem(inCourse(this.#key), JSON.stringify(this.result.value));
-    } catch {
-      // The lesson reports that storage does not work. The result then lasts as long as the page.
-    }
+    // If storage doesn't work, the lesson reports that, and the result lasts as long as the page.
+    localStore.writeJson(inCourse(this.#key), this.result.value);
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Progress, StepState } from '../../lessons/model/progress.ts';
 import { inCourse } from './course-storage.ts';
+import { localStore } from './safe-store.ts';
 
 /* How far the learner is in the course, and where to continue. */
 
@@ -21,13 +22,8 @@ export interface Continuation {
   readonly skipped: boolean;
 }
 
-export function storedProgress(key: string): Partial<Progress> {
-  try {
-    return { ...(JSON.parse(localStorage.getItem(inCourse(key)) ?? '{}') as Partial<Progress>) };
-  } catch {
-    return {}; // An invalid value counts as a lesson that was never opened.
-  }
-}
+/** An invalid value counts as a lesson that was never opened. */
+export const storedProgress = (key: string): Partial<Progress> => ({ ...localStore.readJson<Progress>(inCourse(key)) });
 
 /** The step IDs of all revisions of a lesson, as the value of an attribute. */
 export const revisionsAsText = (revisions: readonly (readonly string[])[]): string =>

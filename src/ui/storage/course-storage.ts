@@ -1,3 +1,5 @@
+import { localStore } from './safe-store.ts';
+
 /*
  * Prefixes for the names of keys, databases and channels. Sites of different courses may share an origin, so each course has
  * its own; ours has none. People may share a browser, so each profile adds another; the browser's owner has none.
@@ -24,14 +26,8 @@ export const acrossProfiles = (name: string): string => coursePrefix() + name;
 
 const profileKey = (): string => acrossProfiles('swarmbox:profile');
 
-/**
- * Chooses the profile for all pages that load from now on.
- * @throws if storage is blocked or full
- */
-export function switchProfile(id: string): void {
-  if (id === '') localStorage.removeItem(profileKey());
-  else localStorage.setItem(profileKey(), id);
-}
+/** Chooses the profile for all pages that load from now on. Returns false if storage is blocked or full. */
+export const switchProfile = (id: string): boolean => localStore.writeText(profileKey(), id === '' ? undefined : id);
 
 /** Loads the page again, without the fragment, which holds the previous person's place or lab. */
 export const reopenPage = (): void => location.replace(location.pathname + location.search);
@@ -42,11 +38,7 @@ export function followProfile(): void {
 }
 
 function reopenIfSwitched(): void {
-  try {
-    if ((localStorage.getItem(profileKey()) ?? '') === pageProfile()) return;
-  } catch {
-    return; // Without storage, there are no profiles.
-  }
+  if ((localStore.readText(profileKey()) ?? '') === pageProfile()) return;
   // Ask only once, if the page has unsaved edits and its user chooses to stay.
   removeEventListener('storage', reopenIfSwitched);
   reopenPage();

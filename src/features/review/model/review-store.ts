@@ -7,22 +7,19 @@ import {
   type History,
 } from '../../../client/storage/review-history.ts';
 import { withAttempt } from './schedule.ts';
+import { SafeStore } from '../../../ui/storage/safe-store.ts';
 
 /** Stores the history of each lesson's review task. Every change reads first, so that it keeps the work of other tabs. */
 export class ReviewStore {
-  readonly #values: Pick<KeyValueStore, 'get' | 'set'>;
+  readonly #store: SafeStore;
 
-  constructor(values: Pick<KeyValueStore, 'get' | 'set'>) {
-    this.#values = values;
+  constructor(values: KeyValueStore) {
+    this.#store = new SafeStore(values);
   }
 
   /** Empty if storage is blocked. */
   read(lesson: string): History {
-    try {
-      return parseHistory(this.#values.get(reviewPrefix + lesson));
-    } catch {
-      return { days: {} };
-    }
+    return parseHistory(this.#store.readText(reviewPrefix + lesson));
   }
 
   /** Records work on a review task. Returns false if storage is blocked or full. */
@@ -36,11 +33,6 @@ export class ReviewStore {
   }
 
   #write(lesson: string, history: History): boolean {
-    try {
-      this.#values.set(reviewPrefix + lesson, JSON.stringify(history));
-      return true;
-    } catch {
-      return false;
-    }
+    return this.#store.writeJson(reviewPrefix + lesson, history);
   }
 }

@@ -1,7 +1,8 @@
 import { agendaOf, dayOf, scheduleOf, type Agenda, type Schedule } from './schedule.ts';
 import { ReviewStore } from './review-store.ts';
 import { isDone, isSolved, storedLesson, storedProgress } from '../../../ui/storage/course-progress.ts';
-import { followProfile, inCourse } from '../../../ui/storage/course-storage.ts';
+import { followProfile, storagePrefix } from '../../../ui/storage/course-storage.ts';
+import { webStorage } from '../../../client/storage/web-storage.ts';
 
 /** What a page says about a review task, so that its script needn't load the lesson. */
 export interface ListedTask {
@@ -16,11 +17,7 @@ export interface ListedTask {
 export type ScheduledTask = ListedTask & Schedule;
 
 /** The review histories in this browser. */
-export const browserReviews = (): ReviewStore =>
-  new ReviewStore({
-    get: (key) => localStorage.getItem(inCourse(key)) ?? undefined,
-    set: (key, value) => localStorage.setItem(inCourse(key), value),
-  });
+export const browserReviews = (): ReviewStore => new ReviewStore(webStorage(() => localStorage, storagePrefix()));
 
 /** Today's agenda: of the tasks that the learner has solved before, and of those whose lesson is finished. */
 export function currentAgenda(tasks: readonly ListedTask[]): Agenda<ScheduledTask> {

@@ -87,7 +87,10 @@ test('the board’s times do not jump when the teacher’s clock is set back', (
     }
   }
   vi.stubGlobal('EventSource', Source);
-  vi.stubGlobal('document', { querySelector: () => ({ href: 'http://127.0.0.1/en/' }) });
+  vi.stubGlobal('document', {
+    documentElement: { dataset: {} },
+    querySelector: () => ({ href: 'http://127.0.0.1/en/' }),
+  });
   const board = new BoardState(teacher, connectToClass(siteRoot()));
   const stop = board.follow();
   sources[0]!.onmessage!({

@@ -20,6 +20,7 @@ import { takeShiftFiles } from './shift-files.ts';
 import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './StepCells.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /** Reads dropped files. Those that are no hand-in get a message each. */
 async function readFiles(files: Iterable<File>, lessons: readonly LessonChoice[], w: ClassWords) {
@@ -48,8 +49,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
   const [shifts] = useState(
-    () =>
-      new ShiftGrading({ loadGrader, storage: () => localStorage, storageKey: acrossProfiles('swarmbox:shift-marks') }),
+    () => new ShiftGrading({ loadGrader, storage: localStore, storageKey: acrossProfiles('swarmbox:shift-marks') }),
   );
   const rows = handIns.rows.value;
   const revisions = lessons.flatMap(inEachRevision);

@@ -6,12 +6,13 @@ import { ShiftGrading } from '../state/shift-grading.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { loadGrader } from '../../../on-call/ui/shift/load-grader.ts';
 import type { ShiftRow } from './ShiftTable.tsx';
+import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /** Grades what the learners of a live class hand in, and returns everyone's marks for each shift that the class has had. */
 export function useClassShifts(board: BoardState): { grading: ShiftGrading; rows: ShiftRow[] } {
   const grading = useMemo(() => {
     const storageKey = acrossProfiles(`swarmbox:shift-marks:${board.teacher.code}`);
-    return new ShiftGrading({ loadGrader, storage: () => sessionStorage, storageKey });
+    return new ShiftGrading({ loadGrader, storage: tabStore, storageKey });
   }, [board]);
   const all = board.rows.value;
   useEffect(() => void grading.gradeUploads(all, (id, claim) => board.handedIn(id, claim)), [board, grading, all]);

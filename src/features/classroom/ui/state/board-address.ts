@@ -1,5 +1,6 @@
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { keepClass, ownClasses, type Teacher } from './own-classes.ts';
+import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * The fragment of a live board's address is `#CODE`, or `#CODE/projector`. A teacher's link has `#CODE.KEY`, but any board may
@@ -19,14 +20,6 @@ export const teacherFragment = ({ code, key }: Teacher): string => `#${code}.${k
 /** The tab remembers that it's projected, because Back may lead to an earlier address of the same board. */
 const projectedKey = (code: string): string => acrossProfiles(`swarmbox:projector:${code}`);
 
-function isTabProjected(code: string): boolean {
-  try {
-    return sessionStorage.getItem(projectedKey(code)) !== null;
-  } catch {
-    return false;
-  }
-}
-
 /** Undefined if the address names no class. */
 export function readBoardAddress(): BoardAddress | undefined {
   const [, code, linked, projector] = /^#([a-z]+-[a-z]+-\d+)(?:\.([\w-]*))?(\/projector)?/.exec(location.hash) ?? [];
@@ -36,16 +29,11 @@ export function readBoardAddress(): BoardAddress | undefined {
   if (linked && !stored) keepClass({ code, key: linked });
   const entry = history.state as Partial<Teacher> | null;
   const key = linked || stored?.key || (entry?.code === code ? entry.key : undefined);
-  return { code, key, isProjected: projector !== undefined || isTabProjected(code) };
+  return { code, key, isProjected: projector !== undefined || tabStore.readText(projectedKey(code)) !== undefined };
 }
 
 /** The key also goes into the history entry, so that a reload works where storage is blocked. */
 export function writeBoardAddress({ code, key, isProjected }: BoardAddress): void {
   history.replaceState({ code, key }, '', `#${code}${isProjected ? '/projector' : ''}`);
-  try {
-    if (isProjected) sessionStorage.setItem(projectedKey(code), 'on');
-    else sessionStorage.removeItem(projectedKey(code));
-  } catch {
-    // Without storage, only the address says that the page is projected.
-  }
+  tabStore.writeText(projectedKey(code), isProjected ? 'on' : undefined);
 }

@@ -10,6 +10,7 @@ import { fromText, SharingError, type SharedLab, type SharingFault } from '../..
 import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */
 
@@ -49,15 +50,11 @@ export interface HandIn {
 
 const place = 'swarmbox:hand-ins';
 
-function stored(): readonly HandIn[] {
-  try {
-    const all = (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as readonly HandIn[] | null) ?? [];
-    // The files are not stored: what was not checked yet needs its file again.
-    return all.map((each) => (each.state === 'checking' ? { ...each, state: 'notChecked' } : each));
-  } catch {
-    return [];
-  }
-}
+/** The files are not stored: what was not checked yet needs its file again. */
+const stored = (): readonly HandIn[] =>
+  localStore.readJson<HandIn[]>(acrossProfiles(place), (all) =>
+    all.map((each) => (each.state === 'checking' ? { ...each, state: 'notChecked' } : each)),
+  ) ?? [];
 
 /** What the board needs to know about a lesson to show its rows. */
 interface LessonOutline {
@@ -183,11 +180,7 @@ export class HandIns {
 
   #set(all: readonly HandIn[]): void {
     this.rows.value = all;
-    try {
-      localStorage.setItem(acrossProfiles(place), JSON.stringify(all));
-    } catch {
-      // Without storage, the board lasts as long as the page.
-    }
+    localStore.writeJson(acrossProfiles(place), all);
   }
 }
 

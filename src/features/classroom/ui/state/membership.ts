@@ -1,4 +1,5 @@
 import { acrossProfiles, pageProfile } from '../../../../ui/storage/course-storage.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* The class that this browser takes part in. */
 
@@ -29,13 +30,7 @@ export interface Membership {
 export const membershipKey = (): string => acrossProfiles('swarmbox:class');
 
 /** The browser's current membership, which may be that of somebody who has joined since the page was loaded. */
-export function storedMembership(key = membershipKey()): Membership | undefined {
-  try {
-    return (JSON.parse(localStorage.getItem(key) ?? 'null') as Membership | null) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const storedMembership = (key = membershipKey()): Membership | undefined => localStore.readJson(key);
 
 /** The membership of the person whose work the page shows. */
 export function membership(): Membership | undefined {
@@ -46,10 +41,6 @@ export function membership(): Membership | undefined {
 /** Changes or ends a membership, unless the learner has left or somebody else has joined in another tab. */
 export function updateMembership({ token }: Membership, changed: Membership | undefined): void {
   if (storedMembership()?.token !== token) return;
-  try {
-    if (changed) localStorage.setItem(membershipKey(), JSON.stringify(changed));
-    else localStorage.removeItem(membershipKey());
-  } catch {
-    // If storage is full, the teacher's latest messages are shown again after a reload.
-  }
+  // If storage is full, the teacher's latest messages are shown again after a reload.
+  localStore.writeJson(membershipKey(), changed);
 }

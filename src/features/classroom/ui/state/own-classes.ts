@@ -1,4 +1,5 @@
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* The classes whose boards this browser has opened, with their keys. */
 
@@ -15,23 +16,9 @@ export interface OwnClass extends Teacher {
 
 const place = 'swarmbox:classes';
 
-export function ownClasses(): readonly OwnClass[] {
-  try {
-    return (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as OwnClass[] | null) ?? [];
-  } catch {
-    return [];
-  }
-}
+export const ownClasses = (): readonly OwnClass[] => localStore.readJson<OwnClass[]>(acrossProfiles(place)) ?? [];
 
-/** Whether the browser has stored them. */
-function store(classes: readonly OwnClass[]): boolean {
-  try {
-    localStorage.setItem(acrossProfiles(place), JSON.stringify(classes));
-    return true;
-  } catch {
-    return false;
-  }
-}
+const store = (classes: readonly OwnClass[]): boolean => localStore.writeJson(acrossProfiles(place), classes);
 
 /** Returns false where the browser does not store it. */
 export const keepClass = ({ code, key }: Teacher): boolean =>

@@ -1,6 +1,7 @@
 import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles, pageProfile, switchProfile } from '../../../../ui/storage/course-storage.ts';
 import { membershipKey, storedMembership, type Membership } from './membership.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* The people who have used this browser in a class. Each has a profile, which keeps their work apart. */
 
@@ -20,12 +21,8 @@ const isSame = (a: Person, b: Person): boolean =>
   a.profile === b.profile && (a.profile !== '' || a.member?.token === b.member?.token);
 
 function listed(): readonly Person[] {
-  try {
-    const all: unknown = JSON.parse(localStorage.getItem(peopleKey()) ?? '[]');
-    return Array.isArray(all) ? (all as Person[]) : [];
-  } catch {
-    return [];
-  }
+  const all = localStore.readJson(peopleKey());
+  return Array.isArray(all) ? (all as Person[]) : [];
 }
 
 /** Everyone, starting with the latest. */
@@ -72,13 +69,9 @@ export const newProfile = (): string =>
 export function switchTo(person: Person | undefined): boolean {
   const others = people().filter((other) => !person || !isSame(other, person));
   const member = person?.member && { ...person.member, profile: person.profile };
-  try {
-    localStorage.setItem(peopleKey(), JSON.stringify(person ? [person, ...others] : others));
-    if (member) localStorage.setItem(membershipKey(), JSON.stringify(member));
-    else localStorage.removeItem(membershipKey());
-    switchProfile(person?.profile ?? '');
-    return true;
-  } catch {
-    return false;
-  }
+  return (
+    localStore.writeJson(peopleKey(), person ? [person, ...others] : others) &&
+    localStore.writeJson(membershipKey(), member) &&
+    switchProfile(person?.profile ?? '')
+  );
 }

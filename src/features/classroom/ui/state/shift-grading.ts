@@ -6,6 +6,7 @@ import type { ShiftMarks } from '../../../on-call/model/shift/marks.ts';
 import type { ShiftHandIn } from '../../../on-call/model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../../../on-call/model/shift/id.ts';
 import type { IncidentGrade } from '../../../on-call/model/shift/verdict.ts';
+import type { SafeStore } from '../../../../ui/storage/safe-store.ts';
 
 interface FileMarks extends ShiftMarks {
   /** The same for a file that's dropped twice. */
@@ -21,8 +22,8 @@ interface Stored {
 interface Options {
   /** Loads the grader, which includes the incident generator. */
   readonly loadGrader: () => Promise<ShiftGrader>;
-  /** Where the grades are kept. It may throw, as browsers do when storage is blocked. */
-  readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>;
+  /** Where the grades are kept. */
+  readonly storage: SafeStore;
   readonly storageKey: string;
 }
 
@@ -114,24 +115,16 @@ export class ShiftGrading {
   }
 
   #load(): Stored {
-    try {
-      const { files, uploads } = JSON.parse(this.#options.storage().getItem(this.#options.storageKey) ?? '') as Stored;
-      return {
-        // The files themselves aren't kept, so one that was interrupted has to be dropped again.
-        files: files.map((row) => ({ ...row, grades: row.grades.map((grade) => grade ?? { verdict: 'failed' }) })),
-        uploads: Object.fromEntries(Object.entries(uploads).filter(([, { verdict }]) => verdict !== 'failed')),
-      };
-    } catch {
-      return { files: [], uploads: {} };
-    }
+    const stored = this.#options.storage.readJson<Stored>(this.#options.storageKey, ({ files, uploads }) => ({
+      // The files themselves aren't kept, so one that was interrupted has to be dropped again.
+      files: files.map((row) => ({ ...row, grades: row.grades.map((grade) => grade ?? { verdict: 'failed' }) })),
+      uploads: Object.fromEntries(Object.entries(uploads).filter(([, { verdict }]) => verdict !== 'failed')),
+    }));
+    return stored ?? { files: [], uploads: {} };
   }
 
   #update(change: (state: Stored) => Partial<Stored>): void {
     this.#state.value = { ...this.#state.peek(), ...change(this.#state.peek()) };
-    try {
-      this.#options.storage().setItem(this.#options.storageKey, JSON.stringify(this.#state.peek()));
-    } catch {
-      // Without storage, the grades last as long as the page.
-    }
+    this.#options.storage.writeJson(this.#options.storageKey, this.#state.peek());
   }
 }

@@ -8,6 +8,7 @@ import { agendaWords, planWords } from '../../../plans/words/index.ts';
 import { AgendaEditor, BookletLink } from './AgendaEditor.tsx';
 import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import type { LessonChoice } from './LessonOptions.tsx';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 interface Props {
   readonly locale: Locale;
@@ -20,22 +21,12 @@ interface Props {
 const place = 'swarmbox:own-plan';
 
 /** The plan that the teacher last edited in this browser, without lessons that the course no longer has. */
-function ownPlan(lessons: readonly LessonChoice[]): readonly AgendaItem[] {
-  try {
-    const items = JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? '[]') as AgendaItem[];
-    return items.filter(({ folder }) => folder === undefined || lessons.some((lesson) => lesson.folder === folder));
-  } catch {
-    return [];
-  }
-}
+const ownPlan = (lessons: readonly LessonChoice[]): readonly AgendaItem[] =>
+  localStore.readJson<AgendaItem[]>(acrossProfiles(place), (items) =>
+    items.filter(({ folder }) => folder === undefined || lessons.some((lesson) => lesson.folder === folder)),
+  ) ?? [];
 
-function saveOwnPlan(items: readonly AgendaItem[]): void {
-  try {
-    localStorage.setItem(acrossProfiles(place), JSON.stringify(items));
-  } catch {
-    // Without storage, the plan lasts as long as the page.
-  }
-}
+const saveOwnPlan = (items: readonly AgendaItem[]): void => void localStore.writeJson(acrossProfiles(place), items);
 
 /** Chooses the plan for a class. Changing a ready-made plan makes it the teacher's own. */
 export function PlanPicker({ locale, lessons, plans, items, onChange }: Props): JSX.Element {

@@ -7,6 +7,7 @@ import { formatShiftId, parseShiftId, type ShiftId } from '../../model/shift/id.
 import { hasFields, isText, isWhole } from '../../../../lab/guards.ts';
 import type { Script } from '../../../../lab/index.ts';
 import { SharingError, toText } from '../../../../sharing/index.ts';
+import { SafeStore } from '../../../../ui/storage/safe-store.ts';
 
 /** An incident that has ended. */
 export interface FinishedIncident extends Ending {
@@ -37,13 +38,13 @@ export class ShiftProgress {
   readonly shift: ShiftId;
   /** The browser has refused to store the latest change, so it lasts only as long as the page. */
   readonly isUnstored = signal(false);
-  readonly #store: KeyValueStore;
+  readonly #store: SafeStore;
   readonly #key: string;
   readonly #state = signal<Stored>({ opened: 0, finished: [] });
 
   constructor(shift: ShiftId, store: KeyValueStore) {
     this.shift = shift;
-    this.#store = store;
+    this.#store = new SafeStore(store);
     this.#key = prefix + formatShiftId(shift);
     this.refresh();
   }
@@ -96,12 +97,7 @@ export class ShiftProgress {
 
   /** Takes over what another tab has stored, if that tab is further along. */
   refresh(): void {
-    let stored: unknown;
-    try {
-      stored = JSON.parse(this.#store.get(this.#key) ?? 'null');
-    } catch {
-      return;
-    }
+    const stored = this.#store.readJson(this.#key);
     if (!isStored(stored)) return;
     const steps = ({ opened, finished }: Stored): number => opened + finished.length;
     if (steps(stored as Stored) > steps(this.#state.peek())) this.#state.value = stored as Stored;
@@ -109,12 +105,7 @@ export class ShiftProgress {
 
   #write(state: Stored): void {
     this.#state.value = state;
-    try {
-      this.#store.set(this.#key, JSON.stringify(state));
-      this.isUnstored.value = false;
-    } catch {
-      this.isUnstored.value = true;
-    }
+    this.isUnstored.value = !this.#store.writeJson(this.#key, state);
   }
 }
 

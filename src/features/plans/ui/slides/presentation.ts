@@ -1,6 +1,7 @@
 import type { Agenda, AgendaItem } from '../../model/agenda.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* The plan that the slides in this browser follow. The board, the slides and the teacher's window all share it. */
 
@@ -22,21 +23,10 @@ export type FindLiveClass = (code: string) => Promise<LiveClass | undefined>;
 
 const place = 'swarmbox:presentation';
 
-export function presentation(): Presentation | undefined {
-  try {
-    return (JSON.parse(localStorage.getItem(acrossProfiles(place)) ?? 'null') as Presentation | null) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const presentation = (): Presentation | undefined => localStore.readJson(acrossProfiles(place));
 
-export function present(shown: Presentation): void {
-  try {
-    localStorage.setItem(acrossProfiles(place), JSON.stringify(shown));
-  } catch {
-    // Without storage, slides follow the order of the course.
-  }
-}
+/** Without storage, slides follow the order of the course. */
+export const present = (shown: Presentation): void => void localStore.writeJson(acrossProfiles(place), shown);
 
 /** Calls back when another window changes the presentation. Returns a function that stops it. */
 export function whenPresented(then: (shown: Presentation) => void): () => void {

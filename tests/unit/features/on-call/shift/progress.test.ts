@@ -14,6 +14,7 @@ import { ShiftGrading } from '../../../../../src/features/classroom/ui/state/shi
 import { ShiftHandIns } from '../../../../../src/features/classroom/ui/state/shift-hand-ins.ts';
 import { shiftIn } from '../../../../../src/features/on-call/ui/shift/shift-address.ts';
 import { ShiftProgress, storedShifts } from '../../../../../src/features/on-call/ui/shift/shift-progress.ts';
+import { SafeStore } from '../../../../../src/ui/storage/safe-store.ts';
 
 const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 7 };
 const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'shift');
@@ -93,7 +94,7 @@ it("gives a learner the replay's marks instead of those that their page claims, 
   const open = (): ShiftGrading =>
     new ShiftGrading({
       loadGrader: () => Promise.resolve(grader as unknown as ShiftGrader),
-      storage: () => ({ getItem: (key) => values.get(key) ?? null, setItem: (key, value) => values.set(key, value) }),
+      storage: new SafeStore(values),
       storageKey: 'marks',
     });
   const marksIn = (grading: ShiftGrading) => marksTable([grading.marksOf(row, shift)], 'en')[1]!.slice(3, 6);
