@@ -8,7 +8,7 @@ import type { LabRun } from './run.ts';
 const timeout: Micros = 1800 * 1_000_000;
 
 /** `failed`: a command of a strict preparation has failed; `endless`: a command or a condition has timed out. */
-export type Outcome = 'done' | 'failed' | 'endless';
+export type PreparationOutcome = 'done' | 'failed' | 'endless';
 
 interface Options {
   /** Whether a failing command ends the preparation. Solutions of earlier steps may contain commands that fail. */
@@ -51,7 +51,7 @@ export class Preparation {
   }
 
   /** Call this at the start, and after each message of the run. Returns the outcome once there is one. */
-  advance(message?: FromLab): Outcome | undefined {
+  advance(message?: FromLab): PreparationOutcome | undefined {
     const run = this.#run;
     const { view } = run;
     if (!view) return undefined;

@@ -4,7 +4,7 @@ import { commonWords } from '../words/sections.ts';
 import { Icon } from '../controls/icons.tsx';
 import { goBack, goForward } from './steps.ts';
 import { island, useLesson } from '../lab/context.tsx';
-import { wayOn } from './next-lesson-link.ts';
+import { nextLessonLink } from './next-lesson-link.ts';
 
 /**
  * The buttons below a lesson: back, skip, next. Next is enabled once the goal is met; in the last step it is a link, which leads
@@ -45,8 +45,8 @@ function StepButtons({ locale }: { locale: Locale }): JSX.Element {
         )}
       </span>
       {last ? (
-        <a class={met ? 'btn primary' : 'btn'} href={wayOn()?.href}>
-          {wayOn()?.label}
+        <a class={met ? 'btn primary' : 'btn'} href={nextLessonLink()?.href}>
+          {nextLessonLink()?.label}
           <Icon name="next" size={14} />
         </a>
       ) : (

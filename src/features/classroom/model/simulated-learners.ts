@@ -64,7 +64,7 @@ class SimulatedLearner {
           agreed: false,
         };
       },
-      onActions: (actions) => actions.forEach(({ deed }) => this.#hear(deed)),
+      onActions: (actions) => actions.forEach(({ deed: action }) => this.#hear(action)),
       onEnded: () => (this.#ended = true),
     });
   }

@@ -283,7 +283,7 @@ export class Classes {
   async handIn(token: string, handIn: IncidentHandIn): Promise<void> {
     const { id, class: code, record } = await this.#caller(token, handInName(handIn.shift, handIn.index));
     if (record !== null) return;
-    const current = (await this.#lasting(code)).find(({ deed }) => deed.type === 'shift')?.deed;
+    const current = (await this.#lasting(code)).find(({ deed: action }) => action.type === 'shift')?.deed;
     if (current?.type !== 'shift' || current.shift !== handIn.shift) throw new Refused('shift over');
     // If the learner has just been removed, their page must not take the incident for handed in.
     if (!(await this.#database.write(handInStatements(id, handIn, this.#now()), [rowsOf(code)])))
@@ -305,7 +305,7 @@ export class Classes {
       `SELECT n, body FROM actions WHERE class = $1 AND body LIKE '{"deed"%' ORDER BY n`,
       code,
     );
-    const all = rows.map(actionFrom).filter(({ deed }) => lasting.has(deed.type));
+    const all = rows.map(actionFrom).filter(({ deed: action }) => lasting.has(action.type));
     return [...new Map(all.map((action) => [action.deed.type, action])).values()];
   }
 
@@ -326,8 +326,8 @@ export class Classes {
   /** Stores an action of the teacher, for some learners or for the whole class. */
   async act(code: string, key: string, action: TeacherAction, to?: readonly string[]): Promise<void> {
     await this.checkTeacher(code, key);
-    const deed = action.type === 'agenda' ? { ...action, since: action.since ?? this.#now() } : action;
-    const body = JSON.stringify({ ...(to ? { to } : {}), deed });
+    const timed = action.type === 'agenda' ? { ...action, since: action.since ?? this.#now() } : action;
+    const body = JSON.stringify({ ...(to ? { to } : {}), deed: timed });
     const insert = condition(
       `INSERT INTO actions (class, n, body)
       SELECT code, (SELECT coalesce(max(n), 0) + 1 FROM actions WHERE class = $1), $2 FROM classes WHERE code = $1`,
@@ -414,7 +414,7 @@ export class Classes {
       removed: await removedFrom(this.#database, code),
       doorOpen: found.door_open === 1,
       settings: JSON.parse(found.settings) as ClassSettings,
-      lasting: actions.map(({ deed }) => deed),
+      lasting: actions.map(({ deed: action }) => action),
     };
   }
 
@@ -427,7 +427,7 @@ export class Classes {
   /** The lab that the teacher shows to everybody. */
   async labShown(token: string, from: number, lab?: number): Promise<SentLab> {
     const { class: code } = await this.#caller(token);
-    const look = (await this.#lasting(code)).find(({ deed }) => deed.type === 'look')?.deed;
+    const look = (await this.#lasting(code)).find(({ deed: action }) => action.type === 'look')?.deed;
     if (look?.type !== 'look' || look.learner === null) throw new Refused('not allowed');
     return this.#lab(code, look.learner, from, lab);
   }

@@ -6,7 +6,7 @@ import { classPath, handInName, keyCookie, protocolVersion, type ServerInfo } fr
 import type { Classes } from './classes.ts';
 import { Refused } from './refused.ts';
 import {
-  action,
+  actionFields,
   batch,
   fieldsOf,
   handIn,
@@ -91,7 +91,9 @@ export function createClassServer({
       classes.handedIn(code, key, id, handInName(shift, index)),
     ),
     shown: reading({ ...learner, ...part }, ({ token, from, lab }) => classes.labShown(token, from, lab)),
-    act: reading({ ...teacher, ...action }, ({ code, key, deed, to }) => classes.act(code, key, deed, to)),
+    act: reading({ ...teacher, ...actionFields }, ({ code, key, deed: action, to }) =>
+      classes.act(code, key, action, to),
+    ),
     door: reading({ ...teacher, open: boolean }, ({ code, key, open }) => classes.setDoor(code, key, open)),
     remove: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.remove(code, key, id)),
     restore: reading({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) =>

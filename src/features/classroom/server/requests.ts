@@ -168,4 +168,4 @@ const teacherAction = variants({
 } satisfies { readonly [K in TeacherAction['type']]: Fields });
 
 /** What a teacher does, and the learners that it is for; undefined: the whole class. */
-export const action = { deed: teacherAction, to: optional(list(text(20), 500)) };
+export const actionFields = { deed: teacherAction, to: optional(list(text(20), 500)) };

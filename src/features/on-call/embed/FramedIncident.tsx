@@ -11,30 +11,30 @@ import { fill } from '../../../ui/words/index.ts';
 import { incidentPosterWords, incidentWords } from '../words/index.ts';
 import { FrameLayout } from '../../../embed/lab/FrameLayout.tsx';
 import type { LabOptions } from '../../../embed/lab/options.ts';
-import { FramedReview } from './FramedReview.tsx';
+import { FramedDebrief } from './FramedDebrief.tsx';
 
 interface Props extends Pick<LabOptions, 'locale' | 'controls' | 'lessonPage'> {
   attempt: IncidentAttempt;
-  onReview: () => void;
+  onDebrief: () => void;
 }
 
-/** An incident in a frame. Its review opens above the lab, which keeps running and answering the embedding page. */
-export function FramedIncident({ attempt, locale, controls, lessonPage, onReview }: Props): JSX.Element {
+/** An incident in a frame. Its debrief opens above the lab, which keeps running and answering the embedding page. */
+export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrief }: Props): JSX.Element {
   const page = useLab();
   const { ended, status, incident } = attempt;
   const { goal } = incidentWords[locale];
-  const [wantsReview, setWantsReview] = useState(false);
+  const [wantsDebrief, setWantsDebrief] = useState(false);
   useEffect(() => announceIncident(page, attempt), [page, attempt, locale]);
   useEffect(() => {
-    if (status === 'opening') setWantsReview(false);
+    if (status === 'opening') setWantsDebrief(false);
   }, [status]);
-  const showReview = (): void => {
-    onReview();
-    setWantsReview(true);
+  const showDebrief = (): void => {
+    onDebrief();
+    setWantsDebrief(true);
   };
   const giveUp = (): void => {
     attempt.giveUp();
-    showReview();
+    showDebrief();
   };
   const title = fill(incidentPosterWords[locale].titles[incident.id.difficulty], { n: incident.id.seed });
   // The site's components take the language from the page, so only a new key makes them follow a change.
@@ -51,16 +51,16 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onReview
             canStartOver
             labels={{ onward: goal.review, giveUp: goal.giveUp }}
             onGiveUp={giveUp}
-            onContinue={showReview}
+            onContinue={showDebrief}
           />
         </div>
       </FrameLayout>
-      {ended && wantsReview && (
-        <FramedReview
+      {ended && wantsDebrief && (
+        <FramedDebrief
           {...{ ended, locale }}
           connect={page.lab.connect}
           onCallPage={lessonPage}
-          onClose={() => setWantsReview(false)}
+          onClose={() => setWantsDebrief(false)}
         />
       )}
     </>

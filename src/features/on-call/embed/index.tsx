@@ -24,7 +24,7 @@ export default {
         markShown();
     });
     return {
-      Screen: (props) => <FramedIncident {...props} attempt={attempt} onReview={markShown} />,
+      Screen: (props) => <FramedIncident {...props} attempt={attempt} onDebrief={markShown} />,
       isSolutionShown: () => isShown,
       start: () => attempt.start(),
     };

@@ -2,7 +2,7 @@ import type { Command, Lesson } from '../../../lessons/model/schema.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import type { IncidentId } from './id.ts';
 
-/* A generated incident, as pages, reviews and graders see it. Texts may contain `code` in backticks. */
+/* A generated incident, as pages, debriefs and graders see it. Texts may contain `code` in backticks. */
 
 /** The ID of an incident's only step. The learner is paged at its mark. */
 export const incidentStep = 'resolve';
@@ -25,7 +25,7 @@ export interface Fault {
   readonly cause: string;
   /** The ID of the lesson that explains it. */
   readonly lesson: string;
-  /** The review's headline: "A firewall rule cut one node off the overlay network". */
+  /** The debrief's headline: "A firewall rule cut one node off the overlay network". */
   readonly title: Text;
   /** The event, for the timeline: "A firewall rule on swarm-worker2 starts to drop UDP port 4789." */
   readonly event: Text;
@@ -57,7 +57,7 @@ export interface Incident {
   readonly briefing: Text;
   /** One to three, in the order in which a request meets them. */
   readonly faults: readonly [Fault, ...Fault[]];
-  /** What looked suspicious but was harmless, for the review. */
+  /** What looked suspicious but was harmless, for the debrief. */
   readonly oddities: readonly Text[];
   /** The services outside the application that have nothing to do with a fault, so that no repair removes them. */
   readonly bystanders: readonly string[];

@@ -9,6 +9,6 @@ export interface Oddity extends Change {
   readonly id: string;
   /** The service that it creates. */
   readonly service?: string;
-  /** What the review says about it. */
+  /** What the debrief says about it. */
   readonly note: Text;
 }

@@ -2,7 +2,7 @@ import type { CalendarDay } from './daily.ts';
 import type { IncidentId } from './id.ts';
 
 /** How an attempt at an incident ended. */
-export interface Outcome {
+export interface IncidentOutcome {
   /** False if the learner gave up. */
   readonly resolved: boolean;
   /** Virtual microseconds from the page to the end. */
@@ -12,9 +12,9 @@ export interface Outcome {
 }
 
 /** An attempt that has ended. */
-export interface IncidentResult extends Outcome {
+export interface IncidentResult extends IncidentOutcome {
   readonly id: IncidentId;
-  /** False once the learner has been able to see the review, which gives the causes away. */
+  /** False once the learner has been able to see the debrief, which gives the causes away. */
   readonly isFirstTry: boolean;
   readonly began: CalendarDay;
   readonly ended: CalendarDay;

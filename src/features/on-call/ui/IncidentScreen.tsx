@@ -15,7 +15,7 @@ import { IncidentReplay } from './IncidentReplay.tsx';
 import { IncidentWorkbench } from './IncidentWorkbench.tsx';
 import { useFocusOnChange } from './OnCallPage.tsx';
 import { PathWalk } from './debrief/PathWalk.tsx';
-import { ReviewScreen } from './debrief/ReviewScreen.tsx';
+import { DebriefScreen } from './debrief/DebriefScreen.tsx';
 
 interface Props {
   t: Messages;
@@ -28,6 +28,7 @@ interface Props {
 
 /** Where the learner is within an incident. It's kept in the browser's history, so it survives a reload. */
 interface Place {
+  /** The debrief is open. Entries in browsers' histories already use this name. */
   readonly isReview?: boolean;
   readonly replayAt?: Micros;
   /** The shortest path is being run. */
@@ -36,7 +37,7 @@ interface Place {
 
 const currentPlace = (): Place => (history.state as Place | null) ?? {};
 
-/** One incident: its workbench, then its review and the replays that start from there. */
+/** One incident: its workbench, then its debrief and the replays that start from there. */
 export default function IncidentScreen({ locale, id, store, lessons, lessonTitles }: Props): JSX.Element {
   const [incident] = useState(() => generateIncident(id));
   const [ended, setEnded] = useState<EndedIncident>();
@@ -59,31 +60,34 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
       removeEventListener('popstate', follow);
     };
   }, [incident, locale, store, name]);
-  // After a reload, the workbench has to restore the result before there can be a review.
-  const reviewed = place.isReview ? ended : undefined;
-  useFocusOnChange(reviewed && place);
+  // After a reload, the workbench has to restore the result before there can be a debrief.
+  const debriefed = place.isReview ? ended : undefined;
+  useFocusOnChange(debriefed && place);
 
-  if (reviewed && place.replayAt !== undefined)
+  if (debriefed && place.replayAt !== undefined)
     return (
       <IncidentReplay
         key={place.replayAt}
         locale={locale}
-        ended={reviewed}
+        ended={debriefed}
         at={place.replayAt}
         onBack={() => history.back()}
       />
     );
 
-  if (reviewed && place.isWatching) return <PathWalk locale={locale} ended={reviewed} onBack={() => history.back()} />;
+  if (debriefed && place.isWatching)
+    return <PathWalk locale={locale} ended={debriefed} onBack={() => history.back()} />;
 
-  if (reviewed) {
+  if (debriefed) {
     const onReplay = (at: Micros): void => go({ isReview: true, replayAt: at }, 'pushState');
     const onRetry = (): void =>
       void forgetIncidentLab(store, name)
         .catch(() => undefined)
         .then(() => go({}));
     const onWatch = (): void => go({ isReview: true, isWatching: true }, 'pushState');
-    return <ReviewScreen {...{ locale, played, lessons, lessonTitles, onReplay, onWatch, onRetry }} ended={reviewed} />;
+    return (
+      <DebriefScreen {...{ locale, played, lessons, lessonTitles, onReplay, onWatch, onRetry }} ended={debriefed} />
+    );
   }
 
   const follow = (attempt: IncidentAttempt): (() => void) =>

@@ -207,9 +207,9 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
     await expect(server.post('create', { lesson: '../x' })).rejects.toThrow('400 not understood');
     await expect(server.post('constructor', {})).rejects.toThrow('404 not understood');
     await expect(server.post('create', { lesson: 'x'.repeat(2_000_000) })).rejects.toThrow('413 too large');
-    const deeds = [{ type: 'fault', input: { type: 'mark', name: 'x' } }, { type: 'pause' }, 'pause', null];
-    for (const deed of deeds)
-      await expect(server.post('act', { code, key, deed })).rejects.toThrow('400 not understood');
+    const invalid = [{ type: 'fault', input: { type: 'mark', name: 'x' } }, { type: 'pause' }, 'pause', null];
+    for (const action of invalid)
+      await expect(server.post('act', { code, key, deed: action })).rejects.toThrow('400 not understood');
     expect((await server.fetch(`board?code=${code}&key=x`)).status).toBe(403);
     expect(await (await server.fetch('')).json()).toEqual({
       swarmbox: 'class',

@@ -45,7 +45,7 @@ test.each([
   ['from a link sent from a time zone ahead', { began: today - 1, ended: today - 1 }, today],
   ['two days later', { ended: today + 2 }, undefined],
   ['starting the next day', { began: today + 1, ended: today + 1 }, undefined],
-  ['after seeing the review', { isFirstTry: false }, undefined],
+  ['after seeing the debrief', { isFirstTry: false }, undefined],
   ['by giving up', { resolved: false }, undefined],
 ])('the day that counts for an incident finished %s', (_, changes, day) => {
   expect(countedDay(resolvedOn(today, changes))).toBe(day);

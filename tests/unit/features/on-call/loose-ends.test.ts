@@ -10,7 +10,7 @@ import { findLooseEnds } from '../../../../src/features/on-call/ui/debrief/loose
 import { chosenCase } from '../../../on-call/cases.ts';
 import { IncidentLab } from '../../../on-call/incident-lab.ts';
 import { connect, stopEmulator } from '../../../lesson-page/page.ts';
-import { exampleReview } from './debrief/example.ts';
+import { exampleDebrief } from './debrief/example.ts';
 
 afterAll(stopEmulator);
 
@@ -36,6 +36,6 @@ test.each<[string, LooseEnd[]]>([
 });
 
 test('the post-mortem lists them', () => {
-  const text = postMortem(exampleReview({}), { incident: '', lessons: {} }, 'en', [relapse, removed]);
+  const text = postMortem(exampleDebrief({}), { incident: '', lessons: {} }, 'en', [relapse, removed]);
   expect(text).toMatch(/## Loose ends\n\n- The next deployment .*\n- You removed `tickets-legacy`/);
 });

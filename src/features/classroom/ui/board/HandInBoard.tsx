@@ -13,7 +13,7 @@ import { textIn } from '../../../../ui/controls/read-text-file.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { classWords, type ClassWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import { ConfirmButton } from './ConfirmButton.tsx';
+import { DeleteButton } from './DeleteButton.tsx';
 import { LessonTable } from './LessonTable.tsx';
 import { loadLesson } from '../../../../ui/lab/load-lesson.ts';
 import { takeShiftFiles } from './shift-files.ts';
@@ -104,7 +104,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           </button>
         )}
         {rows.length + shifts.files.length > 0 && (
-          <ConfirmButton w={w} label={w.clear} question={w.clearSure} onConfirm={clear} />
+          <DeleteButton w={w} label={w.clear} question={w.clearSure} onConfirm={clear} />
         )}
       </div>
       <div role="alert">

@@ -4,7 +4,7 @@ import type { RemovedLearner } from '../../model/protocol.ts';
 import type { BoardState } from '../state/board.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import type { ClassWords } from '../../words/index.ts';
-import { ConfirmButton } from './ConfirmButton.tsx';
+import { DeleteButton } from './DeleteButton.tsx';
 
 interface Props {
   readonly w: ClassWords;
@@ -53,7 +53,7 @@ export function RemovedLearners({ w, board, latest }: Props): JSX.Element {
                 >
                   {w.undo}
                 </button>
-                <ConfirmButton
+                <DeleteButton
                   w={w}
                   label={w.erase}
                   question={fill(w.eraseSure, { name })}

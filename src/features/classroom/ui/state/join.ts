@@ -15,9 +15,9 @@ function arrivalOf(joined: JoinAnswer, person: Omit<Person, 'name'>): Arrival {
   const { code, id, token, name, last, actions, settings } = joined;
   const hand = person.member?.hand ?? false;
   // The class may have gone on since it began.
-  const next = actions.findLast(({ deed }) => deed.type === 'lesson')?.deed;
+  const next = actions.findLast(({ deed: action }) => action.type === 'lesson')?.deed;
   const folder = next?.type === 'lesson' ? next.lesson : settings.lesson;
-  const exam = actions.findLast(({ deed }) => deed.type === 'shift')?.deed;
+  const exam = actions.findLast(({ deed: action }) => action.type === 'shift')?.deed;
   return {
     person: { ...person, name, member: { code, id, token, name, heard: last, hand } },
     path: exam?.type === 'shift' && exam.shift ? shiftPath(exam.shift) : `${folder ?? 'lab'}/`,

@@ -8,7 +8,7 @@ import { headerOf, topologyOf } from '../../../../lab/header.ts';
 import { savePage, whenSaving } from '../../../../ui/offline/reload.ts';
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
-import { redirectWayOn } from '../../../../ui/lesson/next-lesson-link.ts';
+import { redirectNextLessonLink } from '../../../../ui/lesson/next-lesson-link.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import {
@@ -73,7 +73,7 @@ export class Learner {
       post: this.#connection.post,
       state: () => this.#state(),
       onActions: (actions) => {
-        for (const { deed, n } of actions) this.#carryOut(deed, n);
+        for (const { deed: action, n } of actions) this.#carryOut(action, n);
         this.#heard.value = actions.at(-1)!.n;
       },
       onEnded: () => this.#onShutOut(),
@@ -131,7 +131,7 @@ export class Learner {
     this.#follow();
     void keepEmulator();
     void this.#connection.post<JoinAnswer>('rejoin', { token: member.token }).then(
-      ({ actions }) => actions.forEach(({ deed, n }) => n <= sender.heard && this.#carryOut(deed, n)),
+      ({ actions }) => actions.forEach(({ deed: action, n }) => n <= sender.heard && this.#carryOut(action, n)),
       () => undefined,
     );
   }
@@ -265,7 +265,8 @@ export class Learner {
     if (!runner || this.#placeInShift || new URLSearchParams(location.search).has('slides')) return;
     const { id, kind } = runner.lesson;
     const next = itemAfter(agenda, kind === 'challenge' ? `challenges/${id}` : id);
-    if (next) redirectWayOn(pageAddress(`${next.folder}/`), commonWords[locale].nextLesson, next.title[locale]);
+    if (next)
+      redirectNextLessonLink(pageAddress(`${next.folder}/`), commonWords[locale].nextLesson, next.title[locale]);
   }
 
   #addNote(note: TeacherMessage): void {

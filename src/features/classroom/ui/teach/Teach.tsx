@@ -51,7 +51,8 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
     try {
       const { post } = connectToClass(siteRoot());
       const teacher = await post<Teacher>('create', settings);
-      if (items.length > 0) for (const deed of actionsToReach(items, 0)) await post('act', { ...teacher, deed });
+      if (items.length > 0)
+        for (const action of actionsToReach(items, 0)) await post('act', { ...teacher, deed: action });
       location.href = `../board/${keepClass(teacher) ? `#${teacher.code}` : teacherFragment(teacher)}`;
     } catch (error) {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';

@@ -47,6 +47,6 @@ export interface ActivityRecord {
   readonly end: { readonly at: Micros; readonly resolved: boolean } | undefined;
   readonly activities: readonly Activity[];
   readonly hints: readonly OpenedHint[];
-  /** One for each fault; undefined if no output revealed it. It gives the cause away, so it's for the review only. */
+  /** One for each fault; undefined if no output revealed it. It gives the cause away, so it's for the debrief only. */
   readonly sightings: readonly (Sighting | undefined)[];
 }

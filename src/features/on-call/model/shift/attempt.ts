@@ -5,11 +5,11 @@ import { incidentStep } from '../incident.ts';
 /* What the script of an attempt at an incident says about it. None of this is proof until the script has been replayed. */
 
 export const outcomes = ['resolved', 'gaveUp'] as const;
-export type Outcome = (typeof outcomes)[number];
+export type AttemptOutcome = (typeof outcomes)[number];
 
 /** How an attempt ended, and how many seconds the lab's clock showed. */
 export interface Ending {
-  readonly outcome: Outcome;
+  readonly outcome: AttemptOutcome;
   readonly seconds: number;
 }
 
@@ -17,7 +17,7 @@ export interface Ending {
 export const isStart = (input: Input): boolean => input.type === 'mark' && input.name === `step ${incidentStep}`;
 
 /** The outcome that an input records, if it's one of the two marks that end an attempt. */
-export function outcomeOf(input: Input): Outcome | undefined {
+export function outcomeOf(input: Input): AttemptOutcome | undefined {
   if (input.type !== 'mark') return undefined;
   return input.name === `goal ${incidentStep}` ? 'resolved' : input.name === 'gave up' ? 'gaveUp' : undefined;
 }

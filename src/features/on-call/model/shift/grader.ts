@@ -1,6 +1,6 @@
 import { generateIncident } from '../generate.ts';
 import type { Incident } from '../incident.ts';
-import { endedAttempt, fingerprintOf, type Outcome } from './attempt.ts';
+import { endedAttempt, fingerprintOf, type AttemptOutcome } from './attempt.ts';
 import type { Section } from './hand-in.ts';
 import type { ShiftId } from './id.ts';
 import { incidentsOf } from './incidents.ts';
@@ -63,7 +63,7 @@ export class ShiftGrader {
     return this.#grade(shift, index, outcome, script);
   }
 
-  async #grade(shift: ShiftId, index: number, claim: Outcome, script: Script): Promise<IncidentGrade> {
+  async #grade(shift: ShiftId, index: number, claim: AttemptOutcome, script: Script): Promise<IncidentGrade> {
     const id = incidentsOf(shift)[index];
     if (!id) return { verdict: 'otherShift' };
     const grade = await this.#judge(generateIncident(id), claim, script);
@@ -74,7 +74,7 @@ export class ShiftGrader {
     return { ...known, verdict, emulator: script.header.emulator.slice(0, 20) };
   }
 
-  async #judge(incident: Incident, claim: Outcome, script: Script): Promise<IncidentGrade> {
+  async #judge(incident: Incident, claim: AttemptOutcome, script: Script): Promise<IncidentGrade> {
     const rejection = inspect(incident, script);
     if (rejection) return rejection;
     const attempt = endedAttempt(script.lines);

@@ -1,4 +1,4 @@
-import type { Outcome } from './attempt.ts';
+import type { AttemptOutcome } from './attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths, type ShiftId } from './id.ts';
 
 /*
@@ -15,7 +15,7 @@ const maxSections = 4 * shiftLengths.max;
 /** One incident in a file. */
 export interface Section {
   /** What the file claims. `tooLarge`: the attempt ended, but its lab exceeded the limits of shared labs. */
-  readonly claim: Outcome | 'unfinished' | 'tooLarge';
+  readonly claim: AttemptOutcome | 'unfinished' | 'tooLarge';
   /** The lab, as written by `toText`; empty if the claim needs none. */
   readonly lab: string;
 }

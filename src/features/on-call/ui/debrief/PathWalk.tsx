@@ -8,7 +8,7 @@ import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { GuidedCommand, Incident } from '../../model/incident.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../words/index.ts';
+import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { TimeBar } from '../../../../ui/lab/time/TimeBar.tsx';
@@ -40,7 +40,7 @@ const commandsOf = ({ faults }: Incident): GuidedCommand[] =>
 export function PathWalk({ locale, ended: { incident, lab }, onBack }: Props): JSX.Element {
   const [copy] = useState(() => ({ store: new LabStore(new MemoryBackend()), start: atReport(lab) }));
   const { page, attempt } = useIncidentLab(incident, { locale, name: 'shortest-path', ...copy });
-  const [w, { number, replay }] = [incidentReviewWords[locale], incidentWords[locale]];
+  const [w, { number, replay }] = [incidentDebriefWords[locale], incidentWords[locale]];
   const commands = commandsOf(incident);
   // Progress comes from the lab, so it also follows Undo, and commands that the learner types.
   let [done, isRunning] = [0, false];

@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../words/index.ts';
+import { incidentDebriefWords } from '../../words/index.ts';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 
 export function ShareResult({ locale, text }: { locale: Locale; text: string }): JSX.Element {
-  const w = incidentReviewWords[locale].share;
+  const w = incidentDebriefWords[locale].share;
   const [isCopied, setCopied] = useState<boolean>();
   return (
     <section class="box">

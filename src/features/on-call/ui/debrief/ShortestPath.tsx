@@ -1,7 +1,7 @@
 import { Fragment, type JSX } from 'preact';
-import type { PathStep, Review } from '../../model/debrief/review.ts';
+import type { PathStep, Debrief } from '../../model/debrief/debrief.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../words/index.ts';
+import { incidentDebriefWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
@@ -19,13 +19,13 @@ function withHosts(commands: PathStep['commands']): { line: string; hosts: strin
 
 /** For each fault, the fewest commands that find it and repair it. */
 export function ShortestPath(props: {
-  review: Review;
+  debrief: Debrief;
   locale: Locale;
   onWatch: (() => void) | undefined;
 }): JSX.Element {
-  const { review, locale, onWatch } = props;
-  const w = incidentReviewWords[locale];
-  const { paths } = review;
+  const { debrief, locale, onWatch } = props;
+  const w = incidentDebriefWords[locale];
+  const { paths } = debrief;
   return (
     <section class="box">
       <header>

@@ -2,12 +2,12 @@ import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
 import type { Incident } from '../../model/incident.ts';
 import type { Activity } from '../../model/debrief/activity.ts';
 import { wasRefused } from '../../model/debrief/impact.ts';
-import type { ActivityEvent, Review, ReviewEvent } from '../../model/debrief/review.ts';
+import type { ActivityEvent, Debrief, DebriefEvent } from '../../model/debrief/debrief.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../words/index.ts';
+import { incidentDebriefWords } from '../../words/index.ts';
 import { clockTime, percent } from '../traffic-graph.ts';
 
-/* Puts a review into words, for its page and its post-mortem alike. */
+/* Puts a debrief into words, for its page and its post-mortem alike. */
 
 export interface EventWords {
   /** A few words in bold before the text. */
@@ -30,12 +30,14 @@ export const printable = (text: string): string =>
   text.replace(invisible, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** The headline: the fault, or how many there were. */
-export const reviewTitle = ({ incident: { faults } }: Review, locale: Locale): string =>
-  faults.length === 1 ? faults[0].title[locale] : fill(incidentReviewWords[locale].severalCauses, { n: faults.length });
+export const debriefTitle = ({ incident: { faults } }: Debrief, locale: Locale): string =>
+  faults.length === 1
+    ? faults[0].title[locale]
+    : fill(incidentDebriefWords[locale].severalCauses, { n: faults.length });
 
-export function reviewStats(review: Review, locale: Locale): { name: string; value: string }[] {
-  const { incident, pagedAt, shownAt, endedAt, resolved, counts } = review;
-  const w = incidentReviewWords[locale].stats;
+export function debriefStats(debrief: Debrief, locale: Locale): { name: string; value: string }[] {
+  const { incident, pagedAt, shownAt, endedAt, resolved, counts } = debrief;
+  const w = incidentDebriefWords[locale].stats;
   const all = incident.faults.length;
   const partly = counts.shown === 0 ? w.never : fill(w.some, { n: counts.shown, all });
   return [
@@ -46,28 +48,28 @@ export function reviewStats(review: Review, locale: Locale): { name: string; val
   ];
 }
 
-export function requestCounts({ periods }: Review): { requests: number; failed: number } {
+export function requestCounts({ periods }: Debrief): { requests: number; failed: number } {
   const sum = (key: 'requests' | 'failed'): number => periods.reduce((total, period) => total + period[key], 0);
   return { requests: sum('requests'), failed: sum('failed') };
 }
 
 /** The label of the line that revealed a fault. */
-export function revealedLabel({ incident }: Review, fault: number, locale: Locale): string {
-  const w = incidentReviewWords[locale];
+export function revealedLabel({ incident }: Debrief, fault: number, locale: Locale): string {
+  const w = incidentDebriefWords[locale];
   return incident.faults.length === 1 ? w.firstShown : fill(w.firstShownOf, { n: fault + 1 });
 }
 
 /** A sentence for each fault that no output revealed. */
-export function neverShown({ paths }: Review, locale: Locale): string[] {
-  const w = incidentReviewWords[locale];
+export function neverShown({ paths }: Debrief, locale: Locale): string[] {
+  const w = incidentDebriefWords[locale];
   return paths.flatMap((steps, index) => {
     if (!steps.some(({ wasMissed }) => wasMissed)) return [];
     return paths.length === 1 ? w.neverShown : fill(w.neverShownOf, { n: index + 1 });
   });
 }
 
-export function eventWords({ incident }: Review, event: ReviewEvent, locale: Locale): EventWords {
-  const w = incidentReviewWords[locale].events;
+export function eventWords({ incident }: Debrief, event: DebriefEvent, locale: Locale): EventWords {
+  const w = incidentDebriefWords[locale].events;
   switch (event.kind) {
     case 'broke':
       return { lead: w.broke, text: event.fault.event[locale] };
@@ -89,7 +91,7 @@ export function eventWords({ incident }: Review, event: ReviewEvent, locale: Loc
 }
 
 function actionWords(activity: Activity, locale: Locale): EventWords {
-  const w = incidentReviewWords[locale];
+  const w = incidentDebriefWords[locale];
   if (activity.kind === 'page') return { text: w.actions.page, typed: activity.url };
   const { host } = activity;
   if (activity.kind === 'file') return { text: fill(w.actions.file, { host }), typed: activity.path };
@@ -102,7 +104,7 @@ function actionWords(activity: Activity, locale: Locale): EventWords {
 }
 
 function noteOn({ faults }: Incident, { activity, impact }: ActivityEvent, locale: Locale): string | undefined {
-  const w = incidentReviewWords[locale];
+  const w = incidentDebriefWords[locale];
   if (activity.kind === 'command' && activity.effect === 'changed' && wasRefused(activity))
     return fill(w.exited, { status: activity.end!.exit });
   if (!impact) return undefined;
@@ -119,7 +121,7 @@ function noteOn({ faults }: Incident, { activity, impact }: ActivityEvent, local
 }
 
 export function looseEndText(looseEnd: LooseEnd, locale: Locale): string {
-  const w = incidentReviewWords[locale].looseEnds;
+  const w = incidentDebriefWords[locale].looseEnds;
   return looseEnd.kind === 'removed'
     ? fill(w.removed, { service: looseEnd.service })
     : fill(w.relapse, { command: looseEnd.command });

@@ -1,7 +1,7 @@
 import type { CalendarDay } from '../../model/daily.ts';
-import { signOf, type Review } from '../../model/debrief/review.ts';
+import { signOf, type Debrief } from '../../model/debrief/debrief.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../words/index.ts';
+import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { clockTime } from '../traffic-graph.ts';
 
 export interface ShareContext {
@@ -18,9 +18,9 @@ const mostGlyphs = 24;
 const millisecondsPerDay = 24 * 60 * 60 * 1000;
 
 /** A result to post anywhere. It never names the title, a command, a host or the lesson. */
-export function shareText(review: Review, { link, day, isFirstTry }: ShareContext, locale: Locale): string {
-  const { incident, resolved, pagedAt, endedAt, counts, events } = review;
-  const [w, { difficulties }] = [incidentReviewWords[locale].share, incidentWords[locale]];
+export function shareText(debrief: Debrief, { link, day, isFirstTry }: ShareContext, locale: Locale): string {
+  const { incident, resolved, pagedAt, endedAt, counts, events } = debrief;
+  const [w, { difficulties }] = [incidentDebriefWords[locale].share, incidentWords[locale]];
   const names = { number: incident.id.seed, difficulty: difficulties[incident.id.difficulty] };
   const date = day === undefined ? undefined : new Date(day * millisecondsPerDay).toISOString().slice(0, 10);
   const result = [

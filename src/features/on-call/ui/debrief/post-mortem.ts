@@ -1,7 +1,7 @@
 import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
-import { foldLooks, type PathStep, type Review, type ReviewRow } from '../../model/debrief/review.ts';
+import { foldLooks, type PathStep, type Debrief, type DebriefRow } from '../../model/debrief/debrief.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../words/index.ts';
+import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import {
   eventWords,
   looseEndText,
@@ -9,7 +9,7 @@ import {
   printable,
   requestCounts,
   revealedLabel,
-  reviewStats,
+  debriefStats,
 } from './incident-events.ts';
 import { clockTime } from '../traffic-graph.ts';
 import { fenceFor } from '../../../../ui/sharing/markdown.ts';
@@ -46,31 +46,31 @@ function item(marker: string, parts: readonly string[]): string {
 const section = (title: string, parts: readonly string[]): string[] =>
   parts.length === 0 ? [] : [`## ${title}`, ...parts];
 
-/** A review as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text. */
+/** A debrief as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text. */
 export function postMortem(
-  review: Review,
+  debrief: Debrief,
   links: PostMortemLinks,
   locale: Locale,
   looseEnds: readonly LooseEnd[] = [],
 ): string {
-  const { id, title, faults, oddities } = review.incident;
-  const w = incidentReviewWords[locale];
+  const { id, title, faults, oddities } = debrief.incident;
+  const w = incidentDebriefWords[locale];
   const name = fill(w.postMortem.incident, {
     number: id.seed,
     difficulty: incidentWords[locale].difficulties[id.difficulty],
   });
-  const timeline = foldLooks(review.events).map((row) => item('-', timelineItem(review, row, locale)));
-  const isSpelledOut = quotedTexts(review, locale).some((text) => printable(text) !== text);
+  const timeline = foldLooks(debrief.events).map((row) => item('-', timelineItem(debrief, row, locale)));
+  const isSpelledOut = quotedTexts(debrief, locale).some((text) => printable(text) !== text);
   const prevention = faults.map(({ prevention: text, lesson }) => {
     const link = links.lessons[lesson];
     return `- ${prose(text[locale])}${link ? ` [${escaped(link.title)}](${link.href})` : ''}`;
   });
   return `${[
     `# ${fill(w.postMortem.title, { title: prose(title[locale]) })}`,
-    `[${name}](${links.incident}) · **${review.resolved ? w.resolved : w.notResolved}**`,
+    `[${name}](${links.incident}) · **${debrief.resolved ? w.resolved : w.notResolved}**`,
     ...section(w.postMortem.summary, [
-      fill(w.postMortem.requests, requestCounts(review)),
-      reviewStats(review, locale)
+      fill(w.postMortem.requests, requestCounts(debrief)),
+      debriefStats(debrief, locale)
         .map((stat) => `- ${stat.name}: ${stat.value}`)
         .join('\n'),
     ]),
@@ -84,11 +84,11 @@ export function postMortem(
     ...section(w.timeline, [
       w.postMortem.times + (isSpelledOut ? ` ${w.postMortem.spelledOut}` : ''),
       ...timeline,
-      ...neverShown(review, locale),
+      ...neverShown(debrief, locale),
     ]),
     ...section(
       w.path,
-      review.paths.flat().map((step, i) => item(`${i + 1}.`, pathItem(step, locale))),
+      debrief.paths.flat().map((step, i) => item(`${i + 1}.`, pathItem(step, locale))),
     ),
     ...section(
       w.looseEnds.title,
@@ -102,33 +102,33 @@ export function postMortem(
   ].join('\n\n')}\n`;
 }
 
-const quotedTexts = (review: Review, locale: Locale): string[] =>
-  review.events.flatMap((event) =>
+const quotedTexts = (debrief: Debrief, locale: Locale): string[] =>
+  debrief.events.flatMap((event) =>
     event.kind === 'activity'
-      ? [eventWords(review, event, locale).typed ?? '', ...event.revealed.map(({ line }) => line)]
+      ? [eventWords(debrief, event, locale).typed ?? '', ...event.revealed.map(({ line }) => line)]
       : [],
   );
 
-function timelineItem(review: Review, row: ReviewRow, locale: Locale): string[] {
-  const w = incidentReviewWords[locale];
-  const time = `**${clockTime(row.at - review.pagedAt)}**`;
+function timelineItem(debrief: Debrief, row: DebriefRow, locale: Locale): string[] {
+  const w = incidentDebriefWords[locale];
+  const time = `**${clockTime(row.at - debrief.pagedAt)}**`;
   if (row.kind === 'looks') {
-    const typed = row.events.map((event) => eventWords(review, event, locale).typed);
+    const typed = row.events.map((event) => eventWords(debrief, event, locale).typed);
     return [`${time} ${fill(w.postMortem.looks, { n: typed.length })}`, block(typed.join('\n'), 'sh')];
   }
-  const { lead, text, typed, place, note } = eventWords(review, row, locale);
+  const { lead, text, typed, place, note } = eventWords(debrief, row, locale);
   if (row.kind !== 'activity') return [[time, lead, prose(text ?? '')].filter(Boolean).join(' ')];
   const heading = place === undefined ? prose(text ?? '') : `${w.signs[row.activity.effect]} (${escaped(place)}):`;
   return [
     `${time} ${heading}`,
     ...(typed === undefined ? [] : [block(typed, place === undefined ? 'text' : 'sh')]),
-    ...row.revealed.flatMap(({ fault, line }) => [`${revealedLabel(review, fault, locale)}:`, block(line, 'text')]),
+    ...row.revealed.flatMap(({ fault, line }) => [`${revealedLabel(debrief, fault, locale)}:`, block(line, 'text')]),
     ...(note === undefined ? [] : [note]),
   ];
 }
 
 function pathItem({ commands, purpose, wasMissed }: PathStep, locale: Locale): string[] {
-  const w = incidentReviewWords[locale];
+  const w = incidentDebriefWords[locale];
   const lines = commands.flatMap(({ host, line }, i) =>
     host === commands[i - 1]?.host ? [line] : [`# ${fill(w.onHost, { host })}`, line],
   );

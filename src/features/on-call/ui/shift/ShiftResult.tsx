@@ -11,7 +11,7 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { HandInForm } from './HandInForm.tsx';
 import { ShiftHeading } from './ShiftHeading.tsx';
-import { ShiftReview } from './ShiftReview.tsx';
+import { ShiftDebrief } from './ShiftDebrief.tsx';
 
 interface Props {
   locale: Locale;
@@ -41,19 +41,19 @@ function useGrades(progress: ShiftProgress): readonly (IncidentGrade | null)[] {
   return grades;
 }
 
-/** The end of a shift: marks and times, the reviews, the hand-in file, and what it proves. */
+/** The end of a shift: marks and times, the debriefs, the hand-in file, and what it proves. */
 export function ShiftResult({ locale, progress, incidents, lessonTitles }: Props): JSX.Element {
   const w = shiftWords[locale];
   const grades = useGrades(progress);
-  const [reviewed, setReviewed] = useState<number>();
-  useFocusOnChange(reviewed);
-  if (reviewed !== undefined)
+  const [debriefed, setDebriefed] = useState<number>();
+  useFocusOnChange(debriefed);
+  if (debriefed !== undefined)
     return (
-      <ShiftReview
+      <ShiftDebrief
         {...{ locale, lessonTitles }}
-        incident={incidents[reviewed]!}
-        lab={progress.finished[reviewed]!.lab}
-        onBack={() => setReviewed(undefined)}
+        incident={incidents[debriefed]!}
+        lab={progress.finished[debriefed]!.lab}
+        onBack={() => setDebriefed(undefined)}
       />
     );
   return (
@@ -88,7 +88,7 @@ export function ShiftResult({ locale, progress, incidents, lessonTitles }: Props
                     type="button"
                     class="btn s"
                     aria-label={fill(w.reviewOf, { i: i + 1 })}
-                    onClick={() => setReviewed(i)}
+                    onClick={() => setDebriefed(i)}
                   >
                     {w.review}
                   </button>

@@ -5,13 +5,13 @@ import type { LabRun } from '../../../../client/run.ts';
 import { isByLearner } from '../../../../client/script.ts';
 import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { Incident } from '../../model/incident.ts';
-import type { Outcome } from '../../model/result.ts';
+import type { IncidentOutcome } from '../../model/result.ts';
 import { ActivityLog } from '../../model/debrief/activity-log.ts';
 import type { ActivityRecord } from '../../model/debrief/activity.ts';
 import type { TrafficView } from '../../../../lab/index.ts';
 
 /** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
-export interface EndedIncident extends Outcome {
+export interface EndedIncident extends IncidentOutcome {
   readonly incident: Incident;
   readonly record: ActivityRecord;
   readonly traffic: TrafficView | undefined;

@@ -1,7 +1,7 @@
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import type { CalendarDay } from '../../model/daily.ts';
 import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
-import type { IncidentResult, Outcome } from '../../model/result.ts';
+import type { IncidentResult, IncidentOutcome } from '../../model/result.ts';
 import { count, number, read, record, boolean, whole, type Read, type Schema } from '../../../../lab/schema.ts';
 
 /*
@@ -80,7 +80,7 @@ export class OnCallHistory {
    * Records the end of an attempt. Recording the same one again, as after a reload, changes nothing. Returns false if
    * storage is blocked or full.
    */
-  end(id: IncidentId, { resolved, took, hints }: Outcome, now: Date): boolean {
+  end(id: IncidentId, { resolved, took, hints }: IncidentOutcome, now: Date): boolean {
     return this.#change(id, (name, keys) => {
       const key = `${prefix}${name}:${took}`;
       const today = calendarDay(now);
@@ -102,7 +102,7 @@ export class OnCallHistory {
     }
   }
 
-  /** The keys of each incident's results. Damaged ones are included, since the learner has still seen the review. */
+  /** The keys of each incident's results. Damaged ones are included, since the learner has still seen the debrief. */
   #resultKeys(): Map<string, string[]> {
     const all = new Map<string, string[]>();
     for (const key of this.#values.keys()) {

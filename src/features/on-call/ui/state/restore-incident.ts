@@ -8,7 +8,7 @@ import { fromText } from '../../../../sharing/index.ts';
 import { IncidentAttempt, type EndedIncident } from './incident.ts';
 
 /**
- * Replays an attempt that has ended, to get what its review needs.
+ * Replays an attempt that has ended, to get what its debrief needs.
  * @param text the attempt, as written by `toText`
  * @throws Error if it can't be read or replayed
  */

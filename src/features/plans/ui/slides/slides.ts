@@ -9,7 +9,7 @@ import type { Locale } from '../../../../ui/words/index.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import { presentation, slidesOf, type FindLiveClass } from './presentation.ts';
 import { connectSlides, openTeacherWindow, type SlideNews } from './channels.ts';
-import { redirectWayOn, wayOn } from '../../../../ui/lesson/next-lesson-link.ts';
+import { redirectNextLessonLink, nextLessonLink } from '../../../../ui/lesson/next-lesson-link.ts';
 import { agendaWords, planWords } from '../../words/index.ts';
 import { hasMoreBelow, turnPage } from './pages.ts';
 import { PlanFollower } from './plan-follower.ts';
@@ -21,9 +21,9 @@ export async function startSlides(findClass: FindLiveClass): Promise<void> {
   if (!runner) return;
   layout.fontSize.value = innerHeight > 800 ? 18 : 15;
   // The next lesson and the other language are slides too.
-  const way = wayOn();
+  const onward = nextLessonLink();
   for (const link of document.querySelectorAll<HTMLAnchorElement>('.work a.btn'))
-    if (link.href === way?.href) link.search = '?slides';
+    if (link.href === onward?.href) link.search = '?slides';
   for (const link of document.querySelectorAll<HTMLAnchorElement>('[data-language]')) link.search = location.search;
   const text = document.querySelector('.work main > .body')!;
   text.scrollTo({ top: 0 });
@@ -50,10 +50,10 @@ function followPlan(locale: Locale, findClass: FindLiveClass): PlanFollower | un
   effect(() => {
     const { items, at } = plan.shown.value;
     const next = items[at + 1];
-    redirectWayOn(slidesOf(next), planWords[locale].next, next?.title[locale] ?? agendaWords[locale].end);
+    redirectNextLessonLink(slidesOf(next), planWords[locale].next, next?.title[locale] ?? agendaWords[locale].end);
   });
   document.addEventListener('click', (event) => {
-    if (!(event.target instanceof Element) || event.target.closest('a')?.href !== wayOn()?.href) return;
+    if (!(event.target instanceof Element) || event.target.closest('a')?.href !== nextLessonLink()?.href) return;
     event.preventDefault();
     void plan.turn('next');
   });

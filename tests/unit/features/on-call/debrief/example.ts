@@ -2,10 +2,10 @@ import { generateIncident } from '../../../../../src/features/on-call/model/gene
 import type { Incident } from '../../../../../src/features/on-call/model/incident.ts';
 import type { Activity, ActivityRecord } from '../../../../../src/features/on-call/model/debrief/activity.ts';
 import { effectOf } from '../../../../../src/features/on-call/model/debrief/effect.ts';
-import { reviewOf, type Review } from '../../../../../src/features/on-call/model/debrief/review.ts';
+import { debriefOf, type Debrief } from '../../../../../src/features/on-call/model/debrief/debrief.ts';
 import { calmSeconds } from '../../../../../src/features/on-call/model/timing.ts';
 
-/* Reviews of made-up attempts. Times are in seconds since the report. */
+/* Debriefs of made-up attempts. Times are in seconds since the report. */
 
 export const at = (seconds: number): number => (1000 + seconds) * 1_000_000;
 
@@ -29,7 +29,7 @@ interface Attempt extends Partial<Pick<ActivityRecord, 'activities' | 'hints' | 
   failed?: (seconds: number) => number;
 }
 
-export function exampleReview(attempt: Attempt): Review {
+export function exampleDebrief(attempt: Attempt): Debrief {
   const { faults = 1, seconds = 395, resolved = true, failed = () => 3, ...parts } = attempt;
   const start = -60 - calmSeconds;
   const periods = Array.from({ length: (seconds + 60 - start) / 5 }, (_, i) => start + 5 * i).map((from) => ({
@@ -38,5 +38,5 @@ export function exampleReview(attempt: Attempt): Review {
     failed: from < -60 ? 0 : failed(from),
   }));
   const record = { pagedAt: at(0), end: { at: at(seconds), resolved }, activities: [], hints: [], sightings: [] };
-  return reviewOf(incidentWith(faults), { ...record, ...parts }, { since: at(start), periods })!;
+  return debriefOf(incidentWith(faults), { ...record, ...parts }, { since: at(start), periods })!;
 }

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest';
 import { eventWords } from '../../../../src/features/on-call/ui/debrief/incident-events.ts';
 import { shareText } from '../../../../src/features/on-call/ui/debrief/incident-share.ts';
 import { postMortem } from '../../../../src/features/on-call/ui/debrief/post-mortem.ts';
-import { at, exampleReview, ran } from './debrief/example.ts';
+import { at, exampleDebrief, ran } from './debrief/example.ts';
 
 const link = 'https://example.org/en/on-call/#incident=1-easy-4127';
-const usual = exampleReview({
+const usual = exampleDebrief({
   activities: [ran(25, 'docker service ls'), ran(110, 'reboot'), ran(280, 'iptables -S'), ran(360, 'iptables -F')],
   sightings: [{ activity: 2, at: at(280), line: '-A INPUT -j DROP' }],
   hints: [{ at: at(150), fault: 0, level: 1 }],
@@ -19,8 +19,8 @@ const usual = exampleReview({
 test("a change isn't called useless if it may have been right", () => {
   const noteOn = (faults: number, command: { host: string; line: string }): string | undefined => {
     const activity = { ...ran(100, command.line), host: command.host, effect: 'changed' as const };
-    const review = exampleReview({ faults, activities: [activity] });
-    return eventWords(review, review.events.at(-2)!, 'en').note;
+    const debrief = exampleDebrief({ faults, activities: [activity] });
+    return eventWords(debrief, debrief.events.at(-2)!, 'en').note;
   };
   const other = { host: 'swarm-manager', line: 'touch a' };
   expect(noteOn(1, other)).toBe("It didn't reduce the failures.");
@@ -36,7 +36,7 @@ describe('the shared text', () => {
   });
 
   test('names the day, and admits giving up and trying again', () => {
-    expect(shareText(exampleReview({ resolved: false }), { link, day: 20_454, isFirstTry: false }, 'ko')).toBe(
+    expect(shareText(exampleDebrief({ resolved: false }), { link, day: 20_454, isFirstTry: false }, 'ko')).toBe(
       `Swarmbox 오늘의 장애 2026-01-01 · 4127 · 쉬움\n6:35 만에 포기 · 힌트 없음 · 재도전\n${link}`,
     );
   });
@@ -44,8 +44,8 @@ describe('the shared text', () => {
   test('stays short after a thousand commands, and keeps those that showed a cause', () => {
     const activities = Array.from({ length: 1000 }, (_, i) => ran(i / 10, 'ls'));
     const sightings = [200, 400, 600].map((activity) => ({ activity, at: at(60), line: '' }));
-    const review = exampleReview({ faults: 3, activities, sightings });
-    const text = shareText(review, { link, day: 20_454, isFirstTry: false }, 'en');
+    const debrief = exampleDebrief({ faults: 3, activities, sightings });
+    const text = shareText(debrief, { link, day: 20_454, isFirstTry: false }, 'en');
     expect(text).toContain('○ +192 ◆ +199 ◆ +199 ◆ +391 ○');
     expect(text.length).toBeLessThanOrEqual(280);
   });
@@ -70,8 +70,11 @@ describe('the post-mortem', () => {
   test('keeps whatever was typed or printed as text', () => {
     const typed = 'echo "````\n\n# Heading\n\n\n| a | b |\n\t<img src=x> [a](b)\n```"';
     const activities = [{ ...ran(5, typed), container: '<b>*x*' }];
-    const review = exampleReview({ activities, sightings: [{ activity: 0, at: at(5), line: '``` \x1b[2J\r\u202e' }] });
-    const text = postMortem(review, { incident: link, lessons }, 'en');
+    const debrief = exampleDebrief({
+      activities,
+      sightings: [{ activity: 0, at: at(5), line: '``` \x1b[2J\r\u202e' }],
+    });
+    const text = postMortem(debrief, { incident: link, lessons }, 'en');
     const nodes = parsed(text);
     const code = nodes.flatMap((node) => (node.type === 'code' ? node.value : []));
     expect(code.slice(0, 2)).toEqual([typed, '``` \\u001b[2J\\u000d\\u202e']);

@@ -10,9 +10,9 @@ import { calendarDay, type OnCallHistory } from '../state/on-call-history.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { connectWorker } from '../../../../ui/lab/site-page.ts';
 import { OnCallPage } from '../OnCallPage.tsx';
-import { IncidentReview } from './IncidentReview.tsx';
+import { IncidentDebrief } from './IncidentDebrief.tsx';
 import { ShareResult } from './ShareResult.tsx';
-import { WaysOn } from './WaysOn.tsx';
+import { NextSteps } from './NextSteps.tsx';
 
 interface Props {
   locale: Locale;
@@ -26,8 +26,8 @@ interface Props {
   onRetry: () => void;
 }
 
-/** The review on the on-call page, where a result can be shared and another incident follows. */
-export function ReviewScreen({ played, lessons, lessonTitles, onRetry, ...props }: Props): JSX.Element {
+/** The debrief on the on-call page, where a result can be shared and another incident follows. */
+export function DebriefScreen({ played, lessons, lessonTitles, onRetry, ...props }: Props): JSX.Element {
   const { locale, ended } = props;
   const { id } = ended.incident;
   const name = formatIncidentId(id);
@@ -41,14 +41,14 @@ export function ReviewScreen({ played, lessons, lessonTitles, onRetry, ...props 
   const context = { link, day: days.find((day) => isDailyIncident(id, day)), isFirstTry: result?.isFirstTry ?? true };
   return (
     <OnCallPage>
-      <IncidentReview {...props} connect={connectWorker} link={link} lessons={lessonLinks}>
-        {(review) => (
+      <IncidentDebrief {...props} connect={connectWorker} link={link} lessons={lessonLinks}>
+        {(debrief) => (
           <>
-            <ShareResult locale={locale} text={shareText(review, context, locale)} />
-            <WaysOn {...{ locale, onRetry }} difficulty={id.difficulty} lessonSteps={lessons} />
+            <ShareResult locale={locale} text={shareText(debrief, context, locale)} />
+            <NextSteps {...{ locale, onRetry }} difficulty={id.difficulty} lessonSteps={lessons} />
           </>
         )}
-      </IncidentReview>
+      </IncidentDebrief>
     </OnCallPage>
   );
 }

@@ -11,7 +11,7 @@ interface Props {
 }
 
 /** A button for something that can't be undone. It turns into Cancel, so that pressing it twice deletes nothing. */
-export function ConfirmButton({ w, label, question, onConfirm }: Props): JSX.Element {
+export function DeleteButton({ w, label, question, onConfirm }: Props): JSX.Element {
   const [isAsking, setAsking] = useState(false);
   const id = useId();
   return (

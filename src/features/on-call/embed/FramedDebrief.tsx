@@ -4,7 +4,7 @@ import { formatIncidentId } from '../model/id.ts';
 import type { LabPort } from '../../../lab/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
-import { IncidentReview } from '../ui/debrief/IncidentReview.tsx';
+import { IncidentDebrief } from '../ui/debrief/IncidentDebrief.tsx';
 import type { EndedIncident } from '../ui/state/incident.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { embedWords } from '../../../ui/words/sections.ts';
@@ -19,8 +19,8 @@ interface Props {
   onClose: () => void;
 }
 
-/** An incident's review, in a dialog that fills the frame. */
-export function FramedReview({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
+/** An incident's debrief, in a dialog that fills the frame. */
+export function FramedDebrief({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
   const w = embedWords[locale];
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
@@ -44,7 +44,7 @@ export function FramedReview({ locale, ended, connect, onCallPage = location.hre
           {w.backToLab}
         </button>
       </div>
-      <IncidentReview {...{ locale, ended, link, lessons, connect }} />
+      <IncidentDebrief {...{ locale, ended, link, lessons, connect }} />
     </dialog>
   );
 }

@@ -13,7 +13,7 @@ import { shiftWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { IncidentReplay } from '../IncidentReplay.tsx';
 import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
-import { IncidentReview } from '../debrief/IncidentReview.tsx';
+import { IncidentDebrief } from '../debrief/IncidentDebrief.tsx';
 import { PathWalk } from '../debrief/PathWalk.tsx';
 
 interface Props {
@@ -26,8 +26,8 @@ interface Props {
   onBack: () => void;
 }
 
-/** The review of one incident of a shift that is over. It replays the stored attempt first. */
-export function ShiftReview({ locale, incident, lab, lessonTitles, onBack }: Props): JSX.Element {
+/** The debrief of one incident of a shift that is over. It replays the stored attempt first. */
+export function ShiftDebrief({ locale, incident, lab, lessonTitles, onBack }: Props): JSX.Element {
   const w = shiftWords[locale];
   const [ended, setEnded] = useState<EndedIncident | 'failed'>();
   /** The moment at which a replay is open, or the walk through the shortest path. */
@@ -38,10 +38,10 @@ export function ShiftReview({ locale, incident, lab, lessonTitles, onBack }: Pro
   );
   useFocusOnChange(detour);
 
-  const toReview = (): void => setDetour(undefined);
-  if (typeof ended === 'object' && detour === 'path') return <PathWalk {...{ locale, ended }} onBack={toReview} />;
+  const toDebrief = (): void => setDetour(undefined);
+  if (typeof ended === 'object' && detour === 'path') return <PathWalk {...{ locale, ended }} onBack={toDebrief} />;
   if (typeof ended === 'object' && typeof detour === 'number')
-    return <IncidentReplay {...{ locale, ended }} at={detour} onBack={toReview} />;
+    return <IncidentReplay {...{ locale, ended }} at={detour} onBack={toDebrief} />;
   const lessons = Object.fromEntries(
     Object.entries(lessonTitles).map(([id, title]) => [id, { title, href: pageAddress(`${id}/`) }]),
   );
@@ -55,7 +55,7 @@ export function ShiftReview({ locale, incident, lab, lessonTitles, onBack }: Pro
         <p role="status">{ended === 'failed' ? w.noReview : !ended && commonWords[locale].loading}</p>
       </div>
       {typeof ended === 'object' && (
-        <IncidentReview
+        <IncidentDebrief
           connect={openLab}
           {...{ locale, ended, lessons }}
           link={pageAddress(`on-call/#incident=${formatIncidentId(incident.id)}`)}

@@ -3,18 +3,18 @@ import { generateIncident } from '../../../../../src/features/on-call/model/gene
 import { incidentStep } from '../../../../../src/features/on-call/model/incident.ts';
 import { ActivityLog } from '../../../../../src/features/on-call/model/debrief/activity-log.ts';
 import type { Activity } from '../../../../../src/features/on-call/model/debrief/activity.ts';
-import { foldLooks, reviewOf } from '../../../../../src/features/on-call/model/debrief/review.ts';
+import { foldLooks, debriefOf } from '../../../../../src/features/on-call/model/debrief/debrief.ts';
 import { advanceTo, createLab } from '../../../../../src/lab/index.ts';
 import { LocalLab } from '../../../../../src/lessons/run/local-lab.ts';
 import { headerFor } from '../../../../../src/lessons/model/starts.ts';
 import { walkthroughTo } from '../../../../../src/lessons/run/walkthrough.ts';
-import { at, exampleReview, ran } from './example.ts';
+import { at, exampleDebrief, ran } from './example.ts';
 
 const restart = 'docker service update --force web';
 
 describe('the impact of a change', () => {
   const impacts = (activities: Activity[], failed: (seconds: number) => number) =>
-    exampleReview({ activities, failed }).events.flatMap((event) => (event.kind === 'activity' ? [event.impact] : []));
+    exampleDebrief({ activities, failed }).events.flatMap((event) => (event.kind === 'activity' ? [event.impact] : []));
 
   test.each([
     ['stopped', 0, (t: number) => (t < 130 ? 3 : 0)],
@@ -43,7 +43,7 @@ describe('the impact of a change', () => {
 });
 
 test('more than three looks in a row are folded, but never the one that showed the cause', () => {
-  const { events } = exampleReview({
+  const { events } = exampleDebrief({
     activities: Array.from({ length: 10 }, (_, i) => ran(10 * i + 5, 'ls')),
     sightings: [{ activity: 4, at: at(45), line: 'found' }],
     hints: [{ at: at(80), fault: 0, level: 1 }],
@@ -57,11 +57,11 @@ test('more than three looks in a row are folded, but never the one that showed t
 
 test('the shortest path marks the command for each fault that no output showed', () => {
   const sightings = [{ activity: 0, at: at(5), line: 'found' }, undefined];
-  const review = exampleReview({ faults: 2, resolved: false, activities: [ran(5, 'ls')], sightings });
-  const missed = review.paths.map((steps) => steps.filter(({ wasMissed }) => wasMissed).map(({ purpose }) => purpose));
-  expect(missed).toEqual([[], [review.incident.faults[1]!.diagnosis.at(-1)!.purpose]]);
-  expect(review).toMatchObject({ shownAt: undefined, counts: { shown: 1 } });
-  expect(review.events.at(-1)!.kind).toBe('gaveUp');
+  const debrief = exampleDebrief({ faults: 2, resolved: false, activities: [ran(5, 'ls')], sightings });
+  const missed = debrief.paths.map((steps) => steps.filter(({ wasMissed }) => wasMissed).map(({ purpose }) => purpose));
+  expect(missed).toEqual([[], [debrief.incident.faults[1]!.diagnosis.at(-1)!.purpose]]);
+  expect(debrief).toMatchObject({ shownAt: undefined, counts: { shown: 1 } });
+  expect(debrief.events.at(-1)!.kind).toBe('gaveUp');
 });
 
 test('a generated incident, solved from narrow terminals, shows its cause and its repair', async () => {
@@ -81,7 +81,9 @@ test('a generated incident, solved from narrow terminals, shows its cause and it
   }
   await advanceTo(lab, lab.now + 240_000_000, () => lab.now > lab.traffic!.view.lastFailure!.at + 30_000_000);
   lab.input({ type: 'mark', name: `goal ${incidentStep}` });
-  const events = reviewOf(incident, log.record, lab.view().traffic!)!.events.filter((each) => each.kind === 'activity');
+  const events = debriefOf(incident, log.record, lab.view().traffic!)!.events.filter(
+    (each) => each.kind === 'activity',
+  );
   expect(events.flatMap(({ revealed }) => revealed)).toEqual([
     { fault: 0, line: expect.stringMatching(evidence) as string },
   ]);

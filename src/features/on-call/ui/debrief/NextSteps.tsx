@@ -4,7 +4,7 @@ import { formatIncidentId, type Difficulty } from '../../model/id.ts';
 import { finishedLessons, pickIncident, type LessonSteps } from '../state/next-incident.ts';
 import { preference } from '../../../../ui/storage/preferences.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../words/index.ts';
+import { incidentDebriefWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 
 interface Props {
@@ -15,8 +15,8 @@ interface Props {
 }
 
 /** Try again, or go on to a new incident of the same difficulty. */
-export function WaysOn({ locale, difficulty, lessonSteps, onRetry }: Props): JSX.Element {
-  const w = incidentReviewWords[locale];
+export function NextSteps({ locale, difficulty, lessonSteps, onRetry }: Props): JSX.Element {
+  const w = incidentDebriefWords[locale];
   const [hasFailed, setFailed] = useState(false);
   const next = async (): Promise<void> => {
     const finished = finishedLessons(lessonSteps);

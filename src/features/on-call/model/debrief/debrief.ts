@@ -5,7 +5,7 @@ import { brokenAt } from '../timing.ts';
 import type { Activity, ActivityRecord, OpenedHint } from './activity.ts';
 import { impactsOf, periodLength, type Impact } from './impact.ts';
 
-/* The review of an incident that has ended, as data. Times are the lab's. */
+/* The debrief of an incident that has ended, as data. Times are the lab's. */
 
 export interface ActivityEvent {
   readonly kind: 'activity';
@@ -16,15 +16,15 @@ export interface ActivityEvent {
   readonly revealed: readonly { readonly fault: number; readonly line: string }[];
 }
 
-export type ReviewEvent =
+export type DebriefEvent =
   | ActivityEvent
   | { readonly kind: 'broke'; readonly at: Micros; readonly fault: Fault }
   | ({ readonly kind: 'hint' } & OpenedHint)
   | { readonly kind: 'paged' | 'resolved' | 'gaveUp'; readonly at: Micros };
 
 /** A row of the timeline: an event, or a run of looks that revealed nothing. */
-export type ReviewRow =
-  | ReviewEvent
+export type DebriefRow =
+  | DebriefEvent
   | { readonly kind: 'looks'; readonly at: Micros; readonly events: readonly ActivityEvent[] };
 
 /** A step of the shortest path: one command of a diagnosis, or all commands of a repair. */
@@ -35,7 +35,7 @@ export interface PathStep {
   readonly wasMissed: boolean;
 }
 
-export interface Review {
+export interface Debrief {
   readonly incident: Incident;
   readonly resolved: boolean;
   readonly pagedAt: Micros;
@@ -43,7 +43,7 @@ export interface Review {
   /** When the last of the faults was shown; undefined if one never was. */
   readonly shownAt: Micros | undefined;
   readonly counts: { readonly commands: number; readonly hints: number; readonly shown: number };
-  readonly events: readonly ReviewEvent[];
+  readonly events: readonly DebriefEvent[];
   /** For each fault, its shortest diagnosis and its first repair. */
   readonly paths: readonly (readonly PathStep[])[];
   /** The requests up to the end. */
@@ -54,11 +54,11 @@ export interface Review {
 const mostLooksInARow = 3;
 
 /** Undefined until the incident has ended. */
-export function reviewOf(incident: Incident, record: ActivityRecord, traffic: TrafficView): Review | undefined {
+export function debriefOf(incident: Incident, record: ActivityRecord, traffic: TrafficView): Debrief | undefined {
   const { pagedAt, end, activities, hints, sightings } = record;
   if (pagedAt === undefined || !end) return undefined;
   const brokeAt = brokenAt(traffic);
-  // The lab may have run on. Without later periods, the review is the same whenever it's made.
+  // The lab may have run on. Without later periods, the debrief is the same whenever it's made.
   const periods = traffic.periods.filter(({ from }) => from + periodLength < end.at);
   const impacts = impactsOf(
     activities,
@@ -81,9 +81,9 @@ export function reviewOf(incident: Incident, record: ActivityRecord, traffic: Tr
       shown: shown.length,
     },
     events: [
-      ...incident.faults.map((fault): ReviewEvent => ({ kind: 'broke', at: brokeAt, fault })),
+      ...incident.faults.map((fault): DebriefEvent => ({ kind: 'broke', at: brokeAt, fault })),
       { kind: 'paged', at: pagedAt },
-      ...[...actions, ...hints.map((hint): ReviewEvent => ({ kind: 'hint', ...hint }))].sort((a, b) => a.at - b.at),
+      ...[...actions, ...hints.map((hint): DebriefEvent => ({ kind: 'hint', ...hint }))].sort((a, b) => a.at - b.at),
       { kind: end.resolved ? 'resolved' : 'gaveUp', at: end.at },
     ],
     paths: incident.faults.map((fault, index) => pathOf(fault, sightings[index] !== undefined)),
@@ -101,8 +101,8 @@ function pathOf({ diagnosis, repairs: [repair] }: Fault, wasShown: boolean): Pat
 }
 
 /** The rows of the timeline. */
-export function foldLooks(events: readonly ReviewEvent[]): ReviewRow[] {
-  const rows: ReviewRow[] = [];
+export function foldLooks(events: readonly DebriefEvent[]): DebriefRow[] {
+  const rows: DebriefRow[] = [];
   let looks: ActivityEvent[] = [];
   const endRun = (): void => {
     if (looks.length > mostLooksInARow) rows.push({ kind: 'looks', at: looks[0]!.at, events: looks });

@@ -1,5 +1,5 @@
-/** The review of an incident, its post-mortem and its shared result. */
-export const incidentReview = {
+/** The debrief of an incident, its post-mortem and its shared result. */
+export const incidentDebrief = {
   eyebrow: 'Incident {number} · {difficulty} · Review',
   resolved: 'Resolved',
   notResolved: 'Not resolved',

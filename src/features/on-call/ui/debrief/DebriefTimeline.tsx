@@ -1,29 +1,29 @@
 import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
-import { foldLooks, signOf, type Review, type ReviewEvent } from '../../model/debrief/review.ts';
+import { foldLooks, signOf, type Debrief, type DebriefEvent } from '../../model/debrief/debrief.ts';
 import { eventWords, neverShown, printable, revealedLabel } from './incident-events.ts';
 import { clockTime, type MarkerKind } from '../traffic-graph.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords } from '../../words/index.ts';
+import { incidentDebriefWords } from '../../words/index.ts';
 import { CommandWords } from '../../../../ui/controls/CommandWords.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { MarkerGlyph, TrafficGraph } from '../TrafficGraph.tsx';
 
 interface Props {
-  review: Review;
+  debrief: Debrief;
   locale: Locale;
   onReplay: ((at: Micros) => void) | undefined;
 }
 
-const markerOf = (event: ReviewEvent): MarkerKind =>
+const markerOf = (event: DebriefEvent): MarkerKind =>
   event.kind === 'activity' ? signOf(event) : event.kind === 'paged' ? 'report' : event.kind;
 
 /** The graph of failed requests, and below it what happened, in order. */
-export function ReviewTimeline(props: Props): JSX.Element {
-  const { review, locale } = props;
-  const w = incidentReviewWords[locale];
-  const { events, periods, pagedAt } = review;
+export function DebriefTimeline(props: Props): JSX.Element {
+  const { debrief, locale } = props;
+  const w = incidentDebriefWords[locale];
+  const { events, periods, pagedAt } = debrief;
   const markers = events.map((event) => ({ at: event.at, kind: markerOf(event) }));
   return (
     <section class="box">
@@ -65,7 +65,7 @@ export function ReviewTimeline(props: Props): JSX.Element {
           ),
         )}
       </ol>
-      {neverShown(review, locale).map((text) => (
+      {neverShown(debrief, locale).map((text) => (
         <p class="never-shown" key={text}>
           {text}
         </p>
@@ -74,10 +74,10 @@ export function ReviewTimeline(props: Props): JSX.Element {
   );
 }
 
-function EventRow({ review, locale, onReplay, event }: Props & { event: ReviewEvent }): JSX.Element {
-  const w = incidentReviewWords[locale];
-  const { lead, text, typed, place, note } = eventWords(review, event, locale);
-  const time = clockTime(event.at - review.pagedAt);
+function EventRow({ debrief, locale, onReplay, event }: Props & { event: DebriefEvent }): JSX.Element {
+  const w = incidentDebriefWords[locale];
+  const { lead, text, typed, place, note } = eventWords(debrief, event, locale);
+  const time = clockTime(event.at - debrief.pagedAt);
   const revealed = event.kind === 'activity' ? event.revealed : [];
   return (
     <li class={revealed.length > 0 ? 'event revealing' : 'event'}>
@@ -102,8 +102,8 @@ function EventRow({ review, locale, onReplay, event }: Props & { event: ReviewEv
         {note !== undefined && <span class="outcome">{note}</span>}
         {revealed.map(({ fault, line }) => (
           <Fragment key={fault}>
-            <span class="badge">{revealedLabel(review, fault, locale)}</span>
-            <Evidence line={line} pattern={review.incident.faults[fault]!.evidence} />
+            <span class="badge">{revealedLabel(debrief, fault, locale)}</span>
+            <Evidence line={line} pattern={debrief.incident.faults[fault]!.evidence} />
           </Fragment>
         ))}
       </div>
@@ -140,7 +140,7 @@ function Evidence({ line, pattern }: { line: string; pattern: RegExp }): JSX.Ele
 const promptTime: Micros = 100_000;
 
 /** A look opens with its output on the screen. A change opens as it begins, so that Play shows what it does. */
-function replayTime(event: ReviewEvent): Micros {
+function replayTime(event: DebriefEvent): Micros {
   if (event.kind === 'paged') return event.at + promptTime;
   if (event.kind !== 'activity') return event.at;
   const { activity } = event;

@@ -3,18 +3,18 @@ import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
-import { reviewOf, type Review } from '../../model/debrief/review.ts';
+import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
 import type { LabPort } from '../../../../lab/index.ts';
-import { looseEndText, reviewStats, reviewTitle } from './incident-events.ts';
+import { looseEndText, debriefStats, debriefTitle } from './incident-events.ts';
 import { postMortem, type LessonLinks } from './post-mortem.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { findLooseEnds } from './loose-ends.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { incidentReviewWords, incidentWords } from '../../words/index.ts';
+import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import { ReviewTimeline } from './ReviewTimeline.tsx';
+import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
 import './incident-review.css';
 
@@ -24,17 +24,17 @@ interface Props {
   /** The incident's full address. */
   link: string;
   lessons: LessonLinks;
-  /** Starts the emulator in which the review looks for loose ends. */
+  /** Starts the emulator in which the debrief looks for loose ends. */
   connect: () => LabPort;
   /** Without these two, as in an embed, their buttons are left out. */
   onReplay?: (at: Micros) => void;
   onWatch?: () => void;
   /** What follows the advice: sharing, and the ways on. */
-  children?: (review: Review) => JSX.Element;
+  children?: (debrief: Debrief) => JSX.Element;
 }
 
-/** The review of an incident that has ended. */
-export function IncidentReview({
+/** The debrief of an incident that has ended. */
+export function IncidentDebrief({
   locale,
   ended,
   link,
@@ -45,22 +45,22 @@ export function IncidentReview({
   children,
 }: Props): JSX.Element {
   // An attempt ends after it was paged, when the simulated users have long been there.
-  const review = useMemo(() => reviewOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
+  const debrief = useMemo(() => debriefOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
   const [looseEnds, setLooseEnds] = useState<readonly LooseEnd[]>([]);
   useEffect(() => (ended.resolved ? findLooseEnds(ended, connect, setLooseEnds) : undefined), [ended, connect]);
-  const w = incidentReviewWords[locale];
-  const { id, faults, oddities } = review.incident;
+  const w = incidentDebriefWords[locale];
+  const { id, faults, oddities } = debrief.incident;
   const save = (): void =>
     saveFile(
       `post-mortem-${formatIncidentId(id)}.md`,
-      postMortem(review, { incident: link, lessons }, locale, looseEnds),
+      postMortem(debrief, { incident: link, lessons }, locale, looseEnds),
       'text/markdown',
     );
   return (
     <div class="incident-review">
-      <Heading {...{ review, locale }} />
+      <Heading {...{ debrief, locale }} />
       <div class="columns">
-        <ReviewTimeline {...{ review, locale, onReplay }} />
+        <DebriefTimeline {...{ debrief, locale, onReplay }} />
         <div class="advice">
           {looseEnds.length > 0 && (
             <section class="box">
@@ -76,7 +76,7 @@ export function IncidentReview({
               </ul>
             </section>
           )}
-          <ShortestPath {...{ review, locale, onWatch }} />
+          <ShortestPath {...{ debrief, locale, onWatch }} />
           <section class="box">
             <header>
               <h2>{w.prevention}</h2>
@@ -106,16 +106,16 @@ export function IncidentReview({
               </ul>
             </section>
           )}
-          {children?.(review)}
+          {children?.(debrief)}
         </div>
       </div>
     </div>
   );
 }
 
-function Heading({ review, locale }: { review: Review; locale: Locale }): JSX.Element {
-  const w = incidentReviewWords[locale];
-  const { resolved, incident } = review;
+function Heading({ debrief, locale }: { debrief: Debrief; locale: Locale }): JSX.Element {
+  const w = incidentDebriefWords[locale];
+  const { resolved, incident } = debrief;
   const { id, faults } = incident;
   return (
     <header>
@@ -129,7 +129,7 @@ function Heading({ review, locale }: { review: Review; locale: Locale }): JSX.El
             {fill(w.eyebrow, { number: id.seed, difficulty: incidentWords[locale].difficulties[id.difficulty] })}
           </span>
         </div>
-        <h1 id="_top">{richText(reviewTitle(review, locale))}</h1>
+        <h1 id="_top">{richText(debriefTitle(debrief, locale))}</h1>
         {faults.map(({ cause, title, explanation }, index) => (
           <Fragment key={cause}>
             {faults.length > 1 && (
@@ -142,7 +142,7 @@ function Heading({ review, locale }: { review: Review; locale: Locale }): JSX.El
         ))}
       </div>
       <dl class="stats">
-        {reviewStats(review, locale).map(({ name, value }) => (
+        {debriefStats(debrief, locale).map(({ name, value }) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>

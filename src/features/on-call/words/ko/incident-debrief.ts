@@ -1,6 +1,6 @@
-import type * as en from '../en/incident-review.ts';
+import type * as en from '../en/incident-debrief.ts';
 
-export const incidentReview: typeof en.incidentReview = {
+export const incidentDebrief: typeof en.incidentDebrief = {
   eyebrow: '장애 {number} · {difficulty} · 회고',
   resolved: '해결',
   notResolved: '미해결',
