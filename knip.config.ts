@@ -20,7 +20,8 @@ export default {
         'scripts/{start,astro,node-version}.mjs',
         'scripts/{size,coverage,image-table,emulated-doc,schemas,screenshots,stacks}.ts',
         'bench/{index,page,map,class,emulator,offline,build,preview,rehearsal,incident}.ts',
-        'tests/{fuzz,browsers,on-call,differential}/run.ts',
+        'tests/{fuzz,browsers,on-call,differential,tour}/run.ts',
+        'tests/tour/{config,tour}.ts', // given to Playwright by run.ts
         'tests/conformance/*.ts',
         'tests/conformance/deploys/run.ts',
         'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium, expect as baseExpect, type Locator, type Page } from '@playwright/test';
 import sharp from 'sharp';
+import { startClassServer } from '../tests/e2e/classroom/class-server.ts';
 import { openHost } from '../tests/e2e/embed-host.ts';
 import { findBrowser } from './browser.ts';
 import { serveDist } from './dist-server.ts';
@@ -73,19 +74,10 @@ const scenes: Record<string, Scene> = {
     return page;
   },
   async 'class-board'(page, later) {
-    const folder = mkdtempSync(join(tmpdir(), 'swarmbox-screenshots-'));
-    const options = ['--host', '127.0.0.1', '--port', '0', '--database', join(folder, 'class.db'), '--rehearse', '8'];
-    const server = spawn(process.execPath, ['scripts/swarmbox.mjs', 'class', ...options], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    server.on('exit', () => rmSync(folder, { recursive: true }));
-    later(() => server.kill());
+    const { port, rehearsal, stop } = await startClassServer({ rehearse: 8 });
+    later(stop);
     await page.setViewportSize({ width: 1440, height: 860 });
-    for await (const line of createInterface(server.stdout))
-      if (line.startsWith('Rehearsal')) {
-        await page.goto(line.split(' ').at(-1)!);
-        break;
-      }
+    await page.goto(`http://127.0.0.1:${port}/en/board/#${rehearsal!.code}.${rehearsal!.key}`);
     await expect.poll(() => page.locator('.live-board .lessons td.solved').count()).toBeGreaterThanOrEqual(6);
     await page.locator('.live-board .lessons th button').first().click();
     await expect(page.locator('.live-board .panel .xterm-rows')).toContainText('root@');

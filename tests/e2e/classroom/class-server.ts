@@ -7,35 +7,42 @@ import { join } from 'node:path';
 /** A class server, started by the command that teachers use, on a free port. */
 export interface ClassServer {
   readonly port: string;
+  /** The class of the simulated learners, if there are any. */
+  readonly rehearsal: { readonly code: string; readonly key: string } | undefined;
   /** Kills the server without warning, and starts another one on the same port and database. */
   readonly restart: () => Promise<void>;
   readonly stop: () => void;
 }
 
-export async function startClassServer(): Promise<ClassServer> {
+/** @param rehearse the number of simulated learners, in a class of their own */
+export async function startClassServer({ rehearse = 0 } = {}): Promise<ClassServer> {
   const folder = mkdtempSync(join(tmpdir(), 'class-e2e-'));
-  const database = join(folder, 'class.db');
-  const start = async (port: string): Promise<{ server: ChildProcess; port: string }> => {
-    const server = spawn(process.execPath, ['scripts/swarmbox.mjs', 'class', '--port', port, '--database', database]);
+  const options = ['--host', '127.0.0.1', '--database', join(folder, 'class.db'), '--rehearse', String(rehearse)];
+  const ready = rehearse > 0 ? /^Rehearsal .*:(\d+)\/.*#(.+)\.(.+)\n/m : /^Learners .*:(\d+)\n/m;
+  const start = async (port: string): Promise<{ server: ChildProcess; announced: string[] }> => {
+    const server = spawn(process.execPath, ['scripts/swarmbox.mjs', 'class', '--port', port, ...options]);
     let said = '';
-    const found = await new Promise<string>((done, failed) => {
+    const announced = await new Promise<string[]>((done, failed) => {
       server.stdout.on('data', (data: Buffer) => {
         said += data.toString();
-        const told = /^Learners .*:(\d+)$/m.exec(said)?.[1];
-        if (told !== undefined) done(told);
+        const match = ready.exec(said);
+        if (match) done(match.slice(1));
       });
       server.on('exit', () => failed(new Error(said)));
     });
-    return { server, port: found };
+    return { server, announced };
   };
-  let { server, port } = await start('0');
+  const first = await start('0');
+  const [port = '', code, key] = first.announced;
+  let { server } = first;
   return {
     port,
+    rehearsal: code && key ? { code, key } : undefined,
     restart: async () => {
       const ended = once(server, 'exit');
       server.kill('SIGKILL');
       await ended;
-      ({ server, port } = await start(port));
+      ({ server } = await start(port));
     },
     stop: () => {
       server.kill();

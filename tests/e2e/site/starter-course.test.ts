@@ -1,15 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { readPage } from '../../../src/publish/html.ts';
 import { locales } from '../../../src/ui/words/index.ts';
 import { homeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
+import { buildStarterCourse } from '../starter-course.ts';
 
 /* Builds the course that `swarmbox new` creates. This needs the built site, but no browser. */
-
-const swarmbox = (...args: string[]): unknown => execFileSync(process.execPath, ['src/bin/swarmbox.ts', ...args]);
 
 /** The text of a page, without the elements that match a selector. */
 function textOf(html: string, without = 'script, style'): string {
@@ -22,10 +20,7 @@ function textOf(html: string, without = 'script, style'): string {
 const leftovers = /.*(?:\{\w+[|}]|`|_PLACEHOLDER|\bundefined\b|\bNaN\b|\[object |=>).*/g;
 
 test('the pages of the starter course show whole sentences in both languages', () => {
-  const [folder, site] = [test.info().outputPath('course'), test.info().outputPath('site')];
-  swarmbox('new', folder);
-  for (const file of globSync('*/ko.mdx', { cwd: 'starter' })) cpSync(join('starter', file), join(folder, file));
-  swarmbox('build', folder, '--out', site);
+  const site = buildStarterCourse(test.info().outputPath());
   const read = (file: string): string => readFileSync(join(site, file), 'utf8');
 
   for (const locale of locales) {
