@@ -57,7 +57,7 @@ export async function walkEmbeds(tab: Tab, origin: string, told: (what: string) 
       ['a mistake in an exercise', `http://127.0.0.1:${port}/wrong`, 'error'],
     ] as const) {
       await tab.goTo(page);
-      await until(what, () => tab.evaluate<boolean>(`heard === '${event}'`), 60);
+      await until(what, () => tab.evaluate<boolean>(`heard === '${event}'`));
       told(what);
     }
   } finally {

@@ -18,7 +18,7 @@ export interface Tab {
 export type Key = 'Enter' | 'Tab' | 's' | 'v';
 
 /** Waits until `holds` returns true, for at most this many seconds. The error says what it waited for. */
-export async function until(what: string, holds: () => Promise<boolean>, seconds = 30): Promise<void> {
+export async function until(what: string, holds: () => Promise<boolean>, seconds = 60): Promise<void> {
   for (const end = Date.now() + seconds * 1000; Date.now() < end; await new Promise((next) => setTimeout(next, 150)))
     if (await holds()) return;
   throw new Error(`${what}: not within ${seconds} s`);

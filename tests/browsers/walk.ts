@@ -1,3 +1,4 @@
+import { storedKeys } from '../e2e/stored-labs.ts';
 import { until, type Tab } from './tab.ts';
 
 /** The rows of the terminal that is shown, without empty ones. */
@@ -19,8 +20,8 @@ const open = `(() => {
  */
 export async function walk(tab: Tab, address: string, told: (what: string) => void): Promise<void> {
   const shown = (): Promise<string[]> => tab.evaluate<string[]>(rows);
-  const see = async (what: string, test: (rows: string[]) => boolean, seconds?: number): Promise<void> => {
-    await until(what, async () => test(await shown()), seconds);
+  const see = async (what: string, test: (rows: string[]) => boolean): Promise<void> => {
+    await until(what, async () => test(await shown()));
     told(what);
   };
   const prompt = (lines: string[]): boolean => /^root@[\w-]+:~#$/.test(lines.at(-1) ?? '');
@@ -30,7 +31,7 @@ export async function walk(tab: Tab, address: string, told: (what: string) => vo
   };
 
   await tab.goTo(address);
-  await see('a prompt', prompt, 60);
+  await see('a prompt', prompt);
 
   await tab.evaluate(`[...document.querySelectorAll('[data-run]')].find((button) => button.offsetParent).click()`);
   // Below Safari's notice about storage, the command itself may have scrolled out of sight.
@@ -73,10 +74,12 @@ export async function walk(tab: Tab, address: string, told: (what: string) => vo
   await see('the editor', (lines) => lines.includes('1') && prompt(lines));
 
   // The browser saves a lab's script some time after its last input.
-  await new Promise((next) => setTimeout(next, 1500));
+  await until('the lab is saved', async () =>
+    (await tab.evaluate<string>(`(${String(storedKeys)})()`)).includes('grep -c edited note.txt\r'),
+  );
   await tab.goTo(address);
   // The first prompt appears while the replay has only begun, and before its notice covers the terminal.
-  await see('a prompt after a reload', (lines) => lines.includes('1') && prompt(lines), 60);
+  await see('a prompt after a reload', (lines) => lines.includes('1') && prompt(lines));
   await until('the terminal is free', () => tab.evaluate<boolean>(open));
   await tab.click(terminal);
   await line('clear; grep -c edited note.txt');

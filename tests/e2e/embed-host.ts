@@ -45,7 +45,7 @@ export class EmbeddedLab {
   }
 
   async expectRow(pattern: RegExp): Promise<void> {
-    await expect.poll(async () => (await this.rows()).some((row) => pattern.test(row)), { timeout: 30_000 }).toBe(true);
+    await expect.poll(async () => (await this.rows()).some((row) => pattern.test(row))).toBe(true);
   }
 
   /** Clicks into the terminal and types a line. */

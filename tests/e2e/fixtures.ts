@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test as base, type BrowserContext } from '@playwright/test';
+import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 
 /** Collects the uncaught errors of all pages and frames of a context. */
 function collectErrors(context: BrowserContext, errors: string[]): void {
@@ -19,6 +19,9 @@ async function showAllControls(context: BrowserContext): Promise<void> {
     }
   });
 }
+
+/** Sets the date that a page sees, for tests whose results depend on the day. Its clock keeps running from noon. */
+export const setDay = (page: Page, day: string): Promise<void> => page.clock.setSystemTime(`${day}T12:00`);
 
 /** The `test` of all browser tests. An uncaught error in any page fails the test, whoever opened that page. */
 export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string[] }>({

@@ -39,8 +39,8 @@ export class HostTerminal {
     return `root@${this.host}:~#`;
   }
 
-  async expectPrompt(timeout = 30_000): Promise<void> {
-    await expect.poll(() => this.lastRow(), { ...often, timeout }).toBe(this.prompt);
+  async expectPrompt(timeout?: number): Promise<void> {
+    await expect.poll(() => this.lastRow(), timeout ? { ...often, timeout } : often).toBe(this.prompt);
   }
 
   /** Shows the terminal, gives it the focus, and waits for its prompt. */

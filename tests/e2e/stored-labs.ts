@@ -6,7 +6,7 @@ export const expectStored = (page: Page, command: string): Promise<void> =>
   expect.poll(() => page.evaluate(storedKeys)).toContain(`${command}\r`);
 
 /** All that was typed into the labs that the browser has stored. */
-function storedKeys(): Promise<string> {
+export function storedKeys(): Promise<string> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open('swarmbox', 1);
     request.onerror = () => reject(new Error(request.error?.message));

@@ -51,7 +51,7 @@ test('without a server, a class link prepares the lab, and the board checks what
   await page.goto('/en/board/');
   await page.getByLabel(w.drop).setInputFiles(file);
   const row = page.getByRole('row', { name: /Dan/ });
-  await expect(row).toContainText(w.checked, { timeout: 30_000 });
+  await expect(row).toContainText(w.checked);
   await expect(row.getByRole('cell', { name: w.solved })).toHaveCount(1);
   await page.getByRole('textbox', { name: w.chat }).fill(`10:31 From Eve to Everyone: ${code}`);
   await page.getByRole('button', { name: w.codes }).click();

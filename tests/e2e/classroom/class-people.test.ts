@@ -10,7 +10,7 @@ import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const w = classWords.en;
-const solveFirstStep = 'docker service create --name myweb --replicas 2 nginx';
+const solveFirstStep = 'docker service create -d --name myweb --replicas 2 nginx';
 
 let server: ClassServer;
 test.beforeAll(async () => (server = await startClassServer()));

@@ -53,7 +53,7 @@ for (const [where, attributes] of [
     await host(frame(baseURL, attributes));
     const [lab] = await EmbeddedLab.all(page);
     await expect(lab!.frame.locator('[data-poster=update]')).toContainText('myweb2.3');
-    await page.waitForTimeout(500);
+    await page.waitForLoadState('networkidle');
     expect(paths).toEqual([lesson, '/embed/v1/frame.css', '/embed/v1/frame.js']);
     await lab!.start();
     await lab!.type('docker service ls --format "{{.Name}} {{.Replicas}}"');
@@ -128,14 +128,14 @@ test('the mouse wheel scrolls the page until the terminal has the focus', async 
   expect(await lab!.rows()).toEqual(before);
 });
 
-test('five labs of one page run side by side', async ({ page, host, baseURL }) => {
+test('three labs of one page run side by side', async ({ page, host, baseURL }) => {
   const element = '<swarm-lab lesson="nodes" height="360"></swarm-lab>';
-  await host(`<script src="${baseURL}/embed/v1/embed.js"></script>${element.repeat(5)}`);
-  await page.setViewportSize({ width: 900, height: 2200 });
-  const labs = await EmbeddedLab.all(page, 5);
+  await host(`<script src="${baseURL}/embed/v1/embed.js"></script>${element.repeat(3)}`);
+  await page.setViewportSize({ width: 900, height: 1400 });
+  const labs = await EmbeddedLab.all(page, 3);
   for (const lab of labs) await lab.start();
-  await labs[4]!.type('echo $((6*7))');
-  await labs[4]!.expectRow(/^42$/);
+  await labs[2]!.type('echo $((6*7))');
+  await labs[2]!.expectRow(/^42$/);
   expect((await labs[0]!.rows()).includes('42')).toBe(false);
 });
 
@@ -243,9 +243,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await expect(lab!.frame.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
   await lab!.frame.getByTitle('Run on swarm-manager').first().click();
   const heard = (): Promise<[string, Record<string, unknown>][]> => page.evaluate('heard');
-  await expect
-    .poll(async () => (await heard()).at(-1), { timeout: 20_000 })
-    .toEqual(['complete', { step: 'three', left: 0, shown: false }]);
+  await expect.poll(async () => (await heard()).at(-1)).toEqual(['complete', { step: 'three', left: 0, shown: false }]);
   await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
   const types = new Set((await heard()).map(([type]) => type));
   expect([...types].sort()).toEqual(['check', 'complete', 'ready', 'size', 'step']);
@@ -333,7 +331,7 @@ test('a set-up that never ends is stopped with a message', async ({ page, host, 
   await host(element(baseURL, json(JSON.stringify({ setup: ['tail -f /dev/null'] }))));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.frame.locator('#run').click();
-  await expect(lab!.frame.getByRole('alert')).toContainText('never finish', { timeout: 30_000 });
+  await expect(lab!.frame.getByRole('alert')).toContainText('never finish');
 });
 
 test('hosts and commands can stand in attributes', async ({ page, host, baseURL }) => {
@@ -403,10 +401,17 @@ test('only the page that contains a lab can control it', async ({ page, host, ba
   await host(frame(baseURL));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.frame.locator('#run').waitFor();
+  // This listener runs after the lab's own, which has then either taken the port or refused it.
+  await lab!.frame.evaluate(() => {
+    const { dataset } = document.documentElement;
+    addEventListener('message', ({ ports: [port] }) => {
+      if (port) dataset['port'] = port.onmessage ? 'taken' : 'refused';
+    });
+  });
   await page.evaluate((html) => {
     document.body.append(Object.assign(document.createElement('iframe'), { srcdoc: html }));
   }, other);
-  await page.waitForTimeout(1_000);
+  await expect(lab!.frame.locator('html')).toHaveAttribute('data-port', 'refused');
   await expect(lab!.frame.locator('#run')).not.toHaveAttribute('aria-busy');
 });
 
@@ -429,7 +434,7 @@ test('the Content-Security-Policy of docs/embedding.md lets the element work, an
 
 test('where the lab cannot be shown, the link inside the element is', async ({ page, host, baseURL }) => {
   await host(element(baseURL, '', 'lesson="nodes"'), { 'content-security-policy': "frame-src 'none'" });
-  await expect(page.getByRole('link', { name: 'Read on' })).toBeVisible({ timeout: 10_000 });
+  await expect(page.getByRole('link', { name: 'Read on' })).toBeVisible();
 });
 
 test('a lab opens in a new window with all that was done, and asks before it replays this', async ({

@@ -30,7 +30,6 @@ let origin = '';
 // The packages are files, which all tests share: two workers would write them at the same time.
 test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
-  test.setTimeout(180_000);
   execFileSync('npm', ['run', '-s', 'build:scorm']);
   files = unzipSync(readFileSync('scorm/jobs-en.zip'));
   const firstLesson = unzipSync(readFileSync('scorm/first-swarm-en.zip'));
@@ -75,7 +74,6 @@ const kept = async (page: Page): Promise<{ core: Core; suspend_data: string }> =
   JSON.parse((await page.evaluate(() => localStorage.getItem('cmi')))!) as { core: Core; suspend_data: string };
 
 test('a package starts, resumes, scores and completes in a learning system', async ({ page }) => {
-  test.setTimeout(180_000);
   await page.goto(origin);
   for (const [i, step] of jobs.steps.entries()) {
     const [lab] = await EmbeddedLab.all(page);
@@ -87,7 +85,7 @@ test('a package starts, resumes, scores and completes in a learning system', asy
     });
     for (const action of step.solution) await lab!.type(asCommand(jobs, action)!.line);
     const score = String(Math.round((100 * (i + 1)) / jobs.steps.length));
-    await expect.poll(async () => (await kept(page)).core.score.raw, { timeout: 60_000 }).toBe(score);
+    await expect.poll(async () => (await kept(page)).core.score.raw).toBe(score);
     const { core, suspend_data: data } = await kept(page);
     expect(core.lesson_status).toBe(i === jobs.steps.length - 1 ? 'completed' : 'incomplete');
     expect(data.length).toBeLessThan(storageLimit);

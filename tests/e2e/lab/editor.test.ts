@@ -16,9 +16,6 @@ async function openPage(page: Page, language: Language, path = 'service-modes/')
   return manager;
 }
 
-/** Monaco is large, and loads slowly on a busy machine. */
-const whileLoading = { timeout: 30_000 };
-
 /** The lines that the editor shows. */
 const text = (page: Page): Locator => page.locator('.monaco-editor .view-lines').first();
 const files = (page: Page, t = en): Locator => page.getByRole('navigation', { name: t.files });
@@ -52,7 +49,7 @@ test.describe('in Korean', () => {
   test('it completes, explains and checks Compose files', async ({ page }) => {
     const manager = await openPage(page, language);
     await manager.run("printf 'services:\\n  web:\\n    ' > stack.yml; vi stack.yml");
-    await expect(text(page)).toContainText('web:', whileLoading);
+    await expect(text(page)).toContainText('web:');
     await page.locator('.monaco-editor textarea').first().focus();
     await page.keyboard.press('Control+End');
     await page.keyboard.type('ima');
@@ -87,7 +84,7 @@ test.describe('in Korean', () => {
     const manager = await openPage(page, language, 'stack-data/');
     await page.getByRole('tab', { name: t.editor, exact: true }).click();
     // The editor first opens the lesson's own file.
-    await expect(text(page)).toContainText('image: nginx:1.25', whileLoading);
+    await expect(text(page)).toContainText('image: nginx:1.25');
     await page.locator('.monaco-editor textarea').first().focus();
     await page.keyboard.type('# mine\n');
     const stackFile = files(page, t).getByRole('button', { name: 'shop.yml' });
@@ -150,10 +147,9 @@ test('the editor takes Hangul as it is composed, and turns dark with the page', 
 });
 
 test('the first step of the last lesson is solved in the editor', async ({ page }) => {
-  test.setTimeout(120_000);
   const manager = await openPage(page, 'en', 'voting-app/');
   await page.locator('[data-step="write"] [data-run="vi app.yml"]').click();
-  await expect(text(page)).toContainText('redis:alpine', whileLoading);
+  await expect(text(page)).toContainText('redis:alpine');
   await page.locator('.monaco-editor textarea').first().focus();
   const find = async (words: string): Promise<void> => {
     await page.keyboard.press('Control+f');
@@ -171,7 +167,7 @@ test('the first step of the last lesson is solved in the editor', async ({ page 
   await page.getByRole('radio', { name: '100×', exact: true }).click();
   await manager.run('docker stack deploy -c app.yml app');
   const goal = page.locator('[data-step="write"]').getByRole('region', { name: en.goal });
-  await expect(goal).toHaveClass(/\bmet\b/, { timeout: 60_000 });
+  await expect(goal).toHaveClass(/\bmet\b/);
 });
 
 test('a phone has a light editor', async ({ browser, baseURL }) => {
@@ -187,7 +183,7 @@ test('a phone has a light editor', async ({ browser, baseURL }) => {
   await page.goto('/en/voting-app/');
   await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.map }).tap();
   await page.getByRole('tab', { name: en.editor, exact: true }).tap();
-  await expect(page.locator('.cm-content')).toContainText('image: redis:alpine', whileLoading);
+  await expect(page.locator('.cm-content')).toContainText('image: redis:alpine');
   expect(loaded.filter((url) => url.includes('CodeEditor'))).toEqual([]);
   // Long lines scroll below the line numbers.
   await expect(page.locator('.cm-gutters')).not.toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
@@ -210,7 +206,7 @@ test('a dropped file reaches the host as text, or is refused with the name of it
     await page.locator('.editor .file-area').dispatchEvent('drop', { dataTransfer: transfer });
   };
   await drop('notes.txt', [0xff, 0xfe, 0x74, 0xc7, 0x84, 0xb9, 0x0a, 0]);
-  await expect(text(page)).toHaveText('이름', whileLoading);
+  await expect(text(page)).toHaveText('이름');
   expect(await manager.output('cat notes.txt')).toBe('이름');
   await drop('old.txt', [0xc0, 0xcc, 0xb8, 0xa7, 0xc0, 0xba, 0x20, 0xb0, 0xaa]);
   await expect(page.locator('.editor')).toContainText('old.txt is saved in EUC-KR. Save it as UTF-8');

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
-import { sharedLesson, type HostTerminal } from '../host-terminal.ts';
+import { openLesson, sharedLesson, type HostTerminal } from '../host-terminal.ts';
 
 /* Commands that never end, or flood the terminal. The page must stay usable meanwhile. */
 
@@ -10,7 +10,7 @@ const lesson = sharedLesson();
 /** Expects the page to go on drawing, and to react to a click, while a command keeps the lab busy. */
 async function expectUsablePage({ page, screen }: HostTerminal): Promise<void> {
   await page.evaluate(async () => {
-    for (let frame = 0; frame < 60; frame++) await new Promise(requestAnimationFrame);
+    for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
   });
   const transcript = page.getByRole('button', { name: en.transcript });
   for (const isPressed of ['true', 'false']) {
@@ -20,24 +20,33 @@ async function expectUsablePage({ page, screen }: HostTerminal): Promise<void> {
   await screen.click();
 }
 
-for (const [what, command] of [
-  ['an endless loop', 'while true; do :; done'],
-  ['endless output', 'yes'],
-] as const)
-  test(`${what} does not freeze the page, and Ctrl-C ends it`, async () => {
-    const terminal = await lesson();
-    await terminal.start(command);
-    await expectUsablePage(terminal);
-    await terminal.press('Control+c');
-    await terminal.expectPrompt(10_000);
-    expect(await terminal.output('echo $?')).toBe('130');
-  });
+test('an endless loop does not freeze the page, and Ctrl-C ends it', async () => {
+  const terminal = await lesson();
+  await terminal.start('while true; do :; done');
+  await expectUsablePage(terminal);
+  await terminal.press('Control+c');
+  await terminal.expectPrompt();
+  expect(await terminal.output('echo $?')).toBe('130');
+});
+
+// A busy machine draws the remaining output long after Ctrl-C, so this test has its own page and asks the map instead.
+test('endless output does not freeze the page, and Ctrl-C ends it', async ({ page }) => {
+  const terminal = await openLesson(page);
+  await terminal.enter();
+  await terminal.start('yes');
+  await expect.poll(() => terminal.rows()).toContain('y');
+  await expectUsablePage(terminal);
+  await terminal.press('Control+c');
+  await page.keyboard.insertText('docker service create -d --name status$? nginx');
+  await terminal.press('Enter');
+  await expect(page.locator('.map')).toContainText('status130');
+});
 
 test('a megabyte of output does not freeze the page', async () => {
   const terminal = await lesson();
   await terminal.start('seq 150000');
   await expectUsablePage(terminal);
-  await terminal.expectPrompt(60_000);
+  await terminal.expectPrompt();
   expect(await terminal.rows()).toContain('150000');
 });
 

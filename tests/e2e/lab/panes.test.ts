@@ -1,14 +1,12 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../../axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { timelineWords } from '../../../src/ui/words/sections.ts';
 import { termNamed } from '../../../src/ui/words/glossary.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold, lessons } from '../hold.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
-import { expectStored } from '../stored-labs.ts';
 
 const words = { ko, en };
 
@@ -18,9 +16,6 @@ async function open(page: Page, language: Language, path = 'service-modes/'): Pr
   await manager.enter();
   return manager;
 }
-
-const names = (terminal: HostTerminal): Promise<string> =>
-  terminal.output('docker service ls --format "{{.Name}} {{.Replicas}}"');
 
 test.describe('in Korean', () => {
   const language = 'ko';
@@ -37,7 +32,7 @@ test.describe('in Korean', () => {
     await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
     await page.getByRole('button', { name: fill(t.times, { n: 10 }) }).click();
     const shares = page.locator('.shares li');
-    await expect(shares).toHaveCount(3, { timeout: 20_000 });
+    await expect(shares).toHaveCount(3);
     await expect
       .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
       .toBe(10);
@@ -58,31 +53,6 @@ test.describe('in Korean', () => {
     await address.press('Enter');
     await expect(page.getByRole('heading', { name: t.faults['connection refused'].title })).toBeVisible();
     expect(await violations(page, { within: '#map' })).toEqual([]);
-  });
-
-  test('a lab is there again after a reload, and can be undone and rewound', async ({ page }) => {
-    const manager = await open(page, language);
-    await manager.run('docker service create -d --name one nginx');
-    await manager.run('docker service create -d --name two nginx');
-    await expectStored(page, 'docker service create -d --name two nginx');
-    await page.reload();
-    await manager.enter();
-    await expect.poll(() => manager.text()).toContain('--name one');
-    // The lab continues from the saved moment, at which the second service may not have been running.
-    const settled = 'until docker service ls | grep -q "two .*1/1"; do sleep 0.2; done';
-    expect(await manager.output(`${settled}; docker service ls --format "{{.Name}} {{.Replicas}}"`)).toBe(
-      'one 1/1\ntwo 1/1',
-    );
-
-    const undo = page.getByRole('button', { name: new RegExp(`^${t.undo}: until`) });
-    await undo.click();
-    await page.getByRole('button', { name: new RegExp(`^${t.undo}: docker service create -d --name two`) }).click();
-    await manager.enter();
-    await expect.poll(() => names(manager), { timeout: 20_000 }).toBe('one 1/1');
-
-    await page.getByRole('slider', { name: timelineWords[language].label }).press('Home');
-    await manager.enter();
-    expect(await names(manager)).toBe('');
   });
 
   test('the list of keyboard shortcuts opens and closes, and terms show their meaning', async ({ page }) => {

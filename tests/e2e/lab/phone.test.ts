@@ -81,10 +81,12 @@ test('Send sends the line while the keyboard is open', async ({ page }) => {
 
 test('the terminal follows its output after the text was shown, and scrolls by touch', async ({ page }) => {
   const terminal = await openTerminal(page);
-  await send(page, 'sleep 3; seq 200');
+  // The output comes while the text is shown: the solved goal proves that the line has run to its end.
+  await send(page, 'sleep 900; seq 200; docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
   await closeKeyboard(page);
   await tab(page, 'text').tap();
-  await page.waitForTimeout(5000);
+  await page.getByRole('radio', { name: '1000×', exact: true, includeHidden: true }).dispatchEvent('click');
+  await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
   await tab(page, 'terminal').tap();
   await expect.poll(() => terminal.rows()).toContain('200');
   await terminal.expectPrompt();
@@ -165,7 +167,7 @@ test('docker service ps can be read as a table at 360 px', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const terminal = await openTerminal(page);
   await send(page, 'docker service create --name myweb --replicas 2 nginx');
-  await expect.poll(() => terminal.text(), { timeout: 20_000 }).toContain('converged');
+  await expect.poll(() => terminal.text()).toContain('converged');
   await terminal.expectPrompt();
   await send(page, 'docker service ps myweb');
   await closeKeyboard(page);
@@ -177,21 +179,19 @@ test('docker service ps can be read as a table at 360 px', async ({ page }) => {
   await expect(table.getByRole('cell', { name: 'myweb.1' })).toBeInViewport({ ratio: 1 });
 });
 
-for (const language of languages)
-  test(`a solved step leads on from the terminal and from the map: ${language}`, async ({ page }) => {
-    const t = words[language];
-    await openTerminal(page, language);
-    const onwards = page.locator('.sticky-step').getByRole('button', { name: t.readOn });
-    await expect(onwards).toBeHidden();
-    await send(page, 'docker service create --name myweb --replicas 2 -p 80:80 nginx', language);
-    await closeKeyboard(page);
-    await expect(onwards).toBeVisible({ timeout: 30_000 });
-    await tab(page, 'map', language).tap();
-    await onwards.tap();
-    await expect(page.locator('[data-step="replicated"] .afterwards')).toBeInViewport();
-    await page.getByRole('button', { name: t.next, exact: true }).tap();
-    await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
-  });
+test('a solved step leads on from the terminal and from the map', async ({ page }) => {
+  await openTerminal(page, 'ko');
+  const onwards = page.locator('.sticky-step').getByRole('button', { name: ko.readOn });
+  await expect(onwards).toBeHidden();
+  await send(page, 'docker service create -d --name myweb --replicas 2 -p 80:80 nginx', 'ko');
+  await closeKeyboard(page);
+  await expect(onwards).toBeVisible();
+  await tab(page, 'map', 'ko').tap();
+  await onwards.tap();
+  await expect(page.locator('[data-step="replicated"] .afterwards')).toBeInViewport();
+  await page.getByRole('button', { name: ko.next, exact: true }).tap();
+  await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
+});
 
 test('a command that is sent before the emulator is there is shown, and runs', async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);

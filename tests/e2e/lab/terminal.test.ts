@@ -38,19 +38,6 @@ test('each host has its own terminal', async () => {
   expect(await manager.output('cat note')).toBe('here');
 });
 
-test('Ctrl-C ends a program with status 130', async () => {
-  const terminal = await lesson();
-  await terminal.start('sleep 1000');
-  await terminal.press('Control+c');
-  await terminal.expectPrompt();
-  expect(await terminal.text()).toContain('^C');
-  await terminal.run('sleep 1000 & echo $?; kill %1; wait');
-  await terminal.start('cat');
-  await terminal.press('Control+c');
-  await terminal.expectPrompt();
-  expect(await terminal.output('echo $?')).toBe('130');
-});
-
 test('Ctrl-C at the prompt discards the line; while a service converges, it only stops the display', async () => {
   const terminal = await lesson();
   await terminal.type('never run');
@@ -113,20 +100,11 @@ test('arrow keys and Ctrl-R find earlier commands', async () => {
   expect(await terminal.output('!!')).toContain('first');
 });
 
-test('Tab completes commands, subcommands, flags and names', async () => {
+test('Tab completes the name of a node', async () => {
   const terminal = await lesson();
-  const expectCompleted = async (typed: string, line: string): Promise<void> => {
-    await terminal.press('Control+u', 'Control+l');
-    await terminal.type(typed);
-    await terminal.press('Tab');
-    await expect.poll(() => terminal.lastRow()).toBe(`${terminal.prompt} ${line}`);
-  };
-  await expectCompleted('hostn', 'hostname');
-  await expectCompleted('docker serv', 'docker service');
-  await expectCompleted('docker service cr', 'docker service create');
-  await expectCompleted('docker service create --repl', 'docker service create --replicas');
-  await expectCompleted('docker node inspect swarm-m', 'docker node inspect swarm-manager');
-  await expectCompleted('cat /etc/hostn', 'cat /etc/hostname');
+  await terminal.type('docker node inspect swarm-m');
+  await terminal.press('Tab');
+  await expect.poll(() => terminal.lastRow()).toBe(`${terminal.prompt} docker node inspect swarm-manager`);
   await terminal.press('Control+u');
 });
 

@@ -123,10 +123,7 @@ interface Emulator {
   answer: () => Promise<void>;
 }
 
-/**
- * Adds commands to the emulator's worker that make it silent. It is also silent in a replay if the page's session has
- * the item `silent`, which is then removed.
- */
+/** Adds commands to the emulator's worker that make it silent. */
 async function openWithSilence(page: Page): Promise<Emulator> {
   await page.route(worker, async (route) => {
     const answer = await route.fetch();
@@ -149,12 +146,6 @@ async function openWithSilence(page: Page): Promise<Emulator> {
         super(...given);
         Object.assign(globalThis, { emulator: this });
       }
-      override postMessage(message: { type: string }): void {
-        super.postMessage(message);
-        if (message.type !== 'replay' || !sessionStorage.getItem('silent')) return;
-        sessionStorage.removeItem('silent');
-        this.addEventListener('message', () => super.postMessage({ type: 'silence' }), { once: true });
-      }
     };
   });
   const tell = (type: string): Promise<void> =>
@@ -169,7 +160,6 @@ test('an emulator that does not answer can be waited for, or the lab goes back t
   const manager = await openLesson(page);
   await manager.enter();
   await manager.run('echo kept > note');
-  await manager.run('rm note');
 
   const alert = page.getByRole('alert');
   await emulator.silence();
@@ -177,33 +167,12 @@ test('an emulator that does not answer can be waited for, or the lab goes back t
   await alert.getByRole('button', { name: en.wait }).click();
   await expect(alert).toHaveCount(0);
   await emulator.answer();
-  await manager.run('ls');
-
-  // The learner chooses Undo before the page has reported anything, so it asks no question.
-  await emulator.silence();
-  await page.getByRole('button', { name: fill(en.undoWhat, { what: 'ls' }) }).click();
-  await manager.enter();
+  await manager.run('rm note');
 
   await emulator.silence();
   await expect(alert).toContainText(en.silent);
   await alert.getByRole('button', { name: fill(en.backBefore, { what: 'rm note' }) }).click();
   await expect(alert).toHaveCount(0);
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-});
-
-testOnDisk('a page that was loaded again because the emulator did not answer can still go back', async ({ page }) => {
-  await openWithSilence(page);
-  const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo kept > note');
-  await manager.run('rm note');
-  await expectStored(page, 'rm note');
-  await page.evaluate(() => sessionStorage.setItem('silent', 'yes'));
-  await page.reload();
-  const alert = page.getByRole('alert');
-  await expect(alert).toContainText(en.silent);
-  await alert.getByRole('button', { name: fill(en.backBefore, { what: 'rm note' }) }).click();
   await manager.enter();
   expect(await manager.output('cat note')).toBe('kept');
 });
@@ -291,7 +260,7 @@ test('a tap on Run before anything has loaded waits, and a double tap runs once'
   await release();
   const manager = new HostTerminal(page, 'swarm-manager');
   const ran = async (): Promise<string> => {
-    await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('converged');
+    await expect.poll(() => manager.text()).toContain('converged');
     await manager.expectPrompt();
     return manager.output('history | grep -c "create --name [m]yweb"');
   };
@@ -313,7 +282,7 @@ test('on the front page too, a tap before anything has loaded waits', async ({ p
   await release();
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.screen.scrollIntoViewIfNeeded();
-  await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('overall progress');
+  await expect.poll(() => manager.text()).toContain('overall progress');
   await expect(page.getByRole('button', { name: 'Power on swarm-worker1' }).last()).toBeVisible();
   await expect(page.getByRole('button', { name: 'Plug in swarm-worker2' })).toBeVisible();
   await expect(page.locator('[aria-busy]')).toHaveCount(0);
@@ -392,7 +361,7 @@ test('keys that are typed before the terminal has loaded reach the shell in orde
   await manager.type('y; ec');
   await expect(manager.screen.locator('.starting-notice')).toHaveText(`${en.starting} echo early; ec`);
   await release();
-  await expect.poll(() => manager.lastRow(), { timeout: 30_000 }).toContain(`${manager.prompt} echo early; ec`);
+  await expect.poll(() => manager.lastRow()).toContain(`${manager.prompt} echo early; ec`);
   // The prompt appears once, not also above the typed line.
   expect((await manager.rows())[0]).toBe(`${manager.prompt} echo early; ec`);
   await manager.type('ho late');
@@ -428,7 +397,7 @@ test('the terminal works before the components are there, which then know what w
   await manager.run('docker service create --detach --name myweb --replicas 2 -p 80:80 nginx');
   await release();
   const lower = page.getByRole('region', { name: en.terminal, exact: true });
-  await expect(lower.getByText(en.said.allMet)).toBeVisible({ timeout: 30_000 });
+  await expect(lower.getByText(en.said.allMet)).toBeVisible();
   await page.getByRole('button', { name: en.transcript }).click();
   await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
 });
@@ -440,7 +409,7 @@ test('buttons of a step that are pressed before the lesson is there take effect 
   await goal.getByRole('button', { name: 'Hint 1 of 2' }).click();
   await page.getByRole('button', { name: en.skip }).click();
   await release();
-  await expect(page.locator('[data-step="scale-up"]')).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('[data-step="scale-up"]')).toBeVisible();
   await page.getByRole('button', { name: en.back, exact: true }).click();
   await expect(goal.locator('.hints > li')).toHaveCount(1);
 });

@@ -16,7 +16,6 @@ async function openChallenge(page: Page, id: string, language: Language): Promis
 const goal = (page: Page): Locator => page.locator('.goal');
 
 test('a challenge from the front page to the next one, by typing', async ({ page }) => {
-  test.setTimeout(120_000);
   await page.goto('/en/');
   await page.getByRole('link', { name: 'Stuck at 0/3' }).click();
   const manager = new HostTerminal(page, 'swarm-manager');
@@ -31,11 +30,9 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
-  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/, {
-    timeout: 30_000,
-  });
+  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/);
   await page.getByRole('radio', { name: '10×', exact: true }).click();
-  await expect(goal(page)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
+  await expect(goal(page)).toHaveClass(/\bmet\b/);
 
   const report = page.locator('.ending');
   await expect(report).toContainText(/Time taken: \d min/);
@@ -54,20 +51,19 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
   test('a loose cable is not drawn, nor called good, and is plugged in again on the map', async ({ page }) => {
-    test.setTimeout(120_000);
     await openChallenge(page, 'sometimes', 'ko');
     const t = words.ko;
     await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
     await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
     const worker = page.getByRole('region', { name: 'swarm-worker1' });
-    await expect(worker).toContainText('Ready', { timeout: 30_000 });
+    await expect(worker).toContainText('Ready');
     await expect(worker.locator('.faulty')).toHaveCount(0);
     await worker.getByRole('button', { name: t.toolsOf.replace('{host}', 'swarm-worker1') }).tap();
     const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
     await expect(link).toHaveValue('unknown');
     await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
     await expect(link).toHaveValue('good');
-    await expect(page.locator('.sticky-step')).toContainText('5/5', { timeout: 40_000 });
+    await expect(page.locator('.sticky-step')).toContainText('5/5');
     await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
     await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -67,6 +67,9 @@ for (const size of [
     await expect(step.getByText(en.verdict.wrong)).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.verdict .because')).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.quiz label').first()).toHaveClass(/\bbad\b/);
+    await expect(step.locator('.quiz label').last()).toContainText(en.answer);
+    // A prediction isn't graded as a question is.
+    await expect(step.getByRole('region', { name: en.predict }).getByText(en.wrong)).toHaveCount(0);
     await step.getByRole('button', { name: en.readOn }).click();
     await expect(step.locator('.afterwards > :first-child')).toBeInViewport();
     expect(await smallTexts(page)).toEqual([]);

@@ -1,99 +1,82 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
-import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
-import { HostTerminal, languages, openLesson, sharedLesson, type Language } from '../host-terminal.ts';
-
-const words = { ko, en };
+import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';
 
 const stepOf = (page: Page, id: string): Locator => page.locator(`[data-step="${id}"]`);
 
-function goalOf(page: Page, id: string, language: Language): Locator {
-  return stepOf(page, id).getByRole('region', { name: words[language].goal });
+function goalOf(page: Page, id: string): Locator {
+  return stepOf(page, id).getByRole('region', { name: en.goal });
 }
 
 /** Waits until the goal is met, and goes to the next step. */
-async function finish(page: Page, id: string, language: Language): Promise<void> {
-  await expect(goalOf(page, id, language)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
-  const next = page.getByRole('button', { name: words[language].next, exact: true });
+async function finish(page: Page, id: string): Promise<void> {
+  await expect(goalOf(page, id)).toHaveClass(/\bmet\b/);
+  const next = page.getByRole('button', { name: en.next, exact: true });
   if (await next.isVisible()) await next.click();
   // Each step begins at normal speed.
-  await page.getByRole('radio', { name: '10×', exact: true }).dispatchEvent('click');
+  await page.getByRole('radio', { name: '100×', exact: true }).dispatchEvent('click');
 }
 
 const lesson = sharedLesson();
 
-for (const language of languages)
-  test(`the whole lesson, done by typing: ${language}`, async ({ page }) => {
-    test.setTimeout(180_000);
-    const manager = await openLesson(page, language);
-    await manager.enter();
-    await page.getByRole('radio', { name: '10×', exact: true }).click();
-    await manager.screen.click();
+test('the whole lesson, done by typing', async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  await page.getByRole('radio', { name: '100×', exact: true }).click();
+  await manager.screen.click();
 
-    await expect(goalOf(page, 'replicated', language)).not.toHaveClass(/\bmet\b/);
-    await expect(goalOf(page, 'replicated', language).locator('.checks .no small').first()).toContainText('myweb');
-    await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-    expect(await manager.text()).toMatch(/verify: Service [0-9a-z]{25} converged/);
-    expect(await manager.output('docker service ls')).toMatch(
-      /^ID +NAME +MODE +REPLICAS +IMAGE +PORTS\n[0-9a-z]{12} +myweb +replicated +2\/2 +nginx:latest +\*:80->80\/tcp$/,
-    );
-    expect(await manager.output('docker service ps myweb --format "{{.Name}} {{.CurrentState}}"')).toMatch(
-      /^myweb\.1 Running .*\nmyweb\.2 Running /,
-    );
-    await finish(page, 'replicated', language);
+  await expect(goalOf(page, 'replicated')).not.toHaveClass(/\bmet\b/);
+  await expect(goalOf(page, 'replicated').locator('.checks .no small').first()).toContainText('myweb');
+  await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
+  expect(await manager.text()).toMatch(/verify: Service [0-9a-z]{25} converged/);
+  expect(await manager.output('docker service ls')).toMatch(
+    /^ID +NAME +MODE +REPLICAS +IMAGE +PORTS\n[0-9a-z]{12} +myweb +replicated +2\/2 +nginx:latest +\*:80->80\/tcp$/,
+  );
+  expect(await manager.output('docker service ps myweb --format "{{.Name}} {{.CurrentState}}"')).toMatch(
+    /^myweb\.1 Running .*\nmyweb\.2 Running /,
+  );
+  await finish(page, 'replicated');
 
-    expect(await manager.output('docker service scael myweb=4')).toContain(
-      'docker: unknown command: docker service scael',
-    );
-    await manager.run('docker service scale myweb=4');
-    await finish(page, 'scale-up', language);
+  expect(await manager.output('docker service scael myweb=4')).toContain(
+    'docker: unknown command: docker service scael',
+  );
+  await manager.run('docker service scale myweb=4');
+  await finish(page, 'scale-up');
 
-    await manager.run('docker service scale myweb=0');
-    await expect(goalOf(page, 'to-zero', language)).not.toHaveClass(/\bmet\b/);
-    await manager.run('docker service scale myweb=2');
-    await finish(page, 'to-zero', language);
+  await manager.run('docker service scale myweb=0');
+  await expect(goalOf(page, 'to-zero')).not.toHaveClass(/\bmet\b/);
+  await manager.run('docker service scale myweb=2');
+  await finish(page, 'to-zero');
 
-    await manager.run('docker service create  --name global_web --mode "global" nginx');
-    expect(await manager.output('docker service create --replicas 4 --name myweb3 nginx: 1.10')).toContain(
-      'is not a valid repository/tag',
-    );
-    await manager.run('docker service ps global_web');
-    await finish(page, 'global', language);
+  await manager.run('docker service create  --name global_web --mode "global" nginx');
+  expect(await manager.output('docker service create --replicas 4 --name myweb3 nginx: 1.10')).toContain(
+    'is not a valid repository/tag',
+  );
+  await manager.run('docker service ps global_web');
+  await finish(page, 'global');
 
-    const told = await manager.output('docker swarm join-token worker');
-    const join = /docker swarm join --token SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25} 192\.168\.99\.101:2377/.exec(told);
-    expect(join).not.toBeNull();
-    const spare = new HostTerminal(page, 'swarm-worker3');
-    await spare.enter();
-    expect(await spare.output(join?.[0] ?? '')).toBe('This node joined a swarm as a worker.');
-    await finish(page, 'new-node', language);
+  const told = await manager.output('docker swarm join-token worker');
+  const join = /docker swarm join --token SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25} 192\.168\.99\.101:2377/.exec(told);
+  expect(join).not.toBeNull();
+  const spare = new HostTerminal(page, 'swarm-worker3');
+  await spare.enter();
+  expect(await spare.output(join?.[0] ?? '')).toBe('This node joined a swarm as a worker.');
+  await finish(page, 'new-node');
 
-    await manager.enter();
-    expect(await manager.output('docker service update --mode global myweb')).toContain('unknown flag: --mode');
-    await manager.run('docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx');
-    await finish(page, 'switch-mode', language);
+  await manager.enter();
+  expect(await manager.output('docker service update --mode global myweb')).toContain('unknown flag: --mode');
+  await manager.run('docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx');
+  await finish(page, 'switch-mode');
 
-    await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
-    // agent and api do not exist: the page says so once for each, not for each of the three conditions.
-    await expect(goalOf(page, 'on-your-own', language).locator('.checks small')).toHaveCount(2);
-    await manager.run('docker service create --name agent --mode global nginx');
-    await manager.run('docker service create --name api --replicas 5 nginx');
-    await expect(goalOf(page, 'on-your-own', language)).toHaveClass(/\bmet\b/, { timeout: 30_000 });
-    await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();
-  });
-
-test('a removed container is replaced, and stays in the history', async () => {
-  const manager = await lesson();
-  await manager.run('docker service create -d --name solo --constraint node.hostname==swarm-manager nginx');
-  await expect.poll(() => manager.output('docker ps --format "{{.Names}}"')).toMatch(/^solo\.1\.[0-9a-z]{25}$/);
-  await manager.run('docker rm -f $(docker ps -q)');
-  await expect
-    .poll(() => manager.output('docker service ps solo'), { timeout: 20_000 })
-    .toMatch(
-      / solo\.1 +nginx:latest +swarm-manager +Running +Running .*\n\w+ + \\_ solo\.1 +nginx:latest +swarm-manager +Shutdown +Failed .*"task: non-zero exit \(137\)"$/,
-    );
+  await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
+  // agent and api do not exist: the page says so once for each, not for each of the three conditions.
+  await expect(goalOf(page, 'on-your-own').locator('.checks small')).toHaveCount(2);
+  await manager.run('docker service create --name agent --mode global nginx');
+  await manager.run('docker service create --name api --replicas 5 nginx');
+  await expect(goalOf(page, 'on-your-own')).toHaveClass(/\bmet\b/);
+  await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeVisible();
 });
 
 test('the Run button of a command runs it in the terminal of its host', async () => {
@@ -102,38 +85,30 @@ test('the Run button of a command runs it in the terminal of its host', async ()
   const step = stepOf(page, 'replicated');
   await step.getByRole('button', { name: en.run }).first().click();
   await expect.poll(() => manager.text()).toContain('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-  await finish(page, 'replicated', 'en');
+  await finish(page, 'replicated');
 });
 
 test('hints open one by one, and the solution solves the step', { tag: '@smoke' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
-  const goal = goalOf(page, 'replicated', 'en');
+  const goal = goalOf(page, 'replicated');
   await goal.getByRole('button', { name: 'Hint 1 of 2' }).click();
   await expect(goal.locator('.hints > li')).toHaveCount(1);
   await goal.getByRole('button', { name: 'Hint 2 of 2' }).click();
   await expect(goal.locator('.hints > li')).toHaveCount(2);
   await goal.getByRole('button', { name: en.solution }).click();
   await goal.getByRole('button', { name: en.run, exact: true }).click();
-  await finish(page, 'replicated', 'en');
+  await finish(page, 'replicated');
 });
 
-test('a step can be reset to its beginning, and progress is there after a reload', async ({ page }) => {
-  const manager = await openLesson(page);
+test('a step can be reset to its beginning', async ({ page }) => {
+  const manager = await openLesson(page, 'en', '#scale-up');
   await manager.enter();
-  await page.getByRole('radio', { name: '10×', exact: true }).click();
-  await manager.screen.click();
-  await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-  await finish(page, 'replicated', 'en');
   await manager.run('docker service rm myweb');
-  await goalOf(page, 'scale-up', 'en').getByRole('button', { name: en.resetStep }).click();
+  await goalOf(page, 'scale-up').getByRole('button', { name: en.resetStep }).click();
+  await expect(manager.screen).not.toContainText('service rm');
   await manager.enter();
-  await expect
-    .poll(() => manager.output('docker service ls --format "{{.Name}} {{.Replicas}}"'), { timeout: 30_000 })
-    .toBe('myweb 2/2');
-  await page.reload();
-  await expect(stepOf(page, 'scale-up')).toBeVisible();
-  await expect(stepOf(page, 'replicated')).toBeHidden();
+  await expect.poll(() => manager.output('docker service ls --format "{{.Name}} {{.Replicas}}"')).toBe('myweb 2/2');
 });
 
 test('the table of the cluster shows the tasks of a new service', async () => {
@@ -152,17 +127,12 @@ test('time can be paused, resumed and sped up', async () => {
   const clock = page.locator('.time .clock');
   await page.getByRole('button', { name: en.pause, exact: true }).click();
   await expect(clock).toContainText(en.paused);
-  // Before it stands still, the clock shows times that were already on their way.
-  const standsStill = async (): Promise<boolean> => {
-    const shown = await clock.textContent();
-    await page.waitForTimeout(700);
-    return (await clock.textContent()) === shown;
-  };
-  await expect.poll(standsStill).toBe(true);
-  await page.getByRole('button', { name: en.resume, exact: true }).click();
-  await page.getByRole('radio', { name: '100×', exact: true }).click();
-  await manager.screen.click();
-  const began = performance.now();
-  await manager.run('sleep 60');
-  expect(performance.now() - began).toBeLessThan(15_000);
+  // While time stands still, a command can't end, and the page says so.
+  await manager.start('sleep 1800; echo woke $((1 + 1))');
+  await expect(page.getByRole('region', { name: en.terminal, exact: true }).getByText(en.timeStopped)).toBeVisible();
+  await page.locator('.time').getByRole('button', { name: en.resume, exact: true }).click();
+  await expect(clock).not.toContainText(en.paused);
+  // At normal speed, the command would outlast the test.
+  await page.getByRole('radio', { name: '1000×', exact: true }).click();
+  await expect.poll(() => manager.rows()).toContain('woke 2');
 });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { readLesson } from '../../content.ts';
 import { recallWords } from '../../../src/ui/words/sections.ts';
-import { test } from '../fixtures.ts';
+import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 test('a known command is asked for by what it does, and one click away', async ({ page }) => {
@@ -11,17 +11,18 @@ test('a known command is asked for by what it does, and one click away', async (
   await known.getByText(recallWords.en.show).click();
   await known.getByRole('button', { name: 'Run' }).click();
   const manager = new HostTerminal(page, 'swarm-manager');
-  await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('docker service ps web');
+  await expect.poll(() => manager.text()).toContain('docker service ps web');
 });
 
 test('a lesson that is begun on another day opens with a reason and commands of the one before', async ({ page }) => {
   const lookBack = page.locator('.look-back');
+  await setDay(page, '2027-01-13');
   await page.goto('/ko/service-modes/');
   await expect(lookBack).toBeHidden();
   await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-day'))).not.toBeNull();
   await page.goto('/ko/self-healing/');
   await expect(lookBack).toBeHidden();
-  await page.evaluate(() => localStorage.setItem('swarmbox:last-day', 'yesterday'));
+  await setDay(page, '2027-01-14');
   await page.goto('/ko/node-failure/');
   await expect(lookBack).toContainText(recallWords.ko.lookBack);
   await lookBack.getByText(recallWords.ko.showAnswer).click();

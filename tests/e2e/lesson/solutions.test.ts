@@ -27,7 +27,6 @@ for (const [i, [lesson, language]] of walks.entries())
     `${lesson.id}, solved step by step in the terminals: ${language}`,
     { tag: [`@${lesson.id}`, ...(i > 0 ? ['@full'] : [])] },
     async ({ page }) => {
-      test.setTimeout(180_000);
       const t = words[language];
       await page.goto(`/${language}/${lesson.id}/`);
       const manager = new HostTerminal(page, 'swarm-manager');
@@ -66,7 +65,7 @@ for (const [i, [lesson, language]] of walks.entries())
           const right = typeof answer === 'string' ? options[answer]![language] : await hostOf('@mysql');
           await step.getByText(right, { exact: true }).click();
         }
-        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/, { timeout: 30_000 });
+        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/);
         const next = page.getByRole('button', { name: t.next, exact: true });
         if (await next.isVisible()) await next.click();
       }

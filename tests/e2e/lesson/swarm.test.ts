@@ -18,7 +18,7 @@ async function open(page: Page, lesson: string, language: Language): Promise<Hos
 
 async function finish(page: Page, step: string, language: Language): Promise<void> {
   const goal = page.locator(`[data-step="${step}"]`).getByRole('region', { name: words[language].goal });
-  await expect(goal).toHaveClass(/\bmet\b/, { timeout: 30_000 });
+  await expect(goal).toHaveClass(/\bmet\b/);
   const next = page.getByRole('button', { name: words[language].next, exact: true });
   if (await next.isVisible()) await next.click();
 }
@@ -84,7 +84,7 @@ test.describe('in Korean', () => {
     // The managers show the host as Ready until they have missed its heartbeats for a while.
     await press(page.getByRole('button', { name: t.settle }));
     await expect(host).toContainText('Down');
-    await expect(page.getByRole('status').filter({ hasText: t.settled })).toBeAttached({ timeout: 20_000 });
+    await expect(page.getByRole('status').filter({ hasText: t.settled })).toBeAttached();
     await finish(page, 'power-off', language);
 
     await manager.screen.click();

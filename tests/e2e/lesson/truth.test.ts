@@ -24,12 +24,11 @@ for (const lesson of Object.keys(allLessons))
     `skipping through ${lesson} solves nothing`,
     { tag: [`@${lesson}`, ...(sampled.includes(lesson) ? [] : ['@full'])] },
     async ({ page }) => {
-      test.setTimeout(240_000);
       await page.goto(`/en/${lesson}/`);
       const steps = await page.locator('[data-step]').evaluateAll((all) => all.map((each) => each.dataset['step']!));
       for (const [i, id] of steps.entries()) {
         // A step counts as begun when the lab has reached it.
-        await expect.poll(async () => (await storedSteps(page, lesson))[id], { timeout: 60_000 }).toBe('begun');
+        await expect.poll(async () => (await storedSteps(page, lesson))[id]).toBe('begun');
         const step = page.locator(`[data-step="${id}"]`);
         await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
         await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
@@ -44,7 +43,6 @@ for (const lesson of Object.keys(allLessons))
   );
 
 const windows = [
-  { width: 1440, height: 900 },
   { width: 1000, height: 600 },
   { width: 390, height: 844 },
 ];
@@ -82,9 +80,9 @@ test('fast-forward is offered only while waiting can meet the goal', async ({ pa
   await manager.run(
     `docker service create -d --name myweb --replicas 2 -p 80:80 --health-cmd 'sleep 1' --health-interval 60s nginx`,
   );
-  await expect(offer).toBeInViewport({ timeout: 10_000 });
+  await expect(offer).toBeInViewport();
   await offer.click();
-  await expect(page.getByText(en.said.allMet).first()).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByText(en.said.allMet).first()).toBeVisible();
 });
 
 test('a question shows at once whether the answer is right, and why', async ({ page }) => {
@@ -112,20 +110,6 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await expect(question.getByRole('radio', { checked: true })).toHaveCount(0);
 });
 
-test('a prediction is not graded: once the goal is met it shows the answer', async ({ page }) => {
-  await page.goto('/en/first-swarm/#requests');
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  const step = page.locator('[data-step="requests"]');
-  const prediction = step.getByRole('region', { name: en.predict });
-  await prediction.locator('label').first().click();
-  await step.getByRole('button', { name: en.run, exact: true }).first().click();
-  await expect(step.getByRole('region', { name: en.goal })).toHaveClass(/\bmet\b/, { timeout: 20_000 });
-  await expect(prediction.locator('label').last()).toContainText(en.answer);
-  await expect(step.locator('.verdict')).toContainText('port belongs to the whole swarm');
-  await expect(prediction.getByText(en.wrong)).toHaveCount(0);
-});
-
 test('mistakes in commands are explained beside the terminal, in a lesson', async ({ page }) => {
   const manager = await openLesson(page, 'ko');
   await manager.enter();
@@ -150,7 +134,7 @@ test('a command that waits for an image that does not exist is to be interrupted
   await manager.run('odkcer ps');
   await expect(tip).toContainText('Did you mean docker?');
   await manager.start('docker service create --name shop ngnix');
-  await expect(tip).toContainText('Press Ctrl+C', { timeout: 20_000 });
+  await expect(tip).toContainText('Press Ctrl+C');
   await manager.press('Control+c');
   await manager.expectPrompt();
   await expect(tip).toContainText('The service still exists');

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { generateIncident } from '../../../src/features/on-call/model/generate.ts';
-import { test } from '../fixtures.ts';
+import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 test('the review quotes the evidence, can be saved and shared, and leads back into the lab', async ({
@@ -13,6 +13,8 @@ test('the review quotes the evidence, can be saved and shared, and leads back in
   const { host, line } = fault.diagnosis.at(-1)!;
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  // The shared text has a date if the incident is that of the day.
+  await setDay(page, '2027-01-13');
   await page.goto('/en/on-call/#incident=1-easy-1');
   const terminal = new HostTerminal(page, host);
   await terminal.enter();

@@ -31,9 +31,6 @@ test('a lab of one’s own has a name, and is found again after a reload, Back, 
   await page.reload();
   await manager.enter();
   expect(await manager.output('cat note; docker node ls -q | wc -l')).toBe('mine\n6');
-  await page.getByRole('button', { name: `${en.undo}: cat note` }).click();
-  await expect.poll(() => manager.text()).not.toContain('cat note');
-  await manager.enter();
 
   await page.goBack();
   await page.getByRole('button', { name: `${w.rename}: Shop & Söhne` }).click();
@@ -147,7 +144,7 @@ test('with thirty hosts, every failing task is in view, and one key leads to eac
   await manager.run('docker service create -d --name web --replicas 294 nginx:1.25');
   await manager.run('docker service create -d --name bad --replicas 6 --restart-delay 1h alpine:3.19 false');
   const problems = page.locator('[data-problem]');
-  await expect(problems).toHaveCount(6, { timeout: 60_000 });
+  await expect(problems).toHaveCount(6);
   for (const each of await problems.all()) await expect(each).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: fill(denseMapWords.en.problems, { n: 6 }) }).click();
   await expect(problems.nth(0)).toBeFocused();

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { review } from '../../../src/features/review/words/en/review.ts';
-import { test } from '../fixtures.ts';
+import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 test('a finished lesson comes back for review, which leaves the lesson as it was', async ({ page }) => {
@@ -9,11 +9,12 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
     await manager.expectPrompt();
     await manager.run('docker service create -d --name agent --mode global nginx');
     await manager.run('docker service create -d --name api --replicas 5 nginx');
-    await expect(page.locator('.ending')).toBeVisible({ timeout: 30_000 });
+    await expect(page.locator('.ending')).toBeVisible();
   };
   const progress = () => page.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'));
   const due = page.locator('.review-due');
 
+  await setDay(page, '2027-01-13');
   await page.goto('/en/service-modes/#on-your-own');
   await solve();
   await manager.run('echo in the lesson');
@@ -22,10 +23,7 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
   const before = await progress();
   expect(before).toContain('solved');
 
-  await page.evaluate(() => {
-    const days = { '2025-01-01': { hints: 0, solved: true } };
-    localStorage.setItem('swarmbox:review:service-modes', JSON.stringify({ days }));
-  });
+  await setDay(page, '2027-01-15');
   await page.reload();
   await expect(due).toHaveText('You have 1 task to review today.');
   await due.click();
@@ -39,5 +37,5 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
 
   expect(await progress()).toBe(before);
   await page.goto('/en/service-modes/');
-  await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('echo in the lesson');
+  await expect.poll(() => manager.text()).toContain('echo in the lesson');
 });

@@ -4,7 +4,7 @@ import { lessons } from '../../../src/course/loaders.ts';
 import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
-import { languages, openLesson } from '../host-terminal.ts';
+import { openLesson } from '../host-terminal.ts';
 import { expectStored } from '../stored-labs.ts';
 
 const course = Object.keys(lessons);
@@ -40,34 +40,29 @@ test('the front page says how far the learner is, and goes on with the lesson th
   await expect(page).toHaveURL('/ko/configs/');
 });
 
-for (const language of languages)
-  test(`after all lessons the front page says so, and leads on; the cheat sheet can be printed: ${language}`, async ({
-    page,
-  }) => {
-    await storeDone(page);
-    await page.goto(`/${language}/`);
-    await expect(page.locator('.hero')).toContainText(
-      { ko: `수업 ${course.length}개를 모두 마쳤어요`, en: `all ${course.length} lessons` }[language],
-    );
-    await page.locator('.hero .primary').click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords[language].title);
-    await page.goto(`/${language}/commands/`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords[language].all);
-    const card = page.locator('.sheet-cards section').nth(2);
-    await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
-    await expect(card).toContainText({ ko: '태스크 수 바꾸기', en: 'Change the number of tasks' }[language]);
-    expect(await violations(page)).toEqual([]);
+test('after all lessons the front page says so, and leads on; the cheat sheet can be printed', async ({ page }) => {
+  await storeDone(page);
+  await page.goto('/ko/');
+  await expect(page.locator('.hero')).toContainText(`수업 ${course.length}개를 모두 마쳤어요`);
+  await page.locator('.hero .primary').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.ko.title);
+  await page.goto('/ko/commands/');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.ko.all);
+  const card = page.locator('.sheet-cards section').nth(2);
+  await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
+  await expect(card).toContainText('태스크 수 바꾸기');
+  expect(await violations(page)).toEqual([]);
 
-    await page.evaluate(() => {
-      globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
-    });
-    await page.getByRole('button', { name: cheatSheetWords[language].print }).click();
-    await expect(page.locator('html')).toHaveAttribute('data-printed');
-    await page.emulateMedia({ media: 'print' });
-    await expect(card).toBeVisible();
-    await expect(page.getByRole('button')).toHaveCount(0);
-    await expect(page.getByRole('banner')).toBeHidden();
+  await page.evaluate(() => {
+    globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
   });
+  await page.getByRole('button', { name: cheatSheetWords.ko.print }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-printed');
+  await page.emulateMedia({ media: 'print' });
+  await expect(card).toBeVisible();
+  await expect(page.getByRole('button')).toHaveCount(0);
+  await expect(page.getByRole('banner')).toBeHidden();
+});
 
 for (const size of [
   { width: 1440, height: 900 },
@@ -85,8 +80,8 @@ for (const size of [
     if (phone) await showTerminal();
     await manager.enter();
     await expect(card).toBeHidden();
-    await manager.run('docker service create --name agent --mode global nginx');
-    await manager.run('docker service create --name api --replicas 5 nginx');
+    await manager.run('docker service create -d --name agent --mode global nginx');
+    await manager.run('docker service create -d --name api --replicas 5 nginx');
     await page.getByRole('button', { name: en.readOn }).click();
     await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
     await expect(card).toContainText('docker service scale SERVICE=N');

@@ -47,7 +47,7 @@ test('the site runs in a folder of a server and requests nothing outside it', as
   );
   // These panes load their scripts and styles when they are opened.
   await manager.run('vi stack.yml');
-  await expect(page.locator('.monaco-editor .view-lines')).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
   await page.getByRole('tab', { name: en.browser, exact: true }).click();
   await expect(page.locator('.browser')).toBeVisible();
 

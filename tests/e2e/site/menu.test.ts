@@ -70,7 +70,7 @@ test('the top bar leads to the tools and the reference, whose code can be copied
   const { groups, links, bar } = siteLinkWords.en;
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   // Even the page for missing addresses has it, in the language of the address.
-  await page.goto('/en/nope/');
+  expect((await page.goto('/en/nope/'))?.status()).toBe(404);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   const nav = page.getByRole('navigation', { name: en.mainNav });
   await expect(nav.getByRole('link')).toHaveText([

@@ -9,69 +9,66 @@ import { homeWords } from '../../../src/ui/words/sections.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
-import { HostTerminal, languages } from '../host-terminal.ts';
+import { HostTerminal } from '../host-terminal.ts';
 
-const paths = { home: '', lesson: 'service-modes/' };
 const screens = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
 /** Waits until the page's lab shows a prompt, which is the last thing that a page loads by itself. */
 async function settled(page: Page): Promise<void> {
-  await expect
-    .poll(() => new HostTerminal(page, 'swarm-manager').text(), { timeout: 30_000 })
-    .toContain('root@swarm-manager');
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').text()).toContain('root@swarm-manager');
 }
 
-for (const language of languages)
-  for (const [name, path] of Object.entries(paths))
-    test(`a page has no errors, requests nothing elsewhere, and axe finds nothing on any screen: ${name}, ${language}`, async ({
-      page,
-      context,
-      baseURL,
-    }) => {
-      const elsewhere: string[] = [];
-      const failures: string[] = [];
-      context.on('request', (request) => {
-        const { origin, protocol } = new URL(request.url());
-        if (origin !== baseURL && !['data:', 'blob:'].includes(protocol)) elsewhere.push(request.url());
-      });
-      page.on('pageerror', (error) => failures.push(error.message));
-      page.on('console', (message) => {
-        if (message.type() === 'error') failures.push(message.text());
-      });
-      page.on('response', (response) => {
-        if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`);
-      });
-      await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-      await page.setViewportSize(screens.desktop);
-      await page.goto(`/${language}/${path}`);
-      const root = page.locator('html');
-      await expect(root).toHaveAttribute('data-theme', 'dark');
-      const terminal = new HostTerminal(page, 'swarm-manager');
-      await terminal.enter();
-      await terminal.run(
-        'docker service create --help > /dev/null; docker node ls; seq 3 | sed s/2/x/ | awk "{print}"',
-      );
-      expect({ elsewhere, failures }).toEqual({ elsewhere: [], failures: [] });
-
-      const inBothThemes = async (): Promise<void> => {
-        for (const [theme, rules] of [['dark'], ['light', ['color-contrast']]] as const) {
-          await root.evaluate((html, name) => html.setAttribute('data-theme', name), theme);
-          expect(await violations(page, { rules })).toEqual([]);
-        }
-      };
-      await inBothThemes();
-      await page.setViewportSize(screens.phone);
-      if (name === 'home') return inBothThemes();
-      const views = page.getByRole('navigation', { name: { ko, en }[language].views });
-      for (const view of ['terminal', 'map', 'text'] as const) {
-        await views.getByRole('button', { name: { ko, en }[language][view] }).click();
-        await inBothThemes();
-      }
+// every-page.test.ts has each page in both languages.
+for (const [name, path, language] of [
+  ['home', '', 'en'],
+  ['lesson', 'service-modes/', 'ko'],
+] as const)
+  test(`a page has no errors, requests nothing elsewhere, and axe finds nothing on any screen: ${name}, ${language}`, async ({
+    page,
+    context,
+    baseURL,
+  }) => {
+    const elsewhere: string[] = [];
+    const failures: string[] = [];
+    context.on('request', (request) => {
+      const { origin, protocol } = new URL(request.url());
+      if (origin !== baseURL && !['data:', 'blob:'].includes(protocol)) elsewhere.push(request.url());
     });
+    page.on('pageerror', (error) => failures.push(error.message));
+    page.on('console', (message) => {
+      if (message.type() === 'error') failures.push(message.text());
+    });
+    page.on('response', (response) => {
+      if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`);
+    });
+    await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+    await page.setViewportSize(screens.desktop);
+    await page.goto(`/${language}/${path}`);
+    const root = page.locator('html');
+    await expect(root).toHaveAttribute('data-theme', 'dark');
+    const terminal = new HostTerminal(page, 'swarm-manager');
+    await terminal.enter();
+    await terminal.run('docker service create --help > /dev/null; docker node ls; seq 3 | sed s/2/x/ | awk "{print}"');
+    expect({ elsewhere, failures }).toEqual({ elsewhere: [], failures: [] });
+
+    const inBothThemes = async (): Promise<void> => {
+      for (const [theme, rules] of [['dark'], ['light', ['color-contrast']]] as const) {
+        await root.evaluate((html, name) => html.setAttribute('data-theme', name), theme);
+        expect(await violations(page, { rules })).toEqual([]);
+      }
+    };
+    await inBothThemes();
+    await page.setViewportSize(screens.phone);
+    if (name === 'home') return inBothThemes();
+    const views = page.getByRole('navigation', { name: { ko, en }[language].views });
+    for (const view of ['terminal', 'map', 'text'] as const) {
+      await views.getByRole('button', { name: { ko, en }[language][view] }).click();
+      await inBothThemes();
+    }
+  });
 
 for (const [preferred, shown] of [
   ['ko-KR', 'ko'],
-  ['en-GB', 'en'],
   ['fr-FR', 'en'],
 ] as const)
   test(`the first address leads to the language of the browser: ${preferred}`, async ({ browser, baseURL }) => {
@@ -165,35 +162,27 @@ test('the suggestions on the front page run in its terminal and change its clust
   await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
   await terminal.screen.click();
   await expect
-    .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'), { timeout: 20_000 })
+    .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'))
     .toContain('swarm-worker1 Down');
 });
 
-test('the address of a lesson that does not exist answers 404', async ({ page }) => {
-  const response = await page.goto('/en/no-such-lesson/');
-  expect(response?.status()).toBe(404);
+test('the list of what is emulated can be unfolded and filtered, and axe finds nothing', async ({ page }) => {
+  await page.setViewportSize(screens.phone);
+  await page.goto('/ko/');
+  await page.locator('footer.site').getByRole('link', { name: ko.emulated }).click();
+  const commands = page.locator('.family tbody th code:visible');
+  await expect(commands).toHaveCount(0);
+  await page.getByRole('navigation', { name: ko.contents }).getByText('docker node').click();
+  await expect(commands.first()).toHaveText('docker node demote');
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('searchbox').fill('service --replicas');
+  await expect(commands).toHaveText(['docker service create', 'docker service update']);
+  await page.getByRole('searchbox').fill('');
+  await page.getByRole('checkbox').check();
+  await expect(commands.filter({ hasText: 'docker scout' })).toHaveCount(1);
+  await expect(commands.filter({ hasText: 'docker service create' })).toHaveCount(0);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 });
-
-for (const language of languages)
-  test(`the list of what is emulated can be unfolded and filtered, and axe finds nothing: ${language}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(screens.phone);
-    await page.goto(`/${language}/`);
-    await page.locator('footer.site').getByRole('link', { name: { ko, en }[language].emulated }).click();
-    const commands = page.locator('.family tbody th code:visible');
-    await expect(commands).toHaveCount(0);
-    await page.getByRole('navigation', { name: { ko, en }[language].contents }).getByText('docker node').click();
-    await expect(commands.first()).toHaveText('docker node demote');
-    expect(await violations(page)).toEqual([]);
-    await page.getByRole('searchbox').fill('service --replicas');
-    await expect(commands).toHaveText(['docker service create', 'docker service update']);
-    await page.getByRole('searchbox').fill('');
-    await page.getByRole('checkbox').check();
-    await expect(commands.filter({ hasText: 'docker scout' })).toHaveCount(1);
-    await expect(commands.filter({ hasText: 'docker service create' })).toHaveCount(0);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-  });
 
 test('the front page marks lessons that are begun, and resumes them', async ({ page }) => {
   await page.addInitScript(() =>

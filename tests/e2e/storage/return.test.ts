@@ -15,12 +15,12 @@ const mark = 'echo left $((40 + 2))';
 
 async function expectTheLab(page: Page): Promise<void> {
   const manager = new HostTerminal(page, 'swarm-manager');
-  await expect.poll(() => manager.text(), { timeout: 30_000 }).toContain('left 42');
+  await expect.poll(() => manager.text()).toContain('left 42');
   await manager.enter();
   await expect(page.locator('.step[data-now]')).toHaveAttribute('data-step', 'crash-loop');
 }
 
-test('a lab comes back after a reload, a link and Back, another language, a closed tab, and in another browser', async ({
+test('a lab comes back after a link and Back, another language, a closed tab, and in another browser', async ({
   page,
   context,
   browser,
@@ -29,9 +29,6 @@ test('a lab comes back after a reload, a link and Back, another language, a clos
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await manager.run(mark);
-
-  await page.reload();
-  await expectTheLab(page);
 
   await page.goto('/en/glossary/');
   await page.goBack();

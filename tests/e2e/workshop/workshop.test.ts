@@ -10,7 +10,6 @@ import { test } from '../fixtures.ts';
 const w = workshopWords.en;
 
 test('an exercise is written, checked, tried and taken away', async ({ page }) => {
-  test.setTimeout(180_000);
   await page.goto('/en/workshop/#exercise');
   const json = page.getByRole('textbox', { name: w.json });
   const title = page.getByRole('textbox', { name: w.title, exact: true });
@@ -28,10 +27,10 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   // The solution makes six tasks, not seven.
   const prove = page.getByRole('button', { name: w.proveIt });
   await prove.click();
-  await expect(page.locator('.proof')).toContainText('Step 1, condition 1:', { timeout: 60_000 });
+  await expect(page.locator('.proof')).toContainText('Step 1, condition 1:');
   await page.getByRole('textbox', { name: w.solution }).fill('docker service scale shop=7');
   await prove.click();
-  await expect(page.getByText(w.proved)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(w.proved)).toBeVisible();
 
   await page.getByRole('button', { name: w.tryIt }).click();
   const [lab] = await EmbeddedLab.all(page);
