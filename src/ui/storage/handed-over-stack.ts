@@ -1,4 +1,5 @@
 import { inCourse } from './course-storage.ts';
+import { tabStore } from './safe-store.ts';
 
 /* Passes a stack file to the next page in this tab. It may contain passwords, so it stays out of the address. */
 
@@ -11,20 +12,12 @@ export interface HandedOverStack {
 const key = (): string => inCourse('swarmbox:rehearsal:file');
 
 export function handOverStack(draft: HandedOverStack): void {
-  try {
-    sessionStorage.setItem(key(), JSON.stringify({ draft }));
-  } catch {
-    // The next page opens without it.
-  }
+  tabStore.writeJson(key(), { draft });
 }
 
 /** The file that the previous page has handed over. It can be taken only once. */
 export function takeHandedOverStack(): HandedOverStack | undefined {
-  try {
-    const { draft } = JSON.parse(sessionStorage.getItem(key()) ?? '{}') as { draft?: HandedOverStack };
-    sessionStorage.removeItem(key());
-    return draft;
-  } catch {
-    return undefined;
-  }
+  const stored = tabStore.readJson<{ draft?: HandedOverStack }>(key());
+  tabStore.writeJson(key(), undefined);
+  return stored?.draft;
 }

@@ -17,7 +17,7 @@ export class SafeStore {
   }
 
   /** @param revive checks or converts the parsed value, and may throw if it's damaged */
-  readJson<T>(key: string, revive: (stored: T) => T | undefined = (stored) => stored): T | undefined {
+  readJson<T, R = T>(key: string, revive: (stored: T) => R | undefined = (stored) => stored as T & R): R | undefined {
     return attempt(() => {
       const stored = JSON.parse(this.#values.get(key) ?? 'null') as T | null;
       return stored === null ? undefined : revive(stored);

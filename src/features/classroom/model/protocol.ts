@@ -127,7 +127,6 @@ export interface Action {
   /** The learners that it is for; absent: the whole class. */
   readonly to?: readonly string[];
   /** What the teacher did. Released pages and stored actions use this name for the field. */
-  /** The action itself. Pages and databases of all releases use this name. */
   readonly deed: TeacherAction;
 }
 

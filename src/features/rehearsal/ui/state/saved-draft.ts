@@ -3,6 +3,7 @@ import type { Task } from '../../model/worker.ts';
 import { emptyDraft, normalized, type Draft } from './draft.ts';
 import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { takeHandedOverStack } from '../../../../ui/storage/handed-over-stack.ts';
+import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * Keeps the rehearsal page's inputs and report across reloads. Stack files may contain passwords, so they go into
@@ -31,17 +32,14 @@ interface Stored extends Partial<KeptRehearsal> {
 
 /** @param release the site's release. Another release's report is dropped, because its format may differ. */
 export function keptRehearsal(release: string): KeptRehearsal | undefined {
-  try {
-    const stored = JSON.parse(sessionStorage.getItem(key()) ?? sessionStorage.getItem(formerKey) ?? '{}') as Stored;
-    const { draft, report, fields } = stored;
+  const revive = ({ draft, report, fields, ...stored }: Stored): KeptRehearsal | undefined => {
     if (draft) return { draft: { ...emptyDraft, ...draft }, report: stored.release === release ? report : undefined };
     if (!fields) return undefined;
     const target = fields.swarm.trim() === '' ? 'empty' : 'imported';
     const texts = { stack: normalized(fields.stack), before: normalized(fields.before) };
     return { draft: { ...emptyDraft, ...fields, ...texts, target } };
-  } catch {
-    return undefined; // Storage is blocked, or holds something else.
-  }
+  };
+  return tabStore.readJson(key(), revive) ?? tabStore.readJson(formerKey, revive);
 }
 
 /**
@@ -51,12 +49,9 @@ export function keptRehearsal(release: string): KeptRehearsal | undefined {
  * @returns whether the whole draft was stored
  */
 export function keepRehearsal({ draft, report }: KeptRehearsal, release: string): boolean {
-  try {
-    // An older draft must not come back in place of one that doesn't fit.
-    for (const name of [formerKey, key()]) sessionStorage.removeItem(name);
-  } catch {
-    return false;
-  }
+  // An older draft must not come back in place of one that doesn't fit.
+  for (const name of [formerKey, key()]) tabStore.writeJson(name, undefined);
+  const store = (value: Stored): boolean => tabStore.writeJson(key(), value);
   if (store({ draft, report, release }) || store({ draft })) return true;
   store({ draft: { ...draft, swarm: '' } });
   return false;
@@ -66,13 +61,4 @@ export function keepRehearsal({ draft, report }: KeptRehearsal, release: string)
 export function takeHandedOver(): Draft | undefined {
   const { name = emptyDraft.name, stack } = takeHandedOverStack() ?? {};
   return stack === undefined ? undefined : { ...emptyDraft, name, stack: normalized(stack) };
-}
-
-function store(value: Stored): boolean {
-  try {
-    sessionStorage.setItem(key(), JSON.stringify(value));
-    return true;
-  } catch {
-    return false;
-  }
 }
