@@ -1,6 +1,6 @@
 /*
  * `npm test` runs the quick tier. `npm test -- NAME…` runs other tiers, single stages, or all tests of a feature, a
- * layer or a lesson. See "Tests" in CONTRIBUTING.md.
+ * layer or a lesson. See docs/contributing/testing.md.
  */
 import { enableCompileCache } from 'node:module';
 import { runStages } from './run.ts';
