@@ -16,7 +16,7 @@ export default defineConfig({
     'tests/conformance/course/recordings',
     'tests/conformance/deploys/cases',
     'tests/conformance/transcripts',
-    'tests/e2e/*.json',
+    'tests/e2e/**/*.json',
     'tests/on-call/real/results.json',
     'tests/unit/**/*.json',
     // The formatter would reflow the tags of lessons.
