@@ -17,7 +17,7 @@ export const layers = {
   ui: { may: core, packages: 'any' },
   content: { may: ['lessons'] },
   course: { may: ['lessons', 'lab', 'text'], packages: 'any' },
-  client: { may: ['lessons', 'lab', 'sharing', 'text'], packages: ['@preact/signals-core', 'idb'] },
+  client: { may: ['lessons', 'lab', 'sharing', 'text', 'emulator/sim'], packages: ['@preact/signals-core', 'idb'] },
   lessons: { may: ['lab', 'text'] },
   library: {
     may: ['lab', 'twin', 'text', 'emulator/sim'],

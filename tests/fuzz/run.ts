@@ -30,8 +30,7 @@ for (const [name, { property }] of chosen) {
       seed,
       ...(values.path === undefined ? {} : { path: values.path }),
       numRuns: values.seed === undefined ? 100 : 1000,
-      interruptAfterTimeLimit: Math.max(1000, share - (Date.now() - began)),
-      markInterruptAsFailure: false,
+      plugins: [fc.interruptAfterTimeLimit(Math.max(1000, share - (Date.now() - began)))],
     });
     runs += details.numRuns;
     failed = details.failed;

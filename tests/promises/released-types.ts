@@ -1,4 +1,5 @@
 /* The names that released versions export and released.json doesn't list. The type checker fails if one is gone. */
+/* oxlint-disable typescript/no-deprecated -- former names are promises too */
 
 export type {
   ContainerView,

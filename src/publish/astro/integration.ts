@@ -69,6 +69,7 @@ export function publish({ address, licenses }: Options): AstroIntegration {
       'astro:config:done': ({ setAdapter }) => {
         setAdapter({
           name,
+          // oxlint-disable-next-line typescript/no-deprecated -- only the value 'explicit' is deprecated
           entrypointResolution: 'auto',
           serverEntrypoint: new URL('../../site/render/entry.ts', import.meta.url),
           supportedAstroFeatures: { serverOutput: 'stable', sharpImageService: 'stable' },

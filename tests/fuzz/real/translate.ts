@@ -17,6 +17,7 @@ export function randomScenario(number: number): Scenario {
     const hosts = managers + workers + spares;
     return hosts > 1 && hosts <= mostHosts && operations[0]?.do === 'create';
   });
+  // oxlint-disable-next-line typescript/no-deprecated -- the recorded cases were drawn with this option
   return fc.sample(suitable, { seed: number, numRuns: 1, unbiased: true })[0]!;
 }
 
