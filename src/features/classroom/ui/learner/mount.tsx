@@ -14,7 +14,6 @@ import type { Locale } from '../../../../ui/words/index.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { LinkBar } from './LinkBar.tsx';
 import { PersonBar } from './PersonBar.tsx';
-import '../class.css';
 
 /** Shows a bar between the top bar and the page. Returns a function that removes it. */
 function showBar(bar: JSX.Element): () => void {

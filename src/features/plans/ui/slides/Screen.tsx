@@ -8,7 +8,6 @@ import { agendaWords, planWords } from '../../words/index.ts';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { useFit } from './use-fit.ts';
-import './projector.css';
 
 /* What the projector view and the slides between lessons share. */
 

@@ -3,7 +3,6 @@ import { minutesLeft } from '../../model/agenda.ts';
 import type { Agenda } from '../../model/agenda.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { agendaWords } from '../../words/index.ts';
-import './projector.css';
 
 /** How long the current item of a plan has left, or by how much it has run over. */
 export function TimeLeft({ locale, agenda, now }: { locale: Locale; agenda: Agenda; now: number }): JSX.Element | null {
