@@ -95,119 +95,123 @@ async function expectSameReplay(board: Page, name: string): Promise<void> {
   expect(lab.script().lines).toEqual(lines);
 }
 
-test('a teacher and five learners go through a lesson, whatever their connections do', async ({ browser }) => {
-  // Six pages share this machine, and one of them is offline for a minute.
-  test.setTimeout(900_000);
-  const { board, code } = await openBoard(browser);
-  const rowOf = (name: string): Locator => board.getByRole('row', { name: new RegExp(name) });
-  const expectSolved = (name: string, count: number): Promise<void> =>
-    expect(rowOf(name).getByRole('cell', { name: w.solved })).toHaveCount(count);
+test(
+  'a teacher and five learners go through a lesson, whatever their connections do',
+  { tag: '@full' },
+  async ({ browser }) => {
+    // Six pages share this machine, and one of them is offline for a minute.
+    test.setTimeout(900_000);
+    const { board, code } = await openBoard(browser);
+    const rowOf = (name: string): Locator => board.getByRole('row', { name: new RegExp(name) });
+    const expectSolved = (name: string, count: number): Promise<void> =>
+      expect(rowOf(name).getByRole('cell', { name: w.solved })).toHaveCount(count);
 
-  const contexts = await Promise.all(Array.from({ length: 5 }, () => browser.newContext()));
-  const [offline, reloading, blocked, plain, following] = contexts as [
-    BrowserContext,
-    BrowserContext,
-    BrowserContext,
-    BrowserContext,
-    BrowserContext,
-  ];
-  const kept = await untilKept(offline);
-  await blocked.route(/class\/actions\?/, (route) => route.abort());
-  const [ada, ben, cho, dan, eve] = await Promise.all([
-    joinClass({ context: offline }, code, 'Ada'),
-    joinClass({ context: reloading }, code, 'Ben'),
-    joinClass({ context: blocked }, code, 'Cho'),
-    joinClass({ context: plain, host: inSchool }, code, 'Dan'),
-    joinClass({ context: following }, code, ''),
-  ]);
-  expect(await dan.page.evaluate(() => isSecureContext)).toBe(false);
-  await expect(board.getByRole('rowheader')).toHaveCount(5);
+    const contexts = await Promise.all(Array.from({ length: 5 }, () => browser.newContext()));
+    const [offline, reloading, blocked, plain, following] = contexts as [
+      BrowserContext,
+      BrowserContext,
+      BrowserContext,
+      BrowserContext,
+      BrowserContext,
+    ];
+    const kept = await untilKept(offline);
+    await blocked.route(/class\/actions\?/, (route) => route.abort());
+    const [ada, ben, cho, dan, eve] = await Promise.all([
+      joinClass({ context: offline }, code, 'Ada'),
+      joinClass({ context: reloading }, code, 'Ben'),
+      joinClass({ context: blocked }, code, 'Cho'),
+      joinClass({ context: plain, host: inSchool }, code, 'Dan'),
+      joinClass({ context: following }, code, ''),
+    ]);
+    expect(await dan.page.evaluate(() => isSecureContext)).toBe(false);
+    await expect(board.getByRole('rowheader')).toHaveCount(5);
 
-  await test.step('Ada continues to work while she is offline for a minute', async () => {
-    await kept();
-    await offline.setOffline(true);
-    await ada.run(create);
-    await goOn(ada);
-  });
+    await test.step('Ada continues to work while she is offline for a minute', async () => {
+      await kept();
+      await offline.setOffline(true);
+      await ada.run(create);
+      await goOn(ada);
+    });
 
-  await test.step('Ben reloads in the middle of the lesson', async () => {
-    await ben.run(create);
-    await goOn(ben);
-    await ben.run(scale);
-    await expectSolved('Ben', 2);
-    await ben.page.reload();
-    await ben.enter();
-    await ben.run('docker service ls');
-    await expect(rowOf('Ben')).toContainText('docker service ls');
-    await expectSolved('Ben', 2);
-  });
+    await test.step('Ben reloads in the middle of the lesson', async () => {
+      await ben.run(create);
+      await goOn(ben);
+      await ben.run(scale);
+      await expectSolved('Ben', 2);
+      await ben.page.reload();
+      await ben.enter();
+      await ben.run('docker service ls');
+      await expect(rowOf('Ben')).toContainText('docker service ls');
+      await expectSolved('Ben', 2);
+    });
 
-  await test.step('a hint reaches only the learners who have not met a condition', async () => {
-    await Promise.all([cho.run(createOne), dan.run(createOne)]);
-    await expect(rowOf('Dan')).toContainText(createOne);
-    await expect(rowOf('Cho')).toContainText(createOne);
-    await rowOf('Cho').getByRole('button', { name: 'Cho' }).click();
-    const panel = board.getByRole('complementary', { name: fill(w.clusterOf, { name: 'Cho' }) });
-    await expect(panel.getByText('myweb.1').first()).toBeVisible();
-    await expect(panel.locator('.xterm-rows')).toContainText('docker service create');
-    await panel.getByRole('textbox', { name: w.hintFor }).fill('<i>Look</i> at REPLICAS.');
-    await panel.getByRole('button', { name: fill(w.hintToAll, { n: 2 }) }).click();
-    for (const { page } of [cho, dan])
-      await expect(page.getByText('<i>Look</i> at REPLICAS.', { exact: false }).first()).toBeVisible();
-    await dan.page.reload();
-    await expect(dan.page.getByText('<i>Look</i> at REPLICAS.', { exact: false }).first()).toBeVisible();
-    expect(await violations(board)).toEqual([]);
-  });
+    await test.step('a hint reaches only the learners who have not met a condition', async () => {
+      await Promise.all([cho.run(createOne), dan.run(createOne)]);
+      await expect(rowOf('Dan')).toContainText(createOne);
+      await expect(rowOf('Cho')).toContainText(createOne);
+      await rowOf('Cho').getByRole('button', { name: 'Cho' }).click();
+      const panel = board.getByRole('complementary', { name: fill(w.clusterOf, { name: 'Cho' }) });
+      await expect(panel.getByText('myweb.1').first()).toBeVisible();
+      await expect(panel.locator('.xterm-rows')).toContainText('docker service create');
+      await panel.getByRole('textbox', { name: w.hintFor }).fill('<i>Look</i> at REPLICAS.');
+      await panel.getByRole('button', { name: fill(w.hintToAll, { n: 2 }) }).click();
+      for (const { page } of [cho, dan])
+        await expect(page.getByText('<i>Look</i> at REPLICAS.', { exact: false }).first()).toBeVisible();
+      await dan.page.reload();
+      await expect(dan.page.getByText('<i>Look</i> at REPLICAS.', { exact: false }).first()).toBeVisible();
+      expect(await violations(board)).toEqual([]);
+    });
 
-  await test.step('the teacher types along once the learner agrees', async () => {
-    const panel = board.getByRole('complementary');
-    await panel.getByRole('button', { name: w.askToType }).click();
-    await cho.page.getByRole('button', { name: w.allow }).click();
-    await expect(panel.getByRole('group', { name: fill(w.terminalOpen, { name: 'Cho' }) })).toBeVisible();
-    await panel.locator('.xterm-screen').click();
-    await board.keyboard.type('docker service scale myweb=2\n');
-    await expectSolved('Cho', 1);
-    await dan.run('docker service scale myweb=2');
-    await expectSolved('Dan', 1);
-  });
+    await test.step('the teacher types along once the learner agrees', async () => {
+      const panel = board.getByRole('complementary');
+      await panel.getByRole('button', { name: w.askToType }).click();
+      await cho.page.getByRole('button', { name: w.allow }).click();
+      await expect(panel.getByRole('group', { name: fill(w.terminalOpen, { name: 'Cho' }) })).toBeVisible();
+      await panel.locator('.xterm-screen').click();
+      await board.keyboard.type('docker service scale myweb=2\n');
+      await expectSolved('Cho', 1);
+      await dan.run('docker service scale myweb=2');
+      await expectSolved('Dan', 1);
+    });
 
-  await test.step('everybody sees the cluster that the teacher shows', async () => {
-    const panel = board.getByRole('complementary');
-    await panel.getByRole('button', { name: w.showToAll }).click();
-    await expect(eve.page.getByRole('heading', { name: w.looked })).toBeVisible();
-    await expect(eve.page.locator('.looked')).toContainText('myweb.2');
-    await panel.getByRole('button', { name: w.stopShowing }).click();
-    await expect(eve.page.getByRole('heading', { name: w.looked })).toHaveCount(0);
-  });
+    await test.step('everybody sees the cluster that the teacher shows', async () => {
+      const panel = board.getByRole('complementary');
+      await panel.getByRole('button', { name: w.showToAll }).click();
+      await expect(eve.page.getByRole('heading', { name: w.looked })).toBeVisible();
+      await expect(eve.page.locator('.looked')).toContainText('myweb.2');
+      await panel.getByRole('button', { name: w.stopShowing }).click();
+      await expect(eve.page.getByRole('heading', { name: w.looked })).toHaveCount(0);
+    });
 
-  await test.step('a pause, a message and a raised hand arrive', async () => {
-    await board.getByRole('button', { name: w.pauseAll }).click();
-    for (const { page } of [cho, dan, eve]) await expect(page.getByText(w.paused, { exact: true })).toBeVisible();
-    await board.getByRole('button', { name: w.resumeAll }).click();
-    await expect(dan.page.getByText(w.paused, { exact: true })).toHaveCount(0);
-    await board.getByRole('textbox', { name: w.toAll }).fill('Five minutes left');
-    await board.getByRole('button', { name: w.send, exact: true }).click();
-    await expect(cho.page.getByText('Five minutes left').first()).toBeVisible();
-    await eve.page.getByRole('button', { name: w.raise }).click();
-    await expect(board.getByRole('rowheader').getByText(w.hand)).toBeVisible();
-  });
+    await test.step('a pause, a message and a raised hand arrive', async () => {
+      await board.getByRole('button', { name: w.pauseAll }).click();
+      for (const { page } of [cho, dan, eve]) await expect(page.getByText(w.paused, { exact: true })).toBeVisible();
+      await board.getByRole('button', { name: w.resumeAll }).click();
+      await expect(dan.page.getByText(w.paused, { exact: true })).toHaveCount(0);
+      await board.getByRole('textbox', { name: w.toAll }).fill('Five minutes left');
+      await board.getByRole('button', { name: w.send, exact: true }).click();
+      await expect(cho.page.getByText('Five minutes left').first()).toBeVisible();
+      await eve.page.getByRole('button', { name: w.raise }).click();
+      await expect(board.getByRole('rowheader').getByText(w.hand)).toBeVisible();
+    });
 
-  await test.step('after her minute Ada has lost nothing, and the board has it all', async () => {
-    await expect(rowOf('Ada')).toContainText(new RegExp(fill(w.minutesAgo, { n: '[1-9]' })), { timeout: 90_000 });
-    await expectSolved('Ada', 0);
-    await expect(ada.page.getByText(w.late)).toBeVisible();
-    await ada.run(scale);
-    await offline.setOffline(false);
-    await expectSolved('Ada', 2);
-    await expect(ada.page.getByText(w.late)).toHaveCount(0);
-    await expect(ada.page.getByText('Five minutes left').first()).toBeVisible();
-    for (const { page } of [ada, ben, eve]) await expect(page.getByText('at REPLICAS.')).toHaveCount(0);
-  });
+    await test.step('after her minute Ada has lost nothing, and the board has it all', async () => {
+      await expect(rowOf('Ada')).toContainText(new RegExp(fill(w.minutesAgo, { n: '[1-9]' })), { timeout: 90_000 });
+      await expectSolved('Ada', 0);
+      await expect(ada.page.getByText(w.late)).toBeVisible();
+      await ada.run(scale);
+      await offline.setOffline(false);
+      await expectSolved('Ada', 2);
+      await expect(ada.page.getByText(w.late)).toHaveCount(0);
+      await expect(ada.page.getByText('Five minutes left').first()).toBeVisible();
+      for (const { page } of [ada, ben, eve]) await expect(page.getByText('at REPLICAS.')).toHaveCount(0);
+    });
 
-  for (const name of ['Ada', 'Ben', 'Dan']) await expectSameReplay(board, name);
+    for (const name of ['Ada', 'Ben', 'Dan']) await expectSameReplay(board, name);
 
-  await board.getByRole('button', { name: w.end }).click();
-  await board.getByRole('button', { name: w.endNow }).click();
-  for (const { page } of [ada, ben, cho, dan, eve]) await expect(page.getByText(w.ended)).toBeVisible();
-  await dan.run('echo still here');
-});
+    await board.getByRole('button', { name: w.end }).click();
+    await board.getByRole('button', { name: w.endNow }).click();
+    for (const { page } of [ada, ben, cho, dan, eve]) await expect(page.getByText(w.ended)).toBeVisible();
+    await dan.run('echo still here');
+  },
+);

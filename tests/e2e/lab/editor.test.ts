@@ -146,7 +146,7 @@ test('the editor takes Hangul as it is composed, and turns dark with the page', 
   await expect.poll(background).not.toBe(light);
 });
 
-test('the first step of the last lesson is solved in the editor', async ({ page }) => {
+test('the first step of the last lesson is solved in the editor', { tag: '@full' }, async ({ page }) => {
   const manager = await openPage(page, 'en', 'voting-app/');
   await page.locator('[data-step="write"] [data-run="vi app.yml"]').click();
   await expect(text(page)).toContainText('redis:alpine');

@@ -87,37 +87,39 @@ test.describe('in Korean', () => {
   });
 });
 
-test('the browser opens the page of a published port, which counts for no goal and replaces no choice', async ({
-  page,
-}) => {
-  const manager = await open(page, 'en', 'ingress/#any-door');
-  const goal = page.locator('[data-step="any-door"]').getByRole('region', { name: en.goal });
-  const shown = page.frameLocator('.browser iframe').locator('body');
-  const address = page.getByRole('textbox', { name: en.address });
-  await page.getByRole('tab', { name: en.browser, exact: true }).click();
-  await expect(shown).toContainText('Hello');
-  await expect(page.locator('.statusline')).toContainText(en.openedByItself);
-  await expect(goal).toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
-  await address.press('Enter');
-  await expect(goal).not.toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+test(
+  'the browser opens the page of a published port, which counts for no goal and replaces no choice',
+  { tag: '@full' },
+  async ({ page }) => {
+    const manager = await open(page, 'en', 'ingress/#any-door');
+    const goal = page.locator('[data-step="any-door"]').getByRole('region', { name: en.goal });
+    const shown = page.frameLocator('.browser iframe').locator('body');
+    const address = page.getByRole('textbox', { name: en.address });
+    await page.getByRole('tab', { name: en.browser, exact: true }).click();
+    await expect(shown).toContainText('Hello');
+    await expect(page.locator('.statusline')).toContainText(en.openedByItself);
+    await expect(goal).toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+    await address.press('Enter');
+    await expect(goal).not.toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
 
-  // The pane opens a port that is published later, and the focus stays in the terminal.
-  await page.goto('/en/service-modes/');
-  await manager.enter();
-  await page.getByRole('tab', { name: en.browser, exact: true }).click();
-  await manager.run('docker service create --name web -p 8080:80 nginx');
-  await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
-  await expect(address).toHaveValue(/:8080\/$/);
-  expect(await manager.screen.evaluate((screen) => screen.contains(document.activeElement))).toBe(true);
+    // The pane opens a port that is published later, and the focus stays in the terminal.
+    await page.goto('/en/service-modes/');
+    await manager.enter();
+    await page.getByRole('tab', { name: en.browser, exact: true }).click();
+    await manager.run('docker service create --name web -p 8080:80 nginx');
+    await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(address).toHaveValue(/:8080\/$/);
+    expect(await manager.screen.evaluate((screen) => screen.contains(document.activeElement))).toBe(true);
 
-  // The page's own requests cannot be undone, and the pane keeps an address that the learner has opened.
-  await expect(page.getByRole('button', { name: `${en.undo}: docker service create --name web` })).toBeVisible();
-  await address.fill('swarm-worker1:81');
-  await address.press('Enter');
-  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
-  await manager.run('docker service create --name second -p 81:80 nginx; sleep 3');
-  await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
-});
+    // The page's own requests cannot be undone, and the pane keeps an address that the learner has opened.
+    await expect(page.getByRole('button', { name: `${en.undo}: docker service create --name web` })).toBeVisible();
+    await address.fill('swarm-worker1:81');
+    await address.press('Enter');
+    await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
+    await manager.run('docker service create --name second -p 81:80 nginx; sleep 3');
+    await expect(page.getByRole('heading', { name: en.faults['connection refused'].title })).toBeVisible();
+  },
+);
 
 test('one Undo takes back a change of a link', async ({ page }) => {
   await open(page, 'en');

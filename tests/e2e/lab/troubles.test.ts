@@ -153,29 +153,31 @@ async function openWithSilence(page: Page): Promise<Emulator> {
   return { silence: () => tell('silence'), answer: () => tell('answer') };
 }
 
-test('an emulator that does not answer can be waited for, or the lab goes back to before the last command', async ({
-  page,
-}) => {
-  const emulator = await openWithSilence(page);
-  const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo kept > note');
+test(
+  'an emulator that does not answer can be waited for, or the lab goes back to before the last command',
+  { tag: '@full' },
+  async ({ page }) => {
+    const emulator = await openWithSilence(page);
+    const manager = await openLesson(page);
+    await manager.enter();
+    await manager.run('echo kept > note');
 
-  const alert = page.getByRole('alert');
-  await emulator.silence();
-  await expect(alert).toContainText(en.silent);
-  await alert.getByRole('button', { name: en.wait }).click();
-  await expect(alert).toHaveCount(0);
-  await emulator.answer();
-  await manager.run('rm note');
+    const alert = page.getByRole('alert');
+    await emulator.silence();
+    await expect(alert).toContainText(en.silent);
+    await alert.getByRole('button', { name: en.wait }).click();
+    await expect(alert).toHaveCount(0);
+    await emulator.answer();
+    await manager.run('rm note');
 
-  await emulator.silence();
-  await expect(alert).toContainText(en.silent);
-  await alert.getByRole('button', { name: fill(en.backBefore, { what: 'rm note' }) }).click();
-  await expect(alert).toHaveCount(0);
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-});
+    await emulator.silence();
+    await expect(alert).toContainText(en.silent);
+    await alert.getByRole('button', { name: fill(en.backBefore, { what: 'rm note' }) }).click();
+    await expect(alert).toHaveCount(0);
+    await manager.enter();
+    expect(await manager.output('cat note')).toBe('kept');
+  },
+);
 
 testOnDisk('a lab is saved after the browser has closed its database, and asks to be kept', async ({ page }) => {
   await page.addInitScript(() => {
@@ -251,27 +253,31 @@ testOnDisk(
   },
 );
 
-test('a tap on Run before anything has loaded waits, and a double tap runs once', async ({ page }) => {
-  const release = await hold(page, /\.js$/);
-  await page.goto('/en/service-modes/', { waitUntil: 'commit' });
-  const run = page.locator('[data-step="replicated"] [data-run]').first();
-  await run.dblclick();
-  await expect(run).toHaveAttribute('aria-busy', 'true');
-  await release();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  const ran = async (): Promise<string> => {
-    await expect.poll(() => manager.text()).toContain('converged');
-    await manager.expectPrompt();
-    return manager.output('history | grep -c "create --name [m]yweb"');
-  };
-  expect(await ran()).toBe('1');
-  await expect(run).not.toHaveAttribute('aria-busy');
+test(
+  'a tap on Run before anything has loaded waits, and a double tap runs once',
+  { tag: '@full' },
+  async ({ page }) => {
+    const release = await hold(page, /\.js$/);
+    await page.goto('/en/service-modes/', { waitUntil: 'commit' });
+    const run = page.locator('[data-step="replicated"] [data-run]').first();
+    await run.dblclick();
+    await expect(run).toHaveAttribute('aria-busy', 'true');
+    await release();
+    const manager = new HostTerminal(page, 'swarm-manager');
+    const ran = async (): Promise<string> => {
+      await expect.poll(() => manager.text()).toContain('converged');
+      await manager.expectPrompt();
+      return manager.output('history | grep -c "create --name [m]yweb"');
+    };
+    expect(await ran()).toBe('1');
+    await expect(run).not.toHaveAttribute('aria-busy');
 
-  await manager.run('docker service rm myweb');
-  // The system decides how slow a double click may be.
-  await run.dblclick({ delay: 600 });
-  expect(await ran()).toBe('2');
-});
+    await manager.run('docker service rm myweb');
+    // The system decides how slow a double click may be.
+    await run.dblclick({ delay: 600 });
+    expect(await ran()).toBe('2');
+  },
+);
 
 test('on the front page too, a tap before anything has loaded waits', async ({ page }) => {
   const release = await hold(page, /\.js$/);

@@ -50,23 +50,27 @@ test('a challenge from the front page to the next one, by typing', async ({ page
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
-  test('a loose cable is not drawn, nor called good, and is plugged in again on the map', async ({ page }) => {
-    await openChallenge(page, 'sometimes', 'ko');
-    const t = words.ko;
-    await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
-    await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
-    const worker = page.getByRole('region', { name: 'swarm-worker1' });
-    await expect(worker).toContainText('Ready');
-    await expect(worker.locator('.faulty')).toHaveCount(0);
-    await worker.getByRole('button', { name: t.toolsOf.replace('{host}', 'swarm-worker1') }).tap();
-    const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
-    await expect(link).toHaveValue('unknown');
-    await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
-    await expect(link).toHaveValue('good');
-    await expect(page.locator('.sticky-step')).toContainText('5/5');
-    await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
-    await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
-    const width = await page.evaluate(() => document.documentElement.scrollWidth);
-    expect(width).toBeLessThanOrEqual(360);
-  });
+  test(
+    'a loose cable is not drawn, nor called good, and is plugged in again on the map',
+    { tag: '@full' },
+    async ({ page }) => {
+      await openChallenge(page, 'sometimes', 'ko');
+      const t = words.ko;
+      await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
+      await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
+      const worker = page.getByRole('region', { name: 'swarm-worker1' });
+      await expect(worker).toContainText('Ready');
+      await expect(worker.locator('.faulty')).toHaveCount(0);
+      await worker.getByRole('button', { name: t.toolsOf.replace('{host}', 'swarm-worker1') }).tap();
+      const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
+      await expect(link).toHaveValue('unknown');
+      await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
+      await expect(link).toHaveValue('good');
+      await expect(page.locator('.sticky-step')).toContainText('5/5');
+      await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
+      await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
+      const width = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(width).toBeLessThanOrEqual(360);
+    },
+  );
 });

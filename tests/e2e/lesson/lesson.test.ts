@@ -21,7 +21,7 @@ async function finish(page: Page, id: string): Promise<void> {
 
 const lesson = sharedLesson();
 
-test('the whole lesson, done by typing', async ({ page }) => {
+test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
   await page.getByRole('radio', { name: '100×', exact: true }).click();

@@ -47,7 +47,7 @@ test.describe('in Korean', () => {
   const t = words[language];
   const onHost = (text: string, host: string): string => fill(text, { host });
 
-  test('the first swarm, done by typing', async ({ page }) => {
+  test('the first swarm, done by typing', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'first-swarm', language);
     const told = await manager.output('docker swarm init --advertise-addr 192.168.99.101');
     const join = /docker swarm join --token \S+ 192\.168\.99\.101:2377/.exec(told.replace(/\n(?=\S)/g, ''))?.[0];

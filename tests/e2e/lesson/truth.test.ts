@@ -69,7 +69,7 @@ for (const size of windows)
     await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
   });
 
-test('fast-forward is offered only while waiting can meet the goal', async ({ page }) => {
+test('fast-forward is offered only while waiting can meet the goal', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
   const offer = page.getByRole('button', { name: en.settleShort, exact: true });
@@ -140,7 +140,7 @@ test('a command that waits for an image that does not exist is to be interrupted
   await expect(tip).toContainText('The service still exists');
 });
 
-test('the map shows a swarm that was made by mistake, and how to leave it', async ({ page }) => {
+test('the map shows a swarm that was made by mistake, and how to leave it', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/first-swarm/#join-one');
   await new HostTerminal(page, 'swarm-manager').enter();
   const worker = new HostTerminal(page, 'swarm-worker1');

@@ -73,93 +73,92 @@ test('after one visit, the whole course works without the server', async ({ page
   expect(widths).toEqual([192, 512, 512]);
 });
 
-test('a new release is offered and keeps the lab, while another tab keeps the files of its own', async ({
-  page,
-  context,
-  server,
-  releases,
-}) => {
-  const site = server.origin + folder;
-  server.sites.set(folder, releases.first);
-  await page.goto(`${site}en/service-modes/`);
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await expectCopy(page, 'complete');
-  await manager.run('echo kept > note');
-  const other = await context.newPage();
-  await other.goto(`${site}en/glossary/`);
-  await expectCopy(other, 'complete');
-  await expect(other.getByText(w.newRelease)).toBeHidden();
+test(
+  'a new release is offered and keeps the lab, while another tab keeps the files of its own',
+  { tag: '@full' },
+  async ({ page, context, server, releases }) => {
+    const site = server.origin + folder;
+    server.sites.set(folder, releases.first);
+    await page.goto(`${site}en/service-modes/`);
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await expectCopy(page, 'complete');
+    await manager.run('echo kept > note');
+    const other = await context.newPage();
+    await other.goto(`${site}en/glossary/`);
+    await expectCopy(other, 'complete');
+    await expect(other.getByText(w.newRelease)).toBeHidden();
 
-  server.sites.set(folder, releases.second);
-  await checkForRelease(page, server);
-  await expect(other.getByText(w.newRelease)).toBeVisible();
-  // Of the scripts and style sheets, only what has changed is downloaded.
-  expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);
-  expect((await new AxeBuilder({ page: other }).include('.new-release').analyze()).violations).toEqual([]);
-  await other.getByRole('button', { name: w.later }).click();
-  await expect(other.getByText(w.newRelease)).toBeHidden();
+    server.sites.set(folder, releases.second);
+    await checkForRelease(page, server);
+    await expect(other.getByText(w.newRelease)).toBeVisible();
+    // Of the scripts and style sheets, only what has changed is downloaded.
+    expect(server.requests.filter((path) => /_astro\/.*\.(js|css)$/.test(path))).toEqual([`${folder}_astro/second.js`]);
+    expect((await new AxeBuilder({ page: other }).include('.new-release').analyze()).violations).toEqual([]);
+    await other.getByRole('button', { name: w.later }).click();
+    await expect(other.getByText(w.newRelease)).toBeHidden();
 
-  server.switchOff();
-  await page.evaluate(() =>
-    addEventListener('swarmbox:save', (event) => {
-      const saving = caches.open('test').then(() => sessionStorage.setItem('saved', 'before the reload'));
-      (event as CustomEvent<SaveDetail>).detail.waitUntil(saving);
-    }),
-  );
-  await page.getByRole('button', { name: w.reload, exact: true }).click();
-  await expectRelease(page, 'second');
-  expect(await page.evaluate(() => sessionStorage.getItem('saved'))).toBe('before the reload');
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-  await expectCopy(page, 'complete');
-  await expect(page.getByText(w.newRelease)).toBeHidden();
+    server.switchOff();
+    await page.evaluate(() =>
+      addEventListener('swarmbox:save', (event) => {
+        const saving = caches.open('test').then(() => sessionStorage.setItem('saved', 'before the reload'));
+        (event as CustomEvent<SaveDetail>).detail.waitUntil(saving);
+      }),
+    );
+    await page.getByRole('button', { name: w.reload, exact: true }).click();
+    await expectRelease(page, 'second');
+    expect(await page.evaluate(() => sessionStorage.getItem('saved'))).toBe('before the reload');
+    await manager.enter();
+    expect(await manager.output('cat note')).toBe('kept');
+    await expectCopy(page, 'complete');
+    await expect(page.getByText(w.newRelease)).toBeHidden();
 
-  // The service worker must not depend on its memory.
-  const devtools = await context.newCDPSession(other);
-  await devtools.send('ServiceWorker.enable');
-  await devtools.send('ServiceWorker.stopAllWorkers');
-  await openMenu(other);
-  await expect(other.getByText('Menu of the first release')).toBeVisible();
-  expect(await other.evaluate(`import('${site}_astro/first.js').then((module) => module.default)`)).toBe('first');
+    // The service worker must not depend on its memory.
+    const devtools = await context.newCDPSession(other);
+    await devtools.send('ServiceWorker.enable');
+    await devtools.send('ServiceWorker.stopAllWorkers');
+    await openMenu(other);
+    await expect(other.getByText('Menu of the first release')).toBeVisible();
+    expect(await other.evaluate(`import('${site}_astro/first.js').then((module) => module.default)`)).toBe('first');
 
-  await other.close();
-  await expect
-    .poll(
-      async () =>
-        (await backOnline(page)) && (await storedPaths(page)).filter((path) => /(first|second)\.js/.test(path)),
-    )
-    .toEqual([`${folder}_astro/second.js`]);
-});
+    await other.close();
+    await expect
+      .poll(
+        async () =>
+          (await backOnline(page)) && (await storedPaths(page)).filter((path) => /(first|second)\.js/.test(path)),
+      )
+      .toEqual([`${folder}_astro/second.js`]);
+  },
+);
 
-test('while the browser asks to save data, the course is downloaded only on request', async ({
-  page,
-  server,
-  releases,
-}) => {
-  server.sites.set(folder, releases.first);
-  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
-  await page.setViewportSize({ width: 360, height: 700 });
-  await page.goto(`${server.origin}${folder}en/glossary/`);
-  await expectCopy(page, 'on-request');
-  expect(server.requests).not.toContain(`${folder}service-worker.js`);
-  await openMenu(page);
-  expect((await new AxeBuilder({ page }).include('.offline-status').analyze()).violations).toEqual([]);
-  await page.getByRole('button', { name: /^Download \(\d+ MB\)$/ }).click();
-  await expect(page.getByText(w.complete)).toBeVisible({ timeout: 120_000 });
+test(
+  'while the browser asks to save data, the course is downloaded only on request',
+  { tag: '@full' },
+  async ({ page, server, releases }) => {
+    server.sites.set(folder, releases.first);
+    await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+    await page.setViewportSize({ width: 360, height: 700 });
+    await page.goto(`${server.origin}${folder}en/glossary/`);
+    await expectCopy(page, 'on-request');
+    expect(server.requests).not.toContain(`${folder}service-worker.js`);
+    await openMenu(page);
+    expect((await new AxeBuilder({ page }).include('.offline-status').analyze()).violations).toEqual([]);
+    await page.getByRole('button', { name: /^Download \(\d+ MB\)$/ }).click();
+    await expect(page.getByText(w.complete)).toBeVisible({ timeout: 120_000 });
 
-  // The same goes for the next release. Its pages come from the network, and the stored ones serve when that is down.
-  server.sites.set(folder, releases.second);
-  await page.reload();
-  await expectCopy(page, 'on-request');
-  await page.getByRole('button', { name: w.reload, exact: true }).click();
-  await expectRelease(page, 'second');
-  await expectCopy(page, 'on-request');
-  expect(server.requests).not.toContain(`${folder}_astro/second.js`);
-  server.switchOff();
-  await page.reload();
-  await expectRelease(page, 'first');
-});
+    // The same goes for the next release. Its pages come from the network, and the stored ones serve when that is down.
+    server.sites.set(folder, releases.second);
+    await page.reload();
+    await expectCopy(page, 'on-request');
+    await page.getByRole('button', { name: w.reload, exact: true }).click();
+    await expectRelease(page, 'second');
+    await expectCopy(page, 'on-request');
+    expect(server.requests).not.toContain(`${folder}_astro/second.js`);
+    server.switchOff();
+    await page.reload();
+    await expectRelease(page, 'first');
+  },
+);
 
 test('without service workers, missing code is reported plainly and loads when the network is back', async ({
   page,

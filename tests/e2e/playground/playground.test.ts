@@ -49,44 +49,48 @@ test('a lab of one’s own has a name, and is found again after a reload, Back, 
   await expect(page.getByRole('heading', { name: w.savedLabs })).toBeHidden();
 });
 
-test('the example runs on arrival, and gets another host and an image of one’s own', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto('/en/lab/');
-  await page.getByRole('button', { name: 'docker stack ps shop' }).click();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await expect.poll(() => manager.text()).toMatch(/shop_web\.4 .* Running/);
+test(
+  'the example runs on arrival, and gets another host and an image of one’s own',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto('/en/lab/');
+    await page.getByRole('button', { name: 'docker stack ps shop' }).click();
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await expect.poll(() => manager.text()).toMatch(/shop_web\.4 .* Running/);
 
-  const added = new HostTerminal(page, 'swarm-worker3');
-  await page.getByRole('button', { name: w.addHost }).click();
-  await added.expectPrompt();
-  await page.getByRole('button', { name: `${en.undo}: added swarm-worker3` }).click();
-  await expect(page.getByRole('tab', { name: added.host })).toBeHidden();
-  await expect(manager.screen).toBeVisible();
-  await page.getByRole('button', { name: w.addHost }).click();
-  await added.expectPrompt();
-  await page.getByRole('button', { name: /docker swarm join/ }).click();
-  await expect.poll(() => added.text()).toContain('joined a swarm as a worker');
+    const added = new HostTerminal(page, 'swarm-worker3');
+    await page.getByRole('button', { name: w.addHost }).click();
+    await added.expectPrompt();
+    await page.getByRole('button', { name: `${en.undo}: added swarm-worker3` }).click();
+    await expect(page.getByRole('tab', { name: added.host })).toBeHidden();
+    await expect(manager.screen).toBeVisible();
+    await page.getByRole('button', { name: w.addHost }).click();
+    await added.expectPrompt();
+    await page.getByRole('button', { name: /docker swarm join/ }).click();
+    await expect.poll(() => added.text()).toContain('joined a swarm as a worker');
 
-  await page.getByRole('button', { name: w.addImage }).click();
-  const image = page.getByRole('textbox', { name: w.image, exact: true });
-  await image.fill('Team/App');
-  await image.press('Enter');
-  await expect(image).toHaveAccessibleDescription(w.invalidImage);
-  await image.fill('team/app:v2');
-  await page.getByLabel(w.behavior).selectOption('crashes');
-  await image.press('Enter');
+    await page.getByRole('button', { name: w.addImage }).click();
+    const image = page.getByRole('textbox', { name: w.image, exact: true });
+    await image.fill('Team/App');
+    await image.press('Enter');
+    await expect(image).toHaveAccessibleDescription(w.invalidImage);
+    await image.fill('team/app:v2');
+    await page.getByLabel(w.behavior).selectOption('crashes');
+    await image.press('Enter');
 
-  // The lab is in the list now, and can be renamed while it's open.
-  await page.getByRole('button', { name: `${w.rename}: Shop` }).click();
-  await page.getByLabel(fill(w.newName, { name: 'Shop' })).fill('Mine');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mine');
-  await expect(page.getByRole('link', { name: /^Open / })).toHaveCount(1);
-  await page.getByRole('link', { name: en.skipTerminal }).press('Enter');
-  await expect(added.screen).toBeFocused();
-  await added.enter();
-  expect(await added.output('docker run team/app:v2 &>/dev/null; echo $?')).toBe('1');
-});
+    // The lab is in the list now, and can be renamed while it's open.
+    await page.getByRole('button', { name: `${w.rename}: Shop` }).click();
+    await page.getByLabel(fill(w.newName, { name: 'Shop' })).fill('Mine');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mine');
+    await expect(page.getByRole('link', { name: /^Open / })).toHaveCount(1);
+    await page.getByRole('link', { name: en.skipTerminal }).press('Enter');
+    await expect(added.screen).toBeFocused();
+    await added.enter();
+    expect(await added.output('docker run team/app:v2 &>/dev/null; echo $?')).toBe('1');
+  },
+);
 
 test('a link shows its stack file, and deploys it when the visitor agrees', async ({ page }) => {
   const file = 'services:\n  web:\n    image: nginx:1.25\n';
@@ -132,38 +136,42 @@ test('a swarm’s description becomes a copy of it, on a phone too', async ({ pa
   expect(await manager.output('docker service ls')).toBe((await run('docker service ls')).trimEnd());
 });
 
-test('with thirty hosts, every failing task is in view, and one key leads to each', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(emptyLab);
-  await page.getByRole('spinbutton', { name: w.managers }).fill('7');
-  await page.getByRole('spinbutton', { name: w.workers }).fill('23');
-  await page.getByRole('button', { name: w.start }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.defaultName);
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await manager.run('docker service create -d --name web --replicas 294 nginx:1.25');
-  await manager.run('docker service create -d --name bad --replicas 6 --restart-delay 1h alpine:3.19 false');
-  const problems = page.locator('[data-problem]');
-  await expect(problems).toHaveCount(6);
-  for (const each of await problems.all()) await expect(each).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: fill(denseMapWords.en.problems, { n: 6 }) }).click();
-  await expect(problems.nth(0)).toBeFocused();
-  await page.keyboard.press('n');
-  await expect(problems.nth(1)).toBeFocused();
+test(
+  'with thirty hosts, every failing task is in view, and one key leads to each',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(emptyLab);
+    await page.getByRole('spinbutton', { name: w.managers }).fill('7');
+    await page.getByRole('spinbutton', { name: w.workers }).fill('23');
+    await page.getByRole('button', { name: w.start }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.defaultName);
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await manager.run('docker service create -d --name web --replicas 294 nginx:1.25');
+    await manager.run('docker service create -d --name bad --replicas 6 --restart-delay 1h alpine:3.19 false');
+    const problems = page.locator('[data-problem]');
+    await expect(problems).toHaveCount(6);
+    for (const each of await problems.all()) await expect(each).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: fill(denseMapWords.en.problems, { n: 6 }) }).click();
+    await expect(problems.nth(0)).toBeFocused();
+    await page.keyboard.press('n');
+    await expect(problems.nth(1)).toBeFocused();
 
-  const stateOnly = page.getByRole('button', { name: denseMapWords.en.stateOnly });
-  await stateOnly.click();
-  await expect(page.locator('.tile .task .st-running').first()).toBeVisible();
-  await expect(page.locator('.tile .hexg')).toHaveCount(0);
-  await expect(problems).toHaveCount(6);
-  await stateOnly.click();
+    const stateOnly = page.getByRole('button', { name: denseMapWords.en.stateOnly });
+    await stateOnly.click();
+    await expect(page.locator('.tile .task .st-running').first()).toBeVisible();
+    await expect(page.locator('.tile .hexg')).toHaveCount(0);
+    await expect(problems).toHaveCount(6);
+    await stateOnly.click();
 
-  await manager.run('docker network create -d overlay back');
-  await manager.run('docker service create -d --name proxy --network back -p 8080:80 nginx:1.25');
-  await page.getByRole('button', { name: en.layers.networks }).click();
-  await expect(page.getByRole('radio', { name: /^back .* proxy$/ })).toBeChecked();
-  await expect(page.locator('.tiles .joined')).toHaveCount(1);
-  await page.getByRole('button', { name: en.layers.ports }).click();
-  await expect(page.locator('.tile').getByText('8080', { exact: true })).toHaveCount(30);
-  expect(await violations(page)).toEqual([]);
-});
+    await manager.run('docker network create -d overlay back');
+    await manager.run('docker service create -d --name proxy --network back -p 8080:80 nginx:1.25');
+    await page.getByRole('button', { name: en.layers.networks }).click();
+    await expect(page.getByRole('radio', { name: /^back .* proxy$/ })).toBeChecked();
+    await expect(page.locator('.tiles .joined')).toHaveCount(1);
+    await page.getByRole('button', { name: en.layers.ports }).click();
+    await expect(page.locator('.tile').getByText('8080', { exact: true })).toHaveCount(30);
+    expect(await violations(page)).toEqual([]);
+  },
+);

@@ -40,29 +40,33 @@ test('the front page says how far the learner is, and goes on with the lesson th
   await expect(page).toHaveURL('/ko/configs/');
 });
 
-test('after all lessons the front page says so, and leads on; the cheat sheet can be printed', async ({ page }) => {
-  await storeDone(page);
-  await page.goto('/ko/');
-  await expect(page.locator('.hero')).toContainText(`수업 ${course.length}개를 모두 마쳤어요`);
-  await page.locator('.hero .primary').click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.ko.title);
-  await page.goto('/ko/commands/');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.ko.all);
-  const card = page.locator('.sheet-cards section').nth(2);
-  await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
-  await expect(card).toContainText('태스크 수 바꾸기');
-  expect(await violations(page)).toEqual([]);
+test(
+  'after all lessons the front page says so, and leads on; the cheat sheet can be printed',
+  { tag: '@full' },
+  async ({ page }) => {
+    await storeDone(page);
+    await page.goto('/ko/');
+    await expect(page.locator('.hero')).toContainText(`수업 ${course.length}개를 모두 마쳤어요`);
+    await page.locator('.hero .primary').click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.ko.title);
+    await page.goto('/ko/commands/');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.ko.all);
+    const card = page.locator('.sheet-cards section').nth(2);
+    await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
+    await expect(card).toContainText('태스크 수 바꾸기');
+    expect(await violations(page)).toEqual([]);
 
-  await page.evaluate(() => {
-    globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
-  });
-  await page.getByRole('button', { name: cheatSheetWords.ko.print }).click();
-  await expect(page.locator('html')).toHaveAttribute('data-printed');
-  await page.emulateMedia({ media: 'print' });
-  await expect(card).toBeVisible();
-  await expect(page.getByRole('button')).toHaveCount(0);
-  await expect(page.getByRole('banner')).toBeHidden();
-});
+    await page.evaluate(() => {
+      globalThis.print = () => document.documentElement.setAttribute('data-printed', '');
+    });
+    await page.getByRole('button', { name: cheatSheetWords.ko.print }).click();
+    await expect(page.locator('html')).toHaveAttribute('data-printed');
+    await page.emulateMedia({ media: 'print' });
+    await expect(card).toBeVisible();
+    await expect(page.getByRole('button')).toHaveCount(0);
+    await expect(page.getByRole('banner')).toBeHidden();
+  },
+);
 
 for (const size of [
   { width: 1440, height: 900 },
@@ -94,7 +98,7 @@ for (const size of [
     await expect(page).toHaveURL('/en/self-healing/');
   });
 
-test('a lab that was used for long says how far it is while it is replayed', async ({ page }) => {
+test('a lab that was used for long says how far it is while it is replayed', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
   await manager.run('docker service create --name myweb --replicas 6 --health-cmd true --health-interval 1s nginx');

@@ -6,61 +6,63 @@ import { test } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { openLesson } from '../host-terminal.ts';
 
-test('a lesson’s title opens the menu, by keys too; search, menu and bars go to a step, as soon as the page can', async ({
-  page,
-}) => {
-  await page.addInitScript(() => {
-    localStorage.setItem('swarmbox:progress:first-swarm', '{"steps":{"init":"solved"}}');
-    const steps = { replicated: 'solved' };
-    localStorage.setItem(
-      'swarmbox:progress:service-modes',
-      JSON.stringify({ version: 1, lesson: 'service-modes', steps }),
-    );
-  });
-  const [releaseLesson, releaseTopBar] = [await hold(page, lessons), await hold(page, topBar)];
-  const manager = await openLesson(page);
-  const bar = page.locator('.step[data-now] [data-steps] i');
-  await bar.nth(2).click();
-  await releaseLesson();
-  await expect(page.locator('[data-step="to-zero"]')).toBeVisible();
-  await manager.expectPrompt();
+test(
+  'a lesson’s title opens the menu, by keys too; search, menu and bars go to a step, as soon as the page can',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      localStorage.setItem('swarmbox:progress:first-swarm', '{"steps":{"init":"solved"}}');
+      const steps = { replicated: 'solved' };
+      localStorage.setItem(
+        'swarmbox:progress:service-modes',
+        JSON.stringify({ version: 1, lesson: 'service-modes', steps }),
+      );
+    });
+    const [releaseLesson, releaseTopBar] = [await hold(page, lessons), await hold(page, topBar)];
+    const manager = await openLesson(page);
+    const bar = page.locator('.step[data-now] [data-steps] i');
+    await bar.nth(2).click();
+    await releaseLesson();
+    await expect(page.locator('[data-step="to-zero"]')).toBeVisible();
+    await manager.expectPrompt();
 
-  const title = page.getByRole('button', { name: '3 · Service modes' });
-  const menu = page.getByRole('dialog', { name: siteLinkWords.en.bar.lessons });
-  await title.focus();
-  await page.keyboard.press('Space');
-  await releaseTopBar();
-  await expect(menu.getByRole('link', { name: 'Your first swarm' })).toContainText('1/6');
-  await expect(menu.getByRole('link', { name: 'Ask for a number' })).toContainText('✓');
-  await expect(menu.getByRole('link', { name: 'Service modes' })).toHaveAttribute('aria-current', 'page');
-  expect(await violations(page)).toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(menu).toBeHidden();
-  await expect(title).toBeFocused();
+    const title = page.getByRole('button', { name: '3 · Service modes' });
+    const menu = page.getByRole('dialog', { name: siteLinkWords.en.bar.lessons });
+    await title.focus();
+    await page.keyboard.press('Space');
+    await releaseTopBar();
+    await expect(menu.getByRole('link', { name: 'Your first swarm' })).toContainText('1/6');
+    await expect(menu.getByRole('link', { name: 'Ask for a number' })).toContainText('✓');
+    await expect(menu.getByRole('link', { name: 'Service modes' })).toHaveAttribute('aria-current', 'page');
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(menu).toBeHidden();
+    await expect(title).toBeFocused();
 
-  await title.click();
-  await menu.getByRole('link', { name: 'Run one task on every node' }).click();
-  await expect(page).toHaveURL(/\/en\/service-modes\/#global$/);
-  await bar.nth(1).click();
-  await expect(page).toHaveURL(/#scale-up$/);
-  await page.goBack();
-  await expect(page.locator('[data-step="global"]')).toBeVisible();
-  await page.getByRole('button', { name: en.back, exact: true }).click();
-  await expect(page.locator('[data-step="global"]')).toBeHidden();
-  await page.goBack();
-  await expect(page.locator('[data-step="global"]')).toBeVisible();
+    await title.click();
+    await menu.getByRole('link', { name: 'Run one task on every node' }).click();
+    await expect(page).toHaveURL(/\/en\/service-modes\/#global$/);
+    await bar.nth(1).click();
+    await expect(page).toHaveURL(/#scale-up$/);
+    await page.goBack();
+    await expect(page.locator('[data-step="global"]')).toBeVisible();
+    await page.getByRole('button', { name: en.back, exact: true }).click();
+    await expect(page.locator('[data-step="global"]')).toBeHidden();
+    await page.goBack();
+    await expect(page.locator('[data-step="global"]')).toBeVisible();
 
-  await page.getByRole('button', { name: en.search }).click();
-  const search = page.getByRole('dialog', { name: searchWords.en.title });
-  await search.getByRole('searchbox').fill('terraform');
-  await expect(search.getByRole('status')).toHaveText(searchWords.en.nothing);
-  await search.getByRole('searchbox').fill('zero downtime');
-  const found = search.getByRole('listitem').first();
-  await expect(found).toContainText('Lesson 7 · Update a single replica without downtime');
-  expect(await violations(page)).toEqual([]);
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/en\/rolling-updates\/#no-gap$/);
-});
+    await page.getByRole('button', { name: en.search }).click();
+    const search = page.getByRole('dialog', { name: searchWords.en.title });
+    await search.getByRole('searchbox').fill('terraform');
+    await expect(search.getByRole('status')).toHaveText(searchWords.en.nothing);
+    await search.getByRole('searchbox').fill('zero downtime');
+    const found = search.getByRole('listitem').first();
+    await expect(found).toContainText('Lesson 7 · Update a single replica without downtime');
+    expect(await violations(page)).toEqual([]);
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/\/en\/rolling-updates\/#no-gap$/);
+  },
+);
 
 test('the top bar leads to the tools and the reference, whose code can be copied', async ({
   page,

@@ -57,37 +57,39 @@ test('a lab comes back after a link and Back, another language, a closed tab, an
   await other.context().close();
 });
 
-test('the lab is seen as it was left before it is replayed, and what one does there is done afterwards', async ({
-  page,
-}) => {
-  await page.goto('/en/self-healing/#crash-loop');
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await manager.run('docker service create -d --name left-here nginx; seq 101 160');
-  await expect(page.locator('.map')).toContainText('left-here');
+test(
+  'the lab is seen as it was left before it is replayed, and what one does there is done afterwards',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/self-healing/#crash-loop');
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await manager.run('docker service create -d --name left-here nginx; seq 101 160');
+    await expect(page.locator('.map')).toContainText('left-here');
 
-  // The replay waits for the emulator's code.
-  const release = await hold(page, /\/emulator-[^/]*\.js$/);
-  await page.reload();
-  const rows = page.locator('.last-rows');
-  await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);
-  expect(await rows.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  await expect(page.locator('.map')).toContainText('left-here');
-  await expect(page.locator('.preparing')).toHaveText(`${en.replaying} 0 %`);
-  expect(await manager.lastRow()).toBe('');
+    // The replay waits for the emulator's code.
+    const release = await hold(page, /\/emulator-[^/]*\.js$/);
+    await page.reload();
+    const rows = page.locator('.last-rows');
+    await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);
+    expect(await rows.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+    await expect(page.locator('.map')).toContainText('left-here');
+    await expect(page.locator('.preparing')).toHaveText(`${en.replaying} 0 %`);
+    expect(await manager.lastRow()).toBe('');
 
-  await page.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker2' }) }).click();
-  await rows.focus();
-  await manager.press('Enter');
-  await manager.type('echo back $((40 + 3');
-  await manager.press('Backspace');
-  await manager.type('2))\n');
-  await expect(rows).toContainText('root@swarm-manager:~# echo back $((40 + 2))');
-  await release();
-  await expect.poll(() => manager.text()).toMatch(/160\n.*\nback 42/);
-  await expect(rows).toHaveCount(0);
-  await expect(page.getByRole('button', { name: fill(en.powerOn, { host: 'swarm-worker2' }) })).toBeVisible();
-});
+    await page.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker2' }) }).click();
+    await rows.focus();
+    await manager.press('Enter');
+    await manager.type('echo back $((40 + 3');
+    await manager.press('Backspace');
+    await manager.type('2))\n');
+    await expect(rows).toContainText('root@swarm-manager:~# echo back $((40 + 2))');
+    await release();
+    await expect.poll(() => manager.text()).toMatch(/160\n.*\nback 42/);
+    await expect(rows).toHaveCount(0);
+    await expect(page.getByRole('button', { name: fill(en.powerOn, { host: 'swarm-worker2' }) })).toBeVisible();
+  },
+);
 
 test.describe('in Safari', () => {
   test('learners are told once that it deletes their work', async ({ page }) => {
