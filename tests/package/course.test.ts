@@ -184,5 +184,7 @@ it('teaches it to a class', async () => {
   await board.bringToFront();
   await see(board.locator('.live-board .lessons td.solved')).toHaveCount(1);
   await board.getByRole('button', { name: 'Mina' }).click();
-  await see(board.locator('.live-board .panel .xterm-rows')).toContainText('2 out of 2 tasks');
+  const screen = board.locator('.live-board .panel .xterm-rows');
+  // A terminal isn't drawn while it's out of view, and the growing map above it can push it there.
+  await see.poll(() => screen.scrollIntoViewIfNeeded().then(() => screen.textContent())).toContain('2 out of 2 tasks');
 });

@@ -152,6 +152,8 @@ test(
       await rowOf('Cho').getByRole('button', { name: 'Cho' }).click();
       const panel = board.getByRole('complementary', { name: fill(w.clusterOf, { name: 'Cho' }) });
       await expect(panel.getByText('myweb.1').first()).toBeVisible();
+      // A terminal isn't drawn while it's out of view.
+      await panel.locator('.xterm-rows').scrollIntoViewIfNeeded();
       await expect(panel.locator('.xterm-rows')).toContainText('docker service create');
       await panel.getByRole('textbox', { name: w.hintFor }).fill('<i>Look</i> at REPLICAS.');
       await panel.getByRole('button', { name: fill(w.hintToAll, { n: 2 }) }).click();
