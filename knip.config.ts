@@ -6,7 +6,6 @@ export default {
       entry: [
         'src/{lab,lessons,features/rehearsal/model,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
-        'lint/plugin.js', // loaded by oxlint.config.ts
         'src/bin/*.ts',
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker.ts',
@@ -41,7 +40,6 @@ export default {
     '@astrojs/check', // behind scripts/astro.mjs check
     'scorm-again', // served to the browser by tests/e2e/embed/scorm.test.ts
     'pretendard', // imported by a style sheet
-    'typescript-native', // run by its path, because TypeScript 6 has a tsc too
   ],
   ignoreBinaries: ['apt-get', 'docker-registry', 'dpkg-deb', 'ldd', 'script', 'setpriv', 'unshare'],
   ignoreExportsUsedInFile: true,

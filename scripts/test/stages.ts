@@ -39,6 +39,8 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
   full: [
     { name: 'unit-full', command: `${vitest} --tagsFilter=full` },
     { name: 'package-full', command: 'vitest run --project=package --tagsFilter=full', needsBuild: true },
+    { name: 'browsers-offline', command: 'node tests/browsers/run.ts --offline', needsBuild: true },
+    { name: 'simulation', command: `ORDERS=1500 ${vitest} tests/simulation` },
     { name: 'coverage', command: `${vitest} --coverage --tagsFilter="!full" && node scripts/coverage.ts` },
     { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
     { name: 'real-client', command: 'node tests/differential/run.ts' },

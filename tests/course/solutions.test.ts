@@ -59,7 +59,7 @@ describeLessons(({ lesson }) => {
     return before;
   };
 
-  for (const [seed, tags] of Object.entries({ proof: [], another: ['slow'], 'a third': ['full'] }))
+  for (const [seed, tags] of Object.entries({ proof: [], another: ['full'], 'a third': ['full'] }))
     it(`is solved by its solutions, step by step (seed ${seed})`, { tags }, async () => {
       expect((await solvedOn(seed)).size).toBe(lesson.steps.length);
     });

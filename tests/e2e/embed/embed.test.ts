@@ -143,23 +143,25 @@ for (const [language, colorScheme, width] of [
   ['en', 'light', 1200],
   ['ko', 'dark', 390],
 ] as const)
-  test(`axe finds nothing on the page with live examples, before and after they have started: ${language}`, async ({
-    page,
-  }) => {
-    test.slow(); // axe checks three labs, twice
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height: 900 });
-    await page.goto(`/${language}/embed/`);
-    const found = (): Promise<string[]> => violations(page, { frames: true });
-    // Browsers load these frames when they are near the visible part.
-    const elements = page.locator('swarm-lab');
-    for (const element of await elements.all()) await element.scrollIntoViewIfNeeded();
-    const labs = await EmbeddedLab.all(page, 3);
-    for (const lab of labs) await lab.frame.locator('#run').waitFor();
-    expect(await found()).toEqual([]);
-    for (const lab of labs) await lab.start();
-    expect(await found()).toEqual([]);
-  });
+  test(
+    `axe finds nothing on the page with live examples, before and after they have started: ${language}`,
+    { tag: language === 'en' ? '@full' : [] },
+    async ({ page }) => {
+      test.slow(); // axe checks three labs, twice
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width, height: 900 });
+      await page.goto(`/${language}/embed/`);
+      const found = (): Promise<string[]> => violations(page, { frames: true });
+      // Browsers load these frames when they are near the visible part.
+      const elements = page.locator('swarm-lab');
+      for (const element of await elements.all()) await element.scrollIntoViewIfNeeded();
+      const labs = await EmbeddedLab.all(page, 3);
+      for (const lab of labs) await lab.frame.locator('#run').waitFor();
+      expect(await found()).toEqual([]);
+      for (const lab of labs) await lab.start();
+      expect(await found()).toEqual([]);
+    },
+  );
 
 test("a lab never touches the browser's storage", async ({ page, host, baseURL }) => {
   await page.addInitScript(() => {

@@ -73,7 +73,7 @@ interface Core {
 const kept = async (page: Page): Promise<{ core: Core; suspend_data: string }> =>
   JSON.parse((await page.evaluate(() => localStorage.getItem('cmi')))!) as { core: Core; suspend_data: string };
 
-test('a package starts, resumes, scores and completes in a learning system', async ({ page }) => {
+test('a package starts, resumes, scores and completes in a learning system', { tag: '@full' }, async ({ page }) => {
   await page.goto(origin);
   for (const [i, step] of jobs.steps.entries()) {
     const [lab] = await EmbeddedLab.all(page);

@@ -21,11 +21,11 @@ const walks = [
   [rollingUpdates, 'ko'],
 ] as const;
 
-// The page is the same for every lesson, so only the full run walks through all three.
-for (const [i, [lesson, language]] of walks.entries())
+// These type at the lab's real pace. The other runs solve every lesson without a browser.
+for (const [lesson, language] of walks)
   test(
     `${lesson.id}, solved step by step in the terminals: ${language}`,
-    { tag: [`@${lesson.id}`, ...(i > 0 ? ['@full'] : [])] },
+    { tag: [`@${lesson.id}`, '@full'] },
     async ({ page }) => {
       const t = words[language];
       await page.goto(`/${language}/${lesson.id}/`);

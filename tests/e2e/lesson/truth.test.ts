@@ -48,26 +48,28 @@ const windows = [
 ];
 
 for (const size of windows)
-  test(`tips and a goal that is met are in view beside the terminal: ${size.width} × ${size.height}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(size);
-    const manager = await openLesson(page);
-    if (size.width < 900) await page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
-    await manager.enter();
-    const lower = page.getByRole('region', { name: en.terminal, exact: true });
-    await manager.run('docker service scael myweb=4');
-    await expect(lower.getByText('Did you mean')).toBeInViewport({ ratio: 1 });
-    await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-    await expect(lower.getByText(en.said.allMet)).toBeInViewport({ ratio: 1 });
-    await expect(lower.getByText('Did you mean')).toHaveCount(0);
-    // On a phone, the way to the next step leads through the explanation.
-    if (size.width < 900) {
-      await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
-      await page.getByRole('button', { name: en.next, exact: true }).click();
-    } else await lower.getByRole('button', { name: en.nextStep }).click();
-    await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
-  });
+  test(
+    `tips and a goal that is met are in view beside the terminal: ${size.width} × ${size.height}`,
+    { tag: size.width === 390 ? '@full' : [] },
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      const manager = await openLesson(page);
+      if (size.width < 900) await page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+      await manager.enter();
+      const lower = page.getByRole('region', { name: en.terminal, exact: true });
+      await manager.run('docker service scael myweb=4');
+      await expect(lower.getByText('Did you mean')).toBeInViewport({ ratio: 1 });
+      await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
+      await expect(lower.getByText(en.said.allMet)).toBeInViewport({ ratio: 1 });
+      await expect(lower.getByText('Did you mean')).toHaveCount(0);
+      // On a phone, the way to the next step leads through the explanation.
+      if (size.width < 900) {
+        await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
+        await page.getByRole('button', { name: en.next, exact: true }).click();
+      } else await lower.getByRole('button', { name: en.nextStep }).click();
+      await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
+    },
+  );
 
 test('fast-forward is offered only while waiting can meet the goal', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);

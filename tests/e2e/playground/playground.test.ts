@@ -111,7 +111,7 @@ test('a link shows its stack file, and deploys it when the visitor agrees', asyn
   await expect(page).toHaveURL(/\?lab=app$/);
 });
 
-test('a swarm’s description becomes a copy of it, on a phone too', async ({ page }) => {
+test('a swarm’s description becomes a copy of it, on a phone too', { tag: '@full' }, async ({ page }) => {
   const lab = createLab(headerOf(topologyOf({ nodes: 4, managers: 3, swarm: true }), 'original'));
   const run = async (line: string): Promise<string> => (await runCommand(lab, 'swarm-manager', line)).stdout;
   await run('docker service create -q --name web --replicas 4 -e TOKEN=hunter2 -p 80 nginx:1.25');

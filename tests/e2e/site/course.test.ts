@@ -72,31 +72,33 @@ for (const size of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ])
-  test(`a lesson ends with its recap and commands, and leads to the next one: ${size.width} × ${size.height}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(size);
-    const phone = size.width < 900;
-    const showTerminal = (): Promise<void> =>
-      page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
-    const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
-    const manager = await openLesson(page, 'en', '#on-your-own');
-    if (phone) await showTerminal();
-    await manager.enter();
-    await expect(card).toBeHidden();
-    await manager.run('docker service create -d --name agent --mode global nginx');
-    await manager.run('docker service create -d --name api --replicas 5 nginx');
-    await page.getByRole('button', { name: en.readOn }).click();
-    await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
-    await expect(card).toContainText('docker service scale SERVICE=N');
-    // The step's explanation comes before the recap and the card.
-    if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
-    expect(await violations(page, { within: '.work > main' })).toEqual([]);
-    await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
-    // There is only one such button, although the recap's text may link to that lesson too.
-    await page.locator('.work a.btn:visible').click();
-    await expect(page).toHaveURL('/en/self-healing/');
-  });
+  test(
+    `a lesson ends with its recap and commands, and leads to the next one: ${size.width} × ${size.height}`,
+    { tag: size.width === 390 ? '@full' : [] },
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      const phone = size.width < 900;
+      const showTerminal = (): Promise<void> =>
+        page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+      const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
+      const manager = await openLesson(page, 'en', '#on-your-own');
+      if (phone) await showTerminal();
+      await manager.enter();
+      await expect(card).toBeHidden();
+      await manager.run('docker service create -d --name agent --mode global nginx');
+      await manager.run('docker service create -d --name api --replicas 5 nginx');
+      await page.getByRole('button', { name: en.readOn }).click();
+      await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
+      await expect(card).toContainText('docker service scale SERVICE=N');
+      // The step's explanation comes before the recap and the card.
+      if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
+      expect(await violations(page, { within: '.work > main' })).toEqual([]);
+      await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
+      // There is only one such button, although the recap's text may link to that lesson too.
+      await page.locator('.work a.btn:visible').click();
+      await expect(page).toHaveURL('/en/self-healing/');
+    },
+  );
 
 test('a lab that was used for long says how far it is while it is replayed', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);

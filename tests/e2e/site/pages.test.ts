@@ -23,49 +23,51 @@ for (const [name, path, language] of [
   ['home', '', 'en'],
   ['lesson', 'service-modes/', 'ko'],
 ] as const)
-  test(`a page has no errors, requests nothing elsewhere, and axe finds nothing on any screen: ${name}, ${language}`, async ({
-    page,
-    context,
-    baseURL,
-  }) => {
-    const elsewhere: string[] = [];
-    const failures: string[] = [];
-    context.on('request', (request) => {
-      const { origin, protocol } = new URL(request.url());
-      if (origin !== baseURL && !['data:', 'blob:'].includes(protocol)) elsewhere.push(request.url());
-    });
-    page.on('pageerror', (error) => failures.push(error.message));
-    page.on('console', (message) => {
-      if (message.type() === 'error') failures.push(message.text());
-    });
-    page.on('response', (response) => {
-      if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`);
-    });
-    await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-    await page.setViewportSize(screens.desktop);
-    await page.goto(`/${language}/${path}`);
-    const root = page.locator('html');
-    await expect(root).toHaveAttribute('data-theme', 'dark');
-    const terminal = new HostTerminal(page, 'swarm-manager');
-    await terminal.enter();
-    await terminal.run('docker service create --help > /dev/null; docker node ls; seq 3 | sed s/2/x/ | awk "{print}"');
-    expect({ elsewhere, failures }).toEqual({ elsewhere: [], failures: [] });
+  test(
+    `a page has no errors, requests nothing elsewhere, and axe finds nothing on any screen: ${name}, ${language}`,
+    { tag: name === 'home' ? '@full' : [] },
+    async ({ page, context, baseURL }) => {
+      const elsewhere: string[] = [];
+      const failures: string[] = [];
+      context.on('request', (request) => {
+        const { origin, protocol } = new URL(request.url());
+        if (origin !== baseURL && !['data:', 'blob:'].includes(protocol)) elsewhere.push(request.url());
+      });
+      page.on('pageerror', (error) => failures.push(error.message));
+      page.on('console', (message) => {
+        if (message.type() === 'error') failures.push(message.text());
+      });
+      page.on('response', (response) => {
+        if (response.status() >= 400) failures.push(`${response.status()} ${response.url()}`);
+      });
+      await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+      await page.setViewportSize(screens.desktop);
+      await page.goto(`/${language}/${path}`);
+      const root = page.locator('html');
+      await expect(root).toHaveAttribute('data-theme', 'dark');
+      const terminal = new HostTerminal(page, 'swarm-manager');
+      await terminal.enter();
+      await terminal.run(
+        'docker service create --help > /dev/null; docker node ls; seq 3 | sed s/2/x/ | awk "{print}"',
+      );
+      expect({ elsewhere, failures }).toEqual({ elsewhere: [], failures: [] });
 
-    const inBothThemes = async (): Promise<void> => {
-      for (const [theme, rules] of [['dark'], ['light', ['color-contrast']]] as const) {
-        await root.evaluate((html, name) => html.setAttribute('data-theme', name), theme);
-        expect(await violations(page, { rules })).toEqual([]);
-      }
-    };
-    await inBothThemes();
-    await page.setViewportSize(screens.phone);
-    if (name === 'home') return inBothThemes();
-    const views = page.getByRole('navigation', { name: { ko, en }[language].views });
-    for (const view of ['terminal', 'map', 'text'] as const) {
-      await views.getByRole('button', { name: { ko, en }[language][view] }).click();
+      const inBothThemes = async (): Promise<void> => {
+        for (const [theme, rules] of [['dark'], ['light', ['color-contrast']]] as const) {
+          await root.evaluate((html, name) => html.setAttribute('data-theme', name), theme);
+          expect(await violations(page, { rules })).toEqual([]);
+        }
+      };
       await inBothThemes();
-    }
-  });
+      await page.setViewportSize(screens.phone);
+      if (name === 'home') return inBothThemes();
+      const views = page.getByRole('navigation', { name: { ko, en }[language].views });
+      for (const view of ['terminal', 'map', 'text'] as const) {
+        await views.getByRole('button', { name: { ko, en }[language][view] }).click();
+        await inBothThemes();
+      }
+    },
+  );
 
 for (const [preferred, shown] of [
   ['ko-KR', 'ko'],

@@ -37,7 +37,7 @@ async function fillStorage(page: Page): Promise<void> {
   });
 }
 
-test('a lab above 64 KB, which Chromium stores as a file, opens again', async ({ page }) => {
+test('a lab above 64 KB, which Chromium stores as a file, opens again', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
   await dropFile(page, 'large.txt', 300_000);

@@ -96,7 +96,7 @@ it.each<readonly [string, string]>([
   expect(await last(line)).toBe(answer);
 });
 
-it('continues with more tasks than a network has addresses', { tags: 'slow' }, async () => {
+it('continues with more tasks than a network has addresses', { tags: 'full' }, async () => {
   expect(
     await last(
       'docker service create -d --name big --replicas 20000 nginx > x; sleep 2; docker service ls --format "{{.Name}}"',

@@ -205,7 +205,7 @@ describe('a proof', () => {
     ]);
   });
 
-  it('ends for a command that computes without end', { tags: 'slow' }, async () => {
+  it('ends for a command that computes without end', { tags: 'full' }, async () => {
     expect(await problems({ hosts: 1, setup: ['while :; do :; done'] })).toEqual(['setup[0]: does not end']);
   });
 
