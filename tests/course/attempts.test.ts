@@ -60,7 +60,7 @@ describeLessons(({ lesson }) => {
       }
     });
 
-    it('can record its outputs', async () => {
+    it('can record its outputs', { tags: 'full' }, async () => {
       const shown = (await (outputs ??= runWork(recordOutputs(lesson)))).get(step.id)!;
       expect([...shown.keys()].sort()).toEqual(Object.keys(step.outputs ?? {}).sort());
       for (const [name, lines] of shown) {

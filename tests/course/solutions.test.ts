@@ -68,7 +68,7 @@ describeLessons(({ lesson }) => {
 
   it.each(lesson.steps)(
     '$id begins in the same state whether reached directly or step by step',
-    { tags: 'slow' },
+    { tags: 'full' },
     async (step) => {
       const direct = await labAt(step);
       await runWork(direct.advance(15 * second));

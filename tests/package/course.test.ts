@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { chromium, expect as baseExpect, type BrowserContext, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
-import { findBrowser } from '../../scripts/browser.ts';
+import { findShell } from '../../scripts/browser.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords } from '../../src/features/classroom/words/index.ts';
@@ -63,7 +63,7 @@ beforeAll(async () => {
   server = createServer(siteFiles(user.folder));
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const { executablePath, args } = await findBrowser();
+  const { executablePath, args } = await findShell();
   context = await chromium.launchPersistentContext(inProject('../profile'), { executablePath, args: [...args] });
   context.on('weberror', (event) => errors.push(String(event.error().stack)));
 }, 600_000);
@@ -151,7 +151,7 @@ it('builds a site without dead links, which keeps its own progress and works off
   }
 });
 
-it('embeds a lesson with its text, in a page and in a SCORM package', async () => {
+it('embeds a lesson with its text, in a page and in a SCORM package', { tags: 'full' }, async () => {
   const element = '<swarm-lab lesson="first-service" text="full"></swarm-lab>';
   writeFileSync(inProject('blog.html'), `<!doctype html><script src="site/embed/v1/embed.js"></script>${element}`);
   expect(swarmbox('scorm', 'kurs').status).toBe(0);
@@ -167,7 +167,7 @@ it('embeds a lesson with its text, in a page and in a SCORM package', async () =
   }
 });
 
-it('teaches it to a class', async () => {
+it('teaches it to a class', { tags: 'full' }, async () => {
   const w = classWords.en;
   const options = ['class', '--course', 'kurs', '--host', '127.0.0.1', '--port', '0'];
   // The class server needs a newer Node than the machine may have.

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { findBrowser } from '../../scripts/browser.ts';
+import { findShell } from '../../scripts/browser.ts';
 import { missing } from '../missing.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
 import { freePort } from '../../scripts/free-port.ts';
@@ -90,7 +90,7 @@ afterAll(() => browser?.close());
 
 /** The text of a lesson's first terminal at its prompt. Fails if the page makes a request to another origin. */
 async function promptOf(address: string): Promise<string> {
-  const { executablePath, args } = await findBrowser();
+  const { executablePath, args } = await findShell();
   browser ??= await chromium.launch({ executablePath, args: [...args] });
   const page = await browser.newPage();
   const strangers: string[] = [];

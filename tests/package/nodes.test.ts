@@ -1,3 +1,4 @@
+// @module-tag full
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { missing } from '../missing.ts';

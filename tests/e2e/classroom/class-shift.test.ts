@@ -48,7 +48,7 @@ async function download(page: Page, name: string): Promise<string> {
   return file.path();
 }
 
-test('a shift survives a reload, and the board grades its hand-in file', async ({ page }) => {
+test('a shift survives a reload, and the board grades its hand-in file', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/on-call/#shift=1-easy-2-11');
   await resolveFirst(page, async () => {
     const manager = new HostTerminal(page, 'swarm-manager');

@@ -128,7 +128,7 @@ test('the mouse wheel scrolls the page until the terminal has the focus', async 
   expect(await lab!.rows()).toEqual(before);
 });
 
-test('three labs of one page run side by side', async ({ page, host, baseURL }) => {
+test('three labs of one page run side by side', { tag: '@full' }, async ({ page, host, baseURL }) => {
   const element = '<swarm-lab lesson="nodes" height="360"></swarm-lab>';
   await host(`<script src="${baseURL}/embed/v1/embed.js"></script>${element.repeat(3)}`);
   await page.setViewportSize({ width: 900, height: 1400 });
@@ -145,7 +145,7 @@ for (const [language, colorScheme, width] of [
 ] as const)
   test(
     `axe finds nothing on the page with live examples, before and after they have started: ${language}`,
-    { tag: language === 'en' ? '@full' : [] },
+    { tag: '@full' },
     async ({ page }) => {
       test.slow(); // axe checks three labs, twice
       await page.emulateMedia({ colorScheme });
@@ -336,7 +336,7 @@ test('a set-up that never ends is stopped with a message', async ({ page, host, 
   await expect(lab!.frame.getByRole('alert')).toContainText('never finish');
 });
 
-test('hosts and commands can stand in attributes', async ({ page, host, baseURL }) => {
+test('hosts and commands can stand in attributes', { tag: '@full' }, async ({ page, host, baseURL }) => {
   await host(element(baseURL, '', 'hosts="2" run="docker service create --name web --replicas 2 nginx"'));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();

@@ -46,7 +46,7 @@ test.describe('in Korean', () => {
     await expect(files(page, t).getByRole('button', { name: 'stack.yml' })).toBeVisible();
   });
 
-  test('it completes, explains and checks Compose files', async ({ page }) => {
+  test('it completes, explains and checks Compose files', { tag: '@full' }, async ({ page }) => {
     const manager = await openPage(page, language);
     await manager.run("printf 'services:\\n  web:\\n    ' > stack.yml; vi stack.yml");
     await expect(text(page)).toContainText('web:');

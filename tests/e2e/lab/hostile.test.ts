@@ -30,7 +30,7 @@ test('an endless loop does not freeze the page, and Ctrl-C ends it', async () =>
 });
 
 // A busy machine draws the remaining output long after Ctrl-C, so this test has its own page and asks the map instead.
-test('endless output does not freeze the page, and Ctrl-C ends it', async ({ page }) => {
+test('endless output does not freeze the page, and Ctrl-C ends it', { tag: '@full' }, async ({ page }) => {
   const terminal = await openLesson(page);
   await terminal.enter();
   await terminal.start('yes');

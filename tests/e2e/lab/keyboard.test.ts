@@ -39,7 +39,7 @@ test('forced colours keep the progress and the chosen tab visible', async () => 
   await page.emulateMedia({ forcedColors: 'none' });
 });
 
-test('the focus goes to what is near when its task on the map is removed', async () => {
+test('the focus goes to what is near when its task on the map is removed', { tag: '@full' }, async () => {
   const terminal = await lesson();
   const { page } = terminal;
   await terminal.run(create('web'));
@@ -93,34 +93,38 @@ test('the whole lesson is printed, with its title and without buttons, dark on l
   }
 });
 
-test('arrows go along the timeline and choose an earlier lab, and the focus stays', async ({ page }) => {
-  const terminal = await openLesson(page);
-  await terminal.enter();
-  await terminal.run(create('one'));
-  await terminal.run(create('two'));
-  const timeline = page.getByRole('slider', { name: w.label });
-  await timeline.focus();
-  for (const name of ['two', 'one']) {
-    await timeline.press('ArrowLeft');
-    await expect(timeline).toHaveAttribute(
-      'aria-valuetext',
-      new RegExp(`${fill(w.before, { what: create(name) })}.*${name}`),
-    );
-  }
-  await expect(timeline).toBeFocused();
-  expect(await violations(page, { within: '.time' })).toEqual([]);
-  await terminal.enter();
-  expect(await terminal.output('docker service ls -q')).toBe('');
+test(
+  'arrows go along the timeline and choose an earlier lab, and the focus stays',
+  { tag: '@full' },
+  async ({ page }) => {
+    const terminal = await openLesson(page);
+    await terminal.enter();
+    await terminal.run(create('one'));
+    await terminal.run(create('two'));
+    const timeline = page.getByRole('slider', { name: w.label });
+    await timeline.focus();
+    for (const name of ['two', 'one']) {
+      await timeline.press('ArrowLeft');
+      await expect(timeline).toHaveAttribute(
+        'aria-valuetext',
+        new RegExp(`${fill(w.before, { what: create(name) })}.*${name}`),
+      );
+    }
+    await expect(timeline).toBeFocused();
+    expect(await violations(page, { within: '.time' })).toEqual([]);
+    await terminal.enter();
+    expect(await terminal.output('docker service ls -q')).toBe('');
 
-  // What came later is an earlier lab: an arrow chooses it, and Enter opens it.
-  const earlier = page.getByRole('combobox', { name: w.earlier });
-  await earlier.focus();
-  await earlier.press('ArrowDown');
-  await expect(earlier.getByRole('option', { selected: true })).not.toHaveText(w.earlier);
-  expect(await terminal.output('docker service ls -q')).toBe('');
-  await earlier.focus();
-  await earlier.press('ArrowDown');
-  await earlier.press('Enter');
-  await terminal.enter();
-  await expect.poll(() => terminal.text()).toContain('--name two');
-});
+    // What came later is an earlier lab: an arrow chooses it, and Enter opens it.
+    const earlier = page.getByRole('combobox', { name: w.earlier });
+    await earlier.focus();
+    await earlier.press('ArrowDown');
+    await expect(earlier.getByRole('option', { selected: true })).not.toHaveText(w.earlier);
+    expect(await terminal.output('docker service ls -q')).toBe('');
+    await earlier.focus();
+    await earlier.press('ArrowDown');
+    await earlier.press('Enter');
+    await terminal.enter();
+    await expect.poll(() => terminal.text()).toContain('--name two');
+  },
+);

@@ -11,41 +11,43 @@ const cutNames = (within: Locator): Promise<string[]> =>
     .locator('.short-name > .clip')
     .evaluateAll((stems) => stems.flatMap((stem) => (stem.scrollWidth > stem.clientWidth ? stem.textContent : [])));
 
-test('five hosts keep their names and actions in a narrow window, and Now leads back from the past', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
-  await page.goto('/en/voting-app/');
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await manager.run('for s in vote result; do docker service create -d --name votes_$s nginx; done');
-  await expect(page.locator('.cell .st-running')).toHaveCount(2);
+test(
+  'five hosts keep their names and actions in a narrow window, and Now leads back from the past',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.goto('/en/voting-app/');
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await manager.run('for s in vote result; do docker service create -d --name votes_$s nginx; done');
+    await expect(page.locator('.cell .st-running')).toHaveCount(2);
 
-  const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
-  const drain = host.getByRole('button', { name: fill(en.drain, { host: 'swarm-worker1' }) });
-  await host.getByRole('button', { name: fill(en.moreActions, { host: 'swarm-worker1' }) }).click();
-  await expect(host.getByRole('button', { name: en.fillDisk })).toBeInViewport({ ratio: 1 });
-  expect(await violations(page, { within: '#map' })).toEqual([]);
-  await drain.click();
-  await expect(host.locator('.meta')).toContainText('Drain');
-  await page.keyboard.press('Escape');
-  await expect(host.getByRole('button', { name: en.fillDisk })).toBeHidden();
+    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    const drain = host.getByRole('button', { name: fill(en.drain, { host: 'swarm-worker1' }) });
+    await host.getByRole('button', { name: fill(en.moreActions, { host: 'swarm-worker1' }) }).click();
+    await expect(host.getByRole('button', { name: en.fillDisk })).toBeInViewport({ ratio: 1 });
+    expect(await violations(page, { within: '#map' })).toEqual([]);
+    await drain.click();
+    await expect(host.locator('.meta')).toContainText('Drain');
+    await page.keyboard.press('Escape');
+    await expect(host.getByRole('button', { name: en.fillDisk })).toBeHidden();
 
-  const now = page.getByRole('button', { name: w.now, exact: true });
-  await expect(now).toBeDisabled();
-  await page.getByRole('slider', { name: w.label }).press('Home');
-  await expect(page.locator('.cell')).toHaveCount(0);
-  await now.click();
-  await expect(host.locator('.meta')).toContainText('Drain');
-  await expect(now).toBeDisabled();
+    const now = page.getByRole('button', { name: w.now, exact: true });
+    await expect(now).toBeDisabled();
+    await page.getByRole('slider', { name: w.label }).press('Home');
+    await expect(page.locator('.cell')).toHaveCount(0);
+    await now.click();
+    await expect(host.locator('.meta')).toContainText('Drain');
+    await expect(now).toBeDisabled();
 
-  for (const width of [1280, 1024]) {
-    await page.setViewportSize({ width, height: 800 });
-    expect(await cutNames(page.locator('.lab'))).toEqual([]);
-    await expect(page.getByRole('button', { name: en.reset, exact: true })).toBeInViewport({ ratio: 1 });
-  }
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.locator('.mbar').getByRole('button', { name: en.terminal }).click();
-  await page.getByRole('combobox', { name: en.allHosts }).selectOption('swarm-worker2');
-  await expect(page.getByRole('tab', { name: 'swarm-worker2' })).toBeInViewport({ ratio: 0.9 });
-});
+    for (const width of [1280, 1024]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await cutNames(page.locator('.lab'))).toEqual([]);
+      await expect(page.getByRole('button', { name: en.reset, exact: true })).toBeInViewport({ ratio: 1 });
+    }
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator('.mbar').getByRole('button', { name: en.terminal }).click();
+    await page.getByRole('combobox', { name: en.allHosts }).selectOption('swarm-worker2');
+    await expect(page.getByRole('tab', { name: 'swarm-worker2' })).toBeInViewport({ ratio: 0.9 });
+  },
+);

@@ -55,36 +55,40 @@ test.describe('in Korean', () => {
     expect(await violations(page, { within: '#map' })).toEqual([]);
   });
 
-  test('the list of keyboard shortcuts opens and closes, and terms show their meaning', async ({ page }) => {
-    await open(page, language, 'service-modes/#global');
-    await page.locator('body').press('Escape');
-    await page.getByRole('button', { name: t.shortcuts }).click();
-    const list = page.getByRole('dialog', { name: t.shortcuts });
-    await expect(list).toContainText('Alt 1');
-    expect(await violations(page, { within: '.keys-list' })).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(list).toBeHidden();
+  test(
+    'the list of keyboard shortcuts opens and closes, and terms show their meaning',
+    { tag: '@full' },
+    async ({ page }) => {
+      await open(page, language, 'service-modes/#global');
+      await page.locator('body').press('Escape');
+      await page.getByRole('button', { name: t.shortcuts }).click();
+      const list = page.getByRole('dialog', { name: t.shortcuts });
+      await expect(list).toContainText('Alt 1');
+      expect(await violations(page, { within: '.keys-list' })).toEqual([]);
+      await page.keyboard.press('Escape');
+      await expect(list).toBeHidden();
 
-    const term = page.locator('[data-step="global"] dfn').first();
-    const link = term.getByRole('link').first();
-    const meaning = term.getByRole('link', { name: t.glossary });
-    await expect(link).toHaveAccessibleDescription(termNamed('global').means[language]);
-    await link.click();
-    await expect(meaning).toBeInViewport({ ratio: 1 });
-    await expect(link).toBeFocused();
-    expect(await violations(page, { within: 'dfn' })).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(meaning).toBeHidden();
-    await page.keyboard.press('Enter');
-    await expect(meaning).toBeVisible();
-    await page.locator('h2:visible').first().click();
-    await expect(meaning).toBeHidden();
-    await link.hover();
-    await meaning.click();
-    await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#global$`));
-    await expect(page.locator('.glossary :target')).toBeVisible();
-    expect(await violations(page)).toEqual([]);
-  });
+      const term = page.locator('[data-step="global"] dfn').first();
+      const link = term.getByRole('link').first();
+      const meaning = term.getByRole('link', { name: t.glossary });
+      await expect(link).toHaveAccessibleDescription(termNamed('global').means[language]);
+      await link.click();
+      await expect(meaning).toBeInViewport({ ratio: 1 });
+      await expect(link).toBeFocused();
+      expect(await violations(page, { within: 'dfn' })).toEqual([]);
+      await page.keyboard.press('Escape');
+      await expect(meaning).toBeHidden();
+      await page.keyboard.press('Enter');
+      await expect(meaning).toBeVisible();
+      await page.locator('h2:visible').first().click();
+      await expect(meaning).toBeHidden();
+      await link.hover();
+      await meaning.click();
+      await expect(page).toHaveURL(new RegExp(`/${language}/glossary/#global$`));
+      await expect(page.locator('.glossary :target')).toBeVisible();
+      expect(await violations(page)).toEqual([]);
+    },
+  );
 });
 
 test(
@@ -165,7 +169,7 @@ test('an answer that is picked before its script has loaded counts afterwards', 
   await expect(step.locator('.quiz')).not.toHaveClass(/\bopen\b/);
 });
 
-test('an answer that is picked before the lesson has loaded stays', async ({ page }) => {
+test('an answer that is picked before the lesson has loaded stays', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, lessons);
   await page.goto('/en/service-modes/#new-node', { waitUntil: 'commit' });
   const step = page.locator('[data-step="new-node"]');
@@ -179,7 +183,7 @@ test('an answer that is picked before the lesson has loaded stays', async ({ pag
   await expect(step.locator('.quiz label').first()).toHaveClass(/on/);
 });
 
-test('the sizes of the panes are the same after a reload', async ({ page }) => {
+test('the sizes of the panes are the same after a reload', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/service-modes/');
   const splitter = page.getByRole('separator', { name: en.textAndLab });
   // The splitter works a moment after the prompt has appeared.
@@ -193,7 +197,7 @@ test('the sizes of the panes are the same after a reload', async ({ page }) => {
   await expect(splitter).toHaveAttribute('aria-valuenow', '408');
 });
 
-test('the timeline stays where its knob is let go, however fast it was dragged', async ({ page }) => {
+test('the timeline stays where its knob is let go, however fast it was dragged', { tag: '@full' }, async ({ page }) => {
   // Wide enough for every command to have a mark of its own.
   await page.setViewportSize({ width: 1920, height: 900 });
   await page.goto('/en/service-modes/');

@@ -79,30 +79,34 @@ test('Send sends the line while the keyboard is open', async ({ page }) => {
   await expect(page.locator('.phone-input input')).toHaveValue('');
 });
 
-test('the terminal follows its output after the text was shown, and scrolls by touch', async ({ page }) => {
-  const terminal = await openTerminal(page);
-  // The output comes while the text is shown: the solved goal proves that the line has run to its end.
-  await send(page, 'sleep 900; seq 200; docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
-  await closeKeyboard(page);
-  await tab(page, 'text').tap();
-  await page.getByRole('radio', { name: '1000×', exact: true, includeHidden: true }).dispatchEvent('click');
-  await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
-  await tab(page, 'terminal').tap();
-  await expect.poll(() => terminal.rows()).toContain('200');
-  await terminal.expectPrompt();
+test(
+  'the terminal follows its output after the text was shown, and scrolls by touch',
+  { tag: '@full' },
+  async ({ page }) => {
+    const terminal = await openTerminal(page);
+    // The output comes while the text is shown: the solved goal proves that the line has run to its end.
+    await send(page, 'sleep 900; seq 200; docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
+    await closeKeyboard(page);
+    await tab(page, 'text').tap();
+    await page.getByRole('radio', { name: '1000×', exact: true, includeHidden: true }).dispatchEvent('click');
+    await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
+    await tab(page, 'terminal').tap();
+    await expect.poll(() => terminal.rows()).toContain('200');
+    await terminal.expectPrompt();
 
-  const box = (await terminal.screen.boundingBox())!;
-  const devtools = await page.context().newCDPSession(page);
-  const x = box.x + box.width / 2;
-  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number): Promise<unknown> =>
-    devtools.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x, y }] });
-  await touch('touchStart', box.y + 40);
-  for (let y = 60; y < 300; y += 20) await touch('touchMove', box.y + y);
-  await touch('touchEnd');
-  await expect.poll(() => terminal.rows()).not.toContain('200');
-  await send(page, 'echo $LINES');
-  await expect.poll(() => terminal.lastRow()).toBe(terminal.prompt);
-});
+    const box = (await terminal.screen.boundingBox())!;
+    const devtools = await page.context().newCDPSession(page);
+    const x = box.x + box.width / 2;
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number): Promise<unknown> =>
+      devtools.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x, y }] });
+    await touch('touchStart', box.y + 40);
+    for (let y = 60; y < 300; y += 20) await touch('touchMove', box.y + y);
+    await touch('touchEnd');
+    await expect.poll(() => terminal.rows()).not.toContain('200');
+    await send(page, 'echo $LINES');
+    await expect.poll(() => terminal.lastRow()).toBe(terminal.prompt);
+  },
+);
 
 for (const [name, viewport] of Object.entries({
   'a phone on its side': sizes.onItsSide,
@@ -163,7 +167,7 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
   await expectRoom(15);
 });
 
-test('docker service ps can be read as a table at 360 px', async ({ page }) => {
+test('docker service ps can be read as a table at 360 px', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const terminal = await openTerminal(page);
   await send(page, 'docker service create --name myweb --replicas 2 nginx');
@@ -251,22 +255,26 @@ function cutOff(): string[] {
     .map((each) => `${each.tagName} ${each.textContent || (each.getAttribute('aria-label') ?? '')}`);
 }
 
-test('a tablet on its side, and a lab of one’s own, have the keys that on-screen keyboards lack', async ({ page }) => {
-  await page.setViewportSize({ width: 1180, height: 820 });
-  const terminal = await openLesson(page, 'en');
-  await terminal.expectPrompt();
-  await page.locator('.phone-input input').tap();
-  await page.keyboard.type('hostn');
-  await page.getByRole('button', { name: 'Tab', exact: true }).tap();
-  await expect.poll(() => terminal.lastRow()).toContain('hostname');
-  await page.setViewportSize(sizes.upright);
-  await page.goto('en/lab/?lab=S3');
-  await tab(page, 'terminal').tap();
-  await expect(page.locator('.phone-input .keys')).toBeVisible();
-  await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
-});
+test(
+  'a tablet on its side, and a lab of one’s own, have the keys that on-screen keyboards lack',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1180, height: 820 });
+    const terminal = await openLesson(page, 'en');
+    await terminal.expectPrompt();
+    await page.locator('.phone-input input').tap();
+    await page.keyboard.type('hostn');
+    await page.getByRole('button', { name: 'Tab', exact: true }).tap();
+    await expect.poll(() => terminal.lastRow()).toContain('hostname');
+    await page.setViewportSize(sizes.upright);
+    await page.goto('en/lab/?lab=S3');
+    await tab(page, 'terminal').tap();
+    await expect(page.locator('.phone-input .keys')).toBeVisible();
+    await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
+  },
+);
 
-test('a tap on the timeline goes back, and its words make way for typing', async ({ page }) => {
+test('a tap on the timeline goes back, and its words make way for typing', { tag: '@full' }, async ({ page }) => {
   // An upright tablet shows the timeline and the terminal together.
   await page.setViewportSize({ width: 768, height: 1024 });
   await page.goto('/en/lab/?lab=S3');

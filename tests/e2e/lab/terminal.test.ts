@@ -108,7 +108,7 @@ test('Tab completes the name of a node', async () => {
   await terminal.press('Control+u');
 });
 
-test('a visible terminal answers, or explains why not and offers a remedy', async ({ page }) => {
+test('a visible terminal answers, or explains why not and offers a remedy', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.expectPrompt();
   const worker = new HostTerminal(page, 'swarm-worker1');

@@ -58,41 +58,46 @@ testOnDisk('a command that is typed before the database has opened survives a re
   expect(await manager.output('cat note')).toBe('kept');
 });
 
-testOnDisk('a missing part of the page can be fetched again, and the lab is kept', async ({ page }) => {
-  await openDatabasesSlowly(page, 1500);
-  const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo kept > note');
-  await page.route(browserPane, (route) => route.fulfill({ status: 404 }));
-  await page.getByRole('tab', { name: en.browser, exact: true }).click();
-  await expect(page.getByRole('alert')).toContainText(en.partMissing);
-  await page.unroute(browserPane);
-  const loadedAgain = page.waitForEvent('domcontentloaded');
-  await page.getByRole('button', { name: en.retry }).click();
-  await loadedAgain;
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-});
+testOnDisk(
+  'a missing part of the page can be fetched again, and the lab is kept',
+  { tag: '@full' },
+  async ({ page }) => {
+    await openDatabasesSlowly(page, 1500);
+    const manager = await openLesson(page);
+    await manager.enter();
+    await manager.run('echo kept > note');
+    await page.route(browserPane, (route) => route.fulfill({ status: 404 }));
+    await page.getByRole('tab', { name: en.browser, exact: true }).click();
+    await expect(page.getByRole('alert')).toContainText(en.partMissing);
+    await page.unroute(browserPane);
+    const loadedAgain = page.waitForEvent('domcontentloaded');
+    await page.getByRole('button', { name: en.retry }).click();
+    await loadedAgain;
+    await manager.enter();
+    expect(await manager.output('cat note')).toBe('kept');
+  },
+);
 
-test('a script of the lab panel that cannot be fetched can be fetched again, and the page stays open while offline', async ({
-  page,
-  context,
-}) => {
-  for (const path of ['/en/service-modes/', '/en/']) {
-    await page.route(/\/(Lesson|Home)Lab\.[\w-]+\.js/, (route) => route.abort());
-    await page.goto(path);
-    const alert = page.getByRole('alert');
-    await expect(alert).toContainText(en.partMissing);
-    await page.unroute(/\/(Lesson|Home)Lab\.[\w-]+\.js/);
-    await context.setOffline(true);
-    await alert.getByRole('button', { name: en.retry }).click();
-    await expect(alert).toContainText(en.partMissing);
-    await context.setOffline(false);
-    await Promise.all([page.waitForEvent('load'), alert.getByRole('button', { name: en.retry }).click()]);
-    await new HostTerminal(page, 'swarm-manager').enter();
-    await expect(alert).toHaveCount(0);
-  }
-});
+test(
+  'a script of the lab panel that cannot be fetched can be fetched again, and the page stays open while offline',
+  { tag: '@full' },
+  async ({ page, context }) => {
+    for (const path of ['/en/service-modes/', '/en/']) {
+      await page.route(/\/(Lesson|Home)Lab\.[\w-]+\.js/, (route) => route.abort());
+      await page.goto(path);
+      const alert = page.getByRole('alert');
+      await expect(alert).toContainText(en.partMissing);
+      await page.unroute(/\/(Lesson|Home)Lab\.[\w-]+\.js/);
+      await context.setOffline(true);
+      await alert.getByRole('button', { name: en.retry }).click();
+      await expect(alert).toContainText(en.partMissing);
+      await context.setOffline(false);
+      await Promise.all([page.waitForEvent('load'), alert.getByRole('button', { name: en.retry }).click()]);
+      await new HostTerminal(page, 'swarm-manager').enter();
+      await expect(alert).toHaveCount(0);
+    }
+  },
+);
 
 test('after a crash of the emulator the lab goes back to before the last command', async ({ page }) => {
   await page.addInitScript(() => {
@@ -279,7 +284,7 @@ test(
   },
 );
 
-test('on the front page too, a tap before anything has loaded waits', async ({ page }) => {
+test('on the front page too, a tap before anything has loaded waits', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, /\.js$/);
   await page.goto('/en/', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'docker service scale web=9' }).click();
@@ -375,7 +380,7 @@ test('keys that are typed before the terminal has loaded reach the shell in orde
   expect((await manager.rows()).filter((row) => /^(early|late)$/.test(row))).toEqual(['early', 'late']);
 });
 
-test('the terminal takes a command while the emulator is still being fetched', async ({ page }) => {
+test('the terminal takes a command while the emulator is still being fetched', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   const manager = await openLesson(page);
   // Meanwhile the page's components are hydrated, without changing the terminal.
@@ -395,18 +400,22 @@ test('the terminal takes a command while the emulator is still being fetched', a
   await manager.submit('echo on');
 });
 
-test('the terminal works before the components are there, which then know what was done', async ({ page }) => {
-  const release = await hold(page, /\/LessonLab\.[^/]*\.js$/);
-  const manager = await openLesson(page);
-  await manager.screen.click();
-  await manager.expectPrompt();
-  await manager.run('docker service create --detach --name myweb --replicas 2 -p 80:80 nginx');
-  await release();
-  const lower = page.getByRole('region', { name: en.terminal, exact: true });
-  await expect(lower.getByText(en.said.allMet)).toBeVisible();
-  await page.getByRole('button', { name: en.transcript }).click();
-  await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
-});
+test(
+  'the terminal works before the components are there, which then know what was done',
+  { tag: '@full' },
+  async ({ page }) => {
+    const release = await hold(page, /\/LessonLab\.[^/]*\.js$/);
+    const manager = await openLesson(page);
+    await manager.screen.click();
+    await manager.expectPrompt();
+    await manager.run('docker service create --detach --name myweb --replicas 2 -p 80:80 nginx');
+    await release();
+    const lower = page.getByRole('region', { name: en.terminal, exact: true });
+    await expect(lower.getByText(en.said.allMet)).toBeVisible();
+    await page.getByRole('button', { name: en.transcript }).click();
+    await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
+  },
+);
 
 test('buttons of a step that are pressed before the lesson is there take effect when it comes', async ({ page }) => {
   const release = await hold(page, lessons);

@@ -101,7 +101,7 @@ test('hints open one by one, and the solution solves the step', { tag: '@smoke' 
   await finish(page, 'replicated');
 });
 
-test('a step can be reset to its beginning', async ({ page }) => {
+test('a step can be reset to its beginning', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page, 'en', '#scale-up');
   await manager.enter();
   await manager.run('docker service rm myweb');
@@ -111,7 +111,7 @@ test('a step can be reset to its beginning', async ({ page }) => {
   await expect.poll(() => manager.output('docker service ls --format "{{.Name}} {{.Replicas}}"')).toBe('myweb 2/2');
 });
 
-test('the table of the cluster shows the tasks of a new service', async () => {
+test('the table of the cluster shows the tasks of a new service', { tag: '@full' }, async () => {
   const manager = await lesson();
   const { page } = manager;
   await manager.run('docker service create -d --name web --replicas 3 nginx');

@@ -29,18 +29,22 @@ async function press(button: Locator): Promise<void> {
   await button.press('Enter');
 }
 
-test('a host that is switched off while the first step is prepared goes off when that has begun', async ({ page }) => {
-  const release = await hold(page, /\/emulator-[^/]*\.js$/);
-  await page.goto('/en/node-failure/');
-  await expect(page.getByText(en.preparing)).toBeVisible();
-  await expect(page.locator('.step[data-now] .steps i.now')).toHaveCount(1);
-  await release();
-  const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
-  await press(host.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker1' }) }));
-  await expect(host).toContainText(en.poweredOff);
-  await press(page.getByRole('button', { name: en.settle }));
-  await finish(page, 'power-off', 'en');
-});
+test(
+  'a host that is switched off while the first step is prepared goes off when that has begun',
+  { tag: '@full' },
+  async ({ page }) => {
+    const release = await hold(page, /\/emulator-[^/]*\.js$/);
+    await page.goto('/en/node-failure/');
+    await expect(page.getByText(en.preparing)).toBeVisible();
+    await expect(page.locator('.step[data-now] .steps i.now')).toHaveCount(1);
+    await release();
+    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    await press(host.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker1' }) }));
+    await expect(host).toContainText(en.poweredOff);
+    await press(page.getByRole('button', { name: en.settle }));
+    await finish(page, 'power-off', 'en');
+  },
+);
 
 test.describe('in Korean', () => {
   const language = 'ko';
@@ -97,7 +101,7 @@ test.describe('in Korean', () => {
     await finish(page, 'comes-back', language);
   });
 
-  test('faults of disk and links, by keyboard, on the map and in the table', async ({ page }) => {
+  test('faults of disk and links, by keyboard, on the map and in the table', { tag: '@full' }, async ({ page }) => {
     await open(page, 'service-modes', language);
     const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
     const menu = host.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') });

@@ -10,7 +10,7 @@ import { HostTerminal, openLesson } from '../host-terminal.ts';
 /* Tests that the site's messages are true when they appear, and appear where the learner is looking. */
 
 /** Skipping is the same code in every lesson, so only the full run tries the others. */
-const sampled = ['first-swarm', 'node-failure'];
+const sampled = ['first-swarm'];
 
 /** The states of a lesson's steps, as the browser has stored them. */
 const storedSteps = (page: Page, lesson: string): Promise<Record<string, string>> =>
@@ -50,7 +50,7 @@ const windows = [
 for (const size of windows)
   test(
     `tips and a goal that is met are in view beside the terminal: ${size.width} × ${size.height}`,
-    { tag: size.width === 390 ? '@full' : [] },
+    { tag: '@full' },
     async ({ page }) => {
       await page.setViewportSize(size);
       const manager = await openLesson(page);
@@ -126,21 +126,23 @@ test('mistakes in commands are explained beside the terminal, in a lesson', asyn
   await expect(tip).toHaveCount(0);
 });
 
-test('a command that waits for an image that does not exist is to be interrupted, on the front page too', async ({
-  page,
-}) => {
-  await page.goto('/en/');
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  const tip = page.locator('.notice.tip');
-  await manager.run('odkcer ps');
-  await expect(tip).toContainText('Did you mean docker?');
-  await manager.start('docker service create --name shop ngnix');
-  await expect(tip).toContainText('Press Ctrl+C');
-  await manager.press('Control+c');
-  await manager.expectPrompt();
-  await expect(tip).toContainText('The service still exists');
-});
+test(
+  'a command that waits for an image that does not exist is to be interrupted, on the front page too',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/');
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    const tip = page.locator('.notice.tip');
+    await manager.run('odkcer ps');
+    await expect(tip).toContainText('Did you mean docker?');
+    await manager.start('docker service create --name shop ngnix');
+    await expect(tip).toContainText('Press Ctrl+C');
+    await manager.press('Control+c');
+    await manager.expectPrompt();
+    await expect(tip).toContainText('The service still exists');
+  },
+);
 
 test('the map shows a swarm that was made by mistake, and how to leave it', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/first-swarm/#join-one');

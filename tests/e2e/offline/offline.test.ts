@@ -160,34 +160,35 @@ test(
   },
 );
 
-test('without service workers, missing code is reported plainly and loads when the network is back', async ({
-  page,
-  server,
-}) => {
-  // As on plain http.
-  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
-  await page.goto(`${server.origin}${folder}en/service-modes/`);
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await expectCopy(page, 'unavailable');
-  await manager.run('docker node ls');
-  // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
-  await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
-  await page.getByRole('tab', { name: en.editor, exact: true }).click();
-  await expect(page.locator('.editor')).toBeVisible();
+test(
+  'without service workers, missing code is reported plainly and loads when the network is back',
+  { tag: '@full' },
+  async ({ page, server }) => {
+    // As on plain http.
+    await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+    await page.goto(`${server.origin}${folder}en/service-modes/`);
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    await expectCopy(page, 'unavailable');
+    await manager.run('docker node ls');
+    // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
+    await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
+    await page.getByRole('tab', { name: en.editor, exact: true }).click();
+    await expect(page.locator('.editor')).toBeVisible();
 
-  server.switchOff();
-  const line = 'awk "BEGIN { print 6 * 7 }"';
-  const squeezed = (text: string): string => text.replace(/\s/g, '');
-  expect(squeezed(await manager.output(line))).toBe(squeezed(`awk: ${new NotLoaded(undefined).message}`));
-  server.drops = (path) => /\.css$|CodeEditor/.test(path);
-  await manager.run('vi stack.yml');
-  await expect(page.locator('.editor').getByText(en.failed)).toBeVisible();
+    server.switchOff();
+    const line = 'awk "BEGIN { print 6 * 7 }"';
+    const squeezed = (text: string): string => text.replace(/\s/g, '');
+    expect(squeezed(await manager.output(line))).toBe(squeezed(`awk: ${new NotLoaded(undefined).message}`));
+    server.drops = (path) => /\.css$|CodeEditor/.test(path);
+    await manager.run('vi stack.yml');
+    await expect(page.locator('.editor').getByText(en.failed)).toBeVisible();
 
-  server.switchOn();
-  await backOnline(page);
-  // The editor's own style sheet sets this.
-  await expect(page.locator('.monaco-editor .overflow-guard')).toHaveCSS('position', 'relative');
-  await expect(page.getByText(en.failed)).toHaveCount(0);
-  expect(await manager.output(line)).toBe('42');
-});
+    server.switchOn();
+    await backOnline(page);
+    // The editor's own style sheet sets this.
+    await expect(page.locator('.monaco-editor .overflow-guard')).toHaveCSS('position', 'relative');
+    await expect(page.getByText(en.failed)).toHaveCount(0);
+    expect(await manager.output(line)).toBe('42');
+  },
+);

@@ -92,7 +92,7 @@ test(
   },
 );
 
-test('a link shows its stack file, and deploys it when the visitor agrees', async ({ page }) => {
+test('a link shows its stack file, and deploys it when the visitor agrees', { tag: '@full' }, async ({ page }) => {
   const file = 'services:\n  web:\n    image: nginx:1.25\n';
   await page.goto(emptyLab);
   await page.getByRole('button', { name: w.importButton }).click();

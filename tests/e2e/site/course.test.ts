@@ -25,20 +25,24 @@ async function storeDone(page: Page, count?: number): Promise<void> {
   }, count);
 }
 
-test('the front page says how far the learner is, and goes on with the lesson that was open last', async ({ page }) => {
-  await storeDone(page, 4);
-  await page.goto('/en/service-modes/#global');
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('service-modes');
-  await page.goto('/en/');
-  await expect(page.getByText(`4 of ${course.length} lessons done`)).toBeInViewport();
-  await expect(page.getByRole('link', { name: 'Start lesson 5' })).toHaveAttribute('href', /\/en\/node-failure\/$/);
+test(
+  'the front page says how far the learner is, and goes on with the lesson that was open last',
+  { tag: '@full' },
+  async ({ page }) => {
+    await storeDone(page, 4);
+    await page.goto('/en/service-modes/#global');
+    await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('service-modes');
+    await page.goto('/en/');
+    await expect(page.getByText(`4 of ${course.length} lessons done`)).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'Start lesson 5' })).toHaveAttribute('href', /\/en\/node-failure\/$/);
 
-  await page.goto('/en/configs/');
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('configs');
-  await page.goto('/ko/');
-  await page.getByRole('link', { name: `${course.indexOf('configs') + 1}과 1단계부터 이어서 하기` }).click();
-  await expect(page).toHaveURL('/ko/configs/');
-});
+    await page.goto('/en/configs/');
+    await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('configs');
+    await page.goto('/ko/');
+    await page.getByRole('link', { name: `${course.indexOf('configs') + 1}과 1단계부터 이어서 하기` }).click();
+    await expect(page).toHaveURL('/ko/configs/');
+  },
+);
 
 test(
   'after all lessons the front page says so, and leads on; the cheat sheet can be printed',

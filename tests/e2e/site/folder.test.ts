@@ -27,46 +27,50 @@ function errorsOf(page: Page): string[] {
   return found;
 }
 
-test('the site runs in a folder of a server and requests nothing outside it', async ({ page, server }) => {
-  const errors = errorsOf(page);
-  const elsewhere: string[] = [];
-  page.on('request', (request) => {
-    const url = request.url();
-    if (!url.startsWith(server.address) && !/^(?:data|blob):/.test(url)) elsewhere.push(url);
-  });
+test(
+  'the site runs in a folder of a server and requests nothing outside it',
+  { tag: '@full' },
+  async ({ page, server }) => {
+    const errors = errorsOf(page);
+    const elsewhere: string[] = [];
+    page.on('request', (request) => {
+      const url = request.url();
+      if (!url.startsWith(server.address) && !/^(?:data|blob):/.test(url)) elsewhere.push(url);
+    });
 
-  await page.goto(server.address);
-  await expect(page).toHaveURL(`${server.address}en/`);
-  await page.getByRole('link', { name: 'Start lesson 1' }).click();
-  await expect(page).toHaveURL(`${server.address}en/first-swarm/`);
+    await page.goto(server.address);
+    await expect(page).toHaveURL(`${server.address}en/`);
+    await page.getByRole('link', { name: 'Start lesson 1' }).click();
+    await expect(page).toHaveURL(`${server.address}en/first-swarm/`);
 
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  expect(await manager.output('docker swarm init --advertise-addr 192.168.99.101 | head -1')).toContain(
-    'Swarm initialized',
-  );
-  // These panes load their scripts and styles when they are opened.
-  await manager.run('vi stack.yml');
-  await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
-  await page.getByRole('tab', { name: en.browser, exact: true }).click();
-  await expect(page.locator('.browser')).toBeVisible();
+    const manager = new HostTerminal(page, 'swarm-manager');
+    await manager.enter();
+    expect(await manager.output('docker swarm init --advertise-addr 192.168.99.101 | head -1')).toContain(
+      'Swarm initialized',
+    );
+    // These panes load their scripts and styles when they are opened.
+    await manager.run('vi stack.yml');
+    await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
+    await page.getByRole('tab', { name: en.browser, exact: true }).click();
+    await expect(page.locator('.browser')).toBeVisible();
 
-  await page.getByRole('button', { name: en.search }).click();
-  await page.getByRole('searchbox').fill('quorum');
-  await page.locator('.finder a').first().click();
-  await expect(page).toHaveURL(new RegExp(`^${server.address}en/`));
+    await page.getByRole('button', { name: en.search }).click();
+    await page.getByRole('searchbox').fill('quorum');
+    await page.locator('.finder a').first().click();
+    await expect(page).toHaveURL(new RegExp(`^${server.address}en/`));
 
-  await page.goto(`${server.address}en/service-modes/`);
-  await page.getByRole('link', { name: en.toOtherLabel }).click();
-  await expect(page).toHaveURL(`${server.address}ko/service-modes/#replicated`);
-  await page.reload();
-  await new HostTerminal(page, 'swarm-manager').enter();
-  await page.getByRole('link', { name: 'Swarmbox' }).click();
-  await expect(page).toHaveURL(`${server.address}ko/`);
+    await page.goto(`${server.address}en/service-modes/`);
+    await page.getByRole('link', { name: en.toOtherLabel }).click();
+    await expect(page).toHaveURL(`${server.address}ko/service-modes/#replicated`);
+    await page.reload();
+    await new HostTerminal(page, 'swarm-manager').enter();
+    await page.getByRole('link', { name: 'Swarmbox' }).click();
+    await expect(page).toHaveURL(`${server.address}ko/`);
 
-  expect({ errors, elsewhere }).toEqual({ errors: [], elsewhere: [] });
-  expect(server.requests.filter((request) => !request.startsWith('200 '))).toEqual([]);
-});
+    expect({ errors, elsewhere }).toEqual({ errors: [], elsewhere: [] });
+    expect(server.requests.filter((request) => !request.startsWith('200 '))).toEqual([]);
+  },
+);
 
 for (const missing of ['nothing', 'ko/nodes/no/such/step/', 'nothing/'])
   test(`the page for a missing address leads back into the folder: ${missing}`, async ({ page, server }) => {

@@ -48,16 +48,20 @@ test('the search leads to a section of the manual', () => {
   expect(find('SCORM packages')[0]?.entry.url).toBe('en/docs/embedding/#scorm-packages');
 });
 
-test('a reader on a phone gets from the Korean site to a page of the manual and back', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await page.goto('/ko/real/');
-  await page.locator('footer.site a[href$="docs/"]').click();
-  await page.getByRole('link', { name: 'Teaching a class' }).click();
-  await expect(page).toHaveURL('/en/docs/classroom/');
-  await expect(page.locator('.topic img').first()).not.toHaveJSProperty('naturalWidth', 0);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-  expect(await violations(page)).toEqual([]);
-  await page.locator('[data-language="ko"]').click();
-  await expect(page).toHaveURL('/ko/docs/');
-});
+test(
+  'a reader on a phone gets from the Korean site to a page of the manual and back',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.goto('/ko/real/');
+    await page.locator('footer.site a[href$="docs/"]').click();
+    await page.getByRole('link', { name: 'Teaching a class' }).click();
+    await expect(page).toHaveURL('/en/docs/classroom/');
+    await expect(page.locator('.topic img').first()).not.toHaveJSProperty('naturalWidth', 0);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+    expect(await violations(page)).toEqual([]);
+    await page.locator('[data-language="ko"]').click();
+    await expect(page).toHaveURL('/ko/docs/');
+  },
+);

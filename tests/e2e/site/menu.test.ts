@@ -95,14 +95,18 @@ test('the top bar leads to the tools and the reference, whose code can be copied
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
-  test('the menu button leads from a lab of one’s own to lessons and challenges', async ({ page }) => {
-    await page.goto('/ko/lab/');
-    await page.getByRole('button', { name: menuWords.ko.menu }).tap();
-    const menu = page.getByRole('dialog', { name: menuWords.ko.menu });
-    await expect(menu.getByRole('link', { name: '첫 스웜 만들기' })).toBeVisible();
-    expect(await violations(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
-    await menu.getByRole('link', { name: '반만 바뀐 서비스' }).tap();
-    await expect(page).toHaveURL(/\/ko\/challenges\/half-and-half\/$/);
-  });
+  test(
+    'the menu button leads from a lab of one’s own to lessons and challenges',
+    { tag: '@full' },
+    async ({ page }) => {
+      await page.goto('/ko/lab/');
+      await page.getByRole('button', { name: menuWords.ko.menu }).tap();
+      const menu = page.getByRole('dialog', { name: menuWords.ko.menu });
+      await expect(menu.getByRole('link', { name: '첫 스웜 만들기' })).toBeVisible();
+      expect(await violations(page)).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+      await menu.getByRole('link', { name: '반만 바뀐 서비스' }).tap();
+      await expect(page).toHaveURL(/\/ko\/challenges\/half-and-half\/$/);
+    },
+  );
 });

@@ -147,44 +147,52 @@ for (const [name, size] of Object.entries(screens))
     await expect(runningTasks(page)).toHaveCount(9);
   });
 
-test('the suggestions on the front page run in its terminal and change its cluster', async ({ page }) => {
-  await page.goto('/en/');
-  await settled(page);
-  const terminal = new HostTerminal(page, 'swarm-manager');
-  await page.getByRole('radio', { name: '10×', exact: true }).click();
-  await page.getByRole('button', { name: homeWords.en.endOne }).click();
-  const failed = page.locator('.map').getByRole('button', { name: /Failed$/ });
-  await expect(failed).toBeVisible();
-  await expect(runningTasks(page)).toHaveCount(6);
-  await page.getByRole('button', { name: 'docker service scale web=9' }).click();
-  // xterm does not draw a terminal outside of the window.
-  await terminal.screen.scrollIntoViewIfNeeded();
-  await expect.poll(() => terminal.text()).toContain('overall progress: 9 out of 9 tasks');
-  await terminal.expectPrompt();
-  await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
-  await terminal.screen.click();
-  await expect
-    .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'))
-    .toContain('swarm-worker1 Down');
-});
+test(
+  'the suggestions on the front page run in its terminal and change its cluster',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/');
+    await settled(page);
+    const terminal = new HostTerminal(page, 'swarm-manager');
+    await page.getByRole('radio', { name: '10×', exact: true }).click();
+    await page.getByRole('button', { name: homeWords.en.endOne }).click();
+    const failed = page.locator('.map').getByRole('button', { name: /Failed$/ });
+    await expect(failed).toBeVisible();
+    await expect(runningTasks(page)).toHaveCount(6);
+    await page.getByRole('button', { name: 'docker service scale web=9' }).click();
+    // xterm does not draw a terminal outside of the window.
+    await terminal.screen.scrollIntoViewIfNeeded();
+    await expect.poll(() => terminal.text()).toContain('overall progress: 9 out of 9 tasks');
+    await terminal.expectPrompt();
+    await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
+    await terminal.screen.click();
+    await expect
+      .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'))
+      .toContain('swarm-worker1 Down');
+  },
+);
 
-test('the list of what is emulated can be unfolded and filtered, and axe finds nothing', async ({ page }) => {
-  await page.setViewportSize(screens.phone);
-  await page.goto('/ko/');
-  await page.locator('footer.site').getByRole('link', { name: ko.emulated }).click();
-  const commands = page.locator('.family tbody th code:visible');
-  await expect(commands).toHaveCount(0);
-  await page.getByRole('navigation', { name: ko.contents }).getByText('docker node').click();
-  await expect(commands.first()).toHaveText('docker node demote');
-  expect(await violations(page)).toEqual([]);
-  await page.getByRole('searchbox').fill('service --replicas');
-  await expect(commands).toHaveText(['docker service create', 'docker service update']);
-  await page.getByRole('searchbox').fill('');
-  await page.getByRole('checkbox').check();
-  await expect(commands.filter({ hasText: 'docker scout' })).toHaveCount(1);
-  await expect(commands.filter({ hasText: 'docker service create' })).toHaveCount(0);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-});
+test(
+  'the list of what is emulated can be unfolded and filtered, and axe finds nothing',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize(screens.phone);
+    await page.goto('/ko/');
+    await page.locator('footer.site').getByRole('link', { name: ko.emulated }).click();
+    const commands = page.locator('.family tbody th code:visible');
+    await expect(commands).toHaveCount(0);
+    await page.getByRole('navigation', { name: ko.contents }).getByText('docker node').click();
+    await expect(commands.first()).toHaveText('docker node demote');
+    expect(await violations(page)).toEqual([]);
+    await page.getByRole('searchbox').fill('service --replicas');
+    await expect(commands).toHaveText(['docker service create', 'docker service update']);
+    await page.getByRole('searchbox').fill('');
+    await page.getByRole('checkbox').check();
+    await expect(commands.filter({ hasText: 'docker scout' })).toHaveCount(1);
+    await expect(commands.filter({ hasText: 'docker service create' })).toHaveCount(0);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  },
+);
 
 test('the front page marks lessons that are begun, and resumes them', async ({ page }) => {
   await page.addInitScript(() =>

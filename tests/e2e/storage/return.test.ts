@@ -92,7 +92,7 @@ test(
 );
 
 test.describe('in Safari', () => {
-  test('learners are told once that it deletes their work', async ({ page }) => {
+  test('learners are told once that it deletes their work', { tag: '@full' }, async ({ page }) => {
     await page.addInitScript(() =>
       Object.defineProperty(Navigator.prototype, 'vendor', { get: () => 'Apple Computer, Inc.' }),
     );

@@ -48,7 +48,7 @@ test('a lab above 64 KB, which Chromium stores as a file, opens again', { tag: '
   expect(await manager.output('cat note; wc -c < large.txt')).toBe('kept\n300000');
 });
 
-test('the host tabs work after a reload that restores several terminals', async ({ page }) => {
+test('the host tabs work after a reload that restores several terminals', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/first-swarm/');
   const [first, second] = [new HostTerminal(page, 'swarm-worker1'), new HostTerminal(page, 'swarm-worker2')];
   await second.enter();
@@ -82,14 +82,16 @@ test('a lab that cannot be renamed on full storage keeps its name, and the page 
   await expect(page.getByRole('link', { name: fill(w.open, { name: 'One' }) })).toBeVisible();
 });
 
-test('a saved lab opens even if the lesson’s progress is gone, so that the visit looks like the first', async ({
-  page,
-}) => {
-  const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo kept > note');
-  await page.goto('/en/glossary/');
-  await page.evaluate(() => localStorage.removeItem('swarmbox:progress:service-modes'));
-  await openLesson(page);
-  await expect.poll(() => manager.text()).toContain('echo kept > note');
-});
+test(
+  'a saved lab opens even if the lesson’s progress is gone, so that the visit looks like the first',
+  { tag: '@full' },
+  async ({ page }) => {
+    const manager = await openLesson(page);
+    await manager.enter();
+    await manager.run('echo kept > note');
+    await page.goto('/en/glossary/');
+    await page.evaluate(() => localStorage.removeItem('swarmbox:progress:service-modes'));
+    await openLesson(page);
+    await expect.poll(() => manager.text()).toContain('echo kept > note');
+  },
+);
