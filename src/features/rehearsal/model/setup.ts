@@ -17,7 +17,7 @@ import { documentOf, filledIn, isOwn, repositoryOf, type Supplied } from './supp
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../../../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange } from './types.ts';
-import { fillVariables, type AssumedVariable, type UnsetVariable } from './variables.ts';
+import { fillVariables, type AssumedVariable, type UnsetVariable, type VariableUse } from './variables.ts';
 
 export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
 
@@ -45,6 +45,7 @@ export class RehearsalSetup {
   readonly ownImages: readonly string[];
   readonly assumedVariables: readonly AssumedVariable[];
   readonly unsetVariables: readonly UnsetVariable[];
+  readonly emptyVariables: readonly VariableUse[];
   readonly namedVariables: readonly string[];
   readonly #variables: Readonly<Record<string, string>>;
   readonly #header: LabHeader;
@@ -63,10 +64,11 @@ export class RehearsalSetup {
     this.assumptions = { ...usual, ...input.assumptions };
     const stacks = [input.stack, ...(input.before ? [input.before] : [])];
     const texts = stacks.flatMap(({ files }) => files.map(({ text }) => text));
-    const { values, assumed, unset, named } = fillVariables(input);
+    const { values, assumed, unset, empty, named } = fillVariables(input);
     this.#variables = values;
     this.assumedVariables = assumed;
     this.unsetVariables = unset;
+    this.emptyVariables = empty;
     this.namedVariables = named;
     const filled = texts.map((text) => filledIn(text, values));
     const { hosts, managers, cpus, memory, startsIn } = this.assumptions;

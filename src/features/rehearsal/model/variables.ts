@@ -43,6 +43,8 @@ export interface FilledVariables {
   readonly assumed: readonly AssumedVariable[];
   /** Every use in the new files of a variable that the deploying shell doesn't have. */
   readonly unset: readonly UnsetVariable[];
+  /** Every use in the new files for which Docker will put in nothing, because the variable is unset or blank. */
+  readonly empty: readonly VariableUse[];
   /** The variables that a report may name. */
   readonly named: readonly string[];
 }
@@ -127,6 +129,9 @@ export function fillVariables({
     unset: uses
       .filter(({ name }) => isMissing(name))
       .map((use) => ({ ...use, mayBeText: !real.has(use.name), isInDotEnv: Object.hasOwn(dotEnv, use.name) })),
+    empty: uses.filter(
+      ({ name, ifUnset }) => ifUnset === 'empty' && (isMissing(name) ? isExact(name) : given[name]?.trim() === ''),
+    ),
     named: [...named],
   };
 }

@@ -68,6 +68,64 @@ describe('a new service', () => {
   });
 });
 
+describe('a running database', () => {
+  const folder = '/var/lib/postgresql/data';
+  const db = (name: string, volume: string, environment = ''): string =>
+    `${name}: { ${postgres(environment)}, volumes: ["${volume}"], deploy: { placement: { constraints: [node.role == manager] } } }`;
+  const usual = (name: string): string => db(name, `vol-${name}:${folder}`);
+  const updating = async (before: readonly string[], after: readonly string[], more = {}): Promise<string[]> =>
+    aboutData(await deploying(after, { before: stackOf(file(before)), ...more })).filter((each) => !/risk/.test(each));
+
+  it('fails if it no longer finds its data', async () => {
+    const after = [
+      db('a', 'vol-a:/var/lib/postgresql/date'),
+      db('b', 'vol-b:/var/lib/postgresql'),
+      db('c', `vol-c:${folder}`, `, PGDATA: ${folder}/pgdata`),
+      db('d', `vol-d:${folder}`, ', PGDATA: /pgdata'),
+    ];
+    expect(await updating(['a', 'b', 'c', 'd'].map(usual), after)).toEqual([
+      'a: error replaced-volume',
+      'b: error replaced-volume',
+      'c: error replaced-volume',
+      'd: error no-volume',
+      'd: error replaced-volume',
+    ]);
+  });
+
+  it('passes if its data is found under another path', async () => {
+    const before = [usual('a'), usual('b'), db('c', 'vol-c:/pg', ', PGDATA: /pg/data'), usual('d')];
+    const after = [
+      db('a', 'vol-a:/pg', ', PGDATA: /pg'),
+      db('b', `vol-b:${folder}`, `, PGDATA: ${folder}/`),
+      db('c', 'vol-c:/srv', ', PGDATA: /srv/data'),
+      db('d', `vol-d:${folder}`, ', BACKUP_DATA_DIR: /backups'),
+    ];
+    expect(await updating(before, after)).toEqual([]);
+  });
+
+  it('fails if an empty variable is part of the folder that replaces its volume', async () => {
+    const after = Object.entries({ a: 'UNSET', b: 'BLANK', c: 'SET' }).map(([name, variable]) =>
+      db(name, `\${${variable}}/${name}:${folder}`),
+    );
+    expect(await updating(['a', 'b', 'c'].map(usual), after, { variables: { BLANK: '', SET: '/srv' } })).toEqual([
+      'a: error replaced-volume',
+      'b: error replaced-volume',
+      'c: warning replaced-volume',
+    ]);
+  });
+
+  it('fails if it is renamed while its old service keeps running', async () => {
+    const errors = async (prune: boolean): Promise<string[]> => {
+      const { findings } = await deploying([db('b', `vol-a:${folder}`)], {
+        before: stackOf(file([usual('a')])),
+        prune,
+      });
+      return findings.filter(({ severity }) => severity === 'error').map(({ kind }) => kind);
+    };
+    expect([await errors(false), await errors(true)]).toEqual([['shared-folder'], []]);
+  });
+});
+
 describe('a value from .env.example', () => {
   const beside = { '.env.example': 'BLANK=\nSPACE=" "\nONE=1\nNAME=app\nFLAG=true\n' };
   const environment = 'environment: { A: $BLANK, B: $SPACE, C: $ONE, D: $NAME, E: $FLAG }';

@@ -45,6 +45,10 @@ describe('a $ in a password', () => {
     );
   });
 
+  it.each(['DB_PASSWORD2', 'PASSWORD_OLD', 'ADMIN'])('is hidden in %s even if a conventional name follows', (key) => {
+    expect(namedIn({ environment: { [key]: 'Hunter2$BLUE_SKY' } })).toEqual([]);
+  });
+
   it.each(['$ECRET', 'my$PASSWORD', '$ecret', 'a$MY_DOG', 'pa${Tr0ub4dor}x', '$apr1$abc/$KEY'])(
     'is not taken for a variable in %s',
     (password) => expect(namedIn({ environment: { DB_PASSWORD: password } })).toEqual([]),

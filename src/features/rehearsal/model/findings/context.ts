@@ -6,7 +6,7 @@ import type { Observations } from '../observations.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
 import type { Facts, Finding, Place, ServiceChange, Severity, StackFile, Suggestion, Text } from '../types.ts';
-import type { AssumedVariable, UnsetVariable } from '../variables.ts';
+import type { AssumedVariable, UnsetVariable, VariableUse } from '../variables.ts';
 import type { Kind } from './kinds.ts';
 
 /** Everything that findings are derived from. */
@@ -24,6 +24,8 @@ export interface Context {
   readonly variables?: readonly AssumedVariable[];
   /** Where the files use variables that the deploying shell doesn't have. */
   readonly unset?: readonly UnsetVariable[];
+  /** Where Docker will put in nothing for a variable, because it's unset or blank. */
+  readonly empty?: readonly VariableUse[];
   /** The variables that findings may name. */
   readonly namedVariables?: readonly string[];
   /** The repositories of images for which a stand-in ran. */

@@ -1,14 +1,13 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { isUnnamed } from '../stack-view.ts';
 import { adding, at, contentFor, hasChanged, isRestarted, joined, servicesIn } from './context.ts';
-import { setting, shellWord, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { setting, shellWord, type Context, type Draft, type Rule } from './context.ts';
 import { addsDatabase } from './databases.ts';
 import { stoppingFirst } from './failures.ts';
 import { guessAboutNodes } from './guesses.ts';
 import { constraintsOf, dataMounts, hasHostPort, isCache, isPerTask, isSingle } from './services.ts';
-import { isStartFirst, oneTaskPerNode, seemsDatabase, seemsValuable, storesData, volumeName } from './services.ts';
+import { isStartFirst, oneTaskPerNode, seemsDatabase, storesData, volumeName } from './services.ts';
 
 /* Findings about data that gets lost, damaged or split up. */
 
@@ -273,50 +272,3 @@ export function volumeGroup(context: Context, service: string): string[] {
   }
   return servicesIn(context).flatMap(([name]) => (group.has(name) ? name : []));
 }
-
-/** A folder that had a volume, and now has another one or none. */
-export const replacedVolumes: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const { before, deployed } = context.observed;
-    if (!hasChanged(context, service, ['volumes'])) return [];
-    const mounts = deployed.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    const sources = before.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    return (before.get(service)?.containers[0]?.mounts ?? []).flatMap(
-      ({ Type, Name = '', Destination, RW }): Draft[] => {
-        const old = sources.find(({ Target }) => Target === Destination)?.Source ?? '';
-        const now = mounts.find(({ Target }) => Target === Destination);
-        if (Type !== 'volume' || !RW || !seemsValuable('', Destination) || (now?.Source ?? '') === old) return [];
-        if (old !== '' && mounts.some(({ Source }) => Source === old)) return [];
-        const key = content.volumes?.find(({ target }) => target === Destination)?.source ?? '';
-        const { external, driver, driver_opts: options } = context.content.volumes?.[key] ?? {};
-        // The user may have copied the data to a folder or volume that exists already.
-        const isPrepared = now?.Type === 'bind' || external === true || driver !== undefined || options !== undefined;
-        const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
-        const isLost =
-          isEmpty && !isCache(content) && (storesData(context, service) || (now !== undefined && old !== ''));
-        return [
-          {
-            kind: 'replaced-volume',
-            severity: isLost ? 'error' : 'warning',
-            weight: 'serious',
-            ...at(context, service, 'volumes', 'image'),
-            what: say(
-              {
-                ko: '{S|이/가} {path}에 {volume} 볼륨을 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
-                en: '{S} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
-              },
-              {
-                S: service,
-                path: Destination,
-                volume: isUnnamed(Name)
-                  ? { ko: '기존 익명', en: 'its anonymous volume' }
-                  : { ko: old, en: `the volume ${old}` },
-              },
-            ),
-            lesson: 'volumes#mount',
-            ...whenDeployed(context),
-          },
-        ];
-      },
-    );
-  });

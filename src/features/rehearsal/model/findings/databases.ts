@@ -20,14 +20,21 @@ export function isDatabaseServer(context: Context, service: string): boolean {
 export const isAdded = ({ observed, filesBefore }: Context, service: string): boolean =>
   !observed.before.has(service) && !(filesBefore && readFiles(filesBefore).has(['services', service]));
 
-/** The folders to which a service's settings move its data: `PGDATA`, `--datadir`, `--dbpath` and the like. */
-function dataFoldersOf({ environment = {}, command = [] }: ServiceContent): string[] {
-  const settings = [...Object.entries(environment).map(([key, value]) => `${key}=${value ?? ''}`), command].flat();
-  const folders = settings.join(' ').matchAll(/(?:\bPGDATA|data[-_]?dir(?:ectory)?|dbpath|LOG_DIRS)[= ](\/\S*)/gi);
-  return [...folders].map(([, folder = '']) => folder);
-}
+/** The settings with which databases' own images move their data, and any setting whose name suggests that it does. */
+const knownSetting = /(?<!\S)(?:PGDATA|ETCD_DATA_DIR|KAFKA_LOG_DIRS|--data-?dir|--dbpath)[= ](\/[^\s,"']*)/g;
+const likelySetting = /(?:\bPGDATA|data[-_]?dir(?:ectory)?|dbpath|LOG_DIRS)[= ](\/\S*)/gi;
 
-const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
+/** The folders to which `NAME=value` variables and arguments move a database's data. */
+export const dataFoldersIn = (settings: readonly string[], pattern = knownSetting): string[] =>
+  [...settings.join(' ').matchAll(pattern)].map(([, folder = '']) => folder.replace(/(?<=.)\/+$/, ''));
+
+export const settingsOf = ({ environment = {}, command = [] }: ServiceContent): string[] =>
+  [...Object.entries(environment).map(([key, value]) => `${key}=${value ?? ''}`), command].flat();
+
+/** Only config servers of sharded clusters write here, but every MongoDB image has a volume for it. */
+export const ofConfigServers = '/data/configdb';
+
+export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 /** Whether a service mounts something inside a folder, which may be the part of it that has the data. */
 export const mountsInside = ({ volumes = [] }: ServiceContent, folder: string): boolean =>
@@ -35,7 +42,7 @@ export const mountsInside = ({ volumes = [] }: ServiceContent, folder: string): 
 
 /** Whether a service is told to keep its data in a mount from the file, so that its anonymous volume at `path` stays empty. */
 export const keepsDataElsewhere = (content: ServiceContent, path: string): boolean =>
-  dataFoldersOf(content).some((folder) =>
+  dataFoldersIn(settingsOf(content), likelySetting).some((folder) =>
     (content.volumes ?? []).some(
       ({ source, target }) => source && isWithin(folder, target) && (!isWithin(folder, path) || isWithin(target, path)),
     ),

@@ -9,10 +9,11 @@ import { failures, futureDeadlocks } from './failures.ts';
 import { mountedFiles, movingTags, quotedValues } from './file.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
 import { leader, nodes, registry } from './losses.ts';
-import { unnamedData, withoutVolume } from './missing-volumes.ts';
+import { outsideVolumes, unnamedData, withoutVolume } from './missing-volumes.ts';
 import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
+import { changedDataFolders, renamedDatabases, replacedVolumes } from './replaced-data.ts';
 import { severityOf } from './severity.ts';
 import { dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
@@ -27,7 +28,9 @@ const rules: readonly Rule[] = [
   exposedPorts,
   data.twoWriters,
   data.movedData,
-  data.replacedVolumes,
+  replacedVolumes,
+  changedDataFolders,
+  renamedDatabases,
   silentPorts,
   traefikLabels,
   removedPorts,
@@ -38,6 +41,7 @@ const rules: readonly Rule[] = [
   nodes,
   unnamedData,
   withoutVolume,
+  outsideVolumes,
   data.dividedData,
   data.sharedFolders,
   data.sharedVolumes,

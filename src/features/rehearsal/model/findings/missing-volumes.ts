@@ -3,16 +3,14 @@ import { isUnnamed } from '../stack-view.ts';
 import type { VariableUse } from '../variables.ts';
 import { adding, at, contentFor, isRestarted, servicesIn, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
-import { addsDatabase, isAdded, isDatabaseServer, keepsDataElsewhere, mountsInside } from './databases.ts';
+import { addsDatabase, dataFoldersIn, isAdded, isDatabaseServer, isWithin, keepsDataElsewhere } from './databases.ts';
+import { mountsInside, ofConfigServers, settingsOf } from './databases.ts';
 import { aboutVariable, variableIn } from './guessed-variables.ts';
 import { isStandIn } from './guesses.ts';
 import { hasLocalData, isCache, oneTaskPerNode, seemsDatabase, seemsValuable } from './services.ts';
 import { storesData, writesToFolder } from './services.ts';
 
 /* Findings about data that has no named volume, and so goes away with its task. */
-
-/** Only config servers of sharded clusters write here, but every MongoDB image has a volume for it. */
-const ofConfigServers = '/data/configdb';
 
 /** A name for a service's new volume that the stack file doesn't use yet. */
 function freeVolumeName({ content: { volumes = {} } }: Context, service: string, skipped: number): string {
@@ -111,6 +109,33 @@ export const withoutVolume: Rule = (context) =>
           {
             ko: '{S|은/는} 데이터베이스로 보이는데 볼륨이 없어서, 태스크가 바뀌면 저장한 데이터가 사라져요.',
             en: '{S} looks like a database but has no volume, so it loses its data whenever its task is replaced.',
+          },
+          { S: service },
+        ),
+        lesson: 'volumes#mount',
+      },
+    ];
+  });
+
+/** Databases whose settings put the data outside all of their volumes. */
+export const outsideVolumes: Rule = (context) =>
+  servicesIn(context).flatMap(([service, content]): Draft[] => {
+    const mounts = context.observed.deployed.get(service)?.containers[0]?.mounts ?? [];
+    const path = dataFoldersIn(settingsOf(content)).find((folder) =>
+      mounts.every(({ Destination }) => !isWithin(folder, Destination) && !isWithin(Destination, folder)),
+    );
+    if (path === undefined || mounts.length === 0 || !isDatabaseServer(context, service)) return [];
+    const isCaused = isRestarted(context, service) || isAdded(context, service);
+    return [
+      {
+        kind: 'no-volume',
+        ...(isCaused ? { severity: 'error', guess: guessAboutFolders(context, service) } : {}),
+        weight: 'serious',
+        ...at(context, service, 'environment.PGDATA', 'command', 'environment'),
+        what: say(
+          {
+            ko: '{S}의 데이터 폴더가 어느 볼륨에도 들어 있지 않아서, 태스크가 바뀌면 저장한 데이터가 사라져요.',
+            en: "The data folder of {S} isn't on any of its volumes, so it loses its data whenever its task is replaced.",
           },
           { S: service },
         ),

@@ -27,6 +27,7 @@ export function findingsIn(setup: RehearsalSetup, { facts, content, deployed, ob
     supplied: [...setup.suppliedBefore, ...deployed.supplied],
     variables: setup.assumedVariables,
     unset: setup.unsetVariables,
+    empty: setup.emptyVariables,
     namedVariables: setup.namedVariables,
     standIns: setup.ownImages,
     swarm: !setup.isInvented ? 'imported' : setup.size.hosts > setup.assumptions.hosts ? 'enlarged' : 'sized',

@@ -15,7 +15,7 @@ const commonWord =
 
 /** The name of a setting or option that takes a password. */
 const secretSetting =
-  /(pass(word|wd|phrase)?|pwd?|secret|token|key(_base)?|auth|users|credentials|hash|salt|^-[pau])$/i;
+  /(pass(word|wd|phrase)?|pwd?|secret|token|key(_base)?|auth|users|credentials|hash|salt)_?\d*$|^-[pau]$/i;
 
 const wordsOf = (name: string): string[] => name.toUpperCase().split(/[^A-Z\d]+/);
 
@@ -52,7 +52,7 @@ export function seemsVariable(reference: Reference, setting: string): boolean {
   const ownWords = wordsOf(`${setting} ${/^\w+(?==)/.exec(before)?.[0] ?? ''}`);
   const isFamiliar = wordsOf(name).some((word) => commonWord.test(word) || ownWords.includes(word));
   if (isPassword && !isFamiliar) return false;
-  if (name.includes('_')) return isUpper || (isLower && isAlone);
+  if (name.includes('_')) return isUpper ? isAlone || isFamiliar : isLower && isAlone;
   if (hasLiteralDollar(reference)) return false;
   return isUpper ? isAlone || (isFamiliar && !isPassword) : isLower && isAlone && isFamiliar && !isPassword;
 }
