@@ -135,6 +135,8 @@ test('one Undo takes back a change of a link', async ({ page }) => {
   await expect(link).toHaveValue('oneWay');
   await page.getByRole('button', { name: `${en.undo}: ` }).click();
   await expect(page.locator('.preparing')).toHaveCount(0);
+  // Whatever is typed next goes to the terminal, where Enter can't undo more.
+  await expect(page.locator('.screen:not([hidden]) textarea')).toBeFocused();
   await tools.click();
   await expect(link).toHaveValue('slow');
 });

@@ -72,11 +72,13 @@ for (const key of ['', 'Enter']) {
   });
 }
 
-test('Send sends the line while the keyboard is open', async ({ page }) => {
+test('Send sends the line while the keyboard is open, and Undo is beside the terminal', async ({ page }) => {
   const terminal = await openTerminal(page);
   await send(page, 'hostname -I');
   await expect.poll(() => terminal.text()).toContain('192.168.99.101');
   await expect(page.locator('.phone-input input')).toHaveValue('');
+  await page.getByRole('button', { name: fill(en.undoWhat, { what: 'hostname -I' }) }).tap();
+  await expect.poll(() => terminal.text()).not.toContain('192.168.99.101');
 });
 
 test(

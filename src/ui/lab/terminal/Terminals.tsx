@@ -4,6 +4,7 @@ import type { Messages } from '../../words/index.ts';
 import { sharedPrefixes } from '../map/model/names.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
+import { UndoButton } from '../time/UndoButton.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './ScreenView.tsx';
 import { SnapshotRows } from './SnapshotRows.tsx';
@@ -19,7 +20,7 @@ const sizes = { min: 9, max: 24 };
 
 /** The terminals of the hosts, one tab each, and the transcript of their commands. */
 export function Terminals({ t, children }: { t: Messages; children?: ComponentChildren }): JSX.Element {
-  const { lab, hosts, terminals, layout } = useLab();
+  const { lab, hosts, terminals, layout, capabilities } = useLab();
   const { active, opened } = terminals;
   const { fontSize, wrapLines, showTranscript } = layout;
   const resizeText = (by: number): void => {
@@ -52,6 +53,7 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
           }}
         />
         <span class="end needs-js">
+          {capabilities.canUndo && <UndoButton t={t} />}
           <button type="button" class="btn icon s quiet hide-s" aria-label={t.smaller} onClick={() => resizeText(-1)}>
             <Icon name="minus" />
           </button>

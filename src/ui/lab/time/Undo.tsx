@@ -1,7 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
-import { Icon } from '../../controls/icons.tsx';
 import { moments } from '../../../client/moments.ts';
 import { stepsIn } from '../../../client/script.ts';
 import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
@@ -9,10 +8,11 @@ import { branchOf } from './branches.ts';
 import { elapsed } from './elapsed.ts';
 import type { LabPage } from '../lab-page.ts';
 import { useLab } from '../context.tsx';
-import { momentInWords, stepTitle, undo, undoInWords } from './moment-words.ts';
+import { momentInWords, stepTitle } from './moment-words.ts';
 import { timelineWords } from '../../words/sections.ts';
 import { UndoNotice } from '../terminal/UndoNotice.tsx';
 import Timeline from './Timeline.tsx';
+import { UndoButton } from './UndoButton.tsx';
 
 /**
  * The timeline, a button that undoes the last command or action, and a list of earlier labs. In a lab without any input,
@@ -21,30 +21,15 @@ import Timeline from './Timeline.tsx';
 export default function Undo({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
   const { lab, timeline } = page;
-  const last = timeline.undoTarget();
-  const labBefore = last ? undefined : timeline.earlierLabs[0];
-  const what = last ? undoInWords(page, last) : labBefore && earlierInWords(page, labBefore);
-  const off = what === undefined || lab.phase.is === 'replaying' || lab.phase.is === 'past';
-  const label = what === undefined ? t.nothingToUndo : fill(t.undoWhat, { what });
+  const [labBefore] = timeline.earlierLabs;
   return (
     <>
       <Timeline t={t} />
-      <button
-        type="button"
-        class="btn quiet s undo"
-        aria-disabled={off}
-        aria-label={label}
-        title={label}
-        onClick={() => {
-          if (off) return;
-          if (labBefore) lab.switchTo(labBefore);
-          else undo(page);
-        }}
-      >
-        <Icon name="undo" />
-        <span class="hide-m">{t.undo}</span>
-      </button>
-      {timeline.earlierLabs.length > 0 && <EarlierLabs />}
+      <UndoButton
+        t={t}
+        otherwise={labBefore && { what: earlierInWords(page, labBefore), undo: () => lab.switchTo(labBefore) }}
+      />
+      {labBefore && <EarlierLabs />}
       <UndoNotice t={t} />
     </>
   );
