@@ -54,6 +54,8 @@ test('people who share a browser each keep their own work, and so does its owner
 
   // Ann walks away without leaving, and her tab stays open.
   const other = await page.context().newPage();
+  await other.goto(addressOf('en/join/'));
+  await expect(button(other, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
   const ben = await join(other, code, 'Ben');
   await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
   await page.close();
@@ -94,6 +96,9 @@ test('removing a learner can be undone after both pages were reloaded', async ({
   const page = await browser.newPage();
   await (await join(page, code, 'Ann')).run(solveFirstStep);
   await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+  await board.getByRole('textbox', { name: w.toAll }).fill('Five minutes left');
+  await button(board, w.send).click();
+  await expect(page.getByText('Five minutes left').first()).toBeVisible();
   await button(board, 'Ann').click();
   await button(board, w.remove).press('Enter');
   const undo = button(board, fill(w.undoRemoval, { name: 'Ann' }));
@@ -109,6 +114,8 @@ test('removing a learner can be undone after both pages were reloaded', async ({
   await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
   await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
   await expect(button(page, w.raise)).toBeVisible();
+  // Ann hasn't closed the teacher's message, so it has survived the reload too.
+  await expect(page.getByText('Five minutes left')).toBeVisible();
 
   await button(board, w.end).click();
   await button(board, w.endNow).click();

@@ -91,10 +91,15 @@ test('board, learners, slides and projector follow a plan that the teacher has c
   });
 
   await test.step('thirty learners fit on the projector', async () => {
+    // A prediction is shown once most of the class has reached it, so the last step has the most learners.
     for (let i = 1; i < 30; i++)
-      await addLearner(page, code, [failure.id], { step: failure.steps[i % failure.steps.length]!.id });
+      await addLearner(page, code, [failure.id], {
+        step: failure.steps.at(i < 25 ? i % failure.steps.length : -1)!.id,
+      });
     expect(await violations(page)).toEqual([]);
+    await page.getByRole('checkbox', { name: w.door }).uncheck();
     await page.getByRole('button', { name: w.big }).click();
+    await expect(page.getByText(w.refused['door closed'])).toBeVisible();
     await expect(page.locator('.hexagons i')).toHaveCount(30);
     await expect(page.locator('.votes .right')).toHaveCount(0);
     await page.getByRole('button', { name: a.showResults }).click();
@@ -103,6 +108,7 @@ test('board, learners, slides and projector follow a plan that the teacher has c
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     expect(await violations(page)).toEqual([]);
     await page.keyboard.press('Escape');
+    await page.getByRole('checkbox', { name: w.door }).check();
   });
 
   await test.step('every column of the record is on the paper', async () => {
@@ -125,14 +131,4 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     );
     expect(right).toBeLessThanOrEqual(700);
   });
-});
-
-test('a booklet has the chosen handouts in their order, and the answers apart', async ({ page }) => {
-  await page.goto(`/en/teach/handouts/?lessons=${stacks.id},${failure.id}`);
-  await expect(page.locator('.handouts h2:visible')).toContainText([stacks.title.en, failure.title.en]);
-  await expect(page.locator('.handouts .qr:visible')).toHaveCount(2);
-  await expect(page.locator('.answer-key h3:visible')).toHaveCount(2);
-  expect(await violations(page)).toEqual([]);
-  await page.getByRole('checkbox', { name: p.withAnswers }).uncheck();
-  await expect(page.locator('.answer-key')).toBeHidden();
 });

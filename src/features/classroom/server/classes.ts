@@ -120,10 +120,13 @@ export class Classes {
     }
   }
 
-  /** Adds a learner to a class or, with the teacher's key, the teacher's own lab. */
+  /**
+   * Adds a learner to a class or, with the teacher's key, the teacher's own lab. With the token of a learner who was
+   * removed from this class, it brings that learner back instead.
+   */
   async join(
     typed: string,
-    options: { name: string; language: Language; key?: string | undefined },
+    options: { name: string; language: Language; key?: string | undefined; token?: string | undefined },
   ): Promise<JoinAnswer> {
     const code = codeFrom(typed);
     const [id, token] = [newSecret().slice(0, 10), newSecret()];
@@ -133,10 +136,12 @@ export class Classes {
       const found = await this.#class(code);
       const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
       if (!found.door_open && !teacher) throw new Refused('door closed');
-      const others = await this.#database.read<Pick<StoredLearner, 'name' | 'joined' | 'removed'>>(
-        'SELECT name, joined, removed FROM learners WHERE class = $1',
-        code,
-      );
+      const others = await this.#database.read<
+        Pick<StoredLearner, 'id' | 'name' | 'joined' | 'removed'> & { token_hash: string }
+      >('SELECT id, token_hash, name, joined, removed FROM learners WHERE class = $1', code);
+      const former = options.token === undefined ? undefined : hash(options.token);
+      const own = others.find((other) => other.token_hash === former);
+      if (own) return restoreLearner(this.#database, code, own.id).then(() => this.rejoin(options.token!));
       const taken = new Set(others.filter(({ removed }) => removed === null).map(({ name }) => name));
       if (taken.size >= maxLearners) throw new Refused('class full');
       const name = wanted === '' ? animalFor(options.language, taken) : freeName(wanted, taken);

@@ -72,11 +72,11 @@ export function createClassServer({
 
   const post: Readonly<Record<string, (body: Plain, request: IncomingMessage) => Promise<unknown>>> = {
     create: reading(settings, ({ keepDays = 7, ...rest }) => classes.create({ ...rest, keepDays })),
-    join: reading(joining, async ({ code, name = '', language, key }, request) => {
+    join: reading(joining, async ({ code, name = '', language, key, token }, request) => {
       const address = addressOf(request);
       await sleep(guesses.delayFor(address));
       try {
-        return await classes.join(code, { name, language: language === 'en' ? 'en' : 'ko', key });
+        return await classes.join(code, { name, language: language === 'en' ? 'en' : 'ko', key, token });
       } catch (error) {
         if (error instanceof Refused && error.reason === 'no such class') guesses.noteWrong(address);
         throw error;

@@ -86,6 +86,7 @@ export const joining = {
   name: optional(short),
   language: optional(anything),
   key: optional(short),
+  token: optional(short),
 };
 
 /** From which line on a lab is wanted, and which lab is known. */

@@ -399,6 +399,19 @@ describe.each(all)('on $name', ({ open, empty }) => {
       expect((await classes.rows(code))?.rows.map(({ name }) => name)).toEqual(['A 2', 'A']);
     });
 
+    test('gets their row back by joining again from the same browser, unless the class is locked', async () => {
+      const [{ code, key, learners }, other] = [await classWith('A'), await classWith()];
+      const { id, token } = learners[0]!;
+      const again = { name: 'A', language: 'en', token } as const;
+      await classes.remove(code, key, id);
+      expect((await classes.join(other.code, again)).id).not.toBe(id);
+      await classes.setDoor(code, key, false);
+      await expect(classes.join(code, again)).rejects.toThrow('door closed');
+      await classes.setDoor(code, key, true);
+      expect(await classes.join(code, again)).toMatchObject({ id, token, name: 'A' });
+      expect((await classes.rows(code))?.rows.map((row) => row.id)).toEqual([id]);
+    });
+
     test('is out of reach for the teacher of another class', async () => {
       const [{ code, key, learners }, other] = [await classWith('A'), await classWith()];
       const { id } = learners[0]!;

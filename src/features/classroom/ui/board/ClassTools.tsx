@@ -27,7 +27,12 @@ export function ClassTools(props: {
   const { w, board, lessons, lesson } = props;
   const [text, setText] = useState('');
   const paused = board.lastingAction('pause')?.paused ?? false;
-  const paces = Array.from({ length: Math.max(...lessons.map(({ steps }) => steps.length)) }, (_, i) => i + 1);
+  const stepCounts = (lesson ? [lesson] : lessons).map(({ steps }) => steps.length);
+  // The limit stays when the class goes on to a shorter lesson.
+  const paces = Array.from(
+    { length: Math.max(...stepCounts, board.lastingAction('open')?.steps ?? 0) },
+    (_, i) => i + 1,
+  );
   /** The learner whose cluster is shown to the class; by default the teacher's own lab. */
   const shown = board.lastingAction('look')?.learner ?? board.rows.value.find((row) => row.teacher)?.id;
   const openOwn = async (): Promise<void> => {

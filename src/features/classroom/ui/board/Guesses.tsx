@@ -48,7 +48,7 @@ function usePredictions(
     .filter(({ step }) => planned?.includes(step.id) ?? true);
   const busiest = commonest(learners.map(({ standing }) => (standing?.lesson === id ? standing.step : undefined)));
   const n = steps.findIndex((step) => step.id === busiest) + 1;
-  return { all, reached: all.find((each) => each.n === n) ?? all.findLast((each) => each.n < n) ?? all[0] };
+  return { all, reached: all.find((each) => each.n === n) ?? all.findLast((each) => each.n < n) };
 }
 
 /** The votes on the teacher's board: those of the class's lesson, until the teacher chooses another. */
@@ -64,7 +64,7 @@ export function Guesses(props: {
   const [chosen, setChosen] = useState('');
   useEffect(() => setId(lesson.id), [lesson.id]);
   const { all, reached } = usePredictions(id, learners);
-  const step = all.find((each) => each.step.id === chosen)?.step ?? reached?.step;
+  const step = all.find((each) => each.step.id === chosen)?.step ?? (reached ?? all[0])?.step;
   return (
     <details class="guesses">
       <summary>{w.guesses}</summary>

@@ -6,7 +6,8 @@ import { classWords } from '../../words/index.ts';
 import { useInvitation } from './Invitation.tsx';
 
 /** Shows the room how to join a class. */
-export function JoinPanel({ locale, code, joined }: { locale: Locale; code: string; joined?: number }): JSX.Element {
+export function JoinPanel(props: { locale: Locale; code: string; joined?: number; isLocked?: boolean }): JSX.Element {
+  const { locale, code, joined, isLocked = false } = props;
   const [w, c] = [agendaWords[locale], classWords[locale]];
   const { link, address, isOnlyHere } = useInvitation(code);
   return (
@@ -19,7 +20,7 @@ export function JoinPanel({ locale, code, joined }: { locale: Locale; code: stri
         <dt>{c.code}</dt>
         <dd class="code mono">{code}</dd>
       </dl>
-      {isOnlyHere && <p class="warn">{c.onlyHere}</p>}
+      {(isLocked || isOnlyHere) && <p class="warn">{isLocked ? c.refused['door closed'] : c.onlyHere}</p>}
       {joined !== undefined && <p class="joined num">{fill(w.joined, { n: joined })}</p>}
     </div>
   );

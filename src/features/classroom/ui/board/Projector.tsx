@@ -39,7 +39,14 @@ export function Projector({ locale, board, lesson, learners, onClose }: Props): 
   return (
     <Screen
       {...{ locale, agenda, now }}
-      invitation={<JoinPanel locale={locale} code={board.teacher.code} joined={learners.length} />}
+      invitation={
+        <JoinPanel
+          locale={locale}
+          code={board.teacher.code}
+          joined={learners.length}
+          isLocked={!board.doorOpen.value}
+        />
+      }
       label={[shown?.label, item?.who && planWords[locale].formats[item.who]].filter(Boolean).join(' · ')}
       title={isInterlude ? (item?.title[locale] ?? w.thanks) : (shown?.name[locale] ?? classWords[locale].live)}
       controls={

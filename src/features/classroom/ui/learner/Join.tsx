@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
 import { codeFrom } from '../../model/class-code.ts';
 import { joinAgain, joinAsNew } from '../state/join.ts';
+import { storedMembership } from '../state/membership.ts';
 import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
 import { people, personNamed, switchTo, type Person } from '../state/people.ts';
 import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
@@ -18,7 +19,9 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   const [joining, setJoining] = useState(false);
   const [known, setKnown] = useState(people);
   useEffect(() => {
-    const readCode = (): void => setCode(decodeURIComponent(location.hash.slice(1)));
+    // At a shared computer, the next learner is probably in the same class as the last one.
+    const readCode = (): void =>
+      setCode(decodeURIComponent(location.hash.slice(1)) || (storedMembership()?.code ?? ''));
     // Back returns to the form as the last person left it.
     const reset = ({ persisted }: PageTransitionEvent): void => {
       if (!persisted) return;

@@ -37,8 +37,10 @@ export async function joinAgain(post: Post, person: Person, language: string): P
     member &&
     (await post<JoinAnswer>('rejoin', { token: member.token })
       .catch((error: unknown) =>
-        // Somebody who was removed may join like anyone else.
-        error instanceof RefusedByServer ? post<JoinAnswer>('join', { code: member.code, name, language }) : undefined,
+        // Somebody who was removed may join like anyone else, and the token gets them their old row.
+        error instanceof RefusedByServer
+          ? post<JoinAnswer>('join', { code: member.code, token: member.token, name, language })
+          : undefined,
       )
       .catch(() => undefined));
   return joined ? arrivalOf(joined, person) : { person, path: '' };
