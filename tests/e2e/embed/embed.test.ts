@@ -363,12 +363,17 @@ test('an exercise reaches a lab whose page comes slowly', async ({ page, baseURL
   slow.close();
 });
 
-test('mistakes in an exercise are named with their places', async ({ page, host, baseURL }) => {
-  await host(element(baseURL, json('{ "steps": [{ "title": "a", "checks": [["convv", "web"]] }] }')));
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.frame.locator('#run').click();
-  await expect(lab!.frame.locator('#said')).toContainText('steps[0].checks[0]: there is no check "convv"');
-});
+for (const [language, message] of [
+  ['en', 'there is no check "convv"'],
+  ['ko', '"convv" 조건은 없어요'],
+])
+  test(`mistakes in an exercise are named with their places: ${language}`, async ({ page, host, baseURL }) => {
+    const wrong = json('{ "steps": [{ "title": "a", "checks": [["convv", "web"]] }] }');
+    await host(element(baseURL, wrong, `lang="${language}"`));
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.frame.locator('#run').click();
+    await expect(lab!.frame.locator('#said')).toContainText(`steps[0].checks[0]: ${message}`);
+  });
 
 test('an exercise of 10 MB is refused at once', async ({ page, host, baseURL }) => {
   await host(element(baseURL, json(JSON.stringify({ title: 'a'.repeat(10_000_000) }))));

@@ -36,7 +36,7 @@ test('after one visit, the whole course works without the server', async ({ page
   });
 
   const stored = new Set(await storedPaths(page));
-  const built = globSync('{_astro/*,search/*,{en,ko}/**/index.html}', { cwd: 'dist' });
+  const built = globSync('{_astro/*,search/*,embed/v1/tools.js,{en,ko}/**/index.html}', { cwd: 'dist' });
   expect(built.length).toBeGreaterThan(500);
   expect(built.filter((file) => !stored.has(folder + file.replace(/index\.html$/, '')))).toEqual([]);
 

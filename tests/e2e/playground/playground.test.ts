@@ -19,6 +19,12 @@ test('a lab of one’s own has a name, and is found again after a reload, Back, 
 }) => {
   await page.goto(emptyLab);
   await page.getByRole('button', { name: fill(w.more, { what: w.workers }) }).click();
+  // A typed number counts at once. At the blur, the note that it brings would move the button under a click.
+  const managers = page.getByRole('spinbutton', { name: w.managers });
+  const usual = await managers.inputValue();
+  await managers.fill('2');
+  await expect(page.getByText(w.evenManagers)).toBeVisible();
+  await managers.fill(usual);
   await page.getByLabel(w.app).selectOption('shop');
   await page.getByLabel(w.name, { exact: true }).fill('Shop & Söhne');
   await page.getByRole('button', { name: w.start }).click();

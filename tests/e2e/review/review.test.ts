@@ -29,6 +29,8 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
   await due.click();
   await page.getByRole('link', { name: review.start }).press('Enter');
   await manager.expectPrompt();
+  // As in a lesson, nothing comes after the goal.
+  await expect(page.locator('.step > :last-child .goal')).toBeVisible();
   await page.getByRole('button', { name: /^Hint 1/ }).click();
   await solve();
   await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');

@@ -97,6 +97,7 @@ test('places are told in words', () => {
   expect(mistakeInForm('steps[2].id: wrong', 'en')).toBe('Step 3, id: wrong');
   for (const other of ['images.shop: wrong', 'line 1, column 3: wrong']) expect(mistakeInForm(other, 'en')).toBe(other);
   expect(placeInWords('setup[0]', workshopWords.ko)).toBe('준비 명령, 1번째');
+  expect(mistakeInForm('setup[0]: there is no check "convv"', 'ko')).toMatch(/^준비 명령, 1번째: [^a-z]*convv[^a-z]*$/);
 });
 
 test('named checks survive edits of the form', () => {
