@@ -3,6 +3,7 @@
  * layer or a lesson. See docs/contributing/testing.md.
  */
 import { enableCompileCache } from 'node:module';
+import { nearest } from '../../src/text/nearest.ts';
 import { runStages } from './run.ts';
 import { build, tiers, type Stage, type Tier } from './stages.ts';
 import { folderNames, lessonIds, stagesOf } from './subjects.ts';
@@ -15,20 +16,40 @@ function stagesNamed(name: string): readonly Stage[] {
   return named.length > 0 ? named : stagesOf(name);
 }
 
+/** A name that is a stage too, such as `unit`, means the stage. */
+const folders = folderNames().filter((name) => allStages.every((stage) => stage.name !== name));
+
+function usage(): string {
+  const stagesIn = (stages: readonly Stage[]): string[] =>
+    stages.map(({ name, command }) => `  ${name.padEnd(20)}${command}`);
+  return [
+    'usage: npm test -- [NAME…]',
+    ...Object.entries(tiers).map(([tier, stages]) =>
+      [`The tier "${tier}" has these stages:`, ...stagesIn(stages)].join('\n'),
+    ),
+    `Features and other folders: ${folders.toSorted().join(' ')}`,
+    `Lessons: ${lessonIds().sort().join(' ')}`,
+  ].join('\n\n');
+}
+
 const given = process.argv.slice(2).filter((name) => name !== '--only');
+if (given.includes('--help')) {
+  console.log(usage());
+  process.exit(0);
+}
 const names = given.length > 0 ? given : ['quick'];
 const unknown = names.find((name) => stagesNamed(name).length === 0);
 if (unknown !== undefined) {
-  const choices = {
-    Tiers: Object.keys(tiers),
-    Stages: allStages.map(({ name }) => name),
-    'Features and other folders': folderNames().sort(),
-    Lessons: lessonIds().sort(),
-  };
-  if (unknown !== '--help') console.error(`There are no tests named "${unknown}".\n`);
-  console.error('usage: npm test -- [NAME…]');
-  for (const [kind, list] of Object.entries(choices)) console.error(`\n${kind}: ${list.join(' ')}`);
-  process.exit(unknown === '--help' ? 0 : 2);
+  const meant = nearest(unknown, [
+    ...Object.keys(tiers),
+    ...allStages.map(({ name }) => name),
+    ...folders,
+    ...lessonIds(),
+  ]);
+  console.error(
+    `There are no tests named "${unknown}". ${meant ? `Did you mean "${meant}"?` : '`npm test -- --help` lists all names.'}`,
+  );
+  process.exit(2);
 }
 
 // Tests start many processes, and each would otherwise strip the types from the emulator and compile it again.

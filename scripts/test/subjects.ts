@@ -34,13 +34,19 @@ function stagesOfLesson(id: string): Stage[] {
 }
 
 function stagesOfFolders(name: string): Stage[] {
-  const files = glob(`tests/**/${name}/**/*.test.ts`);
+  const folders = new Set(
+    glob(`tests/**/${name}/**/*.test.ts`).map((file) => file.slice(0, file.indexOf(`/${name}/`) + name.length + 2)),
+  );
+  const below = (pattern: RegExp): string => [...folders].filter((folder) => pattern.test(folder)).join(' ');
+  const [unit, packaged, browser] = [
+    below(/^tests\/(?!e2e\/|package\/)/),
+    below(/^tests\/package\//),
+    below(/^tests\/e2e\//),
+  ];
   const stages: Stage[] = [];
-  if (files.some((file) => !/^tests\/(e2e|package)\//.test(file)))
-    stages.push({ name: 'unit', command: `${vitest} /${name}/` });
-  if (files.some((file) => file.startsWith('tests/package/')))
-    stages.push({ name: 'package', command: `vitest run --project=package /${name}/`, needsBuild: true });
-  if (files.some((file) => file.startsWith('tests/e2e/'))) stages.push(e2e(`/${name}/`));
+  if (unit) stages.push({ name: 'unit', command: `${vitest} ${unit}` });
+  if (packaged) stages.push({ name: 'package', command: `vitest run --project=package ${packaged}`, needsBuild: true });
+  if (browser) stages.push(e2e(browser));
   return stages;
 }
 

@@ -1,14 +1,3 @@
-/*
- * Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
- *
- *   node tests/on-call/run.ts                    every cause in every application, then seeds 1 to 2000
- *   node tests/on-call/run.ts --seeds 1-100      a range of seeds
- *   node tests/on-call/run.ts 1-hard-77          one incident
- *   node tests/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
- *
- * `--app NAME` keeps one application, and `--shard 1/2` every second case. `--run '[HOST:] COMMAND'`, which may be
- * repeated, prints what commands show in the incident instead of proving it.
- */
 import { parseArgs } from 'node:util';
 import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { parseIncidentId } from '../../src/features/on-call/model/id.ts';
@@ -17,15 +6,33 @@ import { commandOf } from '../../src/features/on-call/model/setup.ts';
 import { appsFor, caseOf, catalogue, chosenCase, seedCase, type Case } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
 
+const usage = `Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
+
+  npx node tests/on-call/run.ts                    every cause in every application, then seeds 1 to 2000
+  npx node tests/on-call/run.ts --seeds 1-100      a range of seeds
+  npx node tests/on-call/run.ts 1-hard-77          one incident
+  npx node tests/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
+
+--app NAME keeps one application, and --shard 1/2 every second case. --run '[HOST:] COMMAND', which may be repeated,
+prints what commands show in the incident instead of proving it.
+
+Causes: ${catalogue.causes.map(({ id }) => id).join(' ')}`;
+
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    help: { type: 'boolean' },
     seeds: { type: 'string' },
     app: { type: 'string' },
     shard: { type: 'string', default: '1/1' },
     run: { type: 'string', multiple: true },
   },
 });
+
+if (values.help) {
+  console.log(usage);
+  process.exit(0);
+}
 
 function seedCases(range: string): Case[] {
   const [from = 1, to = from] = range.split('-').map(Number);
@@ -37,8 +44,9 @@ function namedCases(name: string): Case[] {
   if (typeof id === 'object') return [caseOf(id)];
   const causes = name.split('+').map((each) => {
     const cause = catalogue.causes.find((known) => known.id === each);
-    if (!cause) throw new Error(`There is no cause ${each}.`);
-    return cause;
+    if (cause) return cause;
+    console.error(`There is no cause "${each}". --help lists them.`);
+    return process.exit(2);
   });
   return appsFor(causes).map((app, i) => chosenCase(causes, app, i + 1));
 }

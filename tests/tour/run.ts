@@ -12,8 +12,10 @@ import { stops } from './stops.ts';
 const names = process.argv.slice(2);
 const unknown = names.find((name) => !Object.hasOwn(stops, name));
 if (unknown !== undefined) {
-  console.error(`There is no stop "${unknown}". Choose from: ${Object.keys(stops).join(', ')}.`);
-  process.exit(2);
+  const isHelp = unknown === '--help';
+  console.error(isHelp ? 'usage: npm run tour -- [STOP…]' : `There is no stop "${unknown}".`);
+  console.error(`Stops: ${Object.keys(stops).join(' ')}`);
+  process.exit(isHelp ? 0 : 2);
 }
 
 await buildSite();

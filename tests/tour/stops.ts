@@ -2,6 +2,7 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { classWords } from '../../src/features/classroom/words/index.ts';
 import { incidentWords } from '../../src/features/on-call/words/index.ts';
 import { rehearsalWords } from '../../src/features/rehearsal/words/index.ts';
+import { reviewWords } from '../../src/features/review/words/index.ts';
 import { commonWords } from '../../src/ui/words/sections.ts';
 import { startClassServer } from '../e2e/classroom/class-server.ts';
 import { EmbeddedLab, openHost } from '../e2e/embed-host.ts';
@@ -64,7 +65,12 @@ export const stops: Readonly<Record<string, Stop>> = {
   },
 
   challenge: lab('challenge', 'challenges/stuck-at-zero/', 'docker service ps api'),
-  playground: lab('playground', 'lab/', 'docker stack services shop'),
+
+  async playground(visit) {
+    await visit.open('lab/');
+    await run(visit.page, 'docker stack services shop');
+    await visit.shoot('playground', [(await visit.page.locator('.mbar span').first().textContent())!]);
+  },
 
   async rehearsal(visit) {
     await visit.open('rehearse/');
@@ -97,6 +103,9 @@ export const stops: Readonly<Record<string, Stop>> = {
     await visit.open('review/');
     await expect(visit.page.locator('.review-summary')).toContainText('3');
     await visit.shoot('review');
+    await visit.page.getByRole('link', { name: reviewWords[visit.language].start }).first().click();
+    await run(visit.page, 'docker service ls');
+    await visit.shoot('review-task');
   },
 
   async workshop(visit) {
@@ -106,10 +115,12 @@ export const stops: Readonly<Record<string, Stop>> = {
     await visit.shoot('workshop');
   },
 
-  teach: pages({ teach: 'teach/', plan: 'teach/half-day/', handout: 'teach/handouts/service-modes/' }),
-  slides: lab('slides', 'self-healing/?slides', 'docker service ls'),
+  async plans(visit) {
+    await pages({ teach: 'teach/', plan: 'teach/half-day/', handout: 'teach/handouts/service-modes/' })(visit);
+    await lab('slides', 'self-healing/?slides', 'docker service ls')(visit);
+  },
 
-  async class(visit) {
+  async classroom(visit) {
     const { page, language } = visit;
     const server = await startClassServer({ rehearse: 24 });
     visit.cleanUps.push(server.stop);

@@ -152,9 +152,12 @@ test('a lesson is parsed again only after one of its files has changed', () => {
   expect(folder.lesson('scaling').data!.title.en).toBe('Changed');
 });
 
-test.each(Object.entries(jsonSchemas()))('public/schemas/%s is current (node scripts/schemas.ts)', (name, schema) => {
-  expect(JSON.parse(readFileSync(`public/schemas/${name}`, 'utf8'))).toEqual(schema);
-});
+test.each(Object.entries(jsonSchemas()))(
+  'public/schemas/%s is current (npx node scripts/schemas.ts)',
+  (name, schema) => {
+    expect(JSON.parse(readFileSync(`public/schemas/${name}`, 'utf8'))).toEqual(schema);
+  },
+);
 
 test('a hint keeps its paragraphs, emphasis, code blocks and commands', async () => {
   const hint = [

@@ -4,7 +4,7 @@ import { lessonsDoc, lessonsDocPath } from '../../../scripts/lessons-doc.ts';
 import { components } from '../../../src/course/text/components.ts';
 import { noteKinds } from '../../../src/lessons/model/document.ts';
 
-test('the tables in docs/lessons.md are current (node scripts/lessons-doc.ts)', async () => {
+test('the tables in docs/lessons.md are current (npx node scripts/lessons-doc.ts)', async () => {
   expect(readFileSync(lessonsDocPath, 'utf8')).toBe(await lessonsDoc());
 });
 

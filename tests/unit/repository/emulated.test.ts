@@ -4,7 +4,7 @@ import { emulatedDoc, written } from '../../../scripts/emulated-doc.ts';
 import { families } from '../../../scripts/emulated.ts';
 
 describe('the list of emulated commands', () => {
-  it('is up to date; otherwise run `node scripts/emulated-doc.ts`', async () => {
+  it('is up to date; otherwise run `npx node scripts/emulated-doc.ts`', async () => {
     expect(written()).toBe(await emulatedDoc());
   });
 

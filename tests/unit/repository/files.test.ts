@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { lessonIds } from '../../../scripts/test/subjects.ts';
 
 interface Package {
   dependencies?: Record<string, string>;
@@ -12,6 +13,17 @@ const longest = globSync(['src/**/*.{ts,tsx,astro,css}', 'content/**/*.ts'])
 
 it('has no source file above 600 lines', () => {
   expect(longest.lines, longest.file).toBeLessThanOrEqual(600);
+});
+
+it('has no browser test with an unknown tag, which Playwright would accept', () => {
+  const known = ['smoke', 'full', ...lessonIds()];
+  const tags = globSync('tests/e2e/**/*.test.ts').flatMap((file) =>
+    (readFileSync(file, 'utf8').match(/\btag: .*/g) ?? []).flatMap((line) =>
+      [...line.matchAll(/'@([\w-]+)'/g)].map(([, tag = '']) => ({ file, tag })),
+    ),
+  );
+  expect(tags.length).toBeGreaterThan(0);
+  expect(tags.filter(({ tag }) => !known.includes(tag))).toEqual([]);
 });
 
 describe('the npm packages', () => {

@@ -131,7 +131,7 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
 });
 
 describe('the reference', () => {
-  it('is current: run `node scripts/checks-doc.ts`', () => {
+  it('is current: run `npx node scripts/checks-doc.ts`', () => {
     expect(readFileSync(checksDocPath, 'utf8')).toBe(checksDoc());
   });
 
