@@ -58,6 +58,7 @@ export default defineConfig({
       env: { browser: true, node: true, worker: true },
       rules: {
         'project/determinism': 'error',
+        'project/yields': 'error',
         'no-restricted-globals': ['error', { globals: bannedGlobals, checkGlobalObject: true }],
       },
     },

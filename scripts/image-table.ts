@@ -69,7 +69,8 @@ const needsOf = (needs: Entry['needs'] = []): NonNullable<Facts['needs']> =>
  */
 export function table(text = readFileSync(source, 'utf8')): string {
   const entries = JSON.parse(text) as Entry[];
-  const problems = entryProblems(entries);
+  const repeated = entries.filter(({ name }, i) => entries.findIndex((other) => other.name === name) < i);
+  const problems = [...entryProblems(entries), ...repeated.map(({ name }) => `${name}: is listed twice`)];
   if (problems.length > 0) throw new Error(`${source} has mistakes:\n${problems.join('\n')}`);
   const lines = entries.map(({ name, confidence, needs, differs = [], also, ...entry }) => {
     const wanted = needsOf(needs);

@@ -2,6 +2,7 @@
  * `npm test` runs the quick tier. `npm test -- NAME…` runs other tiers, single stages, or all tests of a feature, a
  * layer or a lesson. See docs/contributing/testing.md.
  */
+import { existsSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { nearest } from '../../src/text/nearest.ts';
 import { runStages } from './run.ts';
@@ -21,12 +22,13 @@ const folders = folderNames().filter((name) => allStages.every((stage) => stage.
 
 function usage(): string {
   const stagesIn = (stages: readonly Stage[]): string[] =>
-    stages.map(({ name, command }) => `  ${name.padEnd(20)}${command}`);
+    stages.map(({ name, command, needsBuild }) => `  ${needsBuild ? '*' : ' '} ${name.padEnd(20)}${command}`);
   return [
     'usage: npm test -- [NAME…]',
     ...Object.entries(tiers).map(([tier, stages]) =>
       [`The tier "${tier}" has these stages:`, ...stagesIn(stages)].join('\n'),
     ),
+    '* builds the site first, unless it is up to date',
     `Features and other folders: ${folders.toSorted().join(' ')}`,
     `Lessons: ${lessonIds().sort().join(' ')}`,
   ].join('\n\n');
@@ -40,15 +42,17 @@ if (given.includes('--help')) {
 const names = given.length > 0 ? given : ['quick'];
 const unknown = names.find((name) => stagesNamed(name).length === 0);
 if (unknown !== undefined) {
-  const meant = nearest(unknown, [
-    ...Object.keys(tiers),
-    ...allStages.map(({ name }) => name),
-    ...folders,
-    ...lessonIds(),
-  ]);
-  console.error(
-    `There are no tests named "${unknown}". ${meant ? `Did you mean "${meant}"?` : '`npm test -- --help` lists all names.'}`,
+  const meant = nearest(
+    unknown,
+    [...Object.keys(tiers), ...allStages.map(({ name }) => name), ...folders, ...lessonIds()],
+    { loose: true },
   );
+  const advice = existsSync(unknown)
+    ? `To run a file or folder, use: npm run test:unit -- ${unknown}`
+    : meant
+      ? `Did you mean "${meant}"?`
+      : '`npm test -- --help` lists all names.';
+  console.error(`There are no tests named "${unknown}". ${advice}`);
   process.exit(2);
 }
 

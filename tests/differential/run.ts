@@ -8,17 +8,20 @@ import { ourClient, bothClients } from './clients.ts';
 import { prepareLab } from './lab.ts';
 import { rfc3339 } from '../../src/emulator/sim/index.ts';
 
-/*
- * differential [OPTIONS]: runs the same command lines with the real docker client and with ours, on the same engine, and
- * prints the differences. The last line is `differential: N lines, P % equal`. Fails if any line differs.
- *   --only TEXT   only lines that contain TEXT
- *   --list        lists the lines without running them
- *   --recorded    compares with the recorded answers of the real client; the default where it is not on PATH
- *   --record      records the real client's answers
- *   --files DIR   compares `docker stack config` on the stack files of a folder instead
- */
+const usage = `usage: npx node tests/differential/run.ts [OPTIONS]
+
+Runs the same command lines with the real docker client and with ours, on the same engine, and prints the differences.
+The last line is "differential: N lines, P % equal". Fails if any line differs.
+
+  --only TEXT   only lines that contain TEXT
+  --list        lists the lines without running them
+  --recorded    compares with the recorded answers of the real client; the default where it isn't on PATH
+  --record      records the real client's answers
+  --files DIR   compares "docker stack config" on the stack files of a folder instead`;
+
 const { values } = parseArgs({
   options: {
+    help: { type: 'boolean', default: false },
     only: { type: 'string', default: '' },
     list: { type: 'boolean', default: false },
     recorded: { type: 'boolean', default: false },
@@ -26,12 +29,20 @@ const { values } = parseArgs({
     files: { type: 'string' },
   },
 });
+if (values.help) {
+  console.log(usage);
+  process.exit(0);
+}
 if (values.files !== undefined) {
   const { compareStackFiles } = await import('./stack-files.ts');
   process.exit((await compareStackFiles(values.files)) >= 0.995 ? 0 : 1);
 }
 const nameOf = ({ lines }: Case): string => lines.join(' ; ');
 const chosen = cases().filter((each) => nameOf(each).includes(values.only));
+if (chosen.length === 0) {
+  console.error(`No line contains "${values.only}".`);
+  process.exit(2);
+}
 if (values.list) {
   process.stdout.write(chosen.map((each) => `${nameOf(each)}\n`).join(''));
   process.exit(0);

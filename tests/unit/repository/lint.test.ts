@@ -66,6 +66,8 @@ const allowedImports = [
 const snippetFile = (code: string) => `src/emulator/sim/${[...nondeterministic, ...deterministic].indexOf(code)}.ts`;
 const cycleFolder = (code: string) => `src/client/${closingImports.indexOf(code)}`;
 const files = [
+  ['src/emulator/programs/forgot.ts', 'export function* f(self) { self.print("a"); }'] as const,
+  ['src/emulator/programs/yielded.ts', 'export function* f(self) { yield* self.print("a"); }'] as const,
   ...[...nondeterministic, ...deterministic].map((code) => [snippetFile(code), `${code}; export {};`] as const),
   ...[...forbiddenImports, ...allowedImports].map(([file, specifier]) => [file, `import '${specifier}';`] as const),
   ...closingImports.flatMap((code) => [
@@ -92,7 +94,7 @@ beforeAll(() => {
 
 const brokenRules = (file: string): string[] =>
   diagnostics.flatMap(({ filename, code = '' }) =>
-    filename === file ? (/cycles|determinism|layers|no-restricted-globals/.exec(code)?.[0] ?? []) : [],
+    filename === file ? (/cycles|determinism|layers|yields|no-restricted-globals/.exec(code)?.[0] ?? []) : [],
   );
 
 test.each(nondeterministic)('the emulator may not use %s', (code) => {
@@ -114,6 +116,13 @@ test.each(closingImports)('a cycle that ends in %s is reported in each of its fi
 test.each(forbiddenImports)('%s may not import %s', (file) => expect(brokenRules(file)).toEqual(['layers']));
 
 test.each(allowedImports)('%s may import %s', (file) => expect(brokenRules(file)).toEqual([]));
+
+test('a program may not forget yield*', () => {
+  expect(['forgot', 'yielded'].map((name) => brokenRules(`src/emulator/programs/${name}.ts`))).toEqual([
+    ['yields'],
+    [],
+  ]);
+});
 
 test('no layer may import itself through others', () => {
   for (const [name, { may }] of Object.entries(layers)) {

@@ -12,7 +12,7 @@ const exists = (name: string): boolean => {
   return ref !== undefined && hub.find(ref.name, ref.tag ?? 'latest') !== undefined;
 };
 
-it('the table is the one that the script makes of data/images.json', () => {
+it('the table of images is current (npx node scripts/image-table.ts)', () => {
   expect(readFileSync(target, 'utf8')).toBe(table());
 });
 
@@ -29,6 +29,7 @@ it('a wrong field in data/images.json is reported with its image', () => {
   expect(() => table(JSON.stringify([entry]))).toThrow(
     /^data\/images\.json has mistakes:\nmy\/app\.ports\.0: .*string.*\nmy\/app\.tags: .*"release"$/,
   );
+  expect(() => table(JSON.stringify([entry, entry]))).toThrow('my/app: is listed twice');
 });
 
 describe('a tag that stack files name', () => {
