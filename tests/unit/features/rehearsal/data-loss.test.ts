@@ -114,6 +114,14 @@ describe('a running database', () => {
     ]);
   });
 
+  it('gets a warning if it is moved to another folder of its host, and fails if a variable in that is empty', async () => {
+    const before = ['a', 'b', 'c'].map((name) => db(name, `/srv/${name}:${folder}`));
+    const after = [db('a', `/srv/new:${folder}`), db('b', `\${ROOT}/b:${folder}`), db('c', `/srv/c/:${folder}`)];
+    const rehearsal = await deploying(after, { before: stackOf(file(before)), variables: { ROOT: '' } });
+    expect(aboutData(rehearsal)).toEqual(['a: warning replaced-volume', 'b: error replaced-volume']);
+    expect(findingIn(rehearsal, 'unset-variable').what.en).toMatch(/^The value of ROOT is empty/);
+  });
+
   it('fails if it is renamed while its old service keeps running', async () => {
     const errors = async (prune: boolean): Promise<string[]> => {
       const { findings } = await deploying([db('b', `vol-a:${folder}`)], {

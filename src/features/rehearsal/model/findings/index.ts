@@ -15,12 +15,13 @@ import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
 import { changedDataFolders, renamedDatabases, replacedVolumes } from './replaced-data.ts';
 import { severityOf } from './severity.ts';
-import { dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
+import { blankVariables, dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 
 const rules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
   unsetVariables,
+  blankVariables,
   dollarSigns,
   furtherDocuments,
   failures,

@@ -43,7 +43,12 @@ const dataMountsOf = (state: ServiceState | undefined) =>
       Type !== 'tmpfs' && RW && seemsValuable('', Destination) && Destination !== ofConfigServers,
   );
 
-/** A folder that had a volume, and now has another one or none. */
+const isSameSource = (a = '', b = ''): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
+
+/** Where the images of databases keep their data. Other folders of the host may be mounted for backups or imports. */
+const usualDataFolder = /^\/(var\/lib|data|bitnami)(\/|$)|\/data$/;
+
+/** A path that had a volume, or a database's path that had a folder of the host, and now has another one or none. */
 export const replacedVolumes: Rule = (context) =>
   servicesIn(context).flatMap(([service, content]): Draft[] => {
     const { before, deployed } = context.observed;
@@ -54,8 +59,14 @@ export const replacedVolumes: Rule = (context) =>
       ({ Type, Name = '', Destination, RW }): Draft[] => {
         const old = sources.find(({ Target }) => Target === Destination)?.Source ?? '';
         const now = mounts.find(({ Target }) => Target === Destination);
-        if (Type !== 'volume' || !RW || !seemsValuable('', Destination) || (now?.Source ?? '') === old) return [];
-        if (old !== '' && mounts.some(({ Source }) => Source === old) && !startsEmptyAt(context, service, Destination))
+        const hasData =
+          Type === 'volume' || (Type === 'bind' && storesData(context, service) && usualDataFolder.test(Destination));
+        if (!hasData || !RW || !seemsValuable('', Destination) || isSameSource(now?.Source, old)) return [];
+        if (
+          old !== '' &&
+          mounts.some(({ Source }) => isSameSource(Source, old)) &&
+          !startsEmptyAt(context, service, Destination)
+        )
           return [];
         const key = content.volumes?.find(({ target }) => target === Destination)?.source ?? '';
         const { external, driver, driver_opts: options } = context.content.volumes?.[key] ?? {};
@@ -63,6 +74,7 @@ export const replacedVolumes: Rule = (context) =>
         const isFolder = now?.Type === 'bind' && !hasEmptyVariable(context, service, Destination);
         const isPrepared = isFolder || external === true || driver !== undefined || options !== undefined;
         const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
+        const folder = old.replace(/^\/root\/stack/, '.');
         const isLost =
           isEmpty && !isCache(content) && (storesData(context, service) || (now !== undefined && old !== ''));
         return [
@@ -73,15 +85,18 @@ export const replacedVolumes: Rule = (context) =>
             ...at(context, service, 'volumes', 'image'),
             what: say(
               {
-                ko: '{S|이/가} {path}에 {volume} 볼륨을 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
+                ko: '{S|이/가} {path}에 {volume|을/를} 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
                 en: '{S} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
               },
               {
                 S: service,
                 path: Destination,
-                volume: isUnnamed(Name)
-                  ? { ko: '기존 익명', en: 'its anonymous volume' }
-                  : { ko: old, en: `the volume ${old}` },
+                volume:
+                  Type === 'bind'
+                    ? { ko: `${folder} 폴더`, en: `the folder ${folder}` }
+                    : isUnnamed(Name)
+                      ? { ko: '기존 익명 볼륨', en: 'its anonymous volume' }
+                      : { ko: `${old} 볼륨`, en: `the volume ${old}` },
               },
             ),
             lesson: 'volumes#mount',

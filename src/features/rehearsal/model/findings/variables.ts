@@ -1,6 +1,6 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
-import type { UnsetVariable } from '../variables.ts';
-import { joined, type Context, type Draft, type Rule } from './context.ts';
+import type { UnsetVariable, VariableUse } from '../variables.ts';
+import { hasChanged, joined, type Context, type Draft, type Rule } from './context.ts';
 import { variablesBehind } from './guessed-variables.ts';
 
 /* Findings about variables that the deploying shell doesn't have. They show no value, and no name that may be part of one. */
@@ -48,7 +48,7 @@ function troubleOf({ ifUnset, isInDotEnv, mayBeText }: UnsetVariable): keyof typ
 
 const required = /required variable (\w+) is missing a value/;
 
-const namesOf = (uses: readonly UnsetVariable[]): string => [...new Set(uses.map(({ name }) => name))].join(', ');
+const namesOf = (uses: readonly VariableUse[]): string => [...new Set(uses.map(({ name }) => name))].join(', ');
 
 /** One finding for each kind of trouble, on the line of its first variable. */
 export const unsetVariables: Rule = ({ facts, unset = [], lines }) =>
@@ -67,6 +67,26 @@ export const unsetVariables: Rule = ({ facts, unset = [], lines }) =>
       },
     ];
   });
+
+/** Variables that are set to nothing, as a pipeline's missing secrets are. That may be meant, if it was so before. */
+export const blankVariables: Rule = (context) => {
+  const { facts, empty = [], unset = [], lines } = context;
+  const uses = empty.filter(
+    ({ name, path: [, service = '', key = ''] }) =>
+      !unset.some((use) => use.name === name) && (facts.refusal !== undefined || hasChanged(context, service, [key])),
+  );
+  const [first] = uses;
+  if (!first) return [];
+  const place = lines.lineOf(first.path);
+  const what = say(
+    {
+      ko: '값이 비어 있는 변수가 있어요: {names}. Docker는 경고 없이 빈 문자열로 바꿔요.',
+      en: 'The value of {names} is empty, and Docker will silently use it as it is.',
+    },
+    { names: namesOf(uses) },
+  );
+  return [{ kind: 'unset-variable', severity: 'warning', weight: 'note', ...(place ? { place } : {}), what }];
+};
 
 /** The uses with an unescaped `$` in the value that Docker refuses to interpolate. Its error names the last key before any list. */
 function refusedDollars({ facts, unset = [] }: Context): UnsetVariable[] {
