@@ -135,7 +135,9 @@ test('a projector stays a projector, and only the copied link has the key', asyn
   // Opening the link again leaves an earlier entry for the board in the history.
   await page.goto(`${address}.${key}`);
   await expect(page).toHaveURL(address);
+  await page.getByRole('checkbox', { name: w.door }).uncheck();
   await button(page, w.big).click();
+  await expect(page.getByText(w.refused['door closed'])).toBeVisible();
   for (const go of [() => page.reload(), () => page.goBack(), () => page.goForward()]) {
     await go();
     await expect(page).toHaveURL(`${address}/projector`);

@@ -97,9 +97,7 @@ test('board, learners, slides and projector follow a plan that the teacher has c
         step: failure.steps.at(i < 25 ? i % failure.steps.length : -1)!.id,
       });
     expect(await violations(page)).toEqual([]);
-    await page.getByRole('checkbox', { name: w.door }).uncheck();
     await page.getByRole('button', { name: w.big }).click();
-    await expect(page.getByText(w.refused['door closed'])).toBeVisible();
     await expect(page.locator('.hexagons i')).toHaveCount(30);
     await expect(page.locator('.votes .right')).toHaveCount(0);
     await page.getByRole('button', { name: a.showResults }).click();
@@ -108,7 +106,6 @@ test('board, learners, slides and projector follow a plan that the teacher has c
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     expect(await violations(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    await page.getByRole('checkbox', { name: w.door }).check();
   });
 
   await test.step('every column of the record is on the paper', async () => {

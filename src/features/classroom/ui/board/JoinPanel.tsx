@@ -13,14 +13,22 @@ export function JoinPanel(props: { locale: Locale; code: string; joined?: number
   return (
     <div class="join">
       <p class="site-name">{document.querySelector('a.brand')?.textContent}</p>
-      <QrCode text={link} label={c.qr} />
-      <dl>
-        <dt>{w.joinAt}</dt>
-        <dd>{address}</dd>
-        <dt>{c.code}</dt>
-        <dd class="code mono">{code}</dd>
-      </dl>
-      {(isLocked || isOnlyHere) && <p class="warn">{isLocked ? c.refused['door closed'] : c.onlyHere}</p>}
+      {isLocked ? (
+        <p class="locked">{c.refused['door closed']}</p>
+      ) : (
+        <>
+          <QrCode text={link} label={c.qr} />
+          <dl>
+            <dt>{w.joinAt}</dt>
+            <dd>{address}</dd>
+            <dt>{c.code}</dt>
+            <dd class="code mono" style={{ '--letters': code.length }}>
+              {code}
+            </dd>
+          </dl>
+          {isOnlyHere && <p class="warn">{c.onlyHere}</p>}
+        </>
+      )}
       {joined !== undefined && <p class="joined num">{fill(w.joined, { n: joined })}</p>}
     </div>
   );

@@ -108,7 +108,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         {w.join}
       </button>
       {others.length > 0 && (
-        <details class="people">
+        <details class="people" open={code === ''}>
           <summary>{w.otherClasses}</summary>
           <ul>
             {others.map((person) => (

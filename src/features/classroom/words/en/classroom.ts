@@ -35,7 +35,7 @@ export const classroom = {
     "You start each class from scratch. If you've studied on your own in this browser, that work is kept separately and comes back when you leave the class.",
   joinedBefore: "If you've already joined this class in this browser, pick up where you left off:",
   continueAs: 'Continue as {name}',
-  otherClasses: 'Work from other classes in this browser',
+  otherClasses: 'Other work saved in this browser',
   noStorage:
     "This browser can't save who is using it. Allow this site to store data, or free up some space, and try again.",
   joinClass: 'Join a class',

@@ -36,7 +36,7 @@ export const classroom: typeof en.classroom = {
     '클래스에서는 진도를 처음부터 시작해요. 이 브라우저에서 혼자 공부한 내용은 따로 보관되고, 클래스에서 나가면 다시 보여요.',
   joinedBefore: '이 브라우저에서 이미 참여했다면 하던 곳부터 이어서 하세요.',
   continueAs: '{name} 님으로 계속하기',
-  otherClasses: '이 브라우저에 남아 있는 다른 클래스의 실습',
+  otherClasses: '이 브라우저에 남아 있는 다른 실습',
   noStorage:
     '누가 쓰고 있는지 브라우저에 저장하지 못했어요. 이 사이트의 데이터 저장을 허용하거나 공간을 비운 뒤 다시 해 보세요.',
   joinClass: '클래스 참여하기',
