@@ -47,18 +47,22 @@ describeLessons(({ lesson }) => {
     // The commands for the end of a step run in one lab, one after the other. Those for the start get separate labs,
     // because one may change the result of the next.
     const claimed = [...start.map((claim) => [claim]), end].filter((claims) => claims.length > 0);
-    it.each(claimed.map((claims) => ({ claims })))('$claims.0.run: prints what the text claims', async ({ claims }) => {
-      const lab = await labAt(step);
-      if (claims === end) await solveStep(lab, lesson, step);
-      for (const [i, claim] of claims.entries()) {
-        const [result] = await runWork(lab.run(perform(lesson, [claim.run], `claim${i}`, lab.view)));
-        expect(result, JSON.stringify(claim.run)).toMatchObject({
-          stdout: expect.stringContaining(claim.stdout ?? ''),
-          stderr: expect.stringContaining(claim.stderr ?? ''),
-          exit: claim.exit ?? 0,
-        });
-      }
-    });
+    it.each(claimed.map((claims) => ({ claims })))(
+      '$claims.0.run: prints what the text claims',
+      { tags: 'full' },
+      async ({ claims }) => {
+        const lab = await labAt(step);
+        if (claims === end) await solveStep(lab, lesson, step);
+        for (const [i, claim] of claims.entries()) {
+          const [result] = await runWork(lab.run(perform(lesson, [claim.run], `claim${i}`, lab.view)));
+          expect(result, JSON.stringify(claim.run)).toMatchObject({
+            stdout: expect.stringContaining(claim.stdout ?? ''),
+            stderr: expect.stringContaining(claim.stderr ?? ''),
+            exit: claim.exit ?? 0,
+          });
+        }
+      },
+    );
 
     it('can record its outputs', { tags: 'full' }, async () => {
       const shown = (await (outputs ??= runWork(recordOutputs(lesson)))).get(step.id)!;

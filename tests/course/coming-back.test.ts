@@ -91,11 +91,11 @@ const ways = {
 
 const names = Object.keys(ways) as (keyof typeof ways)[];
 
-// Every action at every place takes minutes. Outside the full run, every fourth lesson has one, and they alternate.
+// Every action at every place takes minutes. Outside the full run, every eighth lesson has one, and they alternate.
 for (const [i, lesson] of all.entries())
   for (const [j, step] of placesIn(lesson).entries())
     for (const [k, way] of names.entries()) {
-      const isSampled = i % 4 === 0 && j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length;
+      const isSampled = i % 8 === 0 && j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length;
       it(`${lesson.id}/${step} after ${way}`, { tags: [lesson.id, isSampled ? 'slow' : 'full'] }, () =>
         returnsAfter(way, lesson, step),
       );

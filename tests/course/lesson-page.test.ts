@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, test } from 'vitest';
 import { stepsIn } from '../../src/client/script.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
@@ -71,7 +72,7 @@ test('a link leads to its step, and keeps a saved lab that has been there', asyn
   expect(page.printed()).toContain('three2');
 });
 
-test('a preparation that lets a long time pass keeps the learner’s cluster', { tags: 'slow' }, async () => {
+test('a preparation that lets a long time pass keeps the learner’s cluster', { tags: 'full' }, async () => {
   const lesson = lessonNamed('watching');
   const [before, last] = lesson.steps.slice(-2);
   const page = new Page(lesson, before!.id);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { codeOf } from '../../src/features/classroom/model/hand-in-code.ts';
 import { readHandIn, writeHandIn } from '../../src/features/classroom/model/hand-in-file.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { LabStore } from '../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';

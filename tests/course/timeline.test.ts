@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, test } from 'vitest';
 import type { View } from '../../src/lab/index.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';

@@ -1,4 +1,3 @@
-// @module-tag slow
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { properties, tally } from './properties.ts';
@@ -7,7 +6,7 @@ import { runScenario } from './swarm/run-scenario.ts';
 /** Every run tries the same cases. `node tests/fuzz/run.ts` tries new ones. */
 const SEED = 20261124;
 
-describe('with random input', () => {
+describe('with random input', { tags: 'full' }, () => {
   for (const [name, { description, runs, property }] of Object.entries(properties))
     it(`${name}: ${description}`, async () => {
       await fc.assert(property, { seed: SEED, numRuns: runs });

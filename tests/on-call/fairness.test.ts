@@ -9,7 +9,7 @@ import { IncidentLab } from './incident-lab.ts';
 
 /* A sample of the proof. `node tests/on-call/run.ts` proves every cause and 2,000 seeds. */
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 9].map(seedCase))('$name is fair', async ({ prove }) => {
+test.each([1, 2, 3, 4].map(seedCase))('$name is fair', async ({ prove }) => {
   await expect(prove()).resolves.toBeUndefined();
 });
 

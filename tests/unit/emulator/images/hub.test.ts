@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { familiar, parseReference } from '../../../../src/emulator/engine/images/reference.ts';
 import { createHost, type ImageDefinition } from '../../../../src/emulator/host/index.ts';

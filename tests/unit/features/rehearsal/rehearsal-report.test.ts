@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, test } from 'vitest';
 import { advanceTo, createLab } from '../../../../src/lab/index.ts';
 import { rehearse, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';

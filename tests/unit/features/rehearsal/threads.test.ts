@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { trialThreads } from '../../../../src/features/rehearsal/cli/trial-threads.ts';
 import { deploy } from '../../../../src/features/rehearsal/model/deploy.ts';
