@@ -96,20 +96,26 @@ it('proves the course, and rejects a step that is solved on arrival', () => {
   expect([status, stdout]).toEqual([1, expect.stringMatching(/^broken.first-stack.lab\.yaml:\d+: step "deploy"/)]);
 });
 
-it('previews a change at the same step and in the same cluster, and a mistake with its place', async () => {
-  const [address] = /http\S+/.exec(await user.serve('npx', ['--no', '--', 'swarmbox', 'dev', 'kurs', '--port', '0']))!;
-  const page = await open(`${address}/de/first-service/`);
-  await solveFirstStep(page);
-  await page.locator('.foot .btn.primary').click();
-  const step = page.locator('.step[data-now]');
-  await see(step).toContainText('Traffic has grown');
+it(
+  'previews a change at the same step and in the same cluster, and a mistake with its place',
+  { tags: 'full' },
+  async () => {
+    const [address] = /http\S+/.exec(
+      await user.serve('npx', ['--no', '--', 'swarmbox', 'dev', 'kurs', '--port', '0']),
+    )!;
+    const page = await open(`${address}/de/first-service/`);
+    await solveFirstStep(page);
+    await page.locator('.foot .btn.primary').click();
+    const step = page.locator('.step[data-now]');
+    await see(step).toContainText('Traffic has grown');
 
-  edit('kurs/first-service/de.mdx', 'Traffic has grown', 'Mehr Besucher <Oops />');
-  await see(page.getByRole('alert')).toContainText(/first-service.de\.mdx:\d+: There is no tag <Oops>/);
-  edit('kurs/first-service/de.mdx', ' <Oops />', '');
-  await see(step).toContainText('Mehr Besucher');
-  await see(page.locator('.xterm-rows').first()).toContainText('converged');
-});
+    edit('kurs/first-service/de.mdx', 'Traffic has grown', 'Mehr Besucher <Oops />');
+    await see(page.getByRole('alert')).toContainText(/first-service.de\.mdx:\d+: There is no tag <Oops>/);
+    edit('kurs/first-service/de.mdx', ' <Oops />', '');
+    await see(step).toContainText('Mehr Besucher');
+    await see(page.locator('.xterm-rows').first()).toContainText('converged');
+  },
+);
 
 it('builds a site without dead links, which keeps its own progress and works offline', async () => {
   const dead = globSync('site/**/*.html', { cwd: user.folder }).flatMap((file) =>

@@ -113,7 +113,7 @@ test.describe('in Korean', () => {
   });
 });
 
-test('Esc and then Tab leaves the editor, and Tab alone indents', async ({ page }) => {
+test('Esc and then Tab leaves the editor, and Tab alone indents', { tag: '@full' }, async ({ page }) => {
   const manager = await openPage(page, 'en');
   await manager.run('vi notes.txt');
   const field = page.locator('.monaco-editor textarea').first();
@@ -170,7 +170,7 @@ test('the first step of the last lesson is solved in the editor', { tag: '@full'
   await expect(goal).toHaveClass(/\bmet\b/);
 });
 
-test('a phone has a light editor', async ({ browser, baseURL }) => {
+test('a phone has a light editor', { tag: '@full' }, async ({ browser, baseURL }) => {
   const context = await browser.newContext({
     ...(baseURL === undefined ? {} : { baseURL }),
     viewport: { width: 360, height: 740 },
@@ -191,23 +191,27 @@ test('a phone has a light editor', async ({ browser, baseURL }) => {
   await context.close();
 });
 
-test('a dropped file reaches the host as text, or is refused with the name of its encoding', async ({ page }) => {
-  const manager = await openPage(page, 'en');
-  await manager.run('vi other.txt');
-  const drop = async (name: string, bytes: readonly number[]): Promise<void> => {
-    const transfer = await page.evaluateHandle(
-      ([file, content]) => {
-        const made = new DataTransfer();
-        made.items.add(new File([new Uint8Array(content)], file));
-        return made;
-      },
-      [name, [...bytes]] as const,
-    );
-    await page.locator('.editor .file-area').dispatchEvent('drop', { dataTransfer: transfer });
-  };
-  await drop('notes.txt', [0xff, 0xfe, 0x74, 0xc7, 0x84, 0xb9, 0x0a, 0]);
-  await expect(text(page)).toHaveText('이름');
-  expect(await manager.output('cat notes.txt')).toBe('이름');
-  await drop('old.txt', [0xc0, 0xcc, 0xb8, 0xa7, 0xc0, 0xba, 0x20, 0xb0, 0xaa]);
-  await expect(page.locator('.editor')).toContainText('old.txt is saved in EUC-KR. Save it as UTF-8');
-});
+test(
+  'a dropped file reaches the host as text, or is refused with the name of its encoding',
+  { tag: '@full' },
+  async ({ page }) => {
+    const manager = await openPage(page, 'en');
+    await manager.run('vi other.txt');
+    const drop = async (name: string, bytes: readonly number[]): Promise<void> => {
+      const transfer = await page.evaluateHandle(
+        ([file, content]) => {
+          const made = new DataTransfer();
+          made.items.add(new File([new Uint8Array(content)], file));
+          return made;
+        },
+        [name, [...bytes]] as const,
+      );
+      await page.locator('.editor .file-area').dispatchEvent('drop', { dataTransfer: transfer });
+    };
+    await drop('notes.txt', [0xff, 0xfe, 0x74, 0xc7, 0x84, 0xb9, 0x0a, 0]);
+    await expect(text(page)).toHaveText('이름');
+    expect(await manager.output('cat notes.txt')).toBe('이름');
+    await drop('old.txt', [0xc0, 0xcc, 0xb8, 0xa7, 0xc0, 0xba, 0x20, 0xb0, 0xaa]);
+    await expect(page.locator('.editor')).toContainText('old.txt is saved in EUC-KR. Save it as UTF-8');
+  },
+);

@@ -67,7 +67,7 @@ test('Tab still reaches the map after the task that had the focus last was remov
   await expect(page.locator('.map [data-target][tabindex="0"]')).toHaveCount(1);
 });
 
-test('the focus goes to the heading of the next step', async () => {
+test('the focus goes to the heading of the next step', { tag: '@full' }, async () => {
   const terminal = await lesson();
   const { page } = terminal;
   await terminal.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');

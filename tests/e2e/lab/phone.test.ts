@@ -230,7 +230,7 @@ test('the terminal suggests the commands of the text, and those that are asked f
 });
 
 for (const path of ['', 'service-modes/', 'commands/', 'glossary/', 'emulated/'])
-  test(`nothing is cut off at 320 px: /${path}`, async ({ page }) => {
+  test(`nothing is cut off at 320 px: /${path}`, { tag: '@full' }, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     for (const language of languages) {
       await page.goto(`/${language}/${path}`);

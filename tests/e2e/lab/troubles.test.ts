@@ -227,6 +227,7 @@ testOnDisk('full storage is told', async ({ page }) => {
 
 testOnDisk(
   'of two tabs with one lesson, the one that was taken last saves it, and the other loses nothing',
+  { tag: '@full' },
   async ({ page, context }) => {
     const first = await openLesson(page);
     await first.enter();

@@ -14,19 +14,23 @@ test('a known command is asked for by what it does, and one click away', async (
   await expect.poll(() => manager.text()).toContain('docker service ps web');
 });
 
-test('a lesson that is begun on another day opens with a reason and commands of the one before', async ({ page }) => {
-  const lookBack = page.locator('.look-back');
-  await setDay(page, '2027-01-13');
-  await page.goto('/ko/service-modes/');
-  await expect(lookBack).toBeHidden();
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-day'))).not.toBeNull();
-  await page.goto('/ko/self-healing/');
-  await expect(lookBack).toBeHidden();
-  await setDay(page, '2027-01-14');
-  await page.goto('/ko/node-failure/');
-  await expect(lookBack).toContainText(recallWords.ko.lookBack);
-  await lookBack.getByText(recallWords.ko.showAnswer).click();
-  await expect(lookBack.getByText((await readLesson('self-healing')).review!.answer.ko)).toBeVisible();
-  await lookBack.getByText(recallWords.ko.show).first().click();
-  await expect(lookBack.locator('pre').first()).toBeVisible();
-});
+test(
+  'a lesson that is begun on another day opens with a reason and commands of the one before',
+  { tag: '@full' },
+  async ({ page }) => {
+    const lookBack = page.locator('.look-back');
+    await setDay(page, '2027-01-13');
+    await page.goto('/ko/service-modes/');
+    await expect(lookBack).toBeHidden();
+    await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-day'))).not.toBeNull();
+    await page.goto('/ko/self-healing/');
+    await expect(lookBack).toBeHidden();
+    await setDay(page, '2027-01-14');
+    await page.goto('/ko/node-failure/');
+    await expect(lookBack).toContainText(recallWords.ko.lookBack);
+    await lookBack.getByText(recallWords.ko.showAnswer).click();
+    await expect(lookBack.getByText((await readLesson('self-healing')).review!.answer.ko)).toBeVisible();
+    await lookBack.getByText(recallWords.ko.show).first().click();
+    await expect(lookBack.locator('pre').first()).toBeVisible();
+  },
+);

@@ -80,7 +80,7 @@ test.describe('in Korean', () => {
     await expect(page.locator('.recap')).toBeVisible();
   });
 
-  test('a node fails and comes back, controlled on the map by keyboard', async ({ page }) => {
+  test('a node fails and comes back, controlled on the map by keyboard', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'node-failure', language);
     const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
     await press(host.getByRole('button', { name: onHost(t.powerOff, 'swarm-worker1') }));

@@ -9,9 +9,6 @@ import { HostTerminal, openLesson } from '../host-terminal.ts';
 
 /* Tests that the site's messages are true when they appear, and appear where the learner is looking. */
 
-/** Skipping is the same code in every lesson, so only the full run tries the others. */
-const sampled = ['first-swarm'];
-
 /** The states of a lesson's steps, as the browser has stored them. */
 const storedSteps = (page: Page, lesson: string): Promise<Record<string, string>> =>
   page.evaluate(
@@ -20,27 +17,23 @@ const storedSteps = (page: Page, lesson: string): Promise<Record<string, string>
   );
 
 for (const lesson of Object.keys(allLessons))
-  test(
-    `skipping through ${lesson} solves nothing`,
-    { tag: [`@${lesson}`, ...(sampled.includes(lesson) ? [] : ['@full'])] },
-    async ({ page }) => {
-      await page.goto(`/en/${lesson}/`);
-      const steps = await page.locator('[data-step]').evaluateAll((all) => all.map((each) => each.dataset['step']!));
-      for (const [i, id] of steps.entries()) {
-        // A step counts as begun when the lab has reached it.
-        await expect.poll(async () => (await storedSteps(page, lesson))[id]).toBe('begun');
-        const step = page.locator(`[data-step="${id}"]`);
-        await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
-        await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
-        await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
-        if (i < steps.length - 1) await page.getByRole('button', { name: en.skip, exact: true }).click();
-      }
-      const states = Object.values(await storedSteps(page, lesson));
-      expect(states).toEqual([...steps.slice(1).map(() => 'skipped'), 'begun']);
-      await page.goto('/en/');
-      await expect(page.locator(`[data-lesson="${progressKey(lesson)}"]`)).toContainText(`Resume 0/${steps.length}`);
-    },
-  );
+  test(`skipping through ${lesson} solves nothing`, { tag: [`@${lesson}`, '@full'] }, async ({ page }) => {
+    await page.goto(`/en/${lesson}/`);
+    const steps = await page.locator('[data-step]').evaluateAll((all) => all.map((each) => each.dataset['step']!));
+    for (const [i, id] of steps.entries()) {
+      // A step counts as begun when the lab has reached it.
+      await expect.poll(async () => (await storedSteps(page, lesson))[id]).toBe('begun');
+      const step = page.locator(`[data-step="${id}"]`);
+      await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
+      await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
+      await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
+      if (i < steps.length - 1) await page.getByRole('button', { name: en.skip, exact: true }).click();
+    }
+    const states = Object.values(await storedSteps(page, lesson));
+    expect(states).toEqual([...steps.slice(1).map(() => 'skipped'), 'begun']);
+    await page.goto('/en/');
+    await expect(page.locator(`[data-lesson="${progressKey(lesson)}"]`)).toContainText(`Resume 0/${steps.length}`);
+  });
 
 const windows = [
   { width: 1000, height: 600 },
@@ -112,7 +105,7 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await expect(question.getByRole('radio', { checked: true })).toHaveCount(0);
 });
 
-test('mistakes in commands are explained beside the terminal, in a lesson', async ({ page }) => {
+test('mistakes in commands are explained beside the terminal, in a lesson', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page, 'ko');
   await manager.enter();
   const tip = page.locator('.notice.tip');

@@ -126,7 +126,7 @@ test('the terminal does not take the focus; Enter enters it, Esc and Tab leave i
 const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
 
 for (const [name, size] of Object.entries(screens))
-  test(`the front page draws the cluster that its lab then has: ${name}`, async ({ page }) => {
+  test(`the front page draws the cluster that its lab then has: ${name}`, { tag: '@full' }, async ({ page }) => {
     await page.setViewportSize(size);
     const release = await hold(page, /\.js$/);
     await page.goto('/en/', { waitUntil: 'commit' });

@@ -66,21 +66,25 @@ test('the host tabs work after a reload that restores several terminals', { tag:
   expect(await first.output('hostname')).toBe('swarm-worker1');
 });
 
-test('a lab that cannot be renamed on full storage keeps its name, and the page says so', async ({ page }) => {
-  const w = playgroundWords.en;
-  await page.goto('/en/lab/');
-  await page.getByLabel(w.name, { exact: true }).fill('One');
-  await page.getByRole('button', { name: w.start }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('One');
-  await page.goto('/en/lab/');
-  await page.getByRole('button', { name: `${w.rename}: One` }).click();
-  await fillStorage(page);
-  await page.getByLabel(fill(w.newName, { name: 'One' })).fill('Two');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('alert')).toHaveText(w.notChanged.full);
-  await page.reload();
-  await expect(page.getByRole('link', { name: fill(w.open, { name: 'One' }) })).toBeVisible();
-});
+test(
+  'a lab that cannot be renamed on full storage keeps its name, and the page says so',
+  { tag: '@full' },
+  async ({ page }) => {
+    const w = playgroundWords.en;
+    await page.goto('/en/lab/');
+    await page.getByLabel(w.name, { exact: true }).fill('One');
+    await page.getByRole('button', { name: w.start }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('One');
+    await page.goto('/en/lab/');
+    await page.getByRole('button', { name: `${w.rename}: One` }).click();
+    await fillStorage(page);
+    await page.getByLabel(fill(w.newName, { name: 'One' })).fill('Two');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('alert')).toHaveText(w.notChanged.full);
+    await page.reload();
+    await expect(page.getByRole('link', { name: fill(w.open, { name: 'One' }) })).toBeVisible();
+  },
+);
 
 test(
   'a saved lab opens even if the lesson’s progress is gone, so that the visit looks like the first',

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { asCommand, createTracker, fillLine, starts } from '../../../src/lessons/index.ts';

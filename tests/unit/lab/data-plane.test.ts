@@ -1,3 +1,4 @@
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, type Lab, type RequestView } from '../../../src/lab/index.ts';

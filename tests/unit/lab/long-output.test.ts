@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import { expect, test } from 'vitest';
 import { createLab, headerOf, runCommand } from '../../../src/lab/index.ts';
 

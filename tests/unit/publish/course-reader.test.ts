@@ -1,3 +1,4 @@
+// @module-tag slow
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/disk-folder.ts';
@@ -71,7 +72,7 @@ describe('languages', () => {
   });
 });
 
-describe('our lessons in another course', { tags: 'slow' }, () => {
+describe('our lessons in another course', () => {
   test('are numbered by their position, and lose their links to lessons that are left out', async () => {
     const { course } = await read({ 'course.yaml': outline('scaling, swarmbox/secrets') });
     expect(course.lessons.map(({ id, number }) => [id, number])).toEqual([

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, isHeader, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';

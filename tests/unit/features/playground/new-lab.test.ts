@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import type { SavedLab } from '../../../../src/client/storage/saved-lab.ts';
 import { advanceTo, createLab, isHeader, runCommand } from '../../../../src/lab/index.ts';
@@ -73,7 +74,6 @@ test.each([undefined, ...(Object.keys(sampleApps) as SampleAppName[])])(
 
 test.each<StartingPoint>(['example-shop', 'example-votes', 'example-trouble', 'S3', 'T3'])(
   'every command that is suggested in %s works',
-  { tags: 'slow' },
   async (name) => {
     const start = startingPoints[name]();
     const { lab } = await started(start);

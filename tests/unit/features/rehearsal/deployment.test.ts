@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { rehearse } from '../../../../src/features/rehearsal/model/index.ts';
 import { deployed, findingIn, noRetries, quick, stackOf } from './stacks.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLab, replayLab } from '../../../../src/library/index.ts';
 import { hideValuesIn } from '../../../../src/features/rehearsal/model/hiding/messages.ts';

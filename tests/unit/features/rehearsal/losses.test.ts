@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../../../src/lab/index.ts';
 import { rehearse, scriptOf, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';

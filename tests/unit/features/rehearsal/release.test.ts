@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { cureOf, rehearse, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
 import { findingIn, stackOf, twoHosts } from './stacks.ts';
