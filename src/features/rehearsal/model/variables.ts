@@ -24,6 +24,8 @@ export interface VariableUse {
   readonly name: string;
   /** The whole value that it is in. */
   readonly text: string;
+  /** The mapping or list that has this value, such as a mount in the long syntax. */
+  readonly parent: unknown;
   /** The keys that lead to it, as `ReadFiles.lineOf` takes them. */
   readonly path: readonly string[];
   /** What Docker does if it isn't set. It skips a variable that `environment` only passes on. */
@@ -56,13 +58,13 @@ const ofShell = /^(HOME|HOSTNAME|PATH|PWD|USER)$/;
 const ofClient = /^(HOSTNAME|PATH|DOCKER_(HOST|CONTEXT|CONFIG|CERT_PATH|TLS|TLS_VERIFY|API_VERSION))$/;
 
 /** @param setting the key that has the value, or the option that precedes it in a list */
-function* usesIn(value: unknown, path: readonly string[], setting = ''): Generator<VariableUse> {
+function* usesIn(value: unknown, path: readonly string[], setting = '', parent?: unknown): Generator<VariableUse> {
   const isEnvironment = path.length === 3 && path[2] === 'environment';
   if (typeof value === 'string') {
     for (const reference of referencesIn(value)) {
       const { name, ifUnset } = reference;
       const isVariable = name !== '' && (isPublicValue(path, value) || seemsVariable(reference, setting));
-      yield { name, text: value, path, ifUnset, mayBeText: !isVariable };
+      yield { name, text: value, parent, path, ifUnset, mayBeText: !isVariable };
     }
     return;
   }
@@ -72,9 +74,11 @@ function* usesIn(value: unknown, path: readonly string[], setting = ''): Generat
   for (const [i, [key, item]] of entries.entries()) {
     const option = entries[i - 1]?.[0].match(/^-[\w.-]+$/)?.[0];
     const isPassedOn = isEnvironment && /^[a-z_]\w*$/i.test(key) && (item === null || Array.isArray(value));
-    if (isPassedOn) yield { name: key, text: key, path: [...path, key], ifUnset: 'skips', mayBeText: false };
+    if (isPassedOn)
+      yield { name: key, text: key, parent: value, path: [...path, key], ifUnset: 'skips', mayBeText: false };
     // An alias may refer to a node that contains it.
-    else if (path.length < 12) yield* usesIn(item, [...path, key], Array.isArray(value) ? (option ?? setting) : key);
+    else if (path.length < 12)
+      yield* usesIn(item, [...path, key], Array.isArray(value) ? (option ?? setting) : key, value);
   }
 }
 

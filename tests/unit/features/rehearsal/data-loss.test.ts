@@ -119,7 +119,32 @@ describe('a running database', () => {
     const after = [db('a', `/srv/new:${folder}`), db('b', `\${ROOT}/b:${folder}`), db('c', `/srv/c/:${folder}`)];
     const rehearsal = await deploying(after, { before: stackOf(file(before)), variables: { ROOT: '' } });
     expect(aboutData(rehearsal)).toEqual(['a: warning replaced-volume', 'b: error replaced-volume']);
-    expect(findingIn(rehearsal, 'unset-variable').what.en).toMatch(/^The value of ROOT is empty/);
+    expect(findingIn(rehearsal, 'unset-variable').what.en).toMatch(/^Docker will silently use an empty value for ROOT/);
+  });
+
+  it('blames an empty variable only on the mount that it is in', async () => {
+    const bind = (source: string, target: string): string => `{ type: bind, source: "${source}", target: ${target} }`;
+    const withMounts = (name: string, ...mounts: string[]): string =>
+      `${name}: { ${postgres()}, volumes: [${mounts.join(', ')}] }`;
+    const after = [
+      withMounts('a', bind('/srv/a', folder), bind('${ROOT}/backups', '/backups')),
+      withMounts('b', `"/srv/b:${folder}"`, `"\${ROOT}/old:${folder}-old"`),
+      withMounts('c', bind('${ROOT}/c', folder)),
+    ];
+    expect(await updating(['a', 'b', 'c'].map(usual), after, { variables: { ROOT: '' } })).toEqual([
+      'a: warning replaced-volume',
+      'b: warning replaced-volume',
+      'c: error replaced-volume',
+    ]);
+  });
+
+  it('notices a new folder of the host wherever PGDATA has put the data, but not one for backups', async () => {
+    const version = (root: string): string[] => [
+      db('a', `${root}/a:/pg`, ', PGDATA: /pg/16'),
+      db('b', `${root}/b:/data/backups`),
+    ];
+    const found = await updating(version('/srv'), version('/mnt'));
+    expect(found.filter((each) => each.endsWith('replaced-volume'))).toEqual(['a: warning replaced-volume']);
   });
 
   it('fails if it is renamed while its old service keeps running', async () => {

@@ -1,8 +1,9 @@
 import { readFiles } from '../lines.ts';
+import type { ServiceState } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
 import { contentFor, type Context } from './context.ts';
-import { databaseProducts, storesData } from './services.ts';
+import { databaseProducts, seemsValuable, storesData } from './services.ts';
 
 /* Decides when the rehearsal knows enough about a database to fail a deployment for the sake of its data. */
 
@@ -20,7 +21,10 @@ export function isDatabaseServer(context: Context, service: string): boolean {
 export const isAdded = ({ observed, filesBefore }: Context, service: string): boolean =>
   !observed.before.has(service) && !(filesBefore && readFiles(filesBefore).has(['services', service]));
 
-/** The settings with which databases' own images move their data, and any setting whose name suggests that it does. */
+/*
+ * A guess must not fail a deployment. So only a known setting can show that data is in the wrong place, while a likely one
+ * is enough to excuse an anonymous volume.
+ */
 const knownSetting = /(?<!\S)(?:PGDATA|ETCD_DATA_DIR|KAFKA_LOG_DIRS|--data-?dir|--dbpath)[= ](\/[^\s,"']*)/g;
 const likelySetting = /(?:\bPGDATA|data[-_]?dir(?:ectory)?|dbpath|LOG_DIRS)[= ](\/\S*)/gi;
 
@@ -35,6 +39,24 @@ export const settingsOf = ({ environment = {}, command = [] }: ServiceContent): 
 export const ofConfigServers = '/data/configdb';
 
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
+
+/** The writable mounts in which a service's first container seems to keep data. */
+export const dataMountsOf = (state: ServiceState | undefined) =>
+  (state?.containers[0]?.mounts ?? []).filter(
+    ({ Type, RW, Destination }) =>
+      Type !== 'tmpfs' && RW && seemsValuable('', Destination) && Destination !== ofConfigServers,
+  );
+
+/** Where the images of databases keep their data. Other folders may be mounted for backups or imports. */
+const usualFolder = /^\/(var\/lib|bitnami)\/|\/data(\/db)?$/;
+
+/** Where a database keeps its data: in the folders that its settings choose, or else in its mounts at the usual places. */
+export function dataFoldersOf(state: ServiceState | undefined): { folders: string[]; isChosen: boolean } {
+  const { Env = [], Args = [] } = state?.spec.TaskTemplate.ContainerSpec ?? {};
+  const chosen = dataFoldersIn([...Env, ...Args]);
+  const usual = dataMountsOf(state).flatMap(({ Destination }) => (usualFolder.test(Destination) ? Destination : []));
+  return { folders: chosen.length > 0 ? chosen : usual, isChosen: chosen.length > 0 };
+}
 
 /** Whether a service mounts something inside a folder, which may be the part of it that has the data. */
 export const mountsInside = ({ volumes = [] }: ServiceContent, folder: string): boolean =>

@@ -13,13 +13,14 @@ import {
 } from './context.ts';
 import {
   addsDatabase,
-  dataFoldersIn,
+  dataFoldersOf,
+  dataMountsOf,
   isDatabaseServer,
   isWithin,
   keepsDataElsewhere,
-  ofConfigServers,
 } from './databases.ts';
 import { isCache, seemsValuable, storesData } from './services.ts';
+import { isPlain } from '../../../../lab/guards.ts';
 
 /* Findings about a change after which a service no longer has the data of the running version to itself. */
 
@@ -31,22 +32,13 @@ const startsEmptyAt = (context: Context, service: string, folder: string): boole
 
 /** Whether a part of a mount's source is missing. Then it isn't the folder that the user has prepared. */
 const hasEmptyVariable = ({ empty = [] }: Context, service: string, target: string): boolean =>
-  empty.some(
-    ({ path, text }) =>
-      path[1] === service && path[2] === 'volumes' && (path.at(-1) === 'source' || text.includes(`:${target}`)),
-  );
+  empty.some(({ path, text, parent }) => {
+    if (path[1] !== service || path[2] !== 'volumes') return false;
+    const parts = isPlain(parent) ? [path.at(-1) === 'source' && parent['target']] : text.split(':');
+    return parts.some((part) => typeof part === 'string' && isSamePath(part, target));
+  });
 
-/** The writable mounts in which a service's first container seems to keep data. */
-const dataMountsOf = (state: ServiceState | undefined) =>
-  (state?.containers[0]?.mounts ?? []).filter(
-    ({ Type, RW, Destination }) =>
-      Type !== 'tmpfs' && RW && seemsValuable('', Destination) && Destination !== ofConfigServers,
-  );
-
-const isSameSource = (a = '', b = ''): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
-
-/** Where the images of databases keep their data. Other folders of the host may be mounted for backups or imports. */
-const usualDataFolder = /^\/(var\/lib|data|bitnami)(\/|$)|\/data$/;
+const isSamePath = (a = '', b = ''): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
 
 /** A path that had a volume, or a database's path that had a folder of the host, and now has another one or none. */
 export const replacedVolumes: Rule = (context) =>
@@ -55,16 +47,18 @@ export const replacedVolumes: Rule = (context) =>
     if (!hasChanged(context, service, ['volumes'])) return [];
     const mounts = deployed.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
     const sources = before.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
+    const { folders } = dataFoldersOf(before.get(service));
     return (before.get(service)?.containers[0]?.mounts ?? []).flatMap(
       ({ Type, Name = '', Destination, RW }): Draft[] => {
         const old = sources.find(({ Target }) => Target === Destination)?.Source ?? '';
         const now = mounts.find(({ Target }) => Target === Destination);
         const hasData =
-          Type === 'volume' || (Type === 'bind' && storesData(context, service) && usualDataFolder.test(Destination));
-        if (!hasData || !RW || !seemsValuable('', Destination) || isSameSource(now?.Source, old)) return [];
+          Type === 'volume' ||
+          (Type === 'bind' && storesData(context, service) && folders.some((each) => isWithin(each, Destination)));
+        if (!hasData || !RW || !seemsValuable('', Destination) || isSamePath(now?.Source, old)) return [];
         if (
           old !== '' &&
-          mounts.some(({ Source }) => isSameSource(Source, old)) &&
+          mounts.some(({ Source }) => isSamePath(Source, old)) &&
           !startsEmptyAt(context, service, Destination)
         )
           return [];
@@ -110,14 +104,6 @@ export const replacedVolumes: Rule = (context) =>
 /** From version 18, PostgreSQL keeps its data in such a folder of its volume by default. */
 const defaultSubfolder = /(?<=^\/var\/lib\/postgresql)\/\d+\/docker$/;
 
-/** The folder that a service's settings choose for its data, or else its only mount with data. */
-function dataFolderOf(state: ServiceState): { folder: string | undefined; isChosen: boolean } {
-  const { Env = [], Args = [] } = state.spec.TaskTemplate.ContainerSpec ?? {};
-  const [chosen] = dataFoldersIn([...Env, ...Args]);
-  const [mount, other] = dataMountsOf(state);
-  return { folder: chosen ?? (other ? undefined : mount?.Destination), isChosen: chosen !== undefined };
-}
-
 /** Where a container's folder is on the node: the volume or folder that is mounted there, and the path inside it. */
 function locationOf(state: ServiceState, folder: string): string | undefined {
   const [mount] = (state.containers[0]?.mounts ?? [])
@@ -131,11 +117,11 @@ export const changedDataFolders: Rule = (context) =>
   servicesIn(context).flatMap(([service]): Draft[] => {
     const [before, after] = [context.observed.before.get(service), context.observed.deployed.get(service)];
     if (!before || !after?.containers[0] || !isDatabaseServer(context, service)) return [];
-    const [from, to] = [dataFolderOf(before), dataFolderOf(after)];
-    if (from.folder === undefined || to.folder === undefined || !(from.isChosen || to.isChosen)) return [];
+    const [from, to] = [dataFoldersOf(before), dataFoldersOf(after)];
+    if (from.folders.length !== 1 || to.folders.length !== 1 || !(from.isChosen || to.isChosen)) return [];
     const plain = (folder: string): string =>
       from.isChosen && to.isChosen ? folder : folder.replace(defaultSubfolder, '');
-    const [old, now] = [plain(from.folder), plain(to.folder)];
+    const [old, now] = [plain(from.folders[0]!), plain(to.folders[0]!)];
     if (old === now || [undefined, locationOf(after, now)].includes(locationOf(before, old))) return [];
     return [
       {

@@ -80,8 +80,8 @@ export const blankVariables: Rule = (context) => {
   const place = lines.lineOf(first.path);
   const what = say(
     {
-      ko: '값이 비어 있는 변수가 있어요: {names}. Docker는 경고 없이 빈 문자열로 바꿔요.',
-      en: 'The value of {names} is empty, and Docker will silently use it as it is.',
+      ko: '값이 비어 있는 변수가 있어요: {names}. Docker는 경고 없이 그대로 써요.',
+      en: 'Docker will silently use an empty value for {names}.',
     },
     { names: namesOf(uses) },
   );
