@@ -38,3 +38,6 @@ export const statement = (sql: string, ...values: readonly Value[]): Statement =
  * since another request or server may have changed it. If it changes no row, the rest of the write is skipped.
  */
 export const condition = (sql: string, ...values: readonly Value[]): Statement => ({ sql, values, isCondition: true });
+
+export const rowsOf = (code: string): Change => ({ code, what: 'rows' });
+export const actionsOf = (code: string): Change => ({ code, what: 'actions' });

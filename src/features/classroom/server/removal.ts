@@ -1,14 +1,11 @@
 import { maxLearners, type RemovedLearner } from '../model/protocol.ts';
-import { condition, statement, type Change, type Database } from './database.ts';
+import { actionsOf, condition, rowsOf, statement, type Change, type Database } from './database.ts';
 import { freeName } from './names.ts';
 import { Refused } from './refused.ts';
 
 /* Removing a learner only marks their row, so the teacher can undo it for as long as the class exists. */
 
-const changesIn = (code: string): Change[] => [
-  { code, what: 'rows' },
-  { code, what: 'actions' },
-];
+const changesIn = (code: string): Change[] => [rowsOf(code), actionsOf(code)];
 
 /** Names are unique in a class, so the learner's is set aside for others to use. No name contains a line break. */
 export async function removeLearner(database: Database, code: string, id: string, now: number): Promise<void> {

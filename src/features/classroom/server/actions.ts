@@ -1,0 +1,51 @@
+import type { Action, TeacherAction } from '../model/protocol.ts';
+import { statement, type Database, type Statement } from './database.ts';
+
+/* The stored actions of a class's teachers. */
+
+interface StoredAction {
+  n: number;
+  body: string;
+}
+
+/** Actions that hold until the next one of their type; learners who join later get the last of each. */
+const lasting = new Set<TeacherAction['type']>(['open', 'pause', 'lesson', 'look', 'agenda', 'shift']);
+
+const actionFrom = ({ n, body }: StoredAction): Action => ({ n, ...(JSON.parse(body) as Omit<Action, 'n'>) });
+
+/** What else changes in the database with an action that has just been stored. */
+export function consequences(code: string, { type }: TeacherAction, to: readonly string[] | undefined): Statement[] {
+  // Each agenda replaces the one before, and is too large to keep reading old ones.
+  if (type === 'agenda' && !to)
+    return [
+      statement(
+        `DELETE FROM actions WHERE class = $1 AND body LIKE '{"deed":{"type":"agenda"%'
+        AND n < (SELECT max(n) FROM actions WHERE class = $1)`,
+        code,
+      ),
+    ];
+  if (type !== 'lower' && type !== 'hint') return [];
+  // A page that has been closed can't lower its own hand.
+  const lower = 'UPDATE learners SET hand = 0, hand_since = NULL WHERE class = $1';
+  return to ? to.map((id) => statement(`${lower} AND id = $2`, code, id)) : [statement(lower, code)];
+}
+
+/** The actions for the whole class that are still in effect. */
+export async function lastingActions(database: Database, code: string): Promise<Action[]> {
+  // Skip the actions for single learners, whose JSON begins with `to`: typing along makes thousands of them.
+  const rows = await database.read<StoredAction>(
+    `SELECT n, body FROM actions WHERE class = $1 AND body LIKE '{"deed"%' ORDER BY n`,
+    code,
+  );
+  const all = rows.map(actionFrom).filter(({ deed: action }) => lasting.has(action.type));
+  return [...new Map(all.map((action) => [action.deed.type, action])).values()];
+}
+
+export async function actionsAfter(database: Database, code: string, after: number): Promise<Action[]> {
+  const rows = await database.read<StoredAction>(
+    'SELECT n, body FROM actions WHERE class = $1 AND n > $2 ORDER BY n',
+    code,
+    after,
+  );
+  return rows.map(actionFrom);
+}

@@ -1,0 +1,85 @@
+import type { LearnerProgress, LearnerRow, LessonRecord } from '../model/protocol.ts';
+import type { Database } from './database.ts';
+import { Refused } from './refused.ts';
+
+/* The stored rows of classes and learners, and what a board gets to see of them. */
+
+export interface ClassRow {
+  code: string;
+  key_hash: string;
+  settings: string;
+  door_open: number;
+  used: number;
+}
+
+export interface StoredLearner {
+  id: string;
+  class: string;
+  name: string;
+  teacher: number;
+  joined: number;
+  seen: number;
+  batch: number;
+  lab: number;
+  inputs: number;
+  now: number;
+  hand: number;
+  agreed: number;
+  standing: string | null;
+  held: string | null;
+  held_since: number | null;
+  hand_since: number | null;
+  too_large: number;
+  removed: number | null;
+}
+
+/** The JSON in the column `standing`. */
+type StoredProgress = LearnerProgress & Pick<LearnerRow, 'commandSince'>;
+
+/** A learner, with the columns of their class that requests need. */
+export interface Caller extends StoredLearner {
+  settings: string;
+  used: number;
+  last_action: number | null;
+  /** The learner's record of the lesson that the request is about. */
+  record: string | null;
+}
+
+/** @throws Refused if there is no such class */
+export async function classRow(database: Database, code: string): Promise<ClassRow> {
+  const [found] = await database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
+  if (!found) throw new Refused('no such class');
+  return found;
+}
+
+/** When a class that is used now will be deleted, in milliseconds since 1970. */
+export const deletionTime = (now: number, keepDays: number): number => now + keepDays * 24 * 3_600_000;
+
+export const progressOf = ({ standing }: StoredLearner): StoredProgress | undefined =>
+  standing === null ? undefined : (JSON.parse(standing) as StoredProgress);
+
+function progressFields(stored: StoredLearner): Pick<LearnerRow, 'standing' | 'commandSince'> {
+  const progress = progressOf(stored);
+  if (!progress) return {};
+  const { commandSince, ...standing } = progress;
+  return { standing, ...(commandSince === undefined ? {} : { commandSince }) };
+}
+
+export function rowFrom(stored: StoredLearner, records: readonly LessonRecord[]): LearnerRow {
+  return {
+    id: stored.id,
+    name: stored.name,
+    teacher: stored.teacher === 1,
+    joined: stored.joined,
+    seen: stored.seen,
+    hand: stored.hand === 1,
+    ...(stored.hand_since === null ? {} : { handSince: stored.hand_since }),
+    agreed: stored.agreed === 1,
+    ...progressFields(stored),
+    records,
+    ...(stored.held_since === null ? {} : { heldSince: stored.held_since }),
+    lab: stored.lab,
+    inputs: stored.inputs,
+    ...(stored.too_large === 1 ? { tooLarge: true } : {}),
+  };
+}
