@@ -24,9 +24,9 @@ const lettersOf = (name: string): string => partsOf(name).join('');
 
 const sorted = (letters: string): string => [...letters].sort().join('');
 
-/** The right letters in a wrong order, as in "odkcer", count as one typo. */
+/** The right letters in a wrong order, as in "odkcer", are closer than any other typo. */
 const typosIn = (typed: string, known: string): number =>
-  typed !== known && sorted(typed) === sorted(known) ? 1 : editDistance(typed, known);
+  typed !== known && sorted(typed) === sorted(known) ? 0.5 : editDistance(typed, known);
 
 /** Short words allow fewer typos, because two changes turn "remove" into "demote". */
 const allowedTypos = ({ length }: string): number => (length < 3 ? 0 : length < 7 ? 1 : 2);

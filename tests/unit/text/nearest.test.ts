@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { nearest } from '../../../src/text/nearest.ts';
 
-const known = ['docker', 'demote', 'ls', 'worker1', 'worker2', 'rolling-updates', 'nearMisses'];
+const known = ['docker', 'demote', 'ls', 'worker1', 'worker2', 'rolling-updates', 'nearMisses', 'unit', 'lint'];
 
 test.each([
   ['dokcer', 'docker', 'docker'],
   ['odkcer', 'docker', 'docker'],
+  ['lnit', 'lint', 'lint'],
   ['roling-update', 'rolling-updates', 'rolling-updates'],
   ['NEAR_MISSES', 'nearMisses', 'nearMisses'],
   ['worker3', undefined, 'worker1'],
