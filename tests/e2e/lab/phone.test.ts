@@ -42,7 +42,7 @@ const keepScreen = (page: Page, size: { width: number; height: number }): Promis
 /** Ends typing, as a phone does when its keyboard is closed. */
 const closeKeyboard = (page: Page): Promise<void> => page.locator('.phone-input input').blur();
 
-test('a tap on another view before the page is ready shows it later', async ({ page }) => {
+test('a tap on another view before the page is ready shows it later', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, panel);
   const terminal = await openLesson(page);
   await tab(page, 'terminal').tap();
@@ -55,7 +55,7 @@ test('a tap on another view before the page is ready shows it later', async ({ p
 
 for (const key of ['', 'Enter']) {
   const then = key ? 'is sent after Enter' : 'stays there';
-  test(`what is typed into the field before the page is ready ${then}`, async ({ page }) => {
+  test(`what is typed into the field before the page is ready ${then}`, { tag: '@full' }, async ({ page }) => {
     await page.setViewportSize({ width: 1180, height: 820 });
     const release = await hold(page, panel);
     const terminal = await openLesson(page);
@@ -77,8 +77,14 @@ test('Send sends the line while the keyboard is open, and Undo is beside the ter
   await send(page, 'hostname -I');
   await expect.poll(() => terminal.text()).toContain('192.168.99.101');
   await expect(page.locator('.phone-input input')).toHaveValue('');
-  await page.getByRole('button', { name: fill(en.undoWhat, { what: 'hostname -I' }) }).tap();
-  await expect.poll(() => terminal.text()).not.toContain('192.168.99.101');
+  const undo = page.getByRole('region', { name: en.terminal, exact: true }).getByRole('button', { name: en.undo });
+  await expect(undo).toHaveAccessibleName(fill(en.undoWhat, { what: 'hostname -I' }));
+  await undo.tap();
+  await expect.poll(async () => (await terminal.text()).trim()).toBe(terminal.prompt);
+  // Undoing the only command has left an earlier lab, which the same button restores.
+  await expect(undo).toHaveAccessibleName(/hostname -I|1 command/);
+  await undo.tap();
+  await expect.poll(() => terminal.text()).toContain('192.168.99.101');
 });
 
 test(

@@ -1,35 +1,21 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../words/index.ts';
-import { moments } from '../../../client/moments.ts';
-import { stepsIn } from '../../../client/script.ts';
-import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
-import { branchOf } from './branches.ts';
-import { elapsed } from './elapsed.ts';
-import type { LabPage } from '../lab-page.ts';
+import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
-import { momentInWords, stepTitle } from './moment-words.ts';
+import { earlierInWords } from './earlier-lab-words.ts';
 import { timelineWords } from '../../words/sections.ts';
 import { UndoNotice } from '../terminal/UndoNotice.tsx';
 import Timeline from './Timeline.tsx';
 import { UndoButton } from './UndoButton.tsx';
 
-/**
- * The timeline, a button that undoes the last command or action, and a list of earlier labs. In a lab without any input,
- * undo restores the lab that it replaced.
- */
+/** The timeline, the Undo button, and a list of earlier labs. */
 export default function Undo({ t }: { t: Messages }): JSX.Element {
-  const page = useLab();
-  const { lab, timeline } = page;
-  const [labBefore] = timeline.earlierLabs;
+  const { timeline } = useLab();
   return (
     <>
       <Timeline t={t} />
-      <UndoButton
-        t={t}
-        otherwise={labBefore && { what: earlierInWords(page, labBefore), undo: () => lab.switchTo(labBefore) }}
-      />
-      {labBefore && <EarlierLabs />}
+      <UndoButton t={t} />
+      {timeline.earlierLabs.length > 0 && <EarlierLabs />}
       <UndoNotice t={t} />
     </>
   );
@@ -78,24 +64,4 @@ function EarlierLabs(): JSX.Element {
       ))}
     </select>
   );
-}
-
-/** The most characters of a command in the list. Browsers make the list as wide as its longest entry. */
-const longestCommand = 60;
-
-function earlierInWords(page: LabPage, { lab: { lines } }: EarlierLab): string {
-  const step = stepsIn(lines).at(-1);
-  const branch = branchOf(lines, page.lab.lines);
-  // A lesson that was started over is best known by the step that it had reached.
-  if (branch && (branch.shared > 0 || step === undefined)) {
-    const w = timelineWords[page.locale];
-    const what = momentInWords(page, branch.first);
-    return fill(branch.more > 0 ? w.longBranch : w.branch, {
-      time: elapsed(branch.at - page.timeline.origin),
-      what: what.length > longestCommand ? `${what.slice(0, longestCommand - 1)}…` : what,
-      n: branch.more,
-    });
-  }
-  const n = moments(lines).filter(({ kind }) => kind !== 'step').length;
-  return fill(page.t.earlierLab, { n, what: step === undefined ? '' : stepTitle(page, step) }).replace(/: $/, '');
 }

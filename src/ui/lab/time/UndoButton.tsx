@@ -2,23 +2,23 @@ import type { JSX } from 'preact';
 import { Icon } from '../../controls/icons.tsx';
 import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import type { LabPage } from '../lab-page.ts';
 import { typeOn } from '../terminal/enter.ts';
+import { earlierInWords } from './earlier-lab-words.ts';
 import { undo, undoInWords } from './moment-words.ts';
 
-interface Undoable {
-  readonly what: string;
-  readonly undo: () => void;
+function targetOf(page: LabPage): { what: string; undo: () => void } | undefined {
+  const last = page.timeline.undoTarget();
+  if (last) return { what: undoInWords(page, last), undo: () => undo(page) };
+  const [earlier] = page.timeline.earlierLabs;
+  return earlier && { what: earlierInWords(page, earlier), undo: () => page.lab.switchTo(earlier) };
 }
 
-/**
- * Undoes the last command or action.
- * @param otherwise what it undoes if there is none
- */
-export function UndoButton({ t, otherwise }: { t: Messages; otherwise?: Undoable | undefined }): JSX.Element {
+/** Undoes the last command or action. If there is none, it restores the lab that this one has replaced. */
+export function UndoButton({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
   const { phase } = page.lab;
-  const last = page.timeline.undoTarget();
-  const target = last ? { what: undoInWords(page, last), undo: () => undo(page) } : otherwise;
+  const target = targetOf(page);
   const isOff = !target || phase.is === 'replaying' || phase.is === 'past';
   const label = target ? fill(t.undoWhat, { what: target.what }) : t.nothingToUndo;
   return (
