@@ -47,7 +47,8 @@ test('people who share a browser each keep their own work, and so does its owner
   await page.goto(addressOf('en/service-modes/'));
   await (await terminalOf(page)).run('touch by-owner');
 
-  const ann = await join(page, code, 'Ann');
+  // A chat program may leave a stray character at the end of a link.
+  const ann = await join(page, `${code}%`, 'Ann');
   await expect(ann.screen).not.toContainText('by-owner');
   await ann.run(solveFirstStep);
   await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);

@@ -105,6 +105,14 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     for (const part of ['.qr', '.code', '.places li:last-child', '.poll .row', '.coming'])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     expect(await violations(page)).toEqual([]);
+  });
+
+  await test.step('the projector shows no prediction that most of the class has yet to reach', async () => {
+    // Showing its results has pinned the prediction.
+    await page.reload();
+    await expect(page.locator('.poll')).toBeVisible();
+    for (let i = 0; i < 6; i++) await addLearner(page, code, [failure.id], { step: failure.steps[0]!.id });
+    await expect(page.locator('.poll')).toBeHidden();
     await page.keyboard.press('Escape');
   });
 

@@ -19,9 +19,12 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   const [joining, setJoining] = useState(false);
   const [known, setKnown] = useState(people);
   useEffect(() => {
-    // At a shared computer, the next learner is probably in the same class as the last one.
-    const readCode = (): void =>
-      setCode(decodeURIComponent(location.hash.slice(1)) || (storedMembership()?.code ?? ''));
+    const readCode = (): void => {
+      // Unlike decodeURIComponent, this accepts a link that was cut off after a %.
+      const [linked] = new URLSearchParams(location.hash.slice(1)).keys();
+      // At a shared computer, the next learner is probably in the same class as the last one.
+      setCode(linked ?? storedMembership()?.code ?? '');
+    };
     // Back returns to the form as the last person left it.
     const reset = ({ persisted }: PageTransitionEvent): void => {
       if (!persisted) return;

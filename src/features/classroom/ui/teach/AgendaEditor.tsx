@@ -12,7 +12,6 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { itemOf, LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 import type { PlanChoice } from '../../../plans/model/agenda.ts';
 
-/** One day of a ready-made plan. */
 interface Props {
   readonly locale: Locale;
   readonly lessons: readonly LessonChoice[];
