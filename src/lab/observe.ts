@@ -55,7 +55,7 @@ export class Observer {
   /** The view that the next patches are based on. */
   #published: View | undefined;
   #differ: ViewDiffer | undefined;
-  #isLearning = false;
+  #isLoadingDiffer = false;
   #containerChanges: readonly (() => Patch[])[] | undefined;
   /** The last view of the swarm with a leader. */
   #known: SwarmView | undefined;
@@ -120,9 +120,9 @@ export class Observer {
     const patches = this.#published ? diff(this.#published, after) : [{ path: [], value: after }];
     if (patches.every(({ path }) => path[0] === 'clock')) return [];
     this.#published = after;
-    if (!this.#isLearning && Object.keys(after.containers).length > few) {
-      this.#isLearning = true;
-      run(this.#cluster.clock, this.#learnToFollow(), () => undefined);
+    if (!this.#isLoadingDiffer && Object.keys(after.containers).length > few) {
+      this.#isLoadingDiffer = true;
+      run(this.#cluster.clock, this.#loadDiffer(), () => undefined);
     }
     return patches;
   }
@@ -135,7 +135,7 @@ export class Observer {
     return patches;
   }
 
-  *#learnToFollow(): Co<void> {
+  *#loadDiffer(): Co<void> {
     const { ViewDiffer } = yield* load(viewDiffer);
     this.#differ = new ViewDiffer(this, [...this.#cluster.machines.values()], this.#published!);
   }
