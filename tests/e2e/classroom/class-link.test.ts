@@ -9,48 +9,47 @@ import { HostTerminal } from '../host-terminal.ts';
 
 const w = classWords.en;
 
-test(
-  'without a server, a class link prepares the lab, and the board checks what is handed in',
-  { tag: '@full' },
-  async ({ page, browser }) => {
-    await page.goto('/en/teach/');
-    await expect(page.getByText(w.noServer)).toBeVisible();
-    await page.getByRole('combobox', { name: w.lesson }).selectOption('service-modes');
-    await page.getByRole('textbox', { name: w.hints }).fill('Read the MODE column.');
-    await page.getByRole('textbox', { name: w.files }).fill('/root/note\nfrom your teacher');
-    await page.getByRole('combobox', { name: w.steps }).selectOption('1');
-    const link = await page.getByRole('textbox', { name: w.link }).inputValue();
-    expect(await violations(page)).toEqual([]);
+test('without a server, a class link prepares the lab, and the board checks what is handed in', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('/en/teach/');
+  await expect(page.getByText(w.noServer)).toBeVisible();
+  await page.getByRole('combobox', { name: w.lesson }).selectOption('service-modes');
+  await page.getByRole('textbox', { name: w.hints }).fill('Read the MODE column.');
+  await page.getByRole('textbox', { name: w.files }).fill('/root/note\nfrom your teacher');
+  await page.getByRole('combobox', { name: w.steps }).selectOption('1');
+  const link = await page.getByRole('textbox', { name: w.link }).inputValue();
+  expect(await violations(page)).toEqual([]);
 
-    const learner = await (await browser.newContext()).newPage();
-    await learner.goto(link);
-    const manager = new HostTerminal(learner, 'swarm-manager');
-    await manager.enter();
-    expect(await manager.output('cat note')).toBe('from your teacher');
-    await manager.run('docker service create --name myweb --replicas 2 nginx');
-    await expect(learner.getByText(en.stepClosed)).toBeVisible();
-    await learner.getByRole('link', { name: en.toOtherLabel }).click();
-    await expect(learner).toHaveURL(link.replace('/en/', '/ko/'));
-    await learner.getByRole('link', { name: ko.toOtherLabel }).click();
-    await expect(learner).toHaveURL(link);
-    await manager.expectPrompt();
-    await learner.getByRole('button', { name: en.shareLab }).click();
-    const dialog = learner.getByRole('dialog', { name: sharingWords.en.title });
-    await dialog.getByText(w.handIn).click();
-    const code = await dialog.getByRole('textbox', { name: w.handInCode }).inputValue();
-    await dialog.getByRole('textbox', { name: w.handInName }).fill('Dan');
-    const saving = learner.waitForEvent('download');
-    await dialog.getByRole('button', { name: w.handInFile }).click();
-    const file = await (await saving).path();
+  const learner = await (await browser.newContext()).newPage();
+  await learner.goto(link);
+  const manager = new HostTerminal(learner, 'swarm-manager');
+  await manager.enter();
+  expect(await manager.output('cat note')).toBe('from your teacher');
+  await manager.run('docker service create --name myweb --replicas 2 nginx');
+  await expect(learner.getByText(en.stepClosed)).toBeVisible();
+  await learner.getByRole('link', { name: en.toOtherLabel }).click();
+  await expect(learner).toHaveURL(link.replace('/en/', '/ko/'));
+  await learner.getByRole('link', { name: ko.toOtherLabel }).click();
+  await expect(learner).toHaveURL(link);
+  await manager.expectPrompt();
+  await learner.getByRole('button', { name: en.shareLab }).click();
+  const dialog = learner.getByRole('dialog', { name: sharingWords.en.title });
+  await dialog.getByText(w.handIn).click();
+  const code = await dialog.getByRole('textbox', { name: w.handInCode }).inputValue();
+  await dialog.getByRole('textbox', { name: w.handInName }).fill('Dan');
+  const saving = learner.waitForEvent('download');
+  await dialog.getByRole('button', { name: w.handInFile }).click();
+  const file = await (await saving).path();
 
-    await page.goto('/en/board/');
-    await page.getByLabel(w.drop).setInputFiles(file);
-    const row = page.getByRole('row', { name: /Dan/ });
-    await expect(row).toContainText(w.checked);
-    await expect(row.getByRole('cell', { name: w.solved })).toHaveCount(1);
-    await page.getByRole('textbox', { name: w.chat }).fill(`10:31 From Eve to Everyone: ${code}`);
-    await page.getByRole('button', { name: w.codes }).click();
-    await expect(page.getByRole('row', { name: /Eve/ })).toContainText(w.codeOnly);
-    expect(await violations(page)).toEqual([]);
-  },
-);
+  await page.goto('/en/board/');
+  await page.getByLabel(w.drop).setInputFiles(file);
+  const row = page.getByRole('row', { name: /Dan/ });
+  await expect(row).toContainText(w.checked);
+  await expect(row.getByRole('cell', { name: w.solved })).toHaveCount(1);
+  await page.getByRole('textbox', { name: w.chat }).fill(`10:31 From Eve to Everyone: ${code}`);
+  await page.getByRole('button', { name: w.codes }).click();
+  await expect(page.getByRole('row', { name: /Eve/ })).toContainText(w.codeOnly);
+  expect(await violations(page)).toEqual([]);
+});

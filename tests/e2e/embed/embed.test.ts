@@ -329,7 +329,7 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   expect(errors).toEqual([]);
 });
 
-test('a set-up that never ends is stopped with a message', async ({ page, host, baseURL }) => {
+test('a set-up that never ends is stopped with a message', { tag: '@full' }, async ({ page, host, baseURL }) => {
   await host(element(baseURL, json(JSON.stringify({ setup: ['tail -f /dev/null'] }))));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.frame.locator('#run').click();
@@ -343,7 +343,7 @@ test('hosts and commands can stand in attributes', { tag: '@full' }, async ({ pa
   await lab!.expectRow(/^overall progress: 2 out of 2 tasks$/);
 });
 
-test('an exercise reaches a lab whose page comes slowly', async ({ page, baseURL }) => {
+test('an exercise reaches a lab whose page comes slowly', { tag: '@full' }, async ({ page, baseURL }) => {
   // Forwards all requests, but delays the end of the frame's page.
   const slow = createServer((request, response) => {
     if (request.url === '/') return void response.end(element('', '', 'hosts="2"'));

@@ -21,43 +21,39 @@ test.describe('in Korean', () => {
   const language = 'ko';
   const t = words[language];
 
-  test(
-    'the browser shows a page, the tasks that answered, and the path of a request',
-    { tag: '@full' },
-    async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const manager = await open(page, language);
-      await manager.run('docker service create --name web --replicas 3 -p 80:80 nginx');
-      await page.getByRole('tab', { name: t.browser, exact: true }).click();
-      const address = page.getByRole('textbox', { name: t.address });
-      await address.fill('swarm-worker1');
-      await address.press('Enter');
-      await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
-      await page.getByRole('button', { name: fill(t.times, { n: 10 }) }).click();
-      const shares = page.locator('.shares li');
-      await expect(shares).toHaveCount(3);
-      await expect
-        .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
-        .toBe(10);
-      for (const n of await shares.locator('.num').allTextContents()) expect([3, 4]).toContain(Number(n));
-      // The frame of the page allows no scripts, so axe cannot run there.
-      expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
+  test('the browser shows a page, the tasks that answered, and the path of a request', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const manager = await open(page, language);
+    await manager.run('docker service create --name web --replicas 3 -p 80:80 nginx');
+    await page.getByRole('tab', { name: t.browser, exact: true }).click();
+    const address = page.getByRole('textbox', { name: t.address });
+    await address.fill('swarm-worker1');
+    await address.press('Enter');
+    await expect(page.frameLocator('.browser iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await page.getByRole('button', { name: fill(t.times, { n: 10 }) }).click();
+    const shares = page.locator('.shares li');
+    await expect(shares).toHaveCount(3);
+    await expect
+      .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
+      .toBe(10);
+    for (const n of await shares.locator('.num').allTextContents()) expect([3, 4]).toContain(Number(n));
+    // The frame of the page allows no scripts, so axe cannot run there.
+    expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
 
-      await page.getByRole('button', { name: fill(t.showPath, { n: 11 }) }).click();
-      await page.getByRole('tab', { name: t.cluster, exact: true }).click();
-      const path = page.getByRole('list', { name: t.requestPath });
-      await expect(path).toContainText(t.client);
-      await expect(path).toContainText('swarm-worker1:80');
-      await expect(path).toContainText(t.balanced);
-      await expect(path).toContainText(/web\.\d @ swarm-/);
+    await page.getByRole('button', { name: fill(t.showPath, { n: 11 }) }).click();
+    await page.getByRole('tab', { name: t.cluster, exact: true }).click();
+    const path = page.getByRole('list', { name: t.requestPath });
+    await expect(path).toContainText(t.client);
+    await expect(path).toContainText('swarm-worker1:80');
+    await expect(path).toContainText(t.balanced);
+    await expect(path).toContainText(/web\.\d @ swarm-/);
 
-      await page.getByRole('tab', { name: t.browser, exact: true }).click();
-      await address.fill('http://192.168.99.101:81/');
-      await address.press('Enter');
-      await expect(page.getByRole('heading', { name: t.faults['connection refused'].title })).toBeVisible();
-      expect(await violations(page, { within: '#map' })).toEqual([]);
-    },
-  );
+    await page.getByRole('tab', { name: t.browser, exact: true }).click();
+    await address.fill('http://192.168.99.101:81/');
+    await address.press('Enter');
+    await expect(page.getByRole('heading', { name: t.faults['connection refused'].title })).toBeVisible();
+    expect(await violations(page, { within: '#map' })).toEqual([]);
+  });
 
   test(
     'the list of keyboard shortcuts opens and closes, and terms show their meaning',
@@ -164,7 +160,7 @@ test('an output that answers a prediction is hidden until its command has run', 
   await expect(output).toBeVisible();
 });
 
-test('an answer that is picked before its script has loaded counts afterwards', async ({ page }) => {
+test('an answer that is picked before its script has loaded counts afterwards', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, /PredictBox\..*\.js$/);
   await page.goto('/en/service-modes/#new-node');
   const step = page.locator('[data-step="new-node"]');

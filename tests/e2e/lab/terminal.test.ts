@@ -146,17 +146,21 @@ test('a visible terminal answers, or explains why not and offers a remedy', { ta
   await worker.run('docker ps');
 });
 
-test('a terminal that is chosen before its script has loaded is shown afterwards', async ({ page }) => {
-  const release = await hold(page, /\/LessonLab\.[^/]*\.js$/);
-  const manager = await openLesson(page);
-  await manager.expectPrompt();
-  const worker = new HostTerminal(page, 'swarm-worker1');
-  await page.getByRole('tab', { name: worker.host, exact: true }).click();
-  await release();
-  await worker.expectPrompt();
-  await manager.enter();
-  await manager.run('hostname');
-});
+test(
+  'a terminal that is chosen before its script has loaded is shown afterwards',
+  { tag: '@full' },
+  async ({ page }) => {
+    const release = await hold(page, /\/LessonLab\.[^/]*\.js$/);
+    const manager = await openLesson(page);
+    await manager.expectPrompt();
+    const worker = new HostTerminal(page, 'swarm-worker1');
+    await page.getByRole('tab', { name: worker.host, exact: true }).click();
+    await release();
+    await worker.expectPrompt();
+    await manager.enter();
+    await manager.run('hostname');
+  },
+);
 
 test('a step whose first host is off at the beginning shows a host that answers', async ({ page }) => {
   await page.goto('/en/quorum/#back');

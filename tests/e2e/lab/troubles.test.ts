@@ -310,7 +310,7 @@ test('Ctrl+V pastes', async ({ page, context }) => {
   expect(await manager.rows()).toContain('pasted');
 });
 
-test('Option types characters on a Mac', async ({ page, context }) => {
+test('Option types characters on a Mac', { tag: '@full' }, async ({ page, context }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
   const manager = await openLesson(page);
   await manager.enter();
@@ -331,37 +331,38 @@ test('Option types characters on a Mac', async ({ page, context }) => {
   await expect.poll(() => manager.lastRow()).toBe(`${manager.prompt} |\``);
 });
 
-test('without a clipboard of its own the page copies all the same, or selects the command', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // Pages over plain http have no such function.
-  await page.addInitScript(() => {
-    Object.assign(globalThis, { clipboard: navigator.clipboard });
-    Object.defineProperty(navigator, 'clipboard', { value: undefined });
-  });
-  const manager = await openLesson(page);
-  await manager.enter();
-  const block = page.locator('[data-step="replicated"] .cmd').first();
-  const copy = block.getByRole('button', { name: en.copy, exact: true });
-  await copy.click();
-  const clip = (): Promise<string> =>
-    page.evaluate(() => (globalThis as unknown as { clipboard: Clipboard }).clipboard.readText());
-  await expect.poll(clip).toContain('docker service create --name myweb');
+test(
+  'without a clipboard of its own the page copies all the same, or selects the command',
+  { tag: '@full' },
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    // Pages over plain http have no such function.
+    await page.addInitScript(() => {
+      Object.assign(globalThis, { clipboard: navigator.clipboard });
+      Object.defineProperty(navigator, 'clipboard', { value: undefined });
+    });
+    const manager = await openLesson(page);
+    await manager.enter();
+    const block = page.locator('[data-step="replicated"] .cmd').first();
+    const copy = block.getByRole('button', { name: en.copy, exact: true });
+    await copy.click();
+    const clip = (): Promise<string> =>
+      page.evaluate(() => (globalThis as unknown as { clipboard: Clipboard }).clipboard.readText());
+    await expect.poll(clip).toContain('docker service create --name myweb');
 
-  await page.evaluate(() => void Object.assign(document, { execCommand: () => false }));
-  await copy.click();
-  const selected = (): Promise<string | undefined> => page.evaluate(() => getSelection()?.toString());
-  await expect.poll(selected).toContain('docker service create --name myweb');
+    await page.evaluate(() => void Object.assign(document, { execCommand: () => false }));
+    await copy.click();
+    const selected = (): Promise<string | undefined> => page.evaluate(() => getSelection()?.toString());
+    await expect.poll(selected).toContain('docker service create --name myweb');
 
-  // Copying is impossible, so Ctrl+C interrupts the command although text is selected.
-  await manager.start('sleep 1000');
-  await manager.screen.dblclick({ position: { x: 40, y: 16 } });
-  await expect(manager.screen.locator('.xterm-selection > div').first()).toBeAttached();
-  await manager.press('Control+c');
-  await manager.expectPrompt();
-});
+    // Copying is impossible, so Ctrl+C interrupts the command although text is selected.
+    await manager.start('sleep 1000');
+    await manager.screen.dblclick({ position: { x: 40, y: 16 } });
+    await expect(manager.screen.locator('.xterm-selection > div').first()).toBeAttached();
+    await manager.press('Control+c');
+    await manager.expectPrompt();
+  },
+);
 
 test('keys that are typed before the terminal has loaded reach the shell in order', async ({ page }) => {
   const release = await hold(page, /\.js$/);
@@ -430,32 +431,37 @@ test('buttons of a step that are pressed before the lesson is there take effect 
   await expect(goal.locator('.hints > li')).toHaveCount(1);
 });
 
-test('a command that is copied before the lesson is there is in the clipboard when it comes', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const release = await hold(page, lessons);
-  await page.goto('/en/service-modes/', { waitUntil: 'commit' });
-  const block = page.locator('[data-step="replicated"] .cmd').first();
-  await block.getByRole('button', { name: en.copy, exact: true }).click();
-  await release();
-  const clip = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
-  await expect.poll(clip).toContain('docker service create --name myweb');
-  await expect(page.locator('[aria-busy]')).toHaveCount(0);
-});
+test(
+  'a command that is copied before the lesson is there is in the clipboard when it comes',
+  { tag: '@full' },
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const release = await hold(page, lessons);
+    await page.goto('/en/service-modes/', { waitUntil: 'commit' });
+    const block = page.locator('[data-step="replicated"] .cmd').first();
+    await block.getByRole('button', { name: en.copy, exact: true }).click();
+    await release();
+    const clip = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+    await expect.poll(clip).toContain('docker service create --name myweb');
+    await expect(page.locator('[aria-busy]')).toHaveCount(0);
+  },
+);
 
-test('the search that is asked for before its script is there opens when it comes', async ({ page }) => {
-  const release = await hold(page, topBar);
-  const manager = await openLesson(page);
-  await manager.expectPrompt();
-  await page.getByRole('button', { name: en.search }).click();
-  await release();
-  const dialog = page.getByRole('dialog', { name: searchWords.en.title });
-  await expect(dialog).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await page.getByRole('button', { name: en.search }).click();
-  await expect(dialog).toBeVisible();
-  await expect(page.locator('[aria-busy]')).toHaveCount(0);
-});
+test(
+  'the search that is asked for before its script is there opens when it comes',
+  { tag: '@full' },
+  async ({ page }) => {
+    const release = await hold(page, topBar);
+    const manager = await openLesson(page);
+    await manager.expectPrompt();
+    await page.getByRole('button', { name: en.search }).click();
+    await release();
+    const dialog = page.getByRole('dialog', { name: searchWords.en.title });
+    await expect(dialog).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await page.getByRole('button', { name: en.search }).click();
+    await expect(dialog).toBeVisible();
+    await expect(page.locator('[aria-busy]')).toHaveCount(0);
+  },
+);

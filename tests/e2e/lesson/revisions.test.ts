@@ -42,7 +42,7 @@ test(
   },
 );
 
-test('an embed that names a removed step starts at the one that replaces it', async ({ page }) => {
+test('an embed that names a removed step starts at the one that replaces it', { tag: '@full' }, async ({ page }) => {
   await page.goto('/embed/v1/en/first-swarm/?step=rotate');
   await expect(page.locator('[data-poster="first-service"]')).toBeVisible();
   await new EmbeddedLab(page, page.mainFrame()).start();

@@ -60,7 +60,7 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   await expect(watch).toBeDisabled();
 });
 
-test('the trials of a large stack run in workers of their own', async ({ page }) => {
+test('the trials of a large stack run in workers of their own', { tag: '@full' }, async ({ page }) => {
   // The rehearsal's own page would spend most of this test on its example.
   await page.goto('/en/glossary/');
   const starting = page.waitForEvent('worker');

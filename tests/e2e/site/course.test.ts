@@ -78,7 +78,7 @@ for (const size of [
 ])
   test(
     `a lesson ends with its recap and commands, and leads to the next one: ${size.width} × ${size.height}`,
-    { tag: '@full' },
+    { tag: size.width < 900 ? '@full' : [] },
     async ({ page }) => {
       await page.setViewportSize(size);
       const phone = size.width < 900;

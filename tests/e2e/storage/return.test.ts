@@ -20,42 +20,42 @@ async function expectTheLab(page: Page): Promise<void> {
   await expect(page.locator('.step[data-now]')).toHaveAttribute('data-step', 'crash-loop');
 }
 
-test(
-  'a lab comes back after a link and Back, another language, a closed tab, and in another browser',
-  { tag: '@full' },
-  async ({ page, context, browser }) => {
-    await page.goto('/en/self-healing/#crash-loop');
-    const manager = new HostTerminal(page, 'swarm-manager');
-    await manager.enter();
-    await manager.run(mark);
+test('a lab comes back after a link and Back, another language, a closed tab, and in another browser', async ({
+  page,
+  context,
+  browser,
+}) => {
+  await page.goto('/en/self-healing/#crash-loop');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run(mark);
 
-    await page.goto('/en/glossary/');
-    await page.goBack();
-    await expectTheLab(page);
+  await page.goto('/en/glossary/');
+  await page.goBack();
+  await expectTheLab(page);
 
-    await page.getByRole('link', { name: en.toOtherLabel }).click();
-    await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
-    await expectTheLab(page);
+  await page.getByRole('link', { name: en.toOtherLabel }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expectTheLab(page);
 
-    await page.close();
-    const later = await context.newPage();
-    await later.goto('/en/self-healing/');
-    await expectTheLab(later);
+  await page.close();
+  const later = await context.newPage();
+  await later.goto('/en/self-healing/');
+  await expectTheLab(later);
 
-    const words = savedWorkWords.en;
-    await later.goto('/en/');
-    const download = later.waitForEvent('download');
-    await later.getByRole('button', { name: words.save }).click();
-    const file = await (await download).path();
-    const other = await (await browser.newContext()).newPage();
-    await other.goto('/en/');
-    await other.getByLabel(words.open).setInputFiles(file);
-    await expect(other.getByText('Imported 1 lab and your progress in 1 lesson.')).toBeVisible();
-    await other.goto('/en/self-healing/');
-    await expectTheLab(other);
-    await other.context().close();
-  },
-);
+  const words = savedWorkWords.en;
+  await later.goto('/en/');
+  const download = later.waitForEvent('download');
+  await later.getByRole('button', { name: words.save }).click();
+  const file = await (await download).path();
+  const other = await (await browser.newContext()).newPage();
+  await other.goto('/en/');
+  await other.getByLabel(words.open).setInputFiles(file);
+  await expect(other.getByText('Imported 1 lab and your progress in 1 lesson.')).toBeVisible();
+  await other.goto('/en/self-healing/');
+  await expectTheLab(other);
+  await other.context().close();
+});
 
 test(
   'the lab is seen as it was left before it is replayed, and what one does there is done afterwards',
