@@ -74,7 +74,8 @@ export class Preparation {
 
     if (progress.done) return run.isInSync ? 'done' : undefined;
     const { instructions } = progress;
-    if (instructions !== this.#latest.instructions) this.#latest = { instructions, since: run.now };
+    // The lab may be hours ahead of a busy page, so the time until an input reaches it doesn't count.
+    if (instructions !== this.#latest.instructions || !run.isInSync) this.#latest = { instructions, since: run.now };
     return run.now - this.#latest.since > timeout ? 'endless' : undefined;
   }
 
