@@ -24,7 +24,7 @@ async function showAllControls(context: BrowserContext): Promise<void> {
 export const setDay = (page: Page, day: string): Promise<void> => page.clock.setSystemTime(`${day}T12:00`);
 
 /** The `test` of all browser tests. An uncaught error in any page fails the test, whoever opened that page. */
-export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string[] }>({
+export const test = base.extend<{ failOnPageErrors: void; closeContexts: void }, { pageErrors: string[] }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the dependencies of a fixture from this pattern.
   pageErrors: [({}, use) => use([]), { scope: 'worker' }],
   browser: [
@@ -44,6 +44,15 @@ export const test = base.extend<{ failOnPageErrors: void }, { pageErrors: string
     async ({ pageErrors }, use) => {
       await use();
       expect(pageErrors.splice(0), 'uncaught errors in the page').toEqual([]);
+    },
+    { auto: true },
+  ],
+  // A lab in a context that a test has opened itself would otherwise keep running through the worker's later tests.
+  closeContexts: [
+    async ({ browser }, use) => {
+      const earlier = browser.contexts();
+      await use();
+      for (const context of browser.contexts()) if (!earlier.includes(context)) await context.close();
     },
     { auto: true },
   ],
