@@ -21,8 +21,10 @@ for (const path of pages.sort())
       await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
       // The whole booklet takes minutes to check, and only repeats the handouts.
       await page.goto(path.endsWith('/handouts/') ? `${path}?lessons=ingress,jobs` : path);
-      await expect(page.locator('astro-island[ssr], .preparing')).toHaveCount(0);
       await expect.poll(() => [...loading].map((request) => request.url())).toEqual([]);
+      // Other labs are in the HTML, but the playground's appears later.
+      if (path.endsWith('/lab/')) await expect(page.locator('.lower')).toBeAttached();
+      await expect(page.locator('astro-island[ssr], html:not([data-prompt]) .lower, .preparing')).toHaveCount(0);
       for (const width of widths) {
         await page.setViewportSize({ width, height: 800 });
         for (const violation of await violations(page)) found.push(`${theme} ${width}: ${violation}`);
