@@ -9,7 +9,7 @@ import { isAboutStackFile } from './stack-lines.ts';
  * standard output and standard error. A text is a list of its lines. Since most lines occur many times, each different
  * line is written once, and `[from, count]` refers to `count` of them, numbered in the order of their first use.
  */
-const pathOf = (file: string): URL => new URL(`././${file}.jsonl`, import.meta.url);
+const pathOf = (file: string): URL => new URL(`./${file}.jsonl`, import.meta.url);
 
 /** Answers about stack files need no engine, so they have a file of their own, which changes less often. */
 const fileOf = (name: string): string => (isAboutStackFile(name) ? 'stack-files' : 'expected');

@@ -13,6 +13,9 @@ export const stackLines = (): string[] =>
   readFileSync(path, 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('##'))
-    .map((line) => `printf '${line.replaceAll('%', '%%').replaceAll("'", String.raw`'\''`)}'${command}`);
+    .map(
+      (line) =>
+        `printf ${line.startsWith('-') ? '-- ' : ''}'${line.replaceAll('%', '%%').replaceAll("'", String.raw`'\''`)}'${command}`,
+    );
 
 export const isAboutStackFile = (line: string): boolean => line.startsWith('printf ') && line.endsWith(command);
