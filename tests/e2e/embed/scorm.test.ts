@@ -121,7 +121,7 @@ test('without a learning system it works, and says that nothing is recorded', as
   await expect(lab!.frame.locator('.step[data-now] [data-run]').first()).toBeVisible();
 });
 
-test('a lesson’s own page makes the same package', async ({ page }) => {
+test('a lesson’s own page makes the same package', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/jobs/');
   await page.getByRole('button', { name: en.shareLab }).click();
   await page.getByText(sharingWords.en.embed).click();

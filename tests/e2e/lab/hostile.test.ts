@@ -42,7 +42,7 @@ test('endless output does not freeze the page, and Ctrl-C ends it', { tag: '@ful
   await expect(page.locator('.map')).toContainText('status130');
 });
 
-test('a megabyte of output does not freeze the page', async () => {
+test('a megabyte of output does not freeze the page', { tag: '@full' }, async () => {
   const terminal = await lesson();
   await terminal.start('seq 150000');
   await expectUsablePage(terminal);
@@ -51,7 +51,7 @@ test('a megabyte of output does not freeze the page', async () => {
 });
 
 // This is the last test, because nothing ends a fork bomb.
-test('a fork bomb does not freeze the page', async () => {
+test('a fork bomb does not freeze the page', { tag: '@full' }, async () => {
   const terminal = await lesson();
   await terminal.start('b() { b | b & }; b');
   await expectUsablePage(terminal);

@@ -121,7 +121,7 @@ for (const [name, viewport] of Object.entries({
   'a window of 1280 × 720 at 200 %': { width: 640, height: 360 },
   'a small phone': { width: 320, height: 568 },
 }))
-  test(`at least ten lines of the terminal are left: ${name}`, async ({ page }) => {
+  test(`at least ten lines of the terminal are left: ${name}`, { tag: '@full' }, async ({ page }) => {
     const terminal = await openTerminal(page);
     await page.setViewportSize(viewport);
     await expect.poll(async () => (await terminal.rows()).length).toBeLessThan(25);
@@ -130,21 +130,25 @@ for (const [name, viewport] of Object.entries({
       await expect(control).toBeInViewport({ ratio: 1 });
   });
 
-test('an upright tablet shows text and terminal, also after Run and while its keyboard is open', async ({ page }) => {
-  const tablet = { width: 768, height: 1024 };
-  await keepScreen(page, tablet);
-  await page.setViewportSize(tablet);
-  const terminal = await openLesson(page);
-  await terminal.expectPrompt();
-  const run = page.locator('[data-now] [data-run]').first();
-  await run.tap();
-  await expect.poll(() => terminal.text()).toContain('docker service create');
-  await expect(run).toBeInViewport();
-  await page.locator('.phone-input input').tap();
-  await page.setViewportSize({ width: 768, height: 600 });
-  await expect(page.locator('.phone-input input')).toBeFocused();
-  await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 1 });
-});
+test(
+  'an upright tablet shows text and terminal, also after Run and while its keyboard is open',
+  { tag: '@full' },
+  async ({ page }) => {
+    const tablet = { width: 768, height: 1024 };
+    await keepScreen(page, tablet);
+    await page.setViewportSize(tablet);
+    const terminal = await openLesson(page);
+    await terminal.expectPrompt();
+    const run = page.locator('[data-now] [data-run]').first();
+    await run.tap();
+    await expect.poll(() => terminal.text()).toContain('docker service create');
+    await expect(run).toBeInViewport();
+    await page.locator('.phone-input input').tap();
+    await page.setViewportSize({ width: 768, height: 600 });
+    await expect(page.locator('.phone-input input')).toBeFocused();
+    await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 1 });
+  },
+);
 
 test('the keyboard covers nothing that one types with', async ({ page }) => {
   await keepScreen(page, sizes.upright);
