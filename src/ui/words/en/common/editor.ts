@@ -1,0 +1,31 @@
+export const editor = {
+  editor: 'Editor',
+  editorHost: 'Host',
+  editorFile: 'File',
+  editorOf: 'File {path} on {host}',
+  files: 'Files on the host',
+  folderAbove: 'Parent directory',
+  openFile: 'Open',
+  save: 'Save',
+  saved: 'Saved {path} on {host}',
+  notSaved: 'Not saved',
+  discard: 'Discard changes',
+  discardAsk: 'Discard your unsaved changes to {path}?',
+  changedOnHost: 'Not saved. The file has changed on the host since you opened it.',
+  readsSaved:
+    "Docker read the saved version of `{path}`, which doesn't have your latest edits. Save the file, then try again.",
+  newFile: 'New file',
+  noFile:
+    'Open a file above, or drop your own here. Files that you open with vi or nano in a terminal appear here too.',
+  otherEncoding: '{name} is saved in {encoding}. Save it as UTF-8, then drop it again.',
+  noTextFile: "{name} can't be added. Only text files up to 1 MB are supported.",
+  savesHere: 'Saving changes the file on the host',
+  savedElsewhere: "Couldn't save the file. The path isn't writable, or the disk is full.",
+  editorKeys: {
+    suggest: 'suggestions',
+    find: 'find',
+    commands: 'all commands',
+    leave: 'leave the editor',
+    tab: 'toggle Tab: indent or move focus',
+  },
+};

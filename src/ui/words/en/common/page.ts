@@ -1,0 +1,16 @@
+export const page = {
+  mainNav: 'Main',
+  glossary: 'Glossary',
+  contents: 'On this page',
+  emulated: 'What is emulated',
+  toOther: '한국어',
+  toOtherLabel: 'Switch to Korean: 한국어',
+  search: 'Search',
+  close: 'Close',
+  theme: 'Light or dark theme',
+  skipText: 'Skip to the lesson text',
+  skipTerminal: 'Skip to the terminal',
+  skipMap: 'Skip to the cluster view',
+  skipMain: 'Skip to content',
+  lessonTitle: '{n} · {title}',
+};

@@ -1,0 +1,42 @@
+import type * as en from '../../en/common/browser.ts';
+
+export const browser: typeof en.browser = {
+  browser: '브라우저',
+  address: '주소',
+  reload: '새로고침',
+  pageBefore: '이전 페이지',
+  times: '{n}회 요청',
+  noPage:
+    '아직 연 페이지가 없어요. 이 브라우저는 클러스터 밖에서 호스트에 접속해요. 포트를 공개하면 그 페이지가 자동으로 열려요.',
+  pageShown: '페이지',
+  loading: '불러오는 중',
+  failed: '이 부분을 불러오지 못했어요. 인터넷 연결을 확인하거나 페이지를 새로고침하세요.',
+  stopLoading: '멈춤',
+  tookMs: '{n}ms · 클러스터 밖에서 보낸 요청',
+  openedByItself: '미리보기예요. 목표에 반영하려면 새로고침하세요.',
+  noAnswer: '응답 없음',
+  endedAt: '요청이 마지막으로 도달한 곳:',
+  requestPath: '요청의 경로',
+  recentRequests: '최근 요청',
+  whoAnswered: '응답한 컨테이너',
+  nobodyYet: '아직 없음',
+  showPath: '{n}번 요청의 경로를 클러스터 화면에서 보기',
+  client: '클라이언트',
+  entered: '요청을 받은 노드',
+  balanced: '로드 밸런싱(라운드 로빈)',
+  outcomes: {
+    answered: '응답함',
+    refused: '연결 거부',
+    'timed out': '타임아웃',
+    reset: '연결 끊김',
+    'no such host': '없는 호스트',
+  },
+  faults: {
+    'connection refused': { title: '연결이 거부됐어요', why: '호스트는 켜져 있지만 그 포트를 쓰는 프로그램이 없어요.' },
+    'connection timed out': { title: '응답 시간이 초과됐어요', why: '호스트에서 응답이 오지 않았어요.' },
+    'no route to host': { title: '연결할 수 없어요', why: '이 네트워크에는 그 주소를 쓰는 호스트가 없어요.' },
+    'network is unreachable': { title: '연결할 수 없어요', why: '그 네트워크로 가는 경로가 없어요.' },
+    'connection reset by peer': { title: '연결이 끊겼어요', why: '서버가 응답하지 않고 연결을 끊었어요.' },
+    'no such host': { title: '서버를 찾을 수 없어요', why: '그런 이름의 호스트가 없어요.' },
+  },
+};
