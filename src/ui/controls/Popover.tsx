@@ -37,7 +37,7 @@ export function Popover({ id, class: className, isOpen, onToggle, children }: Pr
       addEventListener(type, follow, { capture: true, signal: listening.signal });
     return () => listening.abort();
   }, [isOpen]);
-  // Whatever changes the map may also move the parent.
+  // Whatever changes the page may also move the parent.
   useLayoutEffect(() => {
     if (isOpen) place(element.current!, element.current!.parentElement!);
   });

@@ -7,7 +7,7 @@ import type { HostRow } from './model/hosts.ts';
 import { isCut } from './model/faults.ts';
 import { useLab } from '../context.tsx';
 import { lazy } from '../../controls/lazy.tsx';
-import { Popover } from './Popover.tsx';
+import { Popover } from '../../controls/Popover.tsx';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
 

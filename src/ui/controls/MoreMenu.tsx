@@ -1,0 +1,34 @@
+import { useState } from 'preact/hooks';
+import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
+import { Icon } from './icons.tsx';
+import { Popover } from './Popover.tsx';
+
+interface Props {
+  /** Unique in the page. Generated IDs wouldn't be, because each island counts from the start. */
+  id: string;
+  label: string;
+  children: ComponentChildren;
+}
+
+/** Pressing a button closes the menu, unless it's inside `data-stays-open`, like those that people press repeatedly. */
+function closeAfterChoice({ target }: TargetedMouseEvent<HTMLElement>): void {
+  const choice = target instanceof Element ? target.closest('button, a') : null;
+  if (choice && !choice.closest('[data-stays-open]')) choice.closest<HTMLElement>('[popover]')?.hidePopover();
+}
+
+/** A "⋯" button that opens a list of rarely needed controls. They are only rendered while it's open. */
+export function MoreMenu({ id, label, children }: Props): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <span class="more-menu needs-js">
+      <button type="button" class="btn icon s quiet" popovertarget={id} aria-label={label} title={label}>
+        <Icon name="more" />
+      </button>
+      <Popover id={id} class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
+        <div role="group" aria-label={label} onClickCapture={closeAfterChoice}>
+          {children}
+        </div>
+      </Popover>
+    </span>
+  );
+}
