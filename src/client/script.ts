@@ -9,6 +9,7 @@ import type { Input, LabHeader, Script, ScriptLine } from '../lab/index.ts';
 export function isByLearner({ input }: { readonly input: Input }): boolean {
   if (input.type === 'mark') return /^(hint |gave up$)/.test(input.name);
   if (input.type === 'request') return !input.preview;
+  if (input.type === 'visitors') return input.manual === true;
   return !/^(exec|traffic|terminal\.(open|resize|close))$/.test(input.type);
 }
 

@@ -136,12 +136,15 @@ export function browserOf(cluster: Cluster): Netns {
   const { route } = machine;
   machine.route = (address, port) => {
     const name = hosts.find((host) => host.address === address)?.name;
-    const peers = hosts.filter((host) => host.name !== name);
-    const unplugged = name !== undefined && peers.length > 0 && peers.every((peer) => fabric.lane(name, peer.name).cut);
-    return unplugged ? undefined : route(address, port);
+    return name !== undefined && isUnplugged(cluster, name) ? undefined : route(address, port);
   };
   machines.set(cluster, machine);
   return machine;
+}
+
+/** Whether all of a host's links are cut, as when its cable is pulled. */
+export function isUnplugged({ machines: hosts, fabric }: Cluster, name: string): boolean {
+  return hosts.size > 1 && [...hosts.keys()].every((peer) => peer === name || fabric.lane(name, peer).cut);
 }
 
 function* textOf({ body, filled, stream }: HttpResponse): Co<string> {

@@ -6,6 +6,7 @@ import type { Cluster, Machine } from './cluster.ts';
 import type { Commands } from './exec.ts';
 import type { FromLab, Input } from './port.ts';
 import type { Traffic } from './traffic.ts';
+import type { Visitors } from './visitors.ts';
 
 /** What inputs change of a lab. */
 interface Changed {
@@ -14,6 +15,7 @@ interface Changed {
   readonly commands: Commands;
   readonly output: Signal<FromLab>;
   traffic: Traffic | undefined;
+  visitors: Visitors | undefined;
   /** Sends what has changed in the view since the last time. */
   publish: () => void;
 }
@@ -88,6 +90,7 @@ const effects: Effects = {
   },
   request: (lab, request) => run(lab.cluster.clock, ask(lab, request), () => undefined),
   traffic: (lab, site) => run(lab.cluster.clock, startTraffic(lab, site), () => undefined),
+  visitors: (lab, input) => run(lab.cluster.clock, sendVisitors(lab, input), () => undefined),
   mark: () => undefined,
 };
 
@@ -107,9 +110,17 @@ function* startTraffic(lab: Changed, site: Extract<Input, { type: 'traffic' }>):
   lab.traffic ??= new Traffic(lab.cluster, site);
 }
 
+const visitors = () => import('./visitors.ts');
+
+function* sendVisitors(lab: Changed, input: Extract<Input, { type: 'visitors' }>): Co<void> {
+  const { Visitors } = yield* load(visitors);
+  (lab.visitors ??= new Visitors(lab.cluster)).send(input);
+}
+
 /** Applies an input at the present instant. */
 export function applyInput<K extends Input['type']>(lab: Changed, input: Extract<Input, { type: K }>): void {
   effects[input.type](lab, input);
+  lab.visitors?.noteInput();
 }
 
 function on(lab: Changed, host: string, effect: (machine: Machine) => void): void {

@@ -10,6 +10,7 @@ import { createCluster, type Cluster } from './cluster.ts';
 import type { Traffic } from './traffic.ts';
 import { isInput, isLine } from './valid.ts';
 import type { View } from './view.ts';
+import type { Visitors } from './visitors.ts';
 
 export interface LabOptions {
   /** The catalogue of images; by default the emulator's own. */
@@ -46,6 +47,7 @@ export class Lab {
   readonly output = new Signal<FromLab>();
   /** The simulated users, once an input has started them. */
   traffic: Traffic | undefined;
+  visitors: Visitors | undefined;
   readonly #options: LabOptions;
   readonly #observer: Observer;
   /** Inputs that wait for the current event or a hold to end, with the digest of a recorded one. */
@@ -68,6 +70,7 @@ export class Lab {
     this.#observer = new Observer(this.cluster, header, {
       terminals: () => this.terminals.view(),
       traffic: () => this.traffic?.view,
+      visitors: () => this.visitors?.view,
     });
     this.#boot();
   }

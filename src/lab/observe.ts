@@ -21,6 +21,7 @@ type SwarmObjects = Parameters<typeof present.swarm>[0];
 interface Outside {
   readonly terminals: () => View['terminals'];
   readonly traffic: () => View['traffic'];
+  readonly visitors: () => View['visitors'];
 }
 
 const viewDiffer = () => import('./view-differ.ts');
@@ -99,6 +100,7 @@ export class Observer {
     const { clock, machines } = this.#cluster;
     const otherSwarms = this.#others([...machines.values()], swarm);
     const traffic = this.#outside.traffic();
+    const visitors = this.#outside.visitors();
     return {
       version: 1,
       clock: { now: clock.now, start: this.#header.start },
@@ -109,6 +111,7 @@ export class Observer {
       faults: this.#faults(),
       requests: this.#requests(),
       ...(traffic ? { traffic } : {}),
+      ...(visitors ? { visitors } : {}),
       terminals: this.#outside.terminals(),
     };
   }

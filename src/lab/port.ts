@@ -126,6 +126,13 @@ export type Input =
    * `caFile`: the users speak HTTPS, and trust the certificate authorities that this file on the first host lists now.
    */
   | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string; caFile?: string }
+  /**
+   * Sends visitors to a port, in place of any earlier ones. Without `port`, it only stops those. They request `/` twice
+   * a second, from each host in turn on which the port is open, and the view's `visitors` shows what became of each.
+   * `hosts`: they use only these, whether they work or not. `domain`: the name that they ask for. `caFile`: they speak
+   * HTTPS, and trust what this file on the first host lists now. `manual`: the learner sent them, not a set-up.
+   */
+  | { type: 'visitors'; port?: number; hosts?: readonly string[]; domain?: string; caFile?: string; manual?: boolean }
   /** A label in the script, without an effect: a step was begun, solved or reset. */
   | { type: 'mark'; name: string };
 

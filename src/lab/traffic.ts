@@ -1,10 +1,8 @@
-import { exchange, HELLO, NetError, type Connection, type HttpResponse } from '../emulator/net/index.ts';
-import { run, second, sleep, within, type Co, type Micros } from '../emulator/sim/index.ts';
-import { doubtAbout, nameFor, readCertificates, type Certificate } from '../emulator/text/certificate.ts';
-import { browserOf } from './browse.ts';
+import { run, second, sleep, type Co, type Micros } from '../emulator/sim/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { Input } from './port.ts';
-import type { TrafficFailure, TrafficPeriod, TrafficView } from './view.ts';
+import { rethrow, SiteClient } from './site-client.ts';
+import type { TrafficPeriod, TrafficView } from './view.ts';
 
 type TrafficInput = Extract<Input, { type: 'traffic' }>;
 
@@ -16,16 +14,13 @@ const periodLength: Micros = 5 * second;
 const keptPeriods = { least: 1440, most: 2160 };
 
 /**
- * Simulated users, who request the front page of a site from each of its hosts in turn. They're outside the cluster, like
- * the browser pane, and never stop. Their requests are counted in the view's `traffic`, and not listed in its `requests`.
+ * Simulated users who measure a site's availability for hours. They request its front page from each of its hosts in
+ * turn, and never stop. Unlike `Visitors`, they're only counted, so the view changes far less often.
  */
 export class Traffic {
   readonly #cluster: Cluster;
   readonly #site: TrafficInput;
-  /** The certificate authorities that the users trust; undefined if they speak plain HTTP. */
-  readonly #authorities: readonly Certificate[] | undefined;
-  /** The certificates that a server last presented, and their text. Parsing them for each request would be slow. */
-  #presented = { text: '', chain: [] as readonly Certificate[] };
+  readonly #client: SiteClient;
   #view: TrafficView;
   #period: TrafficPeriod;
 
@@ -33,7 +28,8 @@ export class Traffic {
     const { clock } = cluster;
     this.#cluster = cluster;
     this.#site = site;
-    this.#authorities = authoritiesOf(cluster, site);
+    const caFile = site.caFile === undefined ? undefined : { host: site.hosts[0] ?? '', path: site.caFile };
+    this.#client = new SiteClient(cluster, { port: site.port, caFile });
     this.#view = { since: clock.now, periods: [] };
     this.#period = { from: clock.now, requests: 0, failed: 0 };
     run(clock, this.#keepRequesting(), rethrow);
@@ -64,60 +60,14 @@ export class Traffic {
 
   *#visit(address: string): Co<void> {
     const { clock } = this.#cluster;
-    const kind = yield* within(clock, this.#request(address), patience, (): TrafficFailure => 'timed out');
+    const { port, expect, caFile } = this.#site;
+    const { failure, response } = yield* this.#client.get(address, patience);
+    const isExpected = typeof response?.body === 'string' && response.body.includes(expect);
+    const kind = failure ?? (isExpected ? undefined : 'wrong page');
     const { from, requests, failed } = this.#period;
     this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
     if (!kind) return;
-    const url = `${this.#authorities ? 'https' : 'http'}://${address}:${this.#site.port}/`;
+    const url = `${caFile === undefined ? 'http' : 'https'}://${address}:${port}/`;
     this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
   }
-
-  /** Returns how the request failed; undefined if it didn't. */
-  *#request(address: string): Co<TrafficFailure | undefined> {
-    const { port, expect } = this.#site;
-    const host = port === (this.#authorities ? 443 : 80) ? address : `${address}:${port}`;
-    const request = { method: 'GET', target: '/', headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' } };
-    const { clock } = this.#cluster;
-    try {
-      const connection = yield* browserOf(this.#cluster).dial(address, port);
-      if (!this.#authorities) return failureOf(yield* exchange(clock, connection, request), expect);
-      if (yield* this.#handshake(connection, address, this.#authorities))
-        return failureOf(yield* exchange(clock, connection, { ...request, tls: address }), expect);
-      connection.close();
-      return 'certificate';
-    } catch (error) {
-      if (!(error instanceof NetError)) throw error;
-      return /refused|reset/.test(error.fault) ? 'refused' : 'timed out';
-    }
-  }
-
-  /** Returns whether a browser would accept the server's certificate. Unlike curl, browsers ignore its common name. */
-  *#handshake(connection: Connection, address: string, authorities: readonly Certificate[]): Co<boolean> {
-    const { clock } = this.#cluster;
-    const hello = { method: HELLO, target: '', headers: {}, tls: address };
-    const { certificate: text = '' } = yield* exchange(clock, connection, hello, true);
-    if (text !== this.#presented.text) this.#presented = { text, chain: readCertificates(text) };
-    const { chain } = this.#presented;
-    const [own] = chain;
-    return own !== undefined && nameFor(own, address) !== undefined && !doubtAbout(chain, authorities, clock.now);
-  }
-}
-
-function authoritiesOf(
-  { machines }: Cluster,
-  { hosts: [first = ''], caFile }: TrafficInput,
-): Certificate[] | undefined {
-  if (caFile === undefined) return undefined;
-  const files = machines.get(first)?.host.root.files;
-  return files?.exists(caFile) && files.stat(caFile).kind === 'file' ? readCertificates(files.readFile(caFile)) : [];
-}
-
-function failureOf({ status, body, stream }: HttpResponse, expect: string): TrafficFailure | undefined {
-  stream?.cancel();
-  if (status >= 400) return 'error';
-  return typeof body === 'string' && body.includes(expect) ? undefined : 'wrong page';
-}
-
-function rethrow(outcome: { readonly ok: boolean; readonly error?: unknown }): void {
-  if (!outcome.ok) throw outcome.error;
 }

@@ -61,6 +61,13 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     expect: string,
     caFile: optional(string),
   },
+  visitors: {
+    port: optional(whole(1, 65_535)),
+    hosts: optional(list(string)),
+    domain: optional(string),
+    caFile: optional(string),
+    manual: optional(boolean),
+  },
   mark: { name: string },
 };
 

@@ -40,6 +40,8 @@ export interface View {
   readonly requests: readonly RequestView[];
   /** What became of the simulated users' requests; absent until a `traffic` input has started them. */
   readonly traffic?: TrafficView;
+  /** The visitors of a published port; absent unless a `visitors` input has sent some. */
+  readonly visitors?: VisitorsView;
   /** By terminal ID. */
   readonly terminals: Readonly<
     Record<string, { readonly host: string; readonly running: string; readonly idle: boolean }>
@@ -254,6 +256,43 @@ export interface TrafficView {
   readonly periods: readonly TrafficPeriod[];
   /** The latest request that failed. */
   readonly lastFailure?: { readonly at: Micros; readonly kind: TrafficFailure; readonly url: string };
+}
+
+/** A container that a visitor's request reached, or was on its way to when it failed. */
+export interface VisitStop {
+  readonly host: string;
+  /** The container's address, if it didn't accept the connection. Nothing else is known of it then. */
+  readonly address?: string;
+  /** Without its digest. */
+  readonly image?: string;
+  /** Both are absent for a standalone container. */
+  readonly taskId?: string;
+  readonly service?: string;
+}
+
+/** One request of a visitor. */
+export interface VisitView {
+  /** Counted from 0. */
+  readonly id: number;
+  /** Time of the answer or the failure. */
+  readonly at: Micros;
+  /** The host that it was sent to. */
+  readonly entry: string;
+  /** The container behind the port and, if that is a proxy, the one that it passed the request on to. */
+  readonly stops: readonly VisitStop[];
+  readonly failure?: TrafficFailure;
+}
+
+export interface VisitorsView {
+  readonly port: number;
+  /** They're `waiting` until the port first opens, and `resting` while the lab has had no input for ten minutes. */
+  readonly state: 'waiting' | 'arriving' | 'resting';
+  /** The hosts that they take turns at. */
+  readonly entries: readonly string[];
+  /** In the order in which they ended: the latest 60 at least. */
+  readonly recent: readonly VisitView[];
+  /** How many have failed since these visitors were sent. */
+  readonly failed: number;
 }
 
 /** A change of the view: the path from its root, and the new value there (absent: removed). */

@@ -6,6 +6,7 @@ import {
   NetError,
   PortTaken,
   type Connection,
+  type DialOptions,
   type Exchange,
   type Filter,
   type Netns,
@@ -160,8 +161,9 @@ export class Namespace implements PathNode {
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
 
-  *dial(address: string, port: number, unfiltered = false): Co<Connection> {
+  *dial(address: string, port: number, { unfiltered = false, onPath }: DialOptions = {}): Co<Connection> {
     const path = new Path(this, address, port, unfiltered ? undefined : { protocol: 'tcp', port });
+    onPath?.(path.names);
     const deadline = this.clock.now + DIAL.patience;
     for (let pause = DIAL.pause; ; pause *= 2) {
       if (yield* path.walk()) return yield* path.connect();

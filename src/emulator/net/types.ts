@@ -98,10 +98,15 @@ export interface Plug {
   /**
    * Connects; throws NetError (refused at once by a live host, timed out after 20 s by silence). 127.0.0.1 and
    * localhost are this namespace.
-   *
-   * @param unfiltered the connection stands for a Unix socket, which no packet filter sees
    */
-  dial: (address: string, port: number, unfiltered?: boolean) => Co<Connection>;
+  dial: (address: string, port: number, options?: DialOptions) => Co<Connection>;
+}
+
+export interface DialOptions {
+  /** The connection stands for a Unix socket, which no packet filter sees. */
+  readonly unfiltered?: boolean;
+  /** Gets the list that becomes `Connection.path`, and grows as packets travel. It's for callers that may give up early. */
+  readonly onPath?: (path: readonly string[]) => void;
 }
 
 /** A packet that a machine itself sends (`OUTPUT`) or receives (`INPUT`), as its filter sees it. */

@@ -64,7 +64,7 @@ export function endpoint(address: string): [ip: string, port: number] {
 /** A node talks to its own manager over a Unix socket, so its firewall never separates the two. */
 function dial({ plug }: Caller, address: string): Co<Connection> {
   const [ip, port] = endpoint(address);
-  return plug.dial(ip, port, ip === plug.address);
+  return plug.dial(ip, port, { unfiltered: ip === plug.address });
 }
 
 /** Opens a stream; throws NetError. */
