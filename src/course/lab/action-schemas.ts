@@ -24,6 +24,18 @@ export const actionSchemas = {
     open: z.string().min(1).describe('Opens an address in the browser pane.'),
     form: z.string().optional().describe('Fields to submit, such as `vote=a`.'),
   }),
+  visitors: z.strictObject({
+    visitors: z
+      .union([z.int().min(1).max(65_535), z.literal('off')], 'must be a port, such as 8080, or off.')
+      .describe('Sends [visitors](#visitors) to a port, in place of any earlier ones. `off` stops them.'),
+    hosts: z.array(host).min(1).optional().describe('The only hosts that they know.'),
+    domain: z.string().min(1).optional().describe('The name that they ask for.'),
+    trust: z
+      .string()
+      .startsWith('/', 'must be an absolute path, such as /root/site.crt.')
+      .optional()
+      .describe('Makes them use HTTPS, and trust the certificates in this file on the first host.'),
+  }),
   power: z.strictObject({ power: z.enum(['on', 'off']).describe("Switches a host's power."), host }),
   engine: z.strictObject({ engine: z.enum(['start', 'stop']).describe("Starts or stops a host's engine."), host }),
   disk: z.strictObject({ disk: z.enum(['full', 'free']).describe("Fills or frees a host's disk."), host }),

@@ -66,7 +66,8 @@ export class ActionReader {
       return until && { until };
     }
     const input = this.#input(path, entry);
-    const named = 'host' in input ? [input.host] : 'between' in input ? input.between : [];
+    const named =
+      'host' in input ? [input.host] : 'between' in input ? input.between : 'hosts' in input ? (input.hosts ?? []) : [];
     for (const host of named.filter((each) => each !== undefined && !this.#hosts.includes(each)))
       this.#file.report(path, `There is no host "${host}". ${suggest(host, this.#hosts)}`);
     return isInput(input) ? input : this.#file.report(path, `A value of this "${kind}" is too large or too small.`);
@@ -79,6 +80,11 @@ export class ActionReader {
     }
     if ('open' in entry)
       return { type: 'request', id: path.join('.'), url: entry.open, ...(entry.form && { form: entry.form }) };
+    if ('visitors' in entry) {
+      const { visitors: port, hosts, domain, trust } = entry;
+      const site = { ...(hosts && { hosts }), ...(domain && { domain }), ...(trust && { caFile: trust }) };
+      return port === 'off' ? { type: 'visitors' } : { type: 'visitors', port, ...site };
+    }
     if ('power' in entry) return { type: 'power', host: entry.host, on: entry.power === 'on' };
     if ('engine' in entry) return { type: 'engine', host: entry.host, running: entry.engine === 'start' };
     if ('disk' in entry) return { type: 'disk', host: entry.host, full: entry.disk === 'full' };

@@ -13,6 +13,7 @@ export const attributes = [
   'exercise',
   'hosts',
   'files',
+  'visitors',
   'run',
   'view',
   'height',

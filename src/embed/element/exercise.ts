@@ -1,6 +1,6 @@
 /**
  * The page's own exercise as JSON text: from an attribute, from inside the element, from a file, or made of the
- * attributes `hosts`, `files` and `run`. Undefined where the lab shows a lesson or an incident.
+ * attributes `hosts`, `files`, `visitors` and `run`. Undefined where the lab shows a lesson or an incident.
  */
 export async function ownExercise(element: HTMLElement): Promise<string | undefined> {
   const read = (name: string): string => element.getAttribute(name) ?? '';
@@ -15,15 +15,17 @@ export async function ownExercise(element: HTMLElement): Promise<string | undefi
     if (!text) throw new Error(`${src}: ${response?.status ?? 'no answer'}`);
     return text;
   }
-  const [hosts, files, run] = [read('hosts'), read('files'), read('run')];
+  const [hosts, files, visitors, run] = [read('hosts'), read('files'), read('visitors').trim(), read('run')];
+  const setup = [
+    ...Object.entries(files ? (JSON.parse(files) as object) : {}).map(([file, content]) => ({
+      file,
+      content: content as unknown,
+    })),
+    ...(visitors ? [{ visitors: Number(visitors.replace(/^:/, '')) || visitors }] : []),
+  ];
   return JSON.stringify({
     hosts: hosts.startsWith('{') ? (JSON.parse(hosts) as unknown) : Number(hosts) || 3,
-    ...(files && {
-      setup: Object.entries(JSON.parse(files) as object).map(([file, content]) => ({
-        file,
-        content: content as unknown,
-      })),
-    }),
+    ...(setup.length > 0 && { setup }),
     ...(run && { run: run.split('\n') }),
   });
 }

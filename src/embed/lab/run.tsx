@@ -122,7 +122,7 @@ function createPage({
     locale,
     header,
     name: lesson.id,
-    capabilities: incident?.capabilities,
+    capabilities: { ...incident?.capabilities, hasBrowser: false },
     lesson: { content: lesson, first: { id: first.id, from: 'progress' } },
     store: new LabStore(new MemoryBackend(recorded ? { [lesson.id]: asSaved(recorded, header) } : {})),
     connect: () => portTo(started.pop() ?? startWorker()),

@@ -16,6 +16,8 @@ export interface SwarmLabAttributes {
   hosts?: number | string | object | undefined;
   /** Texts by their paths on the first host. */
   files?: string | Readonly<Record<string, string>> | undefined;
+  /** The published port to send visitors to. */
+  visitors?: number | string | undefined;
   /** Commands, one a line. */
   run?: string | readonly string[] | undefined;
   view?: 'split' | 'terminal' | 'map' | undefined;

@@ -45,8 +45,10 @@ export async function record<Kind extends RecordingKind>(kind: Kind, lesson: Les
   return next.value;
 }
 
-export const clusterOf: LabRecordings['clusterOf'] = async ({ header, setup }) => {
+export const clusterOf: LabRecordings['clusterOf'] = async ({ header, setup = [] }) => {
   const lab = createLab(header);
-  if (setup !== undefined) await runCommand(lab, header.topology.hosts[0]!.name, setup);
+  for (const input of setup)
+    if (input.type === 'exec') await runCommand(lab, input.host, input.command);
+    else lab.input(input);
   return lab.view();
 };

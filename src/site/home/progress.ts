@@ -39,7 +39,7 @@ export function showProgress(): void {
   }
 }
 
-/** Shows above the buttons how many lessons are done, as a sentence and as a bar. */
+/** Shows beside the buttons how many lessons are done, as a sentence and as a bar. */
 function showHowFar(lessons: readonly LessonState[]): void {
   const box = document.querySelector<HTMLElement>('[data-far]')!;
   const done = lessons.filter(isDone).length;

@@ -74,7 +74,7 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
         ) : now && shown === 'editor' ? (
           <EditorPane hosts={hosts} t={t} />
         ) : table ? (
-          <ClusterTable view={now} t={t} />
+          <ClusterTable view={now} palette={palette} t={t} />
         ) : (
           <>
             {isPictured && picture}

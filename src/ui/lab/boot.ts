@@ -25,14 +25,13 @@ export async function boot(): Promise<void> {
   if (name !== undefined && !lesson) return reportMissingCode();
   // A class link has a seed of its own. Its lab is saved apart from the learner's.
   const seed = readFragment(location.hash)?.seed;
-  const host = header.topology.hosts[0]!.name;
   const page = createSitePage({
     locale,
     header: { ...header, seed: seed ?? header.seed },
     name: [name ?? 'home', seed, revision].filter((part) => part !== undefined).join(' '),
     lesson: lesson && { ...lesson, first: firstStep() },
     store: lesson?.store,
-    setup: setup === undefined ? [] : [{ type: 'exec', id: 'set-up', host, command: setup }],
+    setup,
   });
   if (!lesson) rememberHomeLab(page);
   startSitePage(page);

@@ -34,6 +34,10 @@ export interface LabCapabilities {
   readonly canInjectFaults?: boolean;
   /** Whether the time bar can pause, step and show the timeline. */
   readonly canControlTime?: boolean;
+  /** Whether there is a browser pane, in which published ports open. */
+  readonly hasBrowser?: boolean;
+  /** Whether ports have a button that sends visitors. A lesson sends its own, so by default it has none. */
+  readonly canSendVisitors?: boolean;
   /** Removes from a view what the learner has to find out. */
   readonly hideCauses?: (view: View) => View;
 }
@@ -91,6 +95,8 @@ export class LabPage {
       canUndo: true,
       canInjectFaults: true,
       canControlTime: true,
+      hasBrowser: true,
+      canSendVisitors: lesson === undefined,
       hideCauses: (view) => this.challenge?.hideCauses(view) ?? view,
       ...capabilities,
     };

@@ -1,4 +1,4 @@
-import type { LabHeader } from '../../lab/index.ts';
+import type { Input, LabHeader } from '../../lab/index.ts';
 import type { Locale } from '../words/index.ts';
 
 /** A page's description of its lab: JSON in the element `lab-page`. */
@@ -9,8 +9,8 @@ export interface PageConfig {
   readonly lesson?: string;
   /** Whether the page has the lesson's review task instead of the lesson. */
   readonly isReview?: true;
-  /** The command that the first host of a new lab runs before the learner can type. */
-  readonly setup?: string;
+  /** What happens in a new lab before the learner can act. */
+  readonly setup?: readonly Input[];
   /** In an author's preview: the version of the lesson's lab. Each version is saved on its own. */
   readonly revision?: string;
 }

@@ -1,4 +1,4 @@
-import { headerOf, type LabHeader } from '../../lab/index.ts';
+import { headerOf, type Input, type LabHeader } from '../../lab/index.ts';
 import { headerFor, starts } from '../../lessons/model/starts.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 
@@ -10,12 +10,18 @@ export interface PageLab {
   starts: boolean;
   /** Whether the page has a lesson's full-window layout although it has no lesson. */
   fillsWindow?: boolean;
-  /** The command that the first host runs before the visitor can type. */
-  setup?: string;
+  /** What happens in a new lab before the learner can act. */
+  setup?: readonly Input[];
 }
 
-/** Six tasks, two on each host. */
-const frontService = 'docker service create --name web --replicas 6 -p 80:80 nginx:1.25';
+const command = (id: string, line: string): Input => ({ type: 'exec', id, host: 'swarm-manager', command: line });
+
+/** A shop with one task on each host, whose visitors have already filled the strip. */
+const shop: readonly Input[] = [
+  command('set-up', 'docker service create --name shop --replicas 3 -p 8080:80 demo/web:1.0'),
+  { type: 'visitors', port: 8080 },
+  command('warm-up', 'sleep 30'),
+];
 
 /**
  * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` and
@@ -25,7 +31,7 @@ export function pageLab(name: 'home' | 'own' | 'playground' | undefined): PageLa
   if (name === undefined) return undefined;
   const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
   if (name === 'playground') return { ...lab, starts: false, fillsWindow: true };
-  return name === 'home' ? { ...lab, starts: true, setup: frontService } : { ...lab, starts: false };
+  return name === 'home' ? { ...lab, starts: true, setup: shop } : { ...lab, starts: false };
 }
 
 /** The lab of a lesson's page. */

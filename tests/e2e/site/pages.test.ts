@@ -5,7 +5,6 @@ import { parse } from 'node-html-parser';
 import { parseSync } from 'rolldown/utils';
 import { violations } from '../../axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
@@ -122,55 +121,6 @@ test('the terminal does not take the focus; Enter enters it, Esc and Tab leave i
   await page.keyboard.press('Tab');
   await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.screen') === null)).toBe(true);
 });
-
-const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
-
-for (const [name, size] of Object.entries(screens))
-  test(`the front page draws the cluster that its lab then has: ${name}`, { tag: '@full' }, async ({ page }) => {
-    await page.setViewportSize(size);
-    const release = await hold(page, /\.js$/);
-    await page.goto('/en/', { waitUntil: 'commit' });
-    await expect(runningTasks(page)).toHaveCount(6);
-    const words = (): Promise<string[]> => page.locator('.map:visible').allInnerTexts();
-    const drawn = await words();
-    await release();
-    await expect(page.locator('.picture')).toHaveCount(0);
-    expect(await words()).toEqual(drawn);
-    for (const label of ['Power off swarm-manager', 'Unplug swarm-manager'])
-      await expect(page.locator('.map').getByRole('button', { name: label })).toBeVisible();
-
-    // A learner who returns gets the saved lab instead of the picture.
-    await page.getByRole('button', { name: 'docker service scale web=9' }).click();
-    await expect(runningTasks(page)).toHaveCount(9);
-    await page.reload({ waitUntil: 'domcontentloaded' });
-    expect(await page.locator('.picture').isVisible()).toBe(false);
-    await expect(runningTasks(page)).toHaveCount(9);
-  });
-
-test(
-  'the suggestions on the front page run in its terminal and change its cluster',
-  { tag: '@full' },
-  async ({ page }) => {
-    await page.goto('/en/');
-    await settled(page);
-    const terminal = new HostTerminal(page, 'swarm-manager');
-    await page.getByRole('radio', { name: '10×', exact: true }).click();
-    await page.getByRole('button', { name: homeWords.en.endOne }).click();
-    const failed = page.locator('.map').getByRole('button', { name: /Failed$/ });
-    await expect(failed).toBeVisible();
-    await expect(runningTasks(page)).toHaveCount(6);
-    await page.getByRole('button', { name: 'docker service scale web=9' }).click();
-    // xterm does not draw a terminal outside of the window.
-    await terminal.screen.scrollIntoViewIfNeeded();
-    await expect.poll(() => terminal.text()).toContain('overall progress: 9 out of 9 tasks');
-    await terminal.expectPrompt();
-    await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
-    await terminal.screen.click();
-    await expect
-      .poll(() => terminal.output('docker node ls --format "{{.Hostname}} {{.Status}}"'))
-      .toContain('swarm-worker1 Down');
-  },
-);
 
 test(
   'the list of what is emulated can be unfolded and filtered, and axe finds nothing',

@@ -5,18 +5,22 @@ import type { View } from '../../../lab/index.ts';
 import { Status } from '../../controls/status.tsx';
 import { faultWords, isCut } from './model/faults.ts';
 import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
-import { fold, stateWord, withoutNode, type TaskRow } from './model/tasks.ts';
+import { fold, followsReplacement, stateWord, withoutNode, type TaskRow } from './model/tasks.ts';
 import { RegistryControl } from './RegistryControl.tsx';
 import { Containers } from './Containers.tsx';
 import { HostControls } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { QuorumStrip } from './Strips.tsx';
+import { useFoldClock } from './fold-clock.ts';
+import type { Palette } from './model/services.ts';
+import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
-export default function ClusterTable({ view, t }: { view: View; t: Messages }): JSX.Element {
+export default function ClusterTable({ view, palette, t }: { view: View; palette: Palette; t: Messages }): JSX.Element {
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (
     <div class="cluster-table">
+      <VisitorStrip {...{ view, palette, t }} />
       <QuorumStrip view={view} t={t} />
       <table class="data-table">
         <caption>{t.tableCaption}</caption>
@@ -29,9 +33,9 @@ export default function ClusterTable({ view, t }: { view: View; t: Messages }): 
             ))}
           </tr>
         </thead>
-        {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} t={t} />}
+        {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} view={view} t={t} />}
         {hostRows(view, t).map((row) => (
-          <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} t={t}>
+          <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} view={view} t={t}>
             <Containers list={row.containers} t={t} />
             <div class="controls">
               <HostControls row={row} view={row.view} t={t} />
@@ -63,12 +67,13 @@ function Group(props: {
   name: string;
   state: string;
   tasks: readonly TaskRow[];
+  view: View;
   t: Messages;
   children?: ComponentChildren;
 }): JSX.Element {
-  const { name, state, tasks, t, children } = props;
+  const { name, state, tasks, view, t, children } = props;
   const [unfolded, setUnfolded] = useState(false);
-  const { rows, hidden } = fold(tasks);
+  const { rows, history } = fold(tasks, useFoldClock(view, tasks));
   return (
     <tbody>
       <tr>
@@ -78,27 +83,28 @@ function Group(props: {
           {children}
         </td>
       </tr>
-      {(unfolded ? tasks : rows).map((row) => (
-        <TaskRowView key={row.id} row={row} />
+      {rows.map((row, i) => (
+        <TaskRowView key={row.id} row={row} above={rows[i - 1]} />
       ))}
-      {hidden > 0 && (
+      {history.length > 0 && (
         <tr>
           <td />
           <td colSpan={5}>
-            <PastTasks n={hidden} open={unfolded} onToggle={() => setUnfolded(!unfolded)} t={t} />
+            <PastTasks n={history.length} open={unfolded} onToggle={() => setUnfolded(!unfolded)} t={t} />
           </td>
         </tr>
       )}
+      {unfolded && history.map((row) => <TaskRowView key={row.id} row={row} />)}
     </tbody>
   );
 }
 
-function TaskRowView({ row }: { row: TaskRow }): JSX.Element {
+function TaskRowView({ row, above }: { row: TaskRow; above?: TaskRow | undefined }): JSX.Element {
   return (
     <tr>
       <td />
       <td class="mono">
-        {row.look === 'past' && '\\_ '}
+        {followsReplacement(row, above) && '\\_ '}
         {row.name}
       </td>
       <td class="mono">{row.image}</td>

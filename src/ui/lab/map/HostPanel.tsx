@@ -6,12 +6,14 @@ import { Icon } from '../../controls/icons.tsx';
 import { Glyph, Status } from '../../controls/status.tsx';
 import { faultWords, isCut } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
-import { fold } from './model/tasks.ts';
+import { fold, followsReplacement, type TaskRow } from './model/tasks.ts';
 import type { Palette } from './model/services.ts';
 import type { PathStop } from './model/request-path.ts';
 import { useLab } from '../context.tsx';
+import { useFoldClock } from './fold-clock.ts';
 import { ShortName } from './ShortName.tsx';
 import { Containers } from './Containers.tsx';
+import { HostAddress } from './HostAddress.tsx';
 import { HostControls } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { PathWires, Pins } from './RequestPath.tsx';
@@ -40,44 +42,51 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
   const cut = isCut(view, name);
   const faults = faultWords(view, name, cut, t);
   const onPath = path.some((stop) => stop.host === name);
-  const { rows, hidden } = fold(tasks);
-  const present = tasks.filter(({ look }) => look !== 'past').length;
+  const { rows, history } = fold(tasks, useFoldClock(view, tasks));
   const off = trouble === 'poweredOff' || trouble === 'engineStopped';
   const kind = ['host', status?.glyph === 'down' && 'down', off && 'off', availability?.glyph && 'drain'];
+  const item = (task: TaskRow, above?: TaskRow): JSX.Element => (
+    <TaskItem
+      key={task.id}
+      row={task}
+      colour={palette.of(task.serviceId)}
+      isNew={task.look !== 'past' && isNew(task.id)}
+      isReplacedAbove={followsReplacement(task, above)}
+      networks={view.swarm?.networks}
+      place={marks?.taskClass(task)}
+      {...{ t, targets, path }}
+    />
+  );
   return (
     <div class={`cable ${host.powered ? '' : 'off'} ${cut ? 'cut' : ''} ${onPath ? 'on' : ''}`}>
       <section class={kind.filter(Boolean).join(' ')} aria-label={name}>
         <header>
-          <h3 class="grow" aria-label={name} {...targets.target(name)}>
+          <h3 aria-label={name} {...targets.target(name)}>
             <ShortName name={name} prefix={row.prefix} />
           </h3>
+          <Pins path={path} of={(stop) => stop.host === name && stop.taskId === undefined} />
           {manager && (
             <span
-              class={`badge line ${manager.glyph === 'unreachable' ? 'warn' : ''}`}
+              class={`st role ${manager.glyph}`}
               title={manager.word}
-              style={{ '--letters': name.length + manager.word.length }}
+              style={{ '--letters': name.length + manager.word.length - 2 }}
             >
               <Glyph name={manager.glyph} />
               <span class="word">{manager.word}</span>
             </span>
           )}
-        </header>
-        <div class="meta">
-          <span class="mono">.{row.address.split('.').at(-1)}</span>
-          <Pins path={path} of={(stop) => stop.host === name && stop.taskId === undefined} />
-          <span class="grow" />
           {status ? (
             <Status {...status} />
           ) : (
             <span class="faint">{host.swarm.state === 'active' ? t.separateSwarm : t.notInSwarm}</span>
           )}
-          {availability &&
-            (availability.glyph ? (
-              <Status glyph={availability.glyph} word={availability.word} />
-            ) : (
-              <span class="faint">{availability.word}</span>
-            ))}
-        </div>
+        </header>
+        {(trouble ?? availability?.glyph) && (
+          <div class="meta">
+            {trouble && <span class="trouble">{t[trouble]}</span>}
+            {availability?.glyph && <Status glyph={availability.glyph} word={availability.word} />}
+          </div>
+        )}
         {faults.length > 0 && (
           <ul class="faulty" aria-label={fill(t.faultsOf, { host: name })}>
             {faults.map((words) => (
@@ -92,28 +101,17 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
           <p class="none grow">{node ? (isPreparing ? t.starting : t.noTasks) : ''}</p>
         ) : (
           <ul class="cells">
-            {(unfolded ? tasks : rows).map((each) => (
-              <TaskItem
-                key={each.id}
-                row={each}
-                colour={palette.of(each.serviceId)}
-                t={t}
-                targets={targets}
-                isNew={each.look !== 'past' && isNew(each.id)}
-                path={path}
-                networks={view.swarm?.networks}
-                place={marks?.taskClass(each)}
-              />
-            ))}
-            {hidden > 0 && (
-              <li>
+            {rows.map((each, i) => item(each, rows[i - 1]))}
+            {history.length > 0 && (
+              <li class="history">
                 <PastTasks
-                  n={hidden}
+                  n={history.length}
                   open={unfolded}
                   onToggle={() => setUnfolded(!unfolded)}
                   t={t}
                   target={targets.target(`past ${name}`)}
                 />
+                {unfolded && <ul>{history.map((each) => item(each))}</ul>}
               </li>
             )}
           </ul>
@@ -121,9 +119,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
         <Containers list={row.containers} t={t} />
         {marks?.openPorts(name)}
         <footer>
-          <span class={`grow clip ${trouble ? 'trouble' : 'count'}`}>
-            {trouble ? t[trouble] : tasks.length > 0 ? fill(t.tasks, { n: present }) : ''}
-          </span>
+          <HostAddress address={row.address} />
           <HostControls row={row} view={view} t={t} />
         </footer>
       </section>

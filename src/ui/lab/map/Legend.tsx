@@ -2,8 +2,10 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import type { ServiceView, View } from '../../../lab/index.ts';
 import { Hex, Status, type GlyphName } from '../../controls/status.tsx';
-import { viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { viewsBySwarm } from './model/hosts.ts';
 import { isUpdating, type Palette } from './model/services.ts';
+import { publishedPorts } from './layers/published-ports.ts';
+import { ServicePorts } from './ServicePorts.tsx';
 import type { TaskRow } from './model/tasks.ts';
 
 /** Counts the tasks that the map shows as running. `docker service ls` also counts those on lost nodes. */
@@ -30,15 +32,14 @@ const shapes: readonly (readonly [GlyphName, string?])[] = [
   ['orphaned'],
 ];
 
-/** Explains the colours and shapes that are on the map. */
+/** Explains the colours and shapes that are on the map, and links to the services' ports. */
 export function Legend(props: {
   view: View;
-  hosts: readonly HostRow[];
   tasks: readonly TaskRow[];
   palette: Palette;
   t: Messages;
 }): JSX.Element | null {
-  const { view, hosts, tasks, palette, t } = props;
+  const { view, tasks, palette, t } = props;
   const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
   if (services.length === 0 && tasks.length === 0) return null;
   const states = shapes.flatMap(([glyph, shared]) =>
@@ -47,9 +48,9 @@ export function Legend(props: {
       word,
     })),
   );
+  const ports = publishedPorts(view);
   const looks = new Set(tasks.map(({ look }) => look));
   const updating = services.find(isUpdating);
-  const managers = new Map(hosts.flatMap(({ manager }) => (manager ? [[manager.glyph, manager.word]] : [])));
   return (
     <div class="legend">
       {services.map((service) => (
@@ -57,17 +58,13 @@ export function Legend(props: {
           <Hex colour={palette.of(service.id)} />
           <b>{service.name}</b>
           <span class="faint">{mode(service, tasks, t)}</span>
+          <ServicePorts ports={ports.filter((port) => port.service === service)} view={view} t={t} />
         </span>
       ))}
       {states.length > 0 && <span class="sep" />}
       {states.map((state) => (
         <Status key={state.word} {...state} />
       ))}
-      <span class="roles">
-        {[...managers].map(([glyph, word]) => (
-          <Status key={glyph} glyph={glyph} word={word} />
-        ))}
-      </span>
       {updating && (
         <>
           <span class="sep" />

@@ -17,9 +17,11 @@ import type { PathStop } from './model/request-path.ts';
 import { createKeyboardTargets } from './keyboard.ts';
 import { StartingHosts } from './StartingHosts.tsx';
 import { QuorumStrip, UnassignedTasks } from './Strips.tsx';
+import { VisitorPaths } from './visitors/VisitorPaths.tsx';
+import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 
 const DenseHosts = lazy(() => import('./dense/DenseHosts.tsx'));
-const LayerLists = lazy(() => import('./layers/LayerLists.tsx'));
+const LayerList = lazy(() => import('./layers/LayerList.tsx'));
 const PathList = lazy(() => import('./PathList.tsx'));
 const UpdateStrips = lazy(() => import('./UpdateStrips.tsx'));
 
@@ -61,6 +63,12 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
   const waiting = swarms.flatMap((each) => withoutNode(each, t));
   const network = hosts[0]?.address.replace(/\.\d+$/, '.0/24') ?? '';
   const ingress = Object.values(view?.swarm?.networks ?? {}).find((each) => each.ingress);
+  const hasVisitors = view?.visitors !== undefined && view.visitors.state !== 'waiting';
+  const updates = swarms.some(({ swarm }) => Object.values(swarm?.services ?? {}).some(isUpdating)) && (
+    <UpdateStrips {...{ swarms, palette, t }} />
+  );
+  const layerList = (layer: 'networks' | 'ports'): JSX.Element | false =>
+    view !== undefined && layers.shown.value.includes(layer) && <LayerList {...{ layer, view, palette, t }} />;
   return (
     // The arrow keys move between the elements inside; the map itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
@@ -87,12 +95,12 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
             </p>
           ),
       )}
-      {swarms.some(({ swarm }) => Object.values(swarm?.services ?? {}).some(isUpdating)) && (
-        <UpdateStrips {...{ swarms, palette, t }} />
-      )}
+      {!hasVisitors && updates}
       {view && <QuorumStrip view={view} t={t} />}
       <UnassignedTasks rows={waiting} palette={palette} t={t} />
-      {view && layers.shown.value.length > 0 && <LayerLists {...{ view, palette, t }} />}
+      {layerList('networks')}
+      {view && <VisitorStrip {...{ view, palette, t }} />}
+      {hasVisitors && !isDense && <VisitorPaths {...{ view, hosts: rows, t }} />}
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
       ) : isDense ? (
@@ -113,14 +121,16 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
         )}
         {view && <RegistryControl view={view} t={t} />}
       </div>
+      {/* Above the hosts, these would move the visitors' paths, or push the hosts out of sight. */}
+      {hasVisitors && updates}
+      {layerList('ports')}
       {view && trace.request.value && path.length > 0 && (
         <PathList view={view} request={trace.request.value} path={path} t={t} />
       )}
       {view && !isDense && (
         <Legend
           view={view}
-          hosts={rows}
-          tasks={[...waiting, ...rows.flatMap(({ tasks }) => fold(tasks).rows)]}
+          tasks={[...waiting, ...rows.flatMap(({ tasks }) => fold(tasks, view.clock.now).rows)]}
           palette={palette}
           t={t}
         />

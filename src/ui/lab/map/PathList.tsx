@@ -13,27 +13,30 @@ export default function PathList(props: {
   const { request, path, t } = props;
   const over = path.length === request.hops.length;
   return (
-    <ol class="trace" aria-label={t.requestPath}>
-      {path.map((stop, n) => (
-        <li key={n}>
-          <i class="pin" aria-hidden="true">
-            {n + 1}
-          </i>
-          <span>
-            <b class="mono">{stop.kind === 'client' ? t.client : stop.name}</b>
-            {n > 0 && stop.kind === 'host' && path[n - 1]?.kind === 'client' && (
-              <span class="mono">:{request.port}</span>
-            )}{' '}
-            <span class="faint">{noteOf(stop, path[n - 1], t)}</span>
-          </span>
-        </li>
-      ))}
-      {over && request.outcome !== 'answered' && (
-        <li>
-          <b class="bad">{t.outcomes[request.outcome]}</b>
-        </li>
-      )}
-    </ol>
+    <div class="path-list">
+      <b aria-hidden="true">{t.requestPath}</b>
+      <ol class="trace" aria-label={t.requestPath}>
+        {path.map((stop, n) => (
+          <li key={n}>
+            <i class="pin" aria-hidden="true">
+              {n + 1}
+            </i>
+            <span>
+              <b class="mono">{stop.kind === 'client' ? t.client : stop.name}</b>
+              {n > 0 && stop.kind === 'host' && path[n - 1]?.kind === 'client' && (
+                <span class="mono">:{request.port}</span>
+              )}{' '}
+              <span class="faint">{noteOf(stop, path[n - 1], t)}</span>
+            </span>
+          </li>
+        ))}
+        {over && request.outcome !== 'answered' && (
+          <li>
+            <b class="bad">{t.outcomes[request.outcome]}</b>
+          </li>
+        )}
+      </ol>
+    </div>
   );
 }
 

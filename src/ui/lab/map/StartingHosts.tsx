@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { HostSpec } from '../../../lab/index.ts';
 import { sharedPrefixes } from './model/names.ts';
 import type { Messages } from '../../words/index.ts';
+import { HostAddress } from './HostAddress.tsx';
 import { ShortName } from './ShortName.tsx';
 
 /** The hosts while the emulator is starting. */
@@ -22,16 +23,13 @@ export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: bool
           <div class="cable" key={name}>
             <section class="host" aria-label={name}>
               <header>
-                <h3 class="grow" aria-label={name}>
+                <h3 aria-label={name}>
                   <ShortName name={name} prefix={prefixes.get(name)} />
                 </h3>
               </header>
-              <div class="meta">
-                <span class="mono">.{address.split('.').at(-1)}</span>
-              </div>
               <p class="none grow">{t.starting}</p>
               <footer>
-                <span class="grow">&nbsp;</span>
+                <HostAddress address={address} />
               </footer>
             </section>
           </div>

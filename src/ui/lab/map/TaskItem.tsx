@@ -1,8 +1,7 @@
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import type { SwarmNetworkView } from '../../../lab/index.ts';
 import { lazy } from '../../controls/lazy.tsx';
-import { ShortName } from './ShortName.tsx';
 import { Hex, Status } from '../../controls/status.tsx';
 import { shortImageName } from './model/services.ts';
 import type { TaskRow } from './model/tasks.ts';
@@ -19,13 +18,15 @@ export function TaskItem(props: {
   t: Messages;
   targets: KeyboardTargets;
   isNew: boolean;
+  /** Whether it's a past task directly below the one that replaced it. */
+  isReplacedAbove: boolean;
   path: readonly PathStop[];
   /** The networks of its swarm, by ID. */
   networks: Readonly<Record<string, SwarmNetworkView>> | undefined;
   /** Its class while the tasks of a network stand out. */
   place: string | undefined;
 }): JSX.Element {
-  const { row, colour, t, targets, isNew, path, networks, place = '' } = props;
+  const { row, colour, t, targets, isNew, isReplacedAbove, path, networks, place = '' } = props;
   const { task } = row;
   const past = row.look === 'past';
   const open = targets.open.value === row.id;
@@ -36,7 +37,10 @@ export function TaskItem(props: {
         type="button"
         class={past ? 'cell past' : 'cell'}
         aria-label={`${row.name} ${row.image} ${row.word}`}
-        style={{ '--letters': row.name.length - Math.max(0, row.prefix.length - 1) }}
+        style={{
+          '--letters':
+            Math.max(row.name.length + (isReplacedAbove ? 3 : 0), Math.min(row.image.length, 14)) + row.word.length,
+        }}
         aria-expanded={open}
         {...targets.target(row.id)}
         onClick={() => targets.toggle(row.id)}
@@ -44,8 +48,13 @@ export function TaskItem(props: {
         <Hex colour={colour} label={row.label} look={row.look} />
         <span class="who">
           <b>
-            {past && '\\_ '}
-            <ShortName name={row.name} prefix={row.prefix} />
+            {isReplacedAbove && '\\_\u00a0'}
+            {row.name.split(/(?<=[-_])/).map((part, i) => (
+              <Fragment key={i}>
+                {i > 0 && <wbr />}
+                {part}
+              </Fragment>
+            ))}
             <Pins path={path} of={(stop) => stop.taskId === row.id} />
           </b>
           <i title={row.image}>

@@ -1,11 +1,10 @@
 /** The front page. */
 export const home = {
-  problem:
-    'When a server dies, so do its containers. Swarm joins your servers into one cluster, and starts the lost containers on the others.',
-  headline: { first: 'Three hosts are running in this tab.', second: 'Learn Docker Swarm on their command line.' },
+  headline: 'Learn Docker Swarm by breaking one',
+  lead: "Three emulated servers are running in this tab. There's nothing to install, and no account.",
   honest:
     "An emulator with the same `docker` commands and output as a real Docker Swarm. There's nothing to install, no account and no time limit.",
-  all: 'All lessons',
+  all: 'See {n|the|all} {n} {n|lesson|lessons}',
   begin: 'Start lesson {n}',
   resume: 'Resume lesson {n}, step {step}',
   far: '{done} of {all} lessons done',
@@ -13,8 +12,24 @@ export const home = {
   afterAll: 'Fix a broken swarm',
   running: 'The running cluster',
   noScript: 'The lab needs JavaScript. You can read the lessons without it.',
-  hint: 'Click a command to run it',
-  endOne: 'Kill a container',
+  demo: {
+    cut: 'Cut the power',
+    turnOn: 'Turn it back on',
+    openTerminal: 'Open a terminal',
+    hideTerminal: 'Hide the terminal',
+    suggestions: 'Try:',
+    scenes: {
+      serving: "Three servers share a shop's visitors. What if `{host}` dies?",
+      unnoticed:
+        "`{host}` is dead, and the manager doesn't know yet. A few requests time out before the other servers stop passing them to it.",
+      replacing: 'The manager has noticed that `{host}` is gone, and is starting a replacement.',
+      recovered: 'All three copies of the shop are running without `{host}`, and nobody had to step in.',
+      booting: 'The swarm is waiting to hear from `{host}`.',
+      starting: 'A copy of the shop is missing, so the manager is starting another.',
+      back: "`{host}` is ready for work, but has none, because Swarm doesn't move healthy containers.",
+      changed: "You've made this cluster your own. Carry on in the terminal, or start over to see the power cut.",
+    },
+  },
   course: 'Lessons',
   courseNote: 'Every step comes with the cluster it needs, so you can start anywhere.',
   forWhom:

@@ -1,14 +1,10 @@
 import type * as en from '../en/home.ts';
 
 export const home: typeof en.home = {
-  problem:
-    '서버가 죽으면 컨테이너도 함께 멈춰요. 스웜은 서버 여러 대를 하나로 묶고, 멈춘 컨테이너를 다른 서버에 새로 띄워 줘요.',
-  headline: {
-    first: '이 탭 안에서 호스트 세\u00a0대가 실행\u00a0중이에요.',
-    second: '명령을 입력해 Docker\u00a0Swarm을 배워\u00a0보세요.',
-  },
+  headline: '직접 고장\u00a0내며 배우는 Docker\u00a0Swarm',
+  lead: '이 탭 안에서 가상의 서버 세\u00a0대가 돌아가고 있어요. 설치할 것도, 가입할 것도 없어요.',
   honest: '`docker` 명령과 출력을 실제 Docker Swarm처럼 재현한 에뮬레이터예요. 설치도 계정도 시간 제한도 없어요.',
-  all: '전체 수업 보기',
+  all: '수업 {n}개 모두 보기',
   begin: '{n}과 시작하기',
   resume: '{n}과 {step}단계부터 이어서 하기',
   far: '수업 {all}개 중 {done}개 완료',
@@ -16,8 +12,24 @@ export const home: typeof en.home = {
   afterAll: '챌린지 풀어 보기',
   running: '실행 중인 클러스터',
   noScript: '실습하려면 JavaScript를 켜야 해요. 글은 그대로 읽을 수 있어요.',
-  hint: '누르면 바로 실행돼요',
-  endOne: '컨테이너 하나 강제 종료하기',
+  demo: {
+    cut: '전원 끄기',
+    turnOn: '다시 켜기',
+    openTerminal: '터미널 열기',
+    hideTerminal: '터미널 닫기',
+    suggestions: '실행해 보기:',
+    scenes: {
+      serving: '서버 세 대가 쇼핑몰 방문자를 나눠 받고 있어요. `{host}` 서버가 죽으면 방문자는 어떻게 될까요?',
+      unnoticed:
+        '`{host}` 서버가 죽었지만 매니저는 아직 몰라요. 다른 서버가 그쪽으로 요청을 넘기는 몇 초 동안은 타임아웃이 나요.',
+      replacing: '매니저가 `{host}` 서버의 장애를 알아채고, 대신할 컨테이너를 띄우고 있어요.',
+      recovered: '`{host}` 서버 없이도 쇼핑몰 컨테이너 세 개가 모두 실행 중이에요. 아무도 손대지 않았는데도요.',
+      booting: '`{host}` 서버가 다시 연결되기를 기다리고 있어요.',
+      starting: '쇼핑몰 컨테이너가 모자라서 매니저가 새로 띄우고 있어요.',
+      back: '`{host}` 서버는 정상이지만 맡은 일이 없어요. 스웜은 멀쩡한 컨테이너를 굳이 옮기지 않거든요.',
+      changed: '직접 바꾼 클러스터예요. 터미널에서 계속 실험하거나, 처음부터 다시 시작해 전원을 꺼 보세요.',
+    },
+  },
   course: '수업',
   courseNote: '단계마다 필요한 클러스터가 준비돼 있어서 어디서든 시작할 수 있어요.',
   forWhom:

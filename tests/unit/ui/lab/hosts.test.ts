@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ContainerView, HostView, View } from '../../../../src/lab/index.ts';
 import { hostRows, withoutLeader } from '../../../../src/ui/lab/map/model/hosts.ts';
-import { fold, withoutNode } from '../../../../src/ui/lab/map/model/tasks.ts';
+import { fold, followsReplacement, withoutNode } from '../../../../src/ui/lab/map/model/tasks.ts';
 import { node, service, task, viewOf } from '../view.ts';
 
 const t = { noReport: 'no report', missing: 'missing' };
@@ -9,13 +9,14 @@ const web = service('s-web', 'web');
 const rowOf = (view: View, host: string) => hostRows(view, t).find((row) => row.name === host)!;
 
 /** The tasks of a host in words, with the number of past tasks that are hidden at first. */
-const words = (view: View, host: string): string[] => {
-  const { rows, hidden } = fold(rowOf(view, host).tasks);
+const words = (view: View, host: string, now = 0): string[] => {
+  const { rows, history } = fold(rowOf(view, host).tasks, now);
   return [
-    ...rows.map(({ label, name, word, look }) =>
-      look === 'past' ? `\\_ ${name} ${word}` : `${label} ${name} ${word} ${look}`,
-    ),
-    ...(hidden > 0 ? [`+${hidden}`] : []),
+    ...rows.map((row, i) => {
+      const { label, name, word, look } = row;
+      return followsReplacement(row, rows[i - 1]) ? `\\_ ${name} ${word}` : `${label} ${name} ${word} ${look}`;
+    }),
+    ...(history.length > 0 ? [`+${history.length}`] : []),
   ];
 };
 
@@ -74,28 +75,6 @@ describe('the rows of a host', () => {
     expect(seen).toContainEqual(['spare', true, 'Leader', 1]);
   });
 
-  test('slots come in order, each with its past tasks, of which the host shows the two newest', () => {
-    const past = (id: string, slot: number, at: number, state: 'failed' | 'shutdown') =>
-      task(id, 'web', slot, 'n2', { desiredState: 'shutdown', state, createdAt: at });
-    const tasks = [
-      past('a', 1, 1, 'shutdown'),
-      past('b', 1, 3, 'failed'),
-      past('c', 2, 4, 'shutdown'),
-      past('d', 2, 2, 'shutdown'),
-      task('f', 'web', 2, 'n2'),
-      task('e', 'web', 1, 'n2', { createdAt: 5 }),
-    ];
-    const view = viewOf({ services: [web], tasks });
-    expect(words(view, 'w')).toEqual([
-      '1 web.1 Running new',
-      '\\_ web.1 Failed',
-      '2 web.2 Running new',
-      '\\_ web.2 Shutdown',
-      '+2',
-    ]);
-    expect(rowOf(view, 'w').tasks).toHaveLength(6);
-  });
-
   test('a task that does not run yet is drawn as one that is wanted', () => {
     const tasks = [task('t', 'web', 1, 'n2', { state: 'preparing' })];
     expect(words(viewOf({ services: [web], tasks }), 'w')).toEqual(['1 web.1 Preparing pending']);
@@ -114,7 +93,7 @@ describe('the rows of a host', () => {
       task('u', 'web', 1, 'n1', { createdAt: 1 }),
     ];
     const view = withHost(viewOf({ nodes, services: [web], tasks }), 'w', { powered: false });
-    expect(words(view, 'w')).toEqual(['\\_ web.1 no report']);
+    expect(words(view, 'w')).toEqual(['1 web.1 no report past']);
     expect(words(view, 'm')).toEqual(['1 web.1 Running new']);
   });
 
@@ -129,6 +108,50 @@ describe('the rows of a host', () => {
   test('a completed task of a job is not a past task', () => {
     const tasks = [task('t', 'web', 1, 'n2', { state: 'complete', desiredState: 'complete' })];
     expect(words(viewOf({ services: [web], tasks }), 'w')).toEqual(['1 web.1 Complete new']);
+  });
+});
+
+describe('past tasks', () => {
+  const second = 1_000_000;
+  const past = (id: string, slot: number, createdAt: number, state: 'failed' | 'shutdown', nodeId = 'n2') =>
+    task(id, 'web', slot, nodeId, { desiredState: 'shutdown', state, createdAt });
+
+  test('the latest failure of a slot stays until its replacement has run for ten seconds', () => {
+    const tasks = [
+      past('a', 1, 1, 'failed'),
+      past('b', 1, 3, 'failed'),
+      past('c', 2, 4, 'shutdown'),
+      task('f', 'web', 2, 'n2', { createdAt: 5 }),
+      task('e', 'web', 1, 'n2', { createdAt: 5, since: 20 * second }),
+    ];
+    const view = viewOf({ services: [web], tasks });
+    const [first, other] = ['1 web.1 Running new', '2 web.2 Running new'];
+    expect(words(view, 'w', 29 * second)).toEqual([first, '\\_ web.1 Failed', other, '+2']);
+    expect(words(view, 'w', 30 * second)).toEqual([first, other, '+3']);
+  });
+
+  test('a failure stays for as long as its slot has no running task', () => {
+    const wanted = service('s-web', 'web', { desired: 2, running: 0 });
+    const tasks = [past('a', 1, 1, 'failed'), past('b', 2, 1, 'failed'), task('c', 'web', 2, 'n1', { state: 'ready' })];
+    expect(words(viewOf({ services: [wanted], tasks }), 'w', 3600 * second)).toEqual([
+      '1 web.1 Failed past',
+      '2 web.2 Failed past',
+    ]);
+  });
+
+  test("one that was replaced elsewhere isn't drawn as the history of the task above it", () => {
+    const tasks = [
+      task('a', 'web', 1, 'n2'),
+      past('b', 2, 1, 'failed'),
+      task('c', 'web', 2, 'n1', { createdAt: 2, since: second }),
+    ];
+    expect(words(viewOf({ services: [web], tasks }), 'w')).toEqual(['1 web.1 Running new', '2 web.2 Failed past']);
+  });
+
+  test('a failed global task folds once its node is no longer meant to run one', () => {
+    const global = service('s-web', 'web', { mode: 'global', desired: 1, running: 1 });
+    const tasks = [task('a', 'web', 0, 'n1'), past('b', 0, 1, 'failed')];
+    expect(words(viewOf({ services: [global], tasks }), 'w')).toEqual(['+1']);
   });
 });
 

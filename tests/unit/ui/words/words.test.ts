@@ -26,8 +26,8 @@ const names = (text: string, name = /\{(\w+)[|}]/g): string[] =>
   [...new Set([...text.matchAll(name)].map((match) => match[1]!))].sort();
 
 test('values and numbers are filled in', () => {
-  expect(fill(en.common.tasks, { n: 1 })).toBe('1 task');
-  expect(fill(en.common.tasks, { n: 3 })).toBe('3 tasks');
+  expect(fill(en.common.pastTasks, { n: 1 })).toBe('1 past task');
+  expect(fill(en.common.pastTasks, { n: 3 })).toBe('3 past tasks');
   expect(fill(ko.common.updated, { all: 4, done: 1 })).toBe('새 태스크 4개 중 1개 실행 중');
   expect(fill('{missing}', {})).toBe('{missing}');
 });

@@ -95,7 +95,7 @@ export class RequestFilter {
     if (hops.length < 2) return false;
     if (from === 'browser' || from in view.hosts) return true;
     // Simulated users keep the containers busy, whatever the learner does.
-    if (view.traffic) return false;
+    if (view.traffic ?? view.visitors) return false;
     if (Object.values(view.terminals).some(({ idle }) => !idle)) return true;
     const key = `${to}:${port} ${outcome}`;
     if (this.#seen?.has(key) !== false) return false;

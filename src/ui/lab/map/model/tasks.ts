@@ -2,7 +2,6 @@ import type { HostView, NodeView, ServiceView, TaskView, View } from '../../../.
 import type { GlyphName } from '../../../controls/status.tsx';
 import type { Messages } from '../../../words/index.ts';
 import { isCut } from './faults.ts';
-import { sharedPrefixes } from './names.ts';
 import { imageName, isUpdating } from './services.ts';
 
 /* The tasks of a swarm as the site shows them. */
@@ -17,8 +16,6 @@ export interface TaskRow {
   task: TaskView | undefined;
   /** `web.1`; a global service's own name. */
   name: string;
-  /** The start of the name that other services have too, such as that of their stack. */
-  prefix: string;
   /** The slot in the hexagon; `G` for a global service. */
   label: string;
   image: string;
@@ -26,6 +23,8 @@ export interface TaskRow {
   word: string;
   /** `pending`: the task should run, but does not. */
   look: 'new' | 'old' | 'pending' | 'past';
+  /** The lab's time from which the task is only history, and is folded away: see `foldTime`. */
+  foldsAt: number;
 }
 
 const endedStates = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
@@ -82,7 +81,26 @@ function stateOf(
 const isMember = (host: HostView | undefined, node: NodeView): boolean =>
   host?.swarm.state === 'active' && host.swarm.nodeId === node.id;
 
-function rowOf(view: View, task: TaskView, prefix: string, words: TaskWords): TaskRow {
+/** A slot has recovered from a failure once its new task has run for this long. A crash loop never gets there. */
+const recoveryTime = 10_000_000;
+
+/**
+ * When a past task stops saying anything about the present. Until then it explains why its slot isn't working, or its
+ * container may still be running.
+ * @param slot all tasks of its slot, newest first
+ */
+function foldTime(task: TaskView, slot: readonly TaskView[], service: ServiceView | undefined): number {
+  if (!endedStates.has(task.state)) return Infinity;
+  if (task.state === 'shutdown' || task !== slot.find((each) => isPast(each) && endedStates.has(each.state))) return 0;
+  const present = slot.find((each) => !isPast(each));
+  if (!present) return service && service.running < service.desired ? Infinity : 0;
+  return present.state === 'running' ? present.since + recoveryTime : present.state === 'complete' ? 0 : Infinity;
+}
+
+/** The tasks of a global service have no slot, and replace each other on their node. */
+const slotOf = ({ serviceId, slot, nodeId }: TaskView): string => `${serviceId} ${slot || nodeId}`;
+
+function rowOf(view: View, task: TaskView, words: TaskWords, slot: readonly TaskView[]): TaskRow {
   const service = view.swarm?.services[task.serviceId];
   const global = task.slot === 0;
   const state = stateOf(view, task, view.swarm?.nodes[task.nodeId], words);
@@ -92,25 +110,25 @@ function rowOf(view: View, task: TaskView, prefix: string, words: TaskWords): Ta
     serviceId: task.serviceId,
     task,
     name: global ? task.serviceName : `${task.serviceName}.${task.slot}`,
-    prefix,
     label: global ? 'G' : String(task.slot),
     image: imageName(task.image),
     ...state,
     look: isPast(task) ? 'past' : isWanted ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new',
+    foldsAt: isPast(task) ? foldTime(task, slot, service) : Infinity,
   };
 }
 
 /** All tasks: by service in order of creation, then by slot, then the present one before past ones, then newest first. */
 export function taskRows(view: View, words: TaskWords): TaskRow[] {
   const place = new Map(Object.keys(view.swarm?.services ?? {}).map((id, i) => [id, i]));
-  const prefixes = sharedPrefixes(Object.values(view.swarm?.services ?? {}).map(({ name }) => name));
   const rank = (task: TaskView): number => place.get(task.serviceId) ?? place.size;
-  return Object.values(view.swarm?.tasks ?? {})
-    .sort(
-      (a, b) =>
-        rank(a) - rank(b) || a.slot - b.slot || Number(isPast(a)) - Number(isPast(b)) || b.createdAt - a.createdAt,
-    )
-    .map((task) => rowOf(view, task, prefixes.get(task.serviceName) ?? '', words));
+  const tasks = Object.values(view.swarm?.tasks ?? {}).sort(
+    (a, b) =>
+      rank(a) - rank(b) || a.slot - b.slot || Number(isPast(a)) - Number(isPast(b)) || b.createdAt - a.createdAt,
+  );
+  const slots = new Map<string, TaskView[]>();
+  for (const task of tasks) slots.set(slotOf(task), [...(slots.get(slotOf(task)) ?? []), task]);
+  return tasks.map((task) => rowOf(view, task, words, slots.get(slotOf(task))!));
 }
 
 /** Tasks that wait for a node, and slots without a task. */
@@ -122,12 +140,12 @@ export function withoutNode(view: View, words: TaskWords): TaskRow[] {
       serviceId: service.id,
       task: undefined,
       name: `${service.name}.${slot}`,
-      prefix: '',
       label: String(slot),
       image: imageName(service.spec.TaskTemplate.ContainerSpec?.Image ?? ''),
       glyph: 'pending',
       word: words.missing,
       look: 'pending',
+      foldsAt: Infinity,
     })),
   );
   return [...rows.filter(({ task }) => task?.nodeId === ''), ...missing];
@@ -141,15 +159,15 @@ function emptySlots({ id, mode, desired }: ServiceView, rows: readonly TaskRow[]
   return free.slice(0, Math.max(0, desired - taken.size));
 }
 
-/** The number of a host's past tasks that are shown without opening the rest. */
-const pastShown = 2;
+/** Divides a host's tasks into those that matter at the lab's time `now`, and the history. */
+export const fold = (tasks: readonly TaskRow[], now: number): Record<'rows' | 'history', TaskRow[]> => ({
+  rows: tasks.filter(({ foldsAt }) => foldsAt > now),
+  history: tasks.filter(({ foldsAt }) => foldsAt <= now),
+});
 
-/** The tasks of a host without its older past ones, and the number of these. */
-export function fold(rows: readonly TaskRow[]): { rows: readonly TaskRow[]; hidden: number } {
-  const past = rows.filter(({ look }) => look === 'past').sort((a, b) => b.task!.createdAt - a.task!.createdAt);
-  const old = new Set(past.slice(pastShown));
-  return { rows: rows.filter((row) => !old.has(row)), hidden: old.size };
-}
+/** Whether a past task stands directly below its replacement, which is what `\_` means in `docker service ps`. */
+export const followsReplacement = ({ look, task }: TaskRow, above: TaskRow | undefined): boolean =>
+  look === 'past' && above?.task !== undefined && above.look !== 'past' && slotOf(above.task) === slotOf(task!);
 
 /** The most waiting tasks that are listed one by one. */
 const waitingListed = 8;

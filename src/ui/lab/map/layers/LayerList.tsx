@@ -3,6 +3,7 @@ import type { View } from '../../../../lab/index.ts';
 import { networksOf, shownNetwork } from './networks.ts';
 import { publishedPorts, type PublishedPort } from './published-ports.ts';
 import type { Palette } from '../model/services.ts';
+import { PortLink } from '../PortLink.tsx';
 import { useLab } from '../../context.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
 import { mapLayerWords } from '../../../words/sections.ts';
@@ -14,19 +15,13 @@ interface Props {
   t: Messages;
 }
 
-/** What the layers show on the map, in words: each network with its services, each published port with its hosts. */
-export default function LayerLists({ view, palette }: Props): JSX.Element {
-  const { layers, locale } = useLab();
-  const w = mapLayerWords[locale];
-  return (
-    <div class="layer-lists">
-      {layers.shown.value.includes('networks') && <Networks {...{ view, palette, w }} />}
-      {layers.shown.value.includes('ports') && <Ports {...{ view, palette, w }} />}
-    </div>
-  );
+/** What a layer shows on the map, in words: each network with its services, or each published port with its hosts. */
+export default function LayerList({ layer, ...props }: Props & { layer: 'networks' | 'ports' }): JSX.Element {
+  const w = mapLayerWords[useLab().locale];
+  return layer === 'networks' ? <Networks {...props} w={w} /> : <Ports {...props} w={w} />;
 }
 
-interface ListProps extends Omit<Props, 't'> {
+interface ListProps extends Props {
   w: (typeof mapLayerWords)['ko' | 'en'];
 }
 
@@ -63,7 +58,7 @@ function Networks({ view, palette, w }: ListProps): JSX.Element {
   );
 }
 
-function Ports({ view, palette, w }: ListProps): JSX.Element {
+function Ports({ view, palette, t, w }: ListProps): JSX.Element {
   const ports = publishedPorts(view);
   return (
     <section class="strip layer" aria-label={w.ports}>
@@ -71,7 +66,13 @@ function Ports({ view, palette, w }: ListProps): JSX.Element {
       <ul>
         {ports.map((port) => (
           <li key={`${port.service.id} ${port.protocol} ${port.target} ${port.number ?? ''}`}>
-            <b class="mono">{port.number ?? w.anyPort}</b>
+            {port.number === undefined || port.protocol !== 'tcp' ? (
+              <b class="mono">{port.number ?? w.anyPort}</b>
+            ) : (
+              <PortLink address={port.at[0]?.host.address} port={port.number} t={t}>
+                :{port.number}
+              </PortLink>
+            )}
             {port.protocol !== 'tcp' && <span class="mono">/{port.protocol}</span>} →{' '}
             <span class="svc">
               <Hex colour={palette.of(port.service.id)} /> {port.service.name}:{port.target}

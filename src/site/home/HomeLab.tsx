@@ -1,0 +1,109 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { HostSpec } from '../../lab/index.ts';
+import { RichText } from '../../ui/controls/RichText.tsx';
+import { Icon } from '../../ui/controls/icons.tsx';
+import { island, LabPlaceholder, useLab } from '../../ui/lab/context.tsx';
+import { LiveRegion } from '../../ui/lab/LiveRegion.tsx';
+import { Shortcuts } from '../../ui/lab/Shortcuts.tsx';
+import { Terminals } from '../../ui/lab/terminal/Terminals.tsx';
+import { Tip } from '../../ui/lab/terminal/Tip.tsx';
+import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
+import { UpperPanes } from '../../ui/lab/UpperPanes.tsx';
+import { ShareLab } from '../../ui/sharing/ShareLab.tsx';
+import { fill, type Locale } from '../../ui/words/index.ts';
+import type { homeWords } from '../../ui/words/sections.ts';
+import { sceneOf, type Scene } from './power-cut.ts';
+
+const suggestions = ['docker service ps shop', 'docker service update --image demo/web:1.1 shop'];
+
+interface Props {
+  locale: Locale;
+  hosts: readonly HostSpec[];
+  words: (typeof homeWords)['en']['demo'];
+  /** The scene of a new lab, and its map. They're shown until the lab is ready. */
+  first: Scene;
+  picture?: ComponentChildren;
+}
+
+/** The home page's running swarm: the map, a caption with one button, and a terminal on request. */
+function HomeLab(props: Props): JSX.Element {
+  return (
+    <LabPlaceholder locale={props.locale} hosts={props.hosts}>
+      <Parts {...props} />
+    </LabPlaceholder>
+  );
+}
+
+export default island(HomeLab);
+
+function Parts({ hosts, words, first, picture }: Props): JSX.Element {
+  const { t } = useLab();
+  return (
+    <>
+      <UpperPanes t={t} picture={<div class="picture">{picture}</div>} />
+      <Caption words={words} first={first} />
+      <Terminals t={t}>
+        <Tip t={t} />
+        <div class="try needs-js">
+          <span class="faint">{words.suggestions}</span>
+          {suggestions.map((command) => (
+            <button type="button" key={command} class="btn s" data-run={command} data-host={hosts[0]!.name}>
+              {command}
+            </button>
+          ))}
+        </div>
+      </Terminals>
+      <TimeBar t={t}>
+        <ShareLab t={t} />
+      </TimeBar>
+      <Shortcuts t={t} />
+      <LiveRegion />
+    </>
+  );
+}
+
+/** Says what is happening. `command-buttons.ts` handles the power button, even if it's pressed before the lab is ready. */
+function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element {
+  const { lab, drawn, layout, t } = useLab();
+  const view = lab.phase.is === 'opening' || lab.phase.is === 'preparing' ? undefined : drawn.view;
+  const { name, host, switches } = view ? sceneOf(view) : first;
+  const isOff = switches !== undefined && view?.hosts[switches]?.powered === false;
+  // Whatever needs the terminal reveals it as it does on a phone: a skip link, for example.
+  const hasTerminal = layout.phoneView.value === 'terminal';
+  const { isPaused } = lab.time;
+  return (
+    <div class="caption">
+      <p aria-live="polite">
+        <RichText text={fill(words.scenes[name], { host })} />
+      </p>
+      <button
+        type="button"
+        class={`btn needs-js ${isOff ? '' : 'primary'}`}
+        data-power={switches}
+        aria-disabled={switches === undefined && name !== 'changed'}
+        onClick={() => name === 'changed' && lab.restart()}
+      >
+        {name === 'changed' ? t.restart : isOff ? words.turnOn : words.cut}
+      </button>
+      <button
+        type="button"
+        class="btn quiet needs-js opens-terminal"
+        aria-expanded={hasTerminal}
+        onClick={() => layout.showView(hasTerminal ? 'map' : 'terminal')}
+      >
+        {hasTerminal ? words.hideTerminal : words.openTerminal}
+      </button>
+      {!hasTerminal && (
+        <button
+          type="button"
+          class="btn quiet icon needs-js"
+          aria-label={isPaused ? t.resume : t.pause}
+          title={isPaused ? t.resume : t.pause}
+          onClick={() => lab.time.setPaused(!isPaused)}
+        >
+          <Icon name={isPaused ? 'play' : 'pause'} />
+        </button>
+      )}
+    </div>
+  );
+}

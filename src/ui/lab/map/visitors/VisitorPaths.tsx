@@ -1,0 +1,129 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { View, VisitView } from '../../../../lab/index.ts';
+import type { Messages } from '../../../words/index.ts';
+import { useLab } from '../../context.tsx';
+import { publishedPorts } from '../layers/published-ports.ts';
+import type { HostRow } from '../model/hosts.ts';
+import { PortLink } from '../PortLink.tsx';
+import { Dots } from './dots.ts';
+import { MapGeometry } from './map-geometry.ts';
+import { pathData, routeOf, toPort, toTarget, type Point } from './routes.ts';
+import { taskAt } from './visits.ts';
+
+interface Props {
+  /** It must have visitors. */
+  view: View;
+  hosts: readonly HostRow[];
+  t: Messages;
+}
+
+/**
+ * The way of the visitors into the cluster, above the map's hosts: the port on each host, the routing mesh, and lines to
+ * the tasks that get their requests, with a dot for each request.
+ */
+export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
+  const { lab } = useLab();
+  const { port, entries, recent } = view.visitors!;
+  const published = publishedPorts(view).find(
+    ({ protocol, number, at }) => protocol === 'tcp' && (number === port || at.some((open) => open.number === port)),
+  );
+  const entrance = useRef<HTMLDivElement>(null);
+  const dots = useRef<Dots>();
+  const [width, setWidth] = useState(0);
+
+  useEffect(() => {
+    const observer = new ResizeObserver(([entry]) => {
+      dots.current?.clear();
+      setWidth(entry!.contentRect.width);
+    });
+    observer.observe(entrance.current!);
+    return () => observer.disconnect();
+  }, []);
+
+  // Tasks move whenever the map is drawn, so the lines are measured each time.
+  useLayoutEffect(() => {
+    const element = entrance.current!;
+    // A phone doesn't lay out the map while it shows the text or the terminal.
+    if (width === 0) return undefined;
+    const map = new MapGeometry(element);
+    drawLines(element, map, view, hosts, published?.service.id);
+    const route = ({ entry, stops }: VisitView): Point[] =>
+      routeOf(
+        map,
+        entry,
+        stops.flatMap((stop) => map.target(stop.host, taskAt(view, stop)?.id) ?? []),
+      );
+    const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
+    return lab.clock.subscribe((clock) => {
+      if (clock && lab.isReady) flying.show(recent, Math.max(clock.now, view.clock.now), clock.rate, route);
+      else flying.clear();
+    });
+  });
+
+  return (
+    <div class="entrance" ref={entrance}>
+      <svg aria-hidden="true">
+        <path class="working" />
+        <path class="broken" />
+      </svg>
+      <i class="source" />
+      <div class="doors">
+        {hosts.map(({ name, address, node }) => {
+          const isOpen = published ? published.at.some(({ host }) => host.name === name) : false;
+          return (
+            <span key={name}>
+              {(node !== undefined || entries.includes(name)) && (
+                <span data-entry={name}>
+                  <PortLink address={isOpen ? address : undefined} port={port} t={t}>
+                    <span class="network">{address.replace(/\.\d+$/, '')}</span>
+                    {/\.\d+$/.exec(address)?.[0]}
+                    <span class="number">:{port}</span>
+                  </PortLink>
+                </span>
+              )}
+            </span>
+          );
+        })}
+      </div>
+      <div class={published?.mode === 'ingress' ? 'mesh' : 'mesh absent'}>{t.visitors.mesh}</div>
+      <div class="dots" aria-hidden="true" />
+    </div>
+  );
+}
+
+/** A line stays broken for this many requests after one has failed there. */
+const brokenFor = 6;
+
+/** Draws a line to each port in use and each task that serves the visitors, and a broken one where requests have just failed. */
+function drawLines(
+  entrance: HTMLElement,
+  map: MapGeometry,
+  view: View,
+  hosts: readonly HostRow[],
+  serviceId: string | undefined,
+): void {
+  const lines: Record<'working' | 'broken', Point[][]> = { working: [], broken: [] };
+  const { entries, recent } = view.visitors!;
+  const failing = recent
+    .slice(-brokenFor)
+    .flatMap(({ failure, stops: [stop] }) => (failure && stop ? [taskAt(view, stop)?.id] : []));
+  const hasMesh = !entrance.querySelector('.mesh.absent');
+  for (const { name, tasks, host } of hosts) {
+    const port = entries.includes(name) ? map.ports.get(name) : undefined;
+    const inlet = port && { x: port.x, y: map.mesh };
+    if (port)
+      lines[host.powered ? 'working' : 'broken'].push([...toPort(map.source, port), ...(hasMesh ? [inlet!] : [])]);
+    for (const { id, task, glyph } of tasks) {
+      const isServing = task?.serviceId === serviceId && glyph === 'running' && task?.desiredState === 'running';
+      if (!isServing && !failing.includes(id)) continue;
+      const start = !hasMesh && port ? [port, inlet!] : [];
+      lines[failing.includes(id) ? 'broken' : 'working'].push([...start, ...toTarget(map.mesh, map.target(name, id)!)]);
+    }
+  }
+  for (const [kind, all] of Object.entries(lines)) {
+    const path = entrance.querySelector(`path.${kind}`)!;
+    const data = pathData(all);
+    if (path.getAttribute('d') !== data) path.setAttribute('d', data);
+  }
+}

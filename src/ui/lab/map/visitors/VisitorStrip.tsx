@@ -1,0 +1,67 @@
+import { useEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { View } from '../../../../lab/index.ts';
+import { fill, type Messages } from '../../../words/index.ts';
+import { useLab } from '../../context.tsx';
+import type { Palette } from '../model/services.ts';
+import { marksShown, sentenceOf, summarize, versionName, type Version, type VisitSummary } from './visits.ts';
+
+interface Props {
+  view: View;
+  palette: Palette;
+  t: Messages;
+}
+
+/** Failures count as over once this many requests in a row have been answered. */
+const answersToRecover = 10;
+
+/** One mark for each of the visitors' latest requests: hollow for an old version, solid for the current one, or a cross. */
+export function VisitorStrip({ view, palette, t }: Props): JSX.Element | null {
+  const summary = summarize(view);
+  useFailureAnnouncements(summary, t);
+  const { visitors } = view;
+  if (!visitors || visitors.state === 'waiting') return null;
+  const { marks, versions, failures, failed } = summary;
+  const w = t.visitors;
+  const look = ({ serviceId, isOld }: Version) => {
+    const colour = serviceId === undefined ? 'accent' : `svc-${palette.of(serviceId)}`;
+    return { class: isOld ? 'old' : undefined, style: `--mark: var(--${colour})` };
+  };
+  const [kind] = failures.size === 1 ? failures.keys() : [];
+  return (
+    <div class="visits" role="group" aria-label={w.title}>
+      <b aria-hidden="true">{w.title}</b>
+      <span class="tape" aria-hidden="true" style={{ '--marks': marksShown }}>
+        {marks.map(({ id, version }) => (version ? <i key={id} {...look(version)} /> : <i key={id} class="bad" />))}
+      </span>
+      <span class="key" aria-hidden="true">
+        {failed > 0 ? (
+          <span class="failed">{fill(kind ? w.counts[kind] : w.failed, { n: failed })}</span>
+        ) : (
+          <span>{fill(visitors.failed > 0 ? w.failedEarlier : w.failed, { n: visitors.failed })}</span>
+        )}
+        {versions.map((version, i) => (
+          <span key={i}>
+            <i {...look(version)} />
+            {versionName(version, versions, t)}
+          </span>
+        ))}
+      </span>
+      <p class="sentence">{sentenceOf(view, summary, t)}</p>
+      {visitors.state === 'resting' && <p>{w.resting}</p>}
+    </div>
+  );
+}
+
+/** Tells screen readers when requests start to fail, and when they work again. */
+function useFailureAnnouncements({ marks }: VisitSummary, t: Messages): void {
+  const { announcer } = useLab();
+  const isFailing = marks.slice(-answersToRecover).some(({ version }) => !version);
+  const announced = useRef(isFailing);
+  const hasMarks = marks.length > 0;
+  useEffect(() => {
+    if (announced.current !== isFailing && hasMarks)
+      announcer.say(isFailing ? t.visitors.failing : t.visitors.recovered);
+    announced.current = isFailing;
+  }, [announcer, isFailing, hasMarks, t]);
+}

@@ -1,0 +1,96 @@
+import type { TaskView, TrafficFailure, View, VisitStop, VisitView } from '../../../../lab/index.ts';
+import { fill, type Messages } from '../../../words/index.ts';
+import { isUpdating, shortImageName } from '../model/services.ts';
+
+/* The visitors' latest requests, as the strip shows them and as a sentence tells them. */
+
+/** The number of marks on the strip: half a minute of requests. */
+export const marksShown = 60;
+
+/** What has answered some of the requests. */
+export interface Version {
+  /** The tag of its image, or the image's name if it has none. */
+  readonly name: string;
+  /** Undefined for a standalone container, or a service that has been removed. */
+  readonly serviceId: string | undefined;
+  /** Whether the service has moved on to another spec. */
+  readonly isOld: boolean;
+  /** The tasks or standalone containers that answered, once for each request. */
+  readonly answeredBy: string[];
+}
+
+export interface VisitSummary {
+  /** Oldest first. A request has either a version or a failure. */
+  readonly marks: readonly { readonly id: number; readonly version?: Version }[];
+  /** In the order of their first answers. */
+  readonly versions: readonly Version[];
+  readonly failures: ReadonlyMap<TrafficFailure, number>;
+  readonly failed: number;
+}
+
+/** The task at a stop. If it never accepted the connection, only its address tells which one it is. */
+export function taskAt({ swarm }: View, { taskId, address }: VisitStop): TaskView | undefined {
+  if (address === undefined) return swarm?.tasks[taskId ?? ''];
+  const hasAddress = ({ networks, state }: TaskView): boolean =>
+    state === 'running' && networks.some(({ addresses }) => addresses.some((each) => each.startsWith(`${address}/`)));
+  return Object.values(swarm?.tasks ?? {}).find(hasAddress);
+}
+
+function versionOf(view: View, { stops }: VisitView): Omit<Version, 'answeredBy'> {
+  const { image = '', service: name, taskId = '' } = stops.at(-1) ?? {};
+  const service = Object.values(view.swarm?.services ?? {}).find((each) => each.name === name);
+  const task = view.swarm?.tasks[taskId];
+  const { repository, tag } = shortImageName(image);
+  // Some changes of a spec, such as a constraint that the node meets, leave a task in place.
+  const isReplaced = task && !task.upToDate && (task.desiredState !== 'running' || isUpdating(service));
+  const wanted = service?.spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, '') ?? image;
+  return {
+    name: tag === ':latest' || tag === '' ? repository : tag.slice(1),
+    serviceId: service?.id,
+    isOld: isReplaced === true || wanted !== image,
+  };
+}
+
+export function summarize(view: View): VisitSummary {
+  const versions = new Map<string, Version>();
+  const failures = new Map<TrafficFailure, number>();
+  const marks = (view.visitors?.recent ?? []).slice(-marksShown).map((visit) => {
+    const { id, failure, stops, entry } = visit;
+    if (failure) {
+      failures.set(failure, (failures.get(failure) ?? 0) + 1);
+      return { id };
+    }
+    const found = versionOf(view, visit);
+    const key = Object.values(found).join(' ');
+    const version = versions.get(key) ?? { ...found, answeredBy: [] };
+    versions.set(key, version);
+    version.answeredBy.push(stops.at(-1)?.taskId ?? stops.at(-1)?.host ?? entry);
+    return { id, version };
+  });
+  const failed = [...failures.values()].reduce((sum, n) => sum + n, 0);
+  return { marks, versions: [...versions.values()], failures, failed };
+}
+
+/** A version's name, which says whether it's the old or the new one if both have the same image. */
+export function versionName(version: Version, all: readonly Version[], t: Messages): string {
+  const hasTwin = all.some(({ name, isOld }) => name === version.name && isOld !== version.isOld);
+  return hasTwin ? `${version.name} (${version.isOld ? t.oldVersion : t.newVersion})` : version.name;
+}
+
+/** What the strip and the moving dots show, in one sentence. */
+export function sentenceOf(view: View, { marks, versions, failures }: VisitSummary, t: Messages): string {
+  const { port = 0, entries = [] } = view.visitors ?? {};
+  const w = t.visitors;
+  const answers = versions.map((version) => {
+    const { answeredBy } = version;
+    const values = {
+      n: answeredBy.length,
+      tasks: new Set(answeredBy).size,
+      version: versionName(version, versions, t),
+    };
+    return fill(w.answered, values);
+  });
+  const parts = [...answers, ...[...failures].map(([kind, n]) => fill(w.failures[kind], { n }))];
+  const outcomes = parts.join(', ');
+  return marks.length === 0 ? '' : fill(w.sentence, { n: marks.length, port, hosts: entries.length, outcomes });
+}

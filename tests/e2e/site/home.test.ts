@@ -1,0 +1,88 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../axe.ts';
+import { test } from '../fixtures.ts';
+import { hold } from '../hold.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+const { demo } = homeWords.en;
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
+const isLive = (page: Page): Promise<void> => expect(page.locator('.picture')).toHaveCount(0);
+
+/** Where each dot is, and whether it's moving. */
+const dots = (page: Page): Promise<string[]> =>
+  page.locator('.dots i').evaluateAll((all) => all.map((dot) => dot.getAnimations()[0]?.playState ?? 'gone'));
+
+test('visitors keep getting answers through a power cut, and the captions follow the cluster', async ({ page }) => {
+  await page.goto('/en/');
+  await isLive(page);
+  const caption = page.locator('.caption p');
+  await expect.poll(() => dots(page)).toContain('running');
+  await button(page, en.pause).click();
+  await expect.poll(async () => [...new Set(await dots(page))]).toEqual(['paused']);
+
+  // While the lab is paused, a caption that came from a timer would move on.
+  await button(page, demo.cut).click();
+  await expect(caption).toContainText("the manager doesn't know yet");
+  await page.evaluate(() => document.labPage!.lab.time.setSpeed(10));
+  await expect(page.locator('.visits .key')).toContainText('failed');
+  await expect(caption).toContainText('nobody had to step in');
+  await button(page, demo.turnOn).click();
+  await expect(caption).toContainText("Swarm doesn't move healthy containers");
+  await expect(runningTasks(page)).toHaveCount(3);
+  await expect(page.locator('.map .why')).toHaveCount(0);
+
+  await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();
+  await expect(page.getByRole('tabpanel', { name: en.browser })).toContainText('web 1.0');
+});
+
+test('with reduced motion, a sentence takes the place of the dots', { tag: '@full' }, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/en/');
+  await isLive(page);
+  await button(page, demo.cut).click();
+  await expect(page.locator('.visits .sentence')).toHaveText(
+    /^Of the last 60 requests to port 8080 on 2 hosts, \d+ were answered by 3 containers running 1\.0, \d timed out\.$/,
+  );
+  expect((await page.locator('.visits .sentence').boundingBox())!.width).toBeGreaterThan(300);
+  expect(await dots(page)).toEqual([]);
+  expect(await violations(page)).toEqual([]);
+});
+
+for (const [name, size] of Object.entries({
+  desktop: { width: 1440, height: 900 },
+  phone: { width: 390, height: 844 },
+}))
+  test(`the page draws the cluster that its lab then has: ${name}`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize(size);
+    const release = await hold(page, /\.js$/);
+    await page.goto('/en/', { waitUntil: 'commit' });
+    await expect(runningTasks(page)).toHaveCount(3);
+    const words = (): Promise<string[]> => page.locator('.map:visible, .caption').allInnerTexts();
+    const drawn = await words();
+    await release();
+    await isLive(page);
+    expect(await words()).toEqual(drawn);
+
+    // A learner who returns gets the saved lab instead of the picture.
+    await button(page, demo.openTerminal).click();
+    const terminal = new HostTerminal(page, 'swarm-manager');
+    await terminal.screen.scrollIntoViewIfNeeded();
+    await page.evaluate(() => document.labPage!.terminals.runCommand('swarm-manager', 'docker service scale shop=9'));
+    await expect(runningTasks(page)).toHaveCount(9);
+    await page.reload({ waitUntil: 'domcontentloaded' });
+    expect(await page.locator('.picture').isVisible()).toBe(false);
+    await expect(runningTasks(page)).toHaveCount(9);
+    await button(page, en.restart).click();
+    await expect(button(page, demo.cut)).toBeVisible();
+  });
+
+test('a suggested command releases a new version to the visitors', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/en/');
+  await button(page, demo.openTerminal).click();
+  await page.getByRole('button', { name: /^docker service update/ }).click();
+  await expect(page.locator('.visits .key')).toContainText('1.1');
+  await expect(page.locator('.tape .old').first()).toBeVisible();
+});
