@@ -12,15 +12,15 @@ make:
         - docker config create registry-config config.yml
       unmet: { config: registry-config, contains: 'level: debug' }
       message:
-        en: 'The registry-config config doesn''t contain "level: debug".'
-        ko: '컨피그 registry-config의 내용에 level: debug가 없어요.'
+        en: "The config registry-config doesn't contain level: debug."
+        ko: 'registry-config 컨피그의 내용에 level: debug가 없어요.'
     - actions:
         - sed -i s/info/debug/ config.yml
         - docker secret create registry-config config.yml
       unmet: { config: registry-config, contains: 'level: debug' }
       message:
         en: There's no config named registry-config.
-        ko: 컨피그 registry-config가 없어요.
+        ko: registry-config 컨피그가 없어요.
   expects:
     - run: "sed -i 's/level: .*/level: info/' config.yml; docker config inspect --pretty registry-config"
       stdout: |2
@@ -63,14 +63,14 @@ use:
       unmet: { service: yml_registry, running: 1 }
       message:
         en: There's no service named yml_registry.
-        ko: 서비스 yml_registry가 없어요.
+        ko: yml_registry 서비스가 없어요.
       diagnosis: blank-after-comma
     - actions:
         - docker service create -d --name yml_registry --config registry-config registry:2.6
       unmet: { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
       message:
-        en: /etc/docker/registry/config.yml isn't mounted in yml_registry.
-        ko: yml_registry에서 /etc/docker/registry/config.yml을 찾을 수 없어요.
+        en: yml_registry doesn't mount registry-config at /etc/docker/registry/config.yml yet.
+        ko: yml_registry의 /etc/docker/registry/config.yml에 아직 registry-config가 마운트되지 않았어요.
   expects:
     - at: start
       run: docker service create --name yml_registry -p 5000:5000 --config source=registry-config, target=/etc/docker/registry/config.yml registry:2.6
@@ -106,8 +106,8 @@ replace:
         - docker config create registry-config config.yml
       unmet: { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'level: warn' }
       message:
-        en: '/etc/docker/registry/config.yml in yml_registry doesn''t contain "level: warn".'
-        ko: 'yml_registry의 /etc/docker/registry/config.yml에 level: warn이 없어요.'
+        en: "/etc/docker/registry/config.yml in yml_registry doesn't contain level: warn yet."
+        ko: 'yml_registry의 /etc/docker/registry/config.yml 파일에 아직 level: warn이 없어요.'
       diagnosis: data-is-fixed
     - actions:
         - file: /root/config.yml
@@ -115,8 +115,8 @@ replace:
         - docker config create registry-config-v2 config.yml
       unmet: { service: yml_registry, config: registry-config-v2, target: /etc/docker/registry/config.yml }
       message:
-        en: yml_registry mounts registry-config at /etc/docker/registry/config.yml, but it should mount registry-config-v2.
-        ko: yml_registry의 /etc/docker/registry/config.yml에 registry-config가 마운트돼 있어요. registry-config-v2여야 해요.
+        en: yml_registry mounts registry-config at /etc/docker/registry/config.yml, not registry-config-v2.
+        ko: yml_registry의 /etc/docker/registry/config.yml에 registry-config-v2 대신 registry-config가 마운트돼 있어요.
   expects:
     - run: docker config create registry-config config.yml
       stderr: config registry-config already exists
@@ -149,16 +149,16 @@ everywhere:
         - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
       unmet: { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
       message:
-        en: /usr/share/nginx/html/index.html in site doesn't contain "hello".
-        ko: site의 /usr/share/nginx/html/index.html에 hello가 없어요.
+        en: /usr/share/nginx/html/index.html in site doesn't contain hello yet.
+        ko: site의 /usr/share/nginx/html/index.html 파일에 아직 hello가 없어요.
     - actions:
         - echo hello | docker config create page -
         - docker service create --name site -p 8080:80 --config source=page,target=/usr/share/nginx/html/index.html nginx
         - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
       unmet: { requests: site, answered-by: 3 }
       message:
-        en: So far, 1 task in site responded.
-        ko: 지금까지 응답한 site의 태스크가 1개예요.
+        en: So far, 1 site task has answered, and you need 3.
+        ko: 지금까지 site의 태스크 1개가 응답했어요. 3개가 응답해야 해요.
   expects:
     - run: for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
       stdout: |

@@ -8,14 +8,14 @@ once:
         - docker service create -d --name migrate alpine sh -c 'echo migrating; sleep 2'
       unmet: { service: migrate, mode: replicated-job }
       message:
-        en: migrate is in replicated mode.
-        ko: migrate의 모드가 replicated예요.
+        en: migrate is in replicated mode, but it should be replicated-job.
+        ko: migrate는 replicated 모드예요. replicated-job 모드여야 해요.
     - actions:
         - docker service create -d --name migrate --mode replicated-job alpine false
       unmet: { service: migrate, completed: 1 }
       message:
-        en: migrate has completed 0 of 1 run.
-        ko: migrate가 1회 중 0회 완료됐어요.
+        en: No migrate task has completed yet.
+        ko: 완료된 migrate 태스크가 아직 없어요.
   expects:
     - run: docker service ls --format '{{.Mode}} {{.Replicas}}'
       stdout: |
@@ -41,8 +41,8 @@ batch:
         - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
       unmet: { service: batch, completed: 5 }
       message:
-        en: batch has completed 2 of 5 runs.
-        ko: batch가 5회 중 2회 완료됐어요.
+        en: 2 of 5 batch tasks have completed.
+        ko: batch의 태스크 5개 중 2개가 완료됐어요.
   expects:
     - run: docker service ls -f name=batch --format '{{.Replicas}}'
       stdout: |
@@ -57,15 +57,15 @@ per-node:
         - docker service create -d --name sweep --mode replicated-job --replicas 3 alpine hostname
       unmet: { service: sweep, mode: global-job }
       message:
-        en: sweep is in replicated-job mode.
-        ko: sweep의 모드가 replicated-job이에요.
+        en: sweep is in replicated-job mode, but it should be global-job.
+        ko: sweep은 replicated-job 모드예요. global-job 모드여야 해요.
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service create -d --name sweep --mode global-job alpine hostname
       unmet: { service: sweep, completed: 3 }
       message:
-        en: sweep has completed 2 of 3 runs.
-        ko: sweep이 3회 중 2회 완료됐어요.
+        en: 2 of 3 sweep tasks have completed.
+        ko: sweep의 태스크 3개 중 2개가 완료됐어요.
   expects:
     - run: docker service ps --format '{{.Node}} {{.DesiredState}}' sweep | sort
       stdout: |
@@ -84,13 +84,13 @@ again:
       unmet: { service: migrate, reruns: '>= 1' }
       message:
         en: migrate hasn't been rerun yet.
-        ko: migrate가 아직 다시 실행되지 않았어요.
+        ko: migrate를 아직 다시 실행하지 않았어요.
     - actions:
         - docker service rollback migrate
       unmet: { service: migrate, reruns: '>= 1' }
       message:
         en: migrate hasn't been rerun yet.
-        ko: migrate가 아직 다시 실행되지 않았어요.
+        ko: migrate를 아직 다시 실행하지 않았어요.
   expects:
     - run: docker service ls -f name=migrate --format '{{.Replicas}}'
       stdout: |

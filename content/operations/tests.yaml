@@ -8,8 +8,8 @@ events:
         - docker service ls
       unmet: which
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
     - actions:
         - docker events --since 1m --until 0s --filter type=service
       unmet: howMany
@@ -38,7 +38,7 @@ logs:
       unmet: { tasks: web, replaced-on: swarm-manager }
       message:
         en: The faulty web task is still running.
-        ko: web의 비정상 태스크가 아직 실행 중이에요.
+        ko: 고장 난 web 태스크가 아직 실행 중이에요.
   expects:
     - at: start
       run: docker service logs web 2>&1 | grep -c '@swarm-manager .* directory index of .* is forbidden'
@@ -62,15 +62,15 @@ why:
         - docker service update -d --force report
       unmet: { service: report, running: 1 }
       message:
-        en: report has 0 of 1 task running.
-        ko: report의 태스크 1개 중 0개가 실행 중이에요.
+        en: No report task is running.
+        ko: 실행 중인 report 태스크가 없어요.
     - actions:
         - docker service scale -d report=0
         - docker service scale -d report=1
       unmet: { service: report, running: 1 }
       message:
-        en: report has 0 of 1 task running.
-        ko: report의 태스크 1개 중 0개가 실행 중이에요.
+        en: No report task is running.
+        ko: 실행 중인 report 태스크가 없어요.
   expects:
     - at: start
       run: docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' report | sed 's/^Pending [^"]*//'
@@ -86,14 +86,14 @@ history:
         - docker swarm update --task-history-limit 3
       unmet: { swarm: { task-history-limit: 2 } }
       message:
-        en: The task history limit is still 3.
-        ko: 태스크 기록 한도가 아직 3이에요.
+        en: The task history limit is 3, but it should be 2.
+        ko: 태스크 기록 한도는 지금 3이에요. 2여야 해요.
     - actions:
         - docker container prune -f
       unmet: { swarm: { task-history-limit: 2 } }
       message:
-        en: The task history limit is still 5.
-        ko: 태스크 기록 한도가 아직 5예요.
+        en: The task history limit is 5, but it should be 2.
+        ko: 태스크 기록 한도는 지금 5예요. 2여야 해요.
   expects:
     - run: docker info --format '{{.Swarm.Cluster.Spec.Orchestration.TaskHistoryRetentionLimit}}'
       stdout: |
@@ -135,8 +135,8 @@ autolock:
         - echo SWMKEY-1-AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA | docker swarm unlock
       unmet: { swarm: { leader: true } }
       message:
-        en: The swarm has no leader yet.
-        ko: 스웜에 아직 리더가 없어요.
+        en: The swarm has no leader right now.
+        ko: 지금은 스웜에 리더가 없어요.
   expects:
     - at: start
       run: docker swarm update --autolock=true >/dev/null; systemctl restart docker; sleep 2; docker node ls

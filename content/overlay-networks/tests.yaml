@@ -7,14 +7,14 @@ list:
         - docker network ls
       unmet: spanning
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
     - actions:
         - docker network ls
       unmet: gateway
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - run: docker network ls -f name=ingress -f name=docker_gwbridge --format '{{.Name}} {{.Driver}} {{.Scope}}'
       stdout: |
@@ -30,8 +30,8 @@ cards:
         - docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig
       unmet: twice
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth0
       stdout: inet addr:10.0.0.
@@ -49,20 +49,20 @@ create:
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
         en: There's no network named myoverlay.
-        ko: 네트워크 myoverlay가 없어요.
+        ko: myoverlay 네트워크가 없어요.
       diagnosis: colon-after-option
     - actions:
         - docker network create --subnet 10.0.9.0/24 myoverlay
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
-        en: The myoverlay network's driver is bridge.
-        ko: 네트워크 myoverlay의 driver가 bridge예요.
+        en: The myoverlay network's driver is bridge, but it should be overlay.
+        ko: myoverlay 네트워크의 드라이버가 bridge예요. overlay여야 해요.
     - actions:
         - docker network create -d overlay myoverlay
       unmet: { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
       message:
-        en: The myoverlay network's subnet is 10.0.1.0/24.
-        ko: 네트워크 myoverlay의 subnet이 10.0.1.0/24예요.
+        en: The myoverlay network's subnet is 10.0.1.0/24, but it should be 10.0.9.0/24.
+        ko: myoverlay 네트워크의 서브넷이 10.0.1.0/24예요. 10.0.9.0/24여야 해요.
   expects:
     - run: docker network create --subnet 10.0.9.0/24 -d overlay twin; docker network inspect -f '{{json .IPAM.Config}}' twin
       stdout: |
@@ -86,14 +86,14 @@ attach:
         - docker service create --name api --replicas 2 demo/web:1.0
       unmet: { service: api, network: myoverlay }
       message:
-        en: api isn't attached to myoverlay yet.
+        en: api isn't attached to the myoverlay network yet.
         ko: api가 아직 myoverlay 네트워크에 연결되지 않았어요.
     - actions:
         - docker service create --name api --network myoverlay demo/web:1.0
       unmet: { service: api, running: 2 }
       message:
         en: api is set to run 1 task, but it should run 2.
-        ko: api의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
+        ko: api의 태스크가 1개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
       host: swarm-worker1
@@ -156,8 +156,8 @@ attachable:
         - docker run -d --name probe --network myoverlay alpine sleep 10000
       unmet: { container: probe, on-overlay: true }
       message:
-        en: No standalone container named probe is attached to an overlay network yet.
-        ko: 오버레이 네트워크에 연결된 일반 컨테이너 probe가 아직 없어요.
+        en: No container named probe is attached to an overlay network yet.
+        ko: 오버레이 네트워크에 연결된 probe 컨테이너가 아직 없어요.
       diagnosis: not-attachable
     - actions:
         - docker network create -d overlay --attachable lab

@@ -10,8 +10,8 @@ role:
         - docker service create --name portainer -d -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
       unmet: { service: portainer, constraint: node.role==manager }
       message:
-        en: portainer could also be placed on swarm-worker1.
-        ko: portainer는 swarm-worker1에도 배치될 수 있어요.
+        en: Swarm could still place portainer on swarm-worker1.
+        ko: portainer가 아직 swarm-worker1에도 배치될 수 있어요.
     - actions:
         - docker node update --availability drain swarm-worker1; docker node update --availability drain swarm-worker2
         - docker service create --name portainer -d -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
@@ -21,7 +21,7 @@ role:
       unmet: { service: portainer, running: 1 }
       message:
         en: There's no service named portainer.
-        ko: 서비스 portainer가 없어요.
+        ko: portainer 서비스가 없어요.
       diagnosis: constraint-operator
     - actions:
         - docker service create --name portainer -d --constraint node.rule==manager -p 9000:9000 --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock portainer/portainer-ce
@@ -29,8 +29,8 @@ role:
         - docker service ps --no-trunc portainer
       unmet: { service: portainer, running: 1 }
       message:
-        en: portainer has 0 of 1 task running.
-        ko: portainer의 태스크 1개 중 0개가 실행 중이에요.
+        en: No portainer task is running.
+        ko: 실행 중인 portainer 태스크가 없어요.
       diagnosis: constraints-unmet
   expects:
     - at: start
@@ -63,8 +63,8 @@ label:
         - docker service update -d --constraint-rm node.labels.disk==ssd cache
       unmet: { service: cache, constraint: node.labels.disk==ssd }
       message:
-        en: cache could also be placed on swarm-manager.
-        ko: cache는 swarm-manager에도 배치될 수 있어요.
+        en: Swarm could still place cache on swarm-manager.
+        ko: cache가 아직 swarm-manager에도 배치될 수 있어요.
     - actions:
         - docker node update --label-add disk=ssd swarm-worker1
         - docker service create -d --name cache --constraint node.labels.disk==ssd redis
@@ -77,8 +77,8 @@ label:
         - docker node update --label-add disk=SDD swarm-worker1
       unmet: { service: cache, running: 1 }
       message:
-        en: cache has 0 of 1 task running.
-        ko: cache의 태스크 1개 중 0개가 실행 중이에요.
+        en: No cache task is running.
+        ko: 실행 중인 cache 태스크가 없어요.
   expects:
     - at: start
       run: docker service create -d -q --name cache --constraint node.labels.disk==ssd redis; sleep 3; docker service ps --no-trunc cache
@@ -110,8 +110,8 @@ label-moves:
         - docker service ps --no-trunc cache
       unmet: { service: cache, running: 1 }
       message:
-        en: cache has 0 of 1 task running.
-        ko: cache의 태스크 1개 중 0개가 실행 중이에요.
+        en: No cache task is running.
+        ko: 실행 중인 cache 태스크가 없어요.
       diagnosis: constraints-unmet
   expects:
     - run: docker service ps --no-trunc cache
@@ -132,14 +132,14 @@ spread:
         - docker service create -d --name wide --replicas 6 nginx
       unmet: { tasks: wide, node: swarm-worker2, running: 3 }
       message:
-        en: 'wide tasks per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2.'
-        ko: 'wide의 노드별 태스크 수: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2.'
+        en: swarm-worker2 runs 2 wide tasks, but it should run 3.
+        ko: swarm-worker2에서 실행 중인 wide 태스크가 2개예요. 3개여야 해요.
     - actions:
         - docker service create -d --name wide --replicas 6 --constraint node.labels.rack==r2 nginx
       unmet: { tasks: wide, node: swarm-worker2, running: 3 }
       message:
-        en: 'wide tasks per node: swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6.'
-        ko: 'wide의 노드별 태스크 수: swarm-manager 0 / swarm-worker1 0 / swarm-worker2 6.'
+        en: swarm-worker2 runs 6 wide tasks, but it should run 3.
+        ko: swarm-worker2에서 실행 중인 wide 태스크가 6개예요. 3개여야 해요.
   expects:
     - run: docker service ps --format '{{.Node}}' wide | sort | uniq -c | sed 's/^ *//'
       stdout: |
@@ -160,7 +160,7 @@ max:
         - docker service ps --no-trunc one
       unmet: { service: one, running: all }
       message:
-        en: one has 3 of 4 tasks running.
+        en: 3 of 4 one tasks are running.
         ko: one의 태스크 4개 중 3개가 실행 중이에요.
       diagnosis: node-limit
     - actions:
@@ -184,14 +184,14 @@ reserve:
         - docker service update -d --reserve-memory 64M mem
       unmet: { service: mem, limit-memory: '> 0' }
       message:
-        en: mem has no memory limit.
-        ko: mem에 메모리 제한이 없어요.
+        en: mem has no memory limit yet.
+        ko: mem에 아직 메모리 제한이 없어요.
     - actions:
         - docker service ps --no-trunc mem
       unmet: { service: mem, running: 1 }
       message:
-        en: mem has 0 of 1 task running.
-        ko: mem의 태스크 1개 중 0개가 실행 중이에요.
+        en: No mem task is running.
+        ko: 실행 중인 mem 태스크가 없어요.
       diagnosis: resources-short
   expects:
     - at: start
@@ -210,8 +210,8 @@ on-your-own:
         - docker service create --name report --replicas 4 --placement-pref spread=node.labels.rack nginx
       unmet: { service: report, constraint: node.labels.rack==r1 }
       message:
-        en: report could also be placed on swarm-worker2.
-        ko: report는 swarm-worker2에도 배치될 수 있어요.
+        en: Swarm could still place report on swarm-worker2.
+        ko: report가 아직 swarm-worker2에도 배치될 수 있어요.
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service create --name report --replicas 4 nginx

@@ -14,14 +14,14 @@ three:
         - docker node promote swarm-manager2
       unmet: { swarm: { managers: 3 } }
       message:
-        en: The swarm has 2 managers, with 2 responding.
-        ko: 전체 매니저 2대 중 2대가 응답해요.
+        en: The swarm has 2 managers, but it should have 3.
+        ko: 매니저가 2대예요. 3대여야 해요.
     - actions:
         - docker node update --label-add role=manager swarm-manager2
       unmet: { swarm: { managers: 3 } }
       message:
-        en: The swarm has 1 manager, with 1 responding.
-        ko: 전체 매니저 1대 중 1대가 응답해요.
+        en: The swarm has 1 manager, but it should have 3.
+        ko: 매니저가 1대예요. 3대여야 해요.
   expects:
     - run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'
       stdout: |
@@ -41,19 +41,19 @@ leader-dies:
       unmet: { host: swarm-manager, power: off }
       message:
         en: swarm-manager is still powered on.
-        ko: swarm-manager가 아직 켜져 있어요.
+        ko: swarm-manager의 전원이 아직 켜져 있어요.
     - actions:
         - { power: off, host: swarm-manager2 }
       unmet: { node: swarm-manager, leader: false }
       message:
         en: swarm-manager is still the leader.
-        ko: swarm-manager가 아직 리더예요.
+        ko: 아직 swarm-manager가 리더예요.
     - actions:
         - docker node update --availability drain swarm-manager
       unmet: { node: swarm-manager, leader: false }
       message:
         en: swarm-manager is still the leader.
-        ko: swarm-manager가 아직 리더예요.
+        ko: 아직 swarm-manager가 리더예요.
   expects:
     - host: swarm-manager2
       run: docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | head -1
@@ -81,7 +81,7 @@ no-quorum:
       unmet: { host: swarm-manager3, power: off }
       message:
         en: swarm-manager3 is still powered on.
-        ko: swarm-manager3이 아직 켜져 있어요.
+        ko: swarm-manager3의 전원이 아직 켜져 있어요.
     - actions:
         - host: swarm-worker1
           run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
@@ -96,8 +96,8 @@ no-quorum:
           run: docker ps
       unmet: { port: 80, host: swarm-worker1, answered: 1 }
       message:
-        en: You've had 0 responses from swarm-worker1:80, and you need 1.
-        ko: swarm-worker1:80에서 받은 응답이 0개예요. 1개가 필요해요.
+        en: You haven't had a response from port 80 on swarm-worker1 yet.
+        ko: swarm-worker1의 80번 포트에서 받은 응답이 아직 없어요.
   expects:
     - host: swarm-manager2
       run: docker service scale web=5
@@ -119,8 +119,8 @@ back:
           run: docker node promote swarm-worker1
       unmet: { swarm: { leader: true } }
       message:
-        en: The swarm has no leader yet.
-        ko: 스웜에 아직 리더가 없어요.
+        en: The swarm has no leader right now.
+        ko: 지금은 스웜에 리더가 없어요.
     - actions:
         - host: swarm-manager2
           run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
@@ -158,15 +158,15 @@ two-are-worse:
           run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
       unmet: { node: swarm-manager3, listed: 0 }
       message:
-        en: The node list has 1 row for swarm-manager3, but it should have 0.
-        ko: 노드 목록에 swarm-manager3이 1줄 있어요. 0줄이어야 해요.
+        en: swarm-manager3 is still in the node list.
+        ko: swarm-manager3이 아직 노드 목록에 있어요.
     - actions:
         - host: swarm-manager2
           run: docker node rm --force swarm-manager3
       unmet: { swarm: { leader: true } }
       message:
-        en: The swarm has no leader yet.
-        ko: 스웜에 아직 리더가 없어요.
+        en: The swarm has no leader right now.
+        ko: 지금은 스웜에 리더가 없어요.
   expects:
     - at: start
       host: swarm-manager2
@@ -195,8 +195,8 @@ rebuild:
           run: docker swarm leave --force; docker swarm join --token {worker-token} 192.168.99.104:2377
       unmet: { swarm: { managers: 3 } }
       message:
-        en: The swarm has 2 managers, with 2 responding.
-        ko: 전체 매니저 2대 중 2대가 응답해요.
+        en: The swarm has 2 managers, but it should have 3.
+        ko: 매니저가 2대예요. 3대여야 해요.
     - actions:
         - host: swarm-manager2
           run: docker node promote swarm-worker1

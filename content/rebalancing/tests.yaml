@@ -13,14 +13,14 @@ scale-trick:
         - docker service scale web=6
       unmet: { tasks: web, balanced: true }
       message:
-        en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-        ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        en: web is spread unevenly, with 3 tasks on swarm-worker2 and 0 on swarm-worker1.
+        ko: web의 태스크가 swarm-worker2에는 3개, swarm-worker1에는 0개라서 고르지 않아요.
     - actions:
         - docker service scale web=1
       unmet: { service: web, running: 6 }
       message:
         en: web is set to run 1 task, but it should run 6.
-        ko: web의 태스크 수가 1개로 설정돼 있어요. 6개여야 해요.
+        ko: web의 태스크가 1개로 설정돼 있어요. 6개여야 해요.
     - actions:
         - docker service update --force web
       unmet: web-scaled-fewer
@@ -59,8 +59,8 @@ force:
         - docker service update web
       unmet: { tasks: web, per-active-node: 1 }
       message:
-        en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-        ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+        en: No web task is running on swarm-worker1.
+        ko: swarm-worker1에서 실행 중인 web 태스크가 없어요.
   expects:
     - at: start
       run: docker service ps -q -f desired-state=running web | sort > before; docker service update --force web >/dev/null; docker service ps -q -f desired-state=running web | sort | comm -12 before - | wc -l
@@ -82,8 +82,8 @@ grow-into:
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { tasks: web, node: swarm-worker3, running: '>= 2' }
       message:
-        en: 'web tasks per node: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
-        ko: 'web의 노드별 태스크 수: swarm-manager 2 / swarm-worker1 2 / swarm-worker2 2 / swarm-worker3 0.'
+        en: No web task is running on swarm-worker3.
+        ko: swarm-worker3에서 실행 중인 web 태스크가 없어요.
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
@@ -105,14 +105,14 @@ shrink:
       unmet: { service: web, running: 4 }
       message:
         en: web is set to run 5 tasks, but it should run 4.
-        ko: web의 태스크 수가 5개로 설정돼 있어요. 4개여야 해요.
+        ko: web의 태스크가 5개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker node update --availability drain swarm-worker3
         - docker service scale web=3
       unmet: { service: web, running: 4 }
       message:
         en: web is set to run 3 tasks, but it should run 4.
-        ko: web의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
+        ko: web의 태스크가 3개로 설정돼 있어요. 4개여야 해요.
   expects:
     - run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1}' | tr -d '\n'
       stdout: '1111'

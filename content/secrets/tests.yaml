@@ -10,7 +10,7 @@ make:
       unmet: { secret: my_mysql_password }
       message:
         en: There's no secret named my_mysql_password.
-        ko: 시크릿 my_mysql_password가 없어요.
+        ko: my_mysql_password 시크릿이 없어요.
     - actions:
         - host: swarm-worker1
           run: echo 1q2w3e4r | docker secret create my_mysql_password -
@@ -42,14 +42,14 @@ use:
         - docker service create -d --name mysql -e MYSQL_ROOT_PASSWORD=1q2w3e4r mysql:8.4
       unmet: { service: mysql, password-in-env: false }
       message:
-        en: mysql exposes the password in the MYSQL_ROOT_PASSWORD environment variable.
-        ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 보여요.
+        en: mysql exposes a password in the environment variable MYSQL_ROOT_PASSWORD.
+        ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 그대로 보여요.
     - actions:
         - docker service create -d --name mysql --secret my_mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password mysql:8.4
       unmet: { service: mysql, stable-for: 5s }
       message:
-        en: mysql has 0 of 1 task running.
-        ko: mysql의 태스크 1개 중 0개가 실행 중이에요.
+        en: No mysql task is running.
+        ko: 실행 중인 mysql 태스크가 없어요.
   expects:
     # The real client lists the secrets in a random order.
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
@@ -84,8 +84,8 @@ rotate:
         - printf n3w | docker secret create my_mysql_password_v2 -
       unmet: { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       message:
-        en: mysql mounts my_mysql_password at /run/secrets/mysql_root_password, but it should mount my_mysql_password_v2.
-        ko: mysql의 /run/secrets/mysql_root_password에 my_mysql_password가 마운트돼 있어요. my_mysql_password_v2여야 해요.
+        en: mysql mounts my_mysql_password at /run/secrets/mysql_root_password, not my_mysql_password_v2.
+        ko: mysql의 /run/secrets/mysql_root_password에 my_mysql_password_v2 대신 my_mysql_password가 마운트돼 있어요.
     - actions:
         - printf n3w | docker secret update my_mysql_password -
       unmet: { service: mysql, without-secret: my_mysql_password }
@@ -116,8 +116,8 @@ clean:
         - docker secret rm my_mysql_password_v2
       unmet: { secret: my_mysql_password, exists: false }
       message:
-        en: The my_mysql_password secret still exists.
-        ko: 시크릿 my_mysql_password가 아직 있어요.
+        en: The secret my_mysql_password still exists.
+        ko: my_mysql_password 시크릿이 아직 있어요.
       diagnosis: in-use
     - actions:
         - docker service rm mysql
@@ -125,7 +125,7 @@ clean:
       unmet: { service: mysql, running: 1 }
       message:
         en: There's no service named mysql.
-        ko: 서비스 mysql이 없어요.
+        ko: mysql 서비스가 없어요.
   expects:
     - run: docker secret rm my_mysql_password_v2
       stderr: "secret 'my_mysql_password_v2' is in use by the following service: mysql"

@@ -9,8 +9,8 @@ kill-one:
         - docker stop $(docker ps -q -f name=web)
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: So far, 0 tasks in web ended as Failed.
-        ko: web에서 Failed로 끝난 태스크가 0개예요.
+        en: No web task has ended as Failed yet.
+        ko: Failed로 끝난 web 태스크가 아직 없어요.
     - actions:
         - { power: off, host: swarm-worker1 }
         - sleep 30
@@ -29,7 +29,7 @@ kill-one:
       unmet: { service: web, running: 3 }
       message:
         en: web is set to run 2 tasks, but it should run 3.
-        ko: web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
+        ko: web의 태스크가 2개로 설정돼 있어요. 3개여야 해요.
   expects:
     - at: start
       run: docker rm -f $(docker ps -q -f name=web); sleep 1; docker service ps --format '{{.DesiredState}} {{.CurrentState}} {{.Error}}' web
@@ -65,8 +65,8 @@ how-it-died:
           run: docker stop $(docker ps -q -f name=web)
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: So far, 0 tasks in web ended as Failed.
-        ko: web에서 Failed로 끝난 태스크가 0개예요.
+        en: No web task has ended as Failed yet.
+        ko: Failed로 끝난 web 태스크가 아직 없어요.
   expects:
     - run: docker service ps --format '{{.CurrentState}}|{{.Error}}|' web | sed 's/ [0-9].*ago//' | sort | uniq
       stdout: |
@@ -92,8 +92,8 @@ slower:
         - docker rm -f $(docker ps -q -f name=web)
       unmet: { service: web, restart-delay: 15s }
       message:
-        en: The restart delay for web is 5s.
-        ko: web의 재시작 간격이 5s예요.
+        en: web's restart delay is 5s, but it should be 15s.
+        ko: web의 재시작 간격은 지금 5s예요. 15s여야 해요.
       diagnosis: unit-missing
     - actions:
         - docker service update --restart-delay 15s web
@@ -143,7 +143,7 @@ crash-loop:
       unmet: { tasks: loop, stopped: true }
       message:
         en: There's no service named loop.
-        ko: 서비스 loop가 없어요.
+        ko: loop 서비스가 없어요.
   expects:
     - run: docker service ps -q loop | wc -l
       stdout: |
@@ -173,14 +173,14 @@ exits-zero:
         - docker service update -d --restart-condition none shell
       unmet: { service: shell, stable-for: 10s }
       message:
-        en: shell has 0 of 1 task running.
-        ko: shell의 태스크 1개 중 0개가 실행 중이에요.
+        en: No shell task is running.
+        ko: 실행 중인 shell 태스크가 없어요.
     - actions:
         - docker service create -d --name shell alpine sleep 10000
       unmet: { tasks: shell, complete: 1 }
       message:
-        en: So far, 0 tasks in shell ended as Complete.
-        ko: shell에서 Complete로 끝난 태스크가 0개예요.
+        en: No shell task has ended as Complete yet.
+        ko: Complete로 끝난 shell 태스크가 아직 없어요.
 
 on-your-own:
   alternatives:

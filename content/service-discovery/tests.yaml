@@ -21,8 +21,8 @@ by-name:
           run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
       unmet: { requests: api, from: client, answered-by: 2 }
       message:
-        en: So far, 1 task in api responded.
-        ko: 지금까지 응답한 api의 태스크가 1개예요.
+        en: So far, 1 api task has answered, and you need 2.
+        ko: 지금까지 api의 태스크 1개가 응답했어요. 2개가 응답해야 해요.
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
@@ -49,8 +49,8 @@ grow-b:
           run: docker exec $(docker ps -q -f name=client) wget -qO- http://api
       unmet: { requests: api, from: client, answered-by: 3 }
       message:
-        en: So far, 1 task in api responded.
-        ko: 지금까지 응답한 api의 태스크가 1개예요.
+        en: So far, 1 api task has answered, and you need 3.
+        ko: 지금까지 api의 태스크 1개가 응답했어요. 3개가 응답해야 해요.
     - actions:
         - docker service scale api=3
         - docker service update --force client
@@ -73,8 +73,8 @@ tasks-name:
           run: docker exec $(docker ps -q -f name=client) nslookup api
       unmet: listed
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup tasks.api | grep -c 'Address: 10'"
@@ -92,15 +92,15 @@ two-vips:
         - docker service update --network-rm app --network-add extra api
       unmet: { service: api, vip-on: app }
       message:
-        en: api has no virtual IP on app.
-        ko: api의 VIP가 app에 없어요.
+        en: api has no virtual IP on the app network.
+        ko: app 네트워크에 api의 VIP가 없어요.
     - actions:
         - docker network create -d overlay extra
         - docker service update --publish-add 8080:80 api
       unmet: { service: api, vip-on: extra }
       message:
-        en: api has no virtual IP on extra.
-        ko: api의 VIP가 extra에 없어요.
+        en: api has no virtual IP on the extra network.
+        ko: extra 네트워크에 api의 VIP가 없어요.
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"
@@ -127,13 +127,13 @@ dnsrr:
         - docker service create --name direct --network app --replicas 3 demo/web:1.0
       unmet: { service: direct, endpoint-mode: dnsrr }
       message:
-        en: The endpoint mode for direct is vip.
-        ko: direct의 엔드포인트 모드가 vip예요.
+        en: direct's endpoint mode is vip, but it should be dnsrr.
+        ko: direct의 엔드포인트 모드는 지금 vip예요. dnsrr이어야 해요.
     - actions:
         - docker service create --name direct --endpoint-mode dnsrr --replicas 3 demo/web:1.0
       unmet: { service: direct, network: app }
       message:
-        en: direct isn't attached to app yet.
+        en: direct isn't attached to the app network yet.
         ko: direct가 아직 app 네트워크에 연결되지 않았어요.
   expects:
     - host: '@client'

@@ -10,19 +10,19 @@ replicated:
       unmet: { service: myweb, running: 2 }
       message:
         en: myweb is set to run 1 task, but it should run 2.
-        ko: myweb의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
+        ko: myweb의 태스크가 1개로 설정돼 있어요. 2개여야 해요.
     - actions:
         - docker service create --name myweb --mode global -p 80:80 nginx
       unmet: { service: myweb, mode: replicated }
       message:
-        en: myweb is in global mode.
-        ko: myweb의 모드가 global이에요.
+        en: myweb is in global mode, but it should be replicated.
+        ko: myweb은 global 모드예요. replicated 모드여야 해요.
     - actions:
         - docker service create --name web --replicas 2 -p 80:80 nginx
       unmet: { service: myweb, running: 2 }
       message:
         en: There's no service named myweb.
-        ko: 서비스 myweb이 없어요.
+        ko: myweb 서비스가 없어요.
   expects:
     - run: docker service create -d --name plain nginx && docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' plain
       stdout: |
@@ -39,7 +39,7 @@ scale-up:
       unmet: { service: myweb, running: 4 }
       message:
         en: myweb is set to run 3 tasks, but it should run 4.
-        ko: myweb의 태스크 수가 3개로 설정돼 있어요. 4개여야 해요.
+        ko: myweb의 태스크가 3개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scael myweb=4
       unmet: { service: myweb, running: 4 }
@@ -85,7 +85,7 @@ to-zero:
       unmet: { service: myweb, running: 2 }
       message:
         en: myweb is set to run 0 tasks, but it should run 2.
-        ko: myweb의 태스크 수가 0개로 설정돼 있어요. 2개여야 해요.
+        ko: myweb의 태스크가 0개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
       run: docker service scale -d myweb=0; docker service ls
@@ -103,14 +103,14 @@ global:
         - docker service create --name global_web --replicas 3 nginx
       unmet: { service: global_web, mode: global }
       message:
-        en: global_web is in replicated mode.
-        ko: global_web의 모드가 replicated예요.
+        en: global_web is in replicated mode, but it should be global.
+        ko: global_web은 replicated 모드예요. global 모드여야 해요.
     - actions:
         - docker service create --name global_web --mode global --constraint node.role==worker nginx
       unmet: { service: global_web, running: 3 }
       message:
         en: global_web is set to run 2 tasks, but it should run 3.
-        ko: global_web의 태스크 수가 2개로 설정돼 있어요. 3개여야 해요.
+        ko: global_web의 태스크가 2개로 설정돼 있어요. 3개여야 해요.
     - actions:
         - docker service scale global_web=3
       unmet: { service: global_web, mode: global }
@@ -171,8 +171,8 @@ switch-mode:
         - docker service scale myweb=4
       unmet: { service: myweb, mode: global }
       message:
-        en: myweb is in replicated mode.
-        ko: myweb의 모드가 replicated예요.
+        en: myweb is in replicated mode, but it should be global.
+        ko: myweb은 replicated 모드예요. global 모드여야 해요.
     - actions:
         - docker service create --name myweb --mode global nginx
       unmet: { service: myweb, mode: global }

@@ -16,7 +16,7 @@ create:
       unmet: { service: myweb, running: 2 }
       message:
         en: myweb is set to run 1 task, but it should run 2.
-        ko: myweb의 태스크 수가 1개로 설정돼 있어요. 2개여야 해요.
+        ko: myweb의 태스크가 1개로 설정돼 있어요. 2개여야 해요.
   expects:
     - at: start
       run: docker service create --name myweb --replicas 2 -p 80:80 nginx
@@ -32,8 +32,8 @@ find-it:
         - docker service ls
       unmet: where
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
     - actions:
         - docker service ps myweb
       unmet: named
@@ -74,8 +74,8 @@ mark-one:
           run: docker exec $(docker ps -q -f name=myweb) sh -c 'echo hi > /usr/share/nginx/html/index.html'
       unmet: { requests: myweb, answered-by: 2 }
       message:
-        en: So far, 0 tasks in myweb responded.
-        ko: 지금까지 응답한 myweb의 태스크가 0개예요.
+        en: No myweb task has answered a request yet.
+        ko: 요청에 응답한 myweb 태스크가 아직 없어요.
   expects:
     - run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done | sort | uniq -c | sed 's/^ *//'
       stdout: |
@@ -98,15 +98,15 @@ bad-image:
         - docker service ps typo
       unmet: { service: typo, running: 1 }
       message:
-        en: typo has 0 of 1 task running.
-        ko: typo의 태스크 1개 중 0개가 실행 중이에요.
+        en: No typo task is running.
+        ko: 실행 중인 typo 태스크가 없어요.
       diagnosis: no-such-image
     - actions:
         - docker service create --name typo nginx:1.25
       unmet: { tasks: typo, rejected: 1 }
       message:
-        en: So far, 0 tasks in typo ended as Rejected.
-        ko: typo에서 Rejected로 끝난 태스크가 0개예요.
+        en: No typo task has ended as Rejected yet.
+        ko: Rejected로 끝난 typo 태스크가 아직 없어요.
   expects:
     - at: start
       run: docker service create -d --name typo nginx:1.99
@@ -130,13 +130,13 @@ remove:
       unmet: { service: myweb, exists: false }
       message:
         en: The myweb service still exists.
-        ko: 서비스 myweb이 아직 있어요.
+        ko: myweb 서비스가 아직 있어요.
     - actions:
         - docker service scale myweb=0 typo=0
       unmet: { service: typo, exists: false }
       message:
         en: The typo service still exists.
-        ko: 서비스 typo가 아직 있어요.
+        ko: typo 서비스가 아직 있어요.
   expects:
     - at: start
       run: docker service rm myweb typo

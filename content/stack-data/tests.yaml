@@ -74,8 +74,8 @@ new-config:
         - docker stack deploy -c shop.yml shop
       unmet: { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
       message:
-        en: /usr/share/nginx/html/index.html in shop_web doesn't contain "on sale".
-        ko: shop_web의 /usr/share/nginx/html/index.html에 on sale이 없어요.
+        en: /usr/share/nginx/html/index.html in shop_web doesn't contain on sale yet.
+        ko: shop_web의 /usr/share/nginx/html/index.html 파일에 아직 on sale이 없어요.
       diagnosis: stack-data-is-fixed
   expects:
     - at: start

@@ -9,13 +9,13 @@ deploy:
       unmet: { service: shop_web, running: 2 }
       message:
         en: There's no service named shop_web.
-        ko: 서비스 shop_web이 없어요.
+        ko: shop_web 서비스가 없어요.
     - actions:
         - sed "/^  redis:/,$ d" shop.yml | docker stack deploy -c - shop
       unmet: { service: shop_redis, running: 1 }
       message:
         en: There's no service named shop_redis.
-        ko: 서비스 shop_redis가 없어요.
+        ko: shop_redis 서비스가 없어요.
   expects:
     - at: start
       run: docker stack deploy -c shop.yml shop
@@ -49,13 +49,13 @@ edit:
       unmet: { service: shop_web, running: 4 }
       message:
         en: shop_web is set to run 2 tasks, but it should run 4.
-        ko: shop_web의 태스크 수가 2개로 설정돼 있어요. 4개여야 해요.
+        ko: shop_web의 태스크가 2개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scale shop_web=4
       unmet: { stack: shop, redeployed: redis }
       message:
-        en: shop_redis hasn't been redeployed yet.
-        ko: shop_redis를 아직 다시 배포하지 않았어요.
+        en: You haven't deployed the stack again yet.
+        ko: 스택을 아직 다시 배포하지 않았어요.
     - actions:
         - file: /root/shop.yml
           from: edit/shop.yml
@@ -80,7 +80,7 @@ drift:
       unmet: { service: shop_web, running: 4 }
       message:
         en: shop_web is set to run 1 task, but it should run 4.
-        ko: shop_web의 태스크 수가 1개로 설정돼 있어요. 4개여야 해요.
+        ko: shop_web의 태스크가 1개로 설정돼 있어요. 4개여야 해요.
     - actions:
         - docker service scale shop_web=1
         - docker service scale shop_web=4
@@ -107,15 +107,15 @@ compose-keys:
         - docker stack deploy -c shop.yml shop
       unmet: { service: shop_web, limit-memory: 64M }
       message:
-        en: shop_web has no memory limit.
-        ko: shop_web에 메모리 제한이 없어요.
+        en: shop_web has no memory limit yet.
+        ko: shop_web에 아직 메모리 제한이 없어요.
     - actions:
         - sed -i "/mem_limit/d" shop.yml
         - docker stack deploy -c shop.yml shop
       unmet: { service: shop_web, restart-condition: on-failure }
       message:
-        en: The restart condition for shop_web is any.
-        ko: shop_web의 재시작 조건이 any예요.
+        en: shop_web's restart condition is any, but it should be on-failure.
+        ko: shop_web의 재시작 조건은 지금 any예요. on-failure여야 해요.
   expects:
     - at: start
       run: docker stack deploy -c shop.yml shop

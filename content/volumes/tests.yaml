@@ -11,7 +11,7 @@ run-v:
       unmet: { volume: myvolume, in-use-on: swarm-manager }
       message:
         en: No container on swarm-manager uses the myvolume volume.
-        ko: swarm-manager에 볼륨 myvolume을 쓰는 컨테이너가 없어요.
+        ko: swarm-manager에 myvolume 볼륨을 쓰는 컨테이너가 없어요.
     - actions:
         - docker run -dit --name volume_case -v myvolume:/root ubuntu:14.04
         - docker run -dit --name host_dir_case -v root:/root ubuntu:14.04
@@ -51,7 +51,7 @@ mount:
       unmet: { service: store, running: 1 }
       message:
         en: There's no service named store.
-        ko: 서비스 store가 없어요.
+        ko: store 서비스가 없어요.
       diagnosis: volume-flag
     - actions:
         - docker service create --name store --mount type=volume,source=notes,target=/data alpine sleep 10000
@@ -59,8 +59,8 @@ mount:
           run: docker exec $(docker ps -q -f name=store) sh -c "echo memo > /memo"
       unmet: { file: /data/memo, service: store, contains: memo }
       message:
-        en: /data/memo in store doesn't contain "memo".
-        ko: store의 /data/memo에 memo가 없어요.
+        en: /data/memo in store doesn't contain memo yet.
+        ko: store의 /data/memo 파일에 아직 memo가 없어요.
   expects:
     - host: '@store'
       run: docker exec $(docker ps -q -f name=store) cat /data/memo
@@ -80,7 +80,7 @@ moved:
       unmet: { tasks: store, moved: true }
       message:
         en: store hasn't moved to another node yet.
-        ko: store가 아직 다른 노드로 옮겨지지 않았어요.
+        ko: store가 아직 다른 노드로 옮겨 가지 않았어요.
   expects:
     - host: '@store'
       run: docker exec $(docker ps -q -f name=store) ls /data
@@ -112,8 +112,8 @@ pin:
         - docker service update -d --constraint-rm node.hostname!={before:store} --constraint-add node.labels.data==notes store
       unmet: { file: /data/memo, service: store, contains: memo }
       message:
-        en: /data/memo in store doesn't contain "memo".
-        ko: store의 /data/memo에 memo가 없어요.
+        en: /data/memo in store doesn't contain memo yet.
+        ko: store의 /data/memo 파일에 아직 memo가 없어요.
   expects:
     - host: '@store'
       run: docker exec $(docker ps -q -f name=store) cat /data/memo
@@ -138,7 +138,7 @@ bind:
         - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
       unmet: { service: conf, running: all }
       message:
-        en: conf has 1 of 3 tasks running.
+        en: 1 of 3 conf tasks is running.
         ko: conf의 태스크 3개 중 1개가 실행 중이에요.
     - actions:
         - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
@@ -147,14 +147,14 @@ bind:
         - docker node update --availability drain swarm-worker2
       unmet: { swarm: { active-workers: [swarm-worker1, swarm-worker2] } }
       message:
-        en: On swarm-worker1, AVAILABILITY is drain, but it should be active.
-        ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
+        en: swarm-worker1's availability is Drain, but it should be Active.
+        ko: swarm-worker1의 가용성은 지금 Drain이에요. Active여야 해요.
     - actions:
         - docker service create -d --name conf --mode global --mount source=conf,target=/conf alpine sleep 10000
       unmet: { service: conf, bind: /srv/conf, target: /conf }
       message:
-        en: /conf isn't mounted in conf.
-        ko: conf에서 /conf를 찾을 수 없어요.
+        en: conf doesn't mount /srv/conf at /conf yet.
+        ko: conf의 /conf에 아직 /srv/conf가 마운트되지 않았어요.
   expects:
     - at: start
       run: docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000 >/dev/null; sleep 3; docker service ps --no-trunc --format "{{.Error}}" conf | sort -u

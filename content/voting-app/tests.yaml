@@ -10,8 +10,8 @@ write:
         - docker stack deploy -c app.yml app
       unmet: { service: app_db, publish: none }
       message:
-        en: app_db publishes 5432:5432.
-        ko: app_db의 포트가 5432:5432로 공개돼 있어요.
+        en: app_db still publishes 5432:5432.
+        ko: app_db가 아직 5432:5432 포트를 공개하고 있어요.
     - actions:
         - file: /root/app.yml
           content: |
@@ -43,7 +43,7 @@ write:
         - docker stack deploy -c app.yml app
       unmet: { service: app_worker, shares-network-with: app_redis }
       message:
-        en: app_worker and app_redis don't share a network.
+        en: app_worker and app_redis don't share a network yet.
         ko: app_worker와 app_redis가 함께 쓰는 네트워크가 없어요.
     - actions:
         - file: /root/app.yml
@@ -93,8 +93,8 @@ vote:
         - open: http://swarm-manager3:5001/
       unmet: { database: app_db, votes: 1 }
       message:
-        en: app_db holds 0 votes.
-        ko: app_db에 저장된 표가 0개예요.
+        en: No vote is stored in app_db yet.
+        ko: app_db에 저장된 표가 아직 없어요.
     # Only a browser runs the script that fills in the result.
     - actions:
         - curl -s -o /dev/null -d vote=a swarm-worker1:5000
@@ -123,8 +123,8 @@ secret:
         - docker stack deploy -c app.yml app
       unmet: { service: app_db, secret: db_password }
       message:
-        en: /run/secrets/db_password isn't mounted in app_db.
-        ko: app_db에서 /run/secrets/db_password를 찾을 수 없어요.
+        en: app_db doesn't mount db_password at /run/secrets/db_password yet.
+        ko: app_db의 /run/secrets/db_password에 아직 db_password가 마운트되지 않았어요.
     - actions:
         - printf s3cret | docker secret create db_password -
         - file: /root/app.yml
@@ -160,8 +160,8 @@ data:
           run: docker rm -f $(docker ps -q -f name=app_db)
       unmet: { database: app_db, votes-survived: true }
       message:
-        en: No vote has survived a container replacement in app_db yet.
-        ko: app_db의 컨테이너가 교체된 뒤에도 남은 표가 아직 없어요.
+        en: No vote has survived the replacement of app_db's container yet.
+        ko: app_db의 컨테이너가 교체된 뒤에도 표가 남는지 아직 확인하지 못했어요.
     - actions:
         - docker service update -d --mount-add source=votes,target=/var/lib/postgresql/data app_db
         - sleep 10
@@ -278,8 +278,8 @@ release:
         - docker stack deploy -c app.yml app
       unmet: { requests: app_vote, answered-by: 2 }
       message:
-        en: So far, 0 tasks in app_vote responded.
-        ko: 지금까지 응답한 app_vote의 태스크가 0개예요.
+        en: No app_vote task has answered a request yet.
+        ko: 요청에 응답한 app_vote 태스크가 아직 없어요.
   expects:
     - run: curl -s localhost:5000 | grep title
       stdout: Java vs .NET
@@ -313,8 +313,8 @@ storm:
           run: for h in swarm-manager2 swarm-manager3 swarm-worker2; do curl -s -m 3 $h:5000 | grep title; curl -s -m 3 $h:5001 | grep title; done
       unmet: { swarm: { ready: 5 } }
       message:
-        en: 3 nodes are Ready, and you need 5.
-        ko: Ready 노드가 3대예요. 5대가 필요해요.
+        en: 3 nodes are Ready, but there should be 5.
+        ko: Ready인 노드가 3대예요. 5대여야 해요.
 
 hand-over:
   alternatives:

@@ -60,7 +60,7 @@ metrics:
       unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
       message:
         en: There's no service named mon_exporter.
-        ko: 서비스 mon_exporter가 없어요.
+        ko: mon_exporter 서비스가 없어요.
     - actions:
         - docker stack deploy --detach=false -c monitor.yml mon
         - sleep 60

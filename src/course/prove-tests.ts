@@ -59,6 +59,9 @@ function* testAlternative(
   return missing && `This doesn't solve the step. ${missing.message?.en ?? ''}`.trim();
 }
 
+/** A message as the learner reads it: without the backticks around code. */
+export const withoutMarkup = (message: string): string => message.replaceAll('`', '');
+
 function* testNearMiss(lesson: Lesson, step: Step, lab: LocalLab, miss: NearMiss): LabWork<string | undefined> {
   // The page marks a step as solved for good at the first moment when its checks hold.
   let wasSolved = false;
@@ -69,7 +72,7 @@ function* testNearMiss(lesson: Lesson, step: Step, lab: LocalLab, miss: NearMiss
   if (watch()) return 'This solves the step, at least for a moment. Add a check that rules it out.';
   const verdict = lab.tracker.standing.verdicts[step.checks.findIndex(({ name }) => name === miss.unmet)]!;
   if (verdict.met) return 'The check in "unmet" holds after these actions. Name one that fails.';
-  const isAsExpected = !miss.message || miss.message.en === verdict.message?.en;
+  const isAsExpected = !miss.message || withoutMarkup(miss.message.en) === withoutMarkup(verdict.message?.en ?? '');
   return isAsExpected ? undefined : `The check says "${verdict.message?.en ?? ''}" instead of this message.`;
 }
 

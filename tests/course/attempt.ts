@@ -1,7 +1,12 @@
 import { vi } from 'vitest';
-import { perform, type Action, type Lesson } from '../../src/lessons/index.ts';
+import { withoutMarkup } from '../../src/course/prove-tests.ts';
+import { perform, type Action, type Lesson, type Text } from '../../src/lessons/index.ts';
 import type { CommandResult, LocalLab } from '../../src/lessons/run/local-lab.ts';
 import { runWork, second } from './lesson-lab.ts';
+
+/** A check's message as the learner reads it. */
+export const asRead = (message: Text | undefined): Text | undefined =>
+  message && { en: withoutMarkup(message.en), ko: withoutMarkup(message.ko) };
 
 /**
  * Performs actions, then lets time pass. `solved` is whether all checks held together at any moment, even while a command

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { begin, perform } from '../../src/lessons/index.ts';
 import { recordOutputs, type StepOutputs } from '../../src/lessons/run/outputs.ts';
-import { attempt } from './attempt.ts';
+import { asRead, attempt } from './attempt.ts';
 import { describeLessons } from './lessons.ts';
 import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
@@ -37,7 +37,7 @@ describeLessons(({ lesson }) => {
         expect(solved, 'solved at some moment').toBe(false);
         const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
         expect(verdict?.met).toBe(false);
-        if (message) expect(verdict?.message).toEqual(message);
+        if (message) expect(asRead(verdict?.message)).toEqual(asRead(message));
         if (diagnosis) expect(rulesFor(lesson, actions, results, lab.view)).toContain(diagnosis);
       },
     );

@@ -9,7 +9,7 @@ import {
   type Step,
 } from '../../src/lessons/index.ts';
 import type { LocalLab } from '../../src/lessons/run/local-lab.ts';
-import { attempt } from './attempt.ts';
+import { asRead, attempt } from './attempt.ts';
 import { challenges } from './challenges.ts';
 import { allHold, checkResults, labAt, rulesFor, runWork, second, sharedLabs, solveStep } from './lesson-lab.ts';
 import { sentences, withoutCode } from './lesson-text.ts';
@@ -94,7 +94,7 @@ function defineTests(challenge: Challenge): void {
       expect(solved, 'solved at some moment').toBe(false);
       const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
       expect(verdict?.met).toBe(false);
-      if (message) expect(verdict?.message).toEqual(message);
+      if (message) expect(asRead(verdict?.message)).toEqual(asRead(message));
       if (diagnosis) expect(rulesFor(lesson, actions, results, lab.view)).toContain(diagnosis);
     },
   );

@@ -21,4 +21,4 @@ nearMisses:
     unmet: { swarm: { ready: all } }
     message:
       en: 2 nodes aren't Ready.
-      ko: Ready가 아닌 노드가 2대예요.
+      ko: Ready가 아닌 노드가 2대 있어요.

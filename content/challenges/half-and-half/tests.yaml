@@ -9,7 +9,7 @@ nearMisses:
       - docker service scale -d web=2
     unmet: { tasks: web, running: 4 }
     message:
-      en: web has 0 of 4 tasks running.
+      en: 0 of 4 web tasks are running.
       ko: web의 태스크 4개 중 0개가 실행 중이에요.
   - actions:
       - docker service update -d --force web

@@ -10,7 +10,7 @@ nearMisses:
       - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' slow
     unmet: { service: slow, running: 3 }
     message:
-      en: slow has 0 of 3 tasks running.
+      en: 0 of 3 slow tasks are running.
       ko: slow의 태스크 3개 중 0개가 실행 중이에요.
   - actions:
       - docker service update -d --health-start-period 15s slow
@@ -19,5 +19,5 @@ nearMisses:
       - docker service update --no-healthcheck slow
     unmet: { service: slow, health-check: true }
     message:
-      en: No health check has had a response from slow yet.
-      ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
+      en: slow has no working health check that tests its server yet.
+      ko: slow의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.

@@ -18,18 +18,18 @@ nearMisses:
     unmet: { swarm: { ready: all } }
     message:
       en: 1 node isn't Ready.
-      ko: Ready가 아닌 노드가 1대예요.
+      ko: Ready가 아닌 노드가 1대 있어요.
   - actions:
       - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
       - sleep 30; docker node rm --force swarm-manager2
       - docker node promote swarm-worker1
     unmet: { swarm: { managers: odd } }
     message:
-      en: The swarm has 2 managers, with 2 responding.
-      ko: 전체 매니저 2대 중 2대가 응답해요.
+      en: The swarm has 2 managers, but it needs an odd number.
+      ko: 매니저가 2대예요. 홀수여야 해요.
   - actions:
       - docker swarm leave --force; docker swarm init --advertise-addr 192.168.99.101
     unmet: { service: web, min-replicas: 3 }
     message:
       en: There's no service named web.
-      ko: 서비스 web이 없어요.
+      ko: web 서비스가 없어요.

@@ -10,8 +10,8 @@ nearMisses:
       - docker node update --availability active swarm-worker1
     unmet: { tasks: web, per-ready-node: 1 }
     message:
-      en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
-      ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 3.'
+      en: No web task is running on swarm-worker1.
+      ko: swarm-worker1에서 실행 중인 web 태스크가 없어요.
   - actions:
       - docker node update --availability active swarm-worker1
       - docker service scale web=0

@@ -24,7 +24,7 @@ nearMisses:
     unmet: { service: edge, min-replicas: 4 }
     message:
       en: edge is set to run 3 tasks, but it should run at least 4.
-      ko: edge의 태스크 수가 3개로 설정돼 있어요. 4개 이상이어야 해요.
+      ko: edge의 태스크가 3개로 설정돼 있어요. 4개 이상이어야 해요.
   - actions:
       - docker service rm edge
       - docker service create --name edge --replicas 4 --publish 8080:80 demo/web:1.0

@@ -21,8 +21,8 @@ nearMisses:
       - docker service update --constraint-add node.role==manager web
     unmet: { tasks: web, per-ready-node: 1 }
     message:
-      en: 'web tasks per node: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
-      ko: 'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 0 / swarm-worker2 0.'
+      en: No web task is running on swarm-worker1.
+      ko: swarm-worker1에서 실행 중인 web 태스크가 없어요.
   - actions:
       - docker service update --force web
     unmet: { service: web, reachable-on: 8080 }
@@ -34,4 +34,4 @@ nearMisses:
     unmet: { service: web, min-replicas: 3 }
     message:
       en: web is set to run 1 task, but it should run at least 3.
-      ko: web의 태스크 수가 1개로 설정돼 있어요. 3개 이상이어야 해요.
+      ko: web의 태스크가 1개로 설정돼 있어요. 3개 이상이어야 해요.

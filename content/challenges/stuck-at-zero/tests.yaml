@@ -13,4 +13,4 @@ nearMisses:
     unmet: { service: api, running: 3 }
     message:
       en: api is set to run 0 tasks, but it should run 3.
-      ko: api의 태스크 수가 0개로 설정돼 있어요. 3개여야 해요.
+      ko: api의 태스크가 0개로 설정돼 있어요. 3개여야 해요.

@@ -8,15 +8,15 @@ nearMisses:
       - docker service update --env-rm MYSQL_ROOT_PASSWORD_FILE --env-add MYSQL_ROOT_PASSWORD=1q2w3e4r mysql
     unmet: { service: mysql, password-in-env: false }
     message:
-      en: mysql exposes the password in the MYSQL_ROOT_PASSWORD environment variable.
-      ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 보여요.
+      en: mysql exposes a password in the environment variable MYSQL_ROOT_PASSWORD.
+      ko: mysql의 환경 변수 MYSQL_ROOT_PASSWORD에 비밀번호가 그대로 보여요.
   # The fix that the log suggests.
   - actions:
       - docker service update --env-rm MYSQL_ROOT_PASSWORD_FILE --env-add MYSQL_ALLOW_EMPTY_PASSWORD=yes mysql
     unmet: { service: mysql, password-in-env: false }
     message:
       en: MYSQL_ALLOW_EMPTY_PASSWORD makes mysql ignore the password you gave it.
-      ko: mysql이 MYSQL_ALLOW_EMPTY_PASSWORD 때문에 정해 둔 비밀번호를 쓰지 않아요.
+      ko: MYSQL_ALLOW_EMPTY_PASSWORD 때문에 mysql이 정해 둔 비밀번호를 쓰지 않아요.
   - actions:
       - docker service update -d --force mysql
     unmet: { service: mysql, running: 1 }

@@ -171,7 +171,7 @@ const nearMiss = z.strictObject({
   message: z
     .strictObject({ ko: z.string(), en: z.string() })
     .optional()
-    .describe('What that check must then say, as `{ en: …, ko: … }`.'),
+    .describe('What that check must then say, as `{ en: …, ko: … }`. Backticks are ignored.'),
   diagnosis: z.string().optional().describe('The tip that must explain the failed command.'),
 });
 export type NearMissEntry = z.infer<typeof nearMiss>;

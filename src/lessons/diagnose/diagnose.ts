@@ -6,11 +6,9 @@ import { orderRules } from './order.ts';
 import { portRules } from './ports.ts';
 import { presentRows, schedulingRules } from './scheduling.ts';
 import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../model/text.ts';
 import { typingRules } from './typing.ts';
 import { unpulledImage } from './unpulled-image.ts';
-
-const text = (ko: string, en: string): Text => ({ ko, en });
 
 /**
  * Common mistakes. The first rule that matches is used. A tip names the host that it's about, and suggests removing

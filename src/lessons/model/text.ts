@@ -9,27 +9,31 @@ export const localeOf = (language: string): Language => (/^ko\b/.test(language) 
 /** A text that learners read, in every language. */
 export type Text = Readonly<Record<Language, string>>;
 
+export const text = (ko: string, en: string): Text => ({ ko, en });
+
 /** Values for the placeholders of a template. A value may have its own wording in each language. */
 export type Values = Readonly<Record<string, string | number | Text>>;
 
-const slot = /\{(\w+)(?:\|([^/}]+)\/([^}]+))?\}/g;
+const slot = /\{(\w+)(?:([|:])([^/}]+)\/([^}]+))?\}/g;
 
 /**
  * Fills a template: `{S}` is replaced with the value of S, `{S|이/가}` with the value and the Korean particle that fits it.
- * In English, `{n|task/tasks}` is replaced with the number and the singular or plural. Unknown placeholders stay as they are.
+ * In English, `{n|task/tasks}` is replaced with the number and the singular or plural, and `{n:is/are}` with
+ * the singular or plural alone. Unknown placeholders stay as they are.
  */
 export function fill(template: string, values: Values, language: Language): string {
-  return template.replace(slot, (whole, name: string, first?: string, second?: string) => {
+  return template.replace(slot, (whole, name: string, sign?: string, first?: string, second?: string) => {
     const value = values[name];
     if (value === undefined) return whole;
     const word = typeof value === 'object' ? value[language] : String(value);
     if (!first || !second) return word;
+    if (sign === ':') return value === 1 ? first : second;
     if (language === 'en' && typeof value === 'number') return `${word} ${value === 1 ? first : second}`;
     return word + particle(word, first, second);
   });
 }
 
 /** Fills a text in every language. */
-export function say(text: Text, values: Values = {}): Text {
-  return { ko: fill(text.ko, values, 'ko'), en: fill(text.en, values, 'en') };
+export function say(template: Text, values: Values = {}): Text {
+  return { ko: fill(template.ko, values, 'ko'), en: fill(template.en, values, 'en') };
 }

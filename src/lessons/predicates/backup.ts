@@ -24,7 +24,7 @@ const messages = {
 export function backedUp(V: string, path: string, place: string): Predicate {
   return {
     name: `backup(${V}${path})`,
-    words: { ko: `\`${place}\`에 매니저의 상태가 있음`, en: `\`${place}\` holds the state of a manager` },
+    words: { ko: `\`${place}\`에 매니저의 상태를 백업함`, en: `\`${place}\` holds a backup of a manager's state` },
     begin:
       () =>
       ({ now }) => {

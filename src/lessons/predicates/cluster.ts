@@ -2,6 +2,7 @@ import type { SwarmView } from '../../lab/index.ts';
 import { fieldWords } from './fields.ts';
 import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
+import { wantedValue } from './shortfalls.ts';
 
 /** Properties of the swarm that checks can compare. */
 const fields = {
@@ -20,7 +21,7 @@ export function cluster(path: 'taskHistory' | 'autolock', operator: Comparison, 
     if (have === undefined) return unmet(messages.noLeader);
     if (compare(have, operator, want)) return met;
     if (path === 'autolock') return unmet(have ? messages.autolocked : messages.unlocked);
-    return unmet(messages.cluster, { path: fieldWords[path]!, have });
+    return unmet(messages.cluster, { path: fieldWords[path]!, have: String(have), want: wantedValue(operator, want) });
   });
 }
 

@@ -1,6 +1,4 @@
-import type { Text } from '../model/text.ts';
-
-const text = (ko: string, en: string): Text => ({ ko, en });
+import { text, type Text } from '../model/text.ts';
 
 /** Names, for learners, of the fields of a service's spec and of the swarm that checks compare. */
 export const fieldWords: Readonly<Record<string, Text>> = {

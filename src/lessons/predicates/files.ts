@@ -46,7 +46,7 @@ export function stored(V: string, path: string, text: string): Predicate {
   return stateless(`vol(${V},${path}~${text})`, (now) =>
     Object.values(now.hosts).some((host) => host.volumeFiles[V + path]?.includes(text))
       ? met
-      : unmet(messages.noFile, { V, target: path }),
+      : unmet(messages.noFile, { V, target: path, have: text }),
   );
 }
 

@@ -11,7 +11,7 @@ export function healthy(S: string, n: number): Predicate {
     if (!serviceNamed(now, S)) return unmet(messages.missing, { S });
     const containers = runningTasks(now, S).map(({ containerId }) => now.containers[containerId ?? '']);
     const have = containers.filter((each) => each?.health === 'healthy').length;
-    return have >= n ? met : unmet(messages.healthy, { S, n, have });
+    return have >= n ? met : unmet(have === 0 ? messages.noneHealthy : messages.healthy, { S, n, have });
   });
 }
 
@@ -26,7 +26,7 @@ export function fellIll(S: string, k: number): Predicate {
         for (const { id, taskId } of unhealthyContainers(now, S)) if (!before.has(id)) unhealthyTasks.add(taskId ?? '');
         const running = new Set(runningTasks(now, S).map(({ id }) => id));
         const have = [...unhealthyTasks].filter((id) => !running.has(id)).length;
-        return have >= k ? met : unmet(messages.fellIll, { S, have });
+        return have >= k ? met : unmet(have === 0 ? messages.noneFellIll : messages.fellIll, { S, have, n: k });
       };
     },
   };

@@ -8,7 +8,8 @@ import { met, stateless, unmet, type Predicate } from './predicate.ts';
 export function rows(H: string, n: number): Predicate {
   return stateless(`rows(${H})=${n}`, (now) => {
     const have = Object.values(now.swarm?.nodes ?? {}).filter((each) => each.hostname === H).length;
-    return have === n ? met : unmet(messages.rows, { H, have, n });
+    if (have === n) return met;
+    return unmet(n === 0 ? messages.stillListed : have === 0 ? messages.notListed : messages.rows, { H, have, n });
   });
 }
 

@@ -1,8 +1,9 @@
 import type { NodeView, View } from '../../lab/index.ts';
-import type { Text } from '../model/text.ts';
+import { text, type Text } from '../model/text.ts';
 import { nodeOf } from './lookup.ts';
-import { messages, none } from './messages.ts';
+import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
+import { wantedCount } from './shortfalls.ts';
 
 const roles: Readonly<Record<'manager' | 'worker', Text>> = {
   manager: { ko: '매니저', en: 'manager' },
@@ -14,12 +15,14 @@ export function role(H: string, wanted: 'manager' | 'worker'): Predicate {
   return stateless(`role(${H},${wanted})`, (now) => {
     const own = now.hosts[H]?.swarm;
     const actual = own?.state === 'active' ? (own.manager ? 'manager' : 'worker') : undefined;
-    return actual === wanted ? met : unmet(messages.role, { H, r: roles[wanted] });
+    if (actual === wanted) return met;
+    if (actual) return unmet(messages.otherRole, { H, have: roles[actual], r: roles[wanted] });
+    return unmet(now.swarm && wanted === 'worker' ? messages.noNode : messages.role, { H, r: roles[wanted] });
   });
 }
 
 /** There is a swarm: at least one manager answers. */
-export const swarm: Predicate = stateless('swarm', (now) => (now.swarm ? met : unmet(messages.noLeader)));
+export const swarm: Predicate = stateless('swarm', (now) => (now.swarm ? met : unmet(messages.noSwarm)));
 
 /** Properties of a node, by their column in `docker node ls`. */
 const nodeFields = {
@@ -27,13 +30,20 @@ const nodeFields = {
   AVAILABILITY: (node: NodeView) => node.availability,
 } as const;
 
+const availability = text('가용성', 'availability');
+
+/** Docker's tables print states with a capital. */
+const asListed = (state: string): string => state.charAt(0).toUpperCase() + state.slice(1);
+
 /** A node's state (`ready`, `down` …) or availability (`active`, `pause`, `drain`). */
 export function node(H: string, what: keyof typeof nodeFields, want: string): Predicate {
   return stateless(`node(${H},${want})`, (now) => {
     const found = nodeOf(now, H);
     if (!found) return unmet(messages.noNode, { H });
     const have = nodeFields[what](found);
-    return have === want ? met : unmet(messages.node, { H, what, have, want });
+    if (have === want) return met;
+    const values = { H, what: availability, have: asListed(have), want: asListed(want) };
+    return unmet(what === 'STATUS' ? messages.status : messages.node, values);
   });
 }
 
@@ -42,8 +52,10 @@ export function label(H: string, key: string, want: string): Predicate {
   return stateless(`node(${H},label ${key}=${want})`, (now) => {
     const found = nodeOf(now, H);
     if (!found) return unmet(messages.noNode, { H });
-    const have = found.labels[key] ?? none;
-    return have === want ? met : unmet(messages.node, { H, what: key, have, want });
+    const have = found.labels[key];
+    if (have === undefined) return unmet(messages.noLabel, { H, want: `${key}=${want}` });
+    const what = text(`\`${key}\` 라벨`, `label \`${key}\``);
+    return have === want ? met : unmet(messages.node, { H, what, have, want });
   });
 }
 
@@ -62,7 +74,9 @@ export function managers(n: number, operator: Comparison = '='): Predicate {
   return stateless(`mgrs${operator}${n}`, (now) => {
     const all = nodesOf(now).filter((each) => each.role === 'manager');
     const r = all.filter((each) => each.reachability === 'reachable').length;
-    return compare(r, operator, n) ? met : unmet(messages.managers, { have: all.length, r });
+    if (compare(r, operator, n)) return met;
+    const want = wantedCount(operator, n, '대');
+    return unmet(r === all.length ? messages.managerCount : messages.managers, { have: all.length, r, want });
   });
 }
 

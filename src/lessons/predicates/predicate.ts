@@ -71,8 +71,13 @@ export const withParts = (predicate: Predicate): Predicate[] => [
 
 export const met: Verdict = { met: true };
 
-export function unmet(text: Text, values?: Values): Verdict {
-  return { met: false, message: say(text, values) };
+/** A check doesn't hold. Values that are strings are names or things to type, and are shown as code. */
+export function unmet(text: Text, values: Values = {}): Verdict {
+  const shown = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? `\`${value.replaceAll('`', "'")}\`` : value,
+  ]);
+  return { met: false, message: say(text, Object.fromEntries(shown) as Values) };
 }
 
 /** A predicate that depends on the present view only. */

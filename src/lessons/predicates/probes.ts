@@ -1,45 +1,46 @@
 import type { Probe, ProbeResult, View } from '../../lab/index.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../model/text.ts';
 import { StepPolling } from './polling.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 
 /* Checks on what the view doesn't show: the files of a host and the output of a command. */
 
-const text = (ko: string, en: string): Text => ({ ko, en });
-
 const words = {
   exists: text('`{H}`에 `{path}` 파일이 있음', '`{path}` exists on `{H}`'),
-  contains: text('`{H}`의 `{path}` 파일에 `{want}` 포함', '`{path}` on `{H}` contains `{want}`'),
+  contains: text('`{H}`의 `{path}` 파일에 `{want}` 내용이 있음', '`{path}` on `{H}` contains `{want}`'),
   succeeds: text('`{H}`에서 `{command}` 명령이 성공함', '`{command}` succeeds on `{H}`'),
-  exits: text('`{H}`에서 `{command}` 명령의 종료 코드는 {exit}', '`{command}` on `{H}` exits with code {exit}'),
-  prints: text('`{H}`에서 `{command}` 명령의 출력에 `{want}` 포함', '`{command}` on `{H}` prints `{want}`'),
+  exits: text(
+    '`{H}`에서 `{command}` 명령이 종료 코드 {exit|으로/로} 끝남',
+    '`{command}` on `{H}` exits with code {exit}',
+  ),
+  prints: text('`{H}`에서 `{command}` 명령이 `{want}` 내용을 출력함', '`{command}` on `{H}` prints `{want}`'),
   printsAndExits: text(
-    '`{H}`에서 `{command}` 명령의 출력에 `{want}` 포함, 종료 코드는 {exit}',
+    '`{H}`에서 `{command}` 명령이 `{want}` 내용을 출력하고 종료 코드 {exit|으로/로} 끝남',
     '`{command}` on `{H}` prints `{want}` and exits with code {exit}',
   ),
 };
 
 export const probeMessages = {
-  reading: text('파일을 확인하고 있어요.', 'Checking the file.'),
+  reading: text('{H}의 {path} 파일을 확인하고 있어요.', 'Checking {path} on {H}.'),
   noFile: text('{H}에 아직 {path} 파일이 없어요.', "{path} doesn't exist on {H} yet."),
-  lacks: text('파일에 아직 `{want}` 내용이 없어요.', "The file doesn't contain `{want}` yet."),
+  lacks: text('{H}의 {path} 파일에 아직 {want|이/가} 없어요.', "{path} on {H} doesn't contain {want} yet."),
   notRun: text(
-    '다른 조건이 모두 맞으면 이 명령을 자동으로 실행해서 확인해요.',
-    'This is checked for you as soon as everything else is in place.',
+    '다른 조건이 모두 맞으면 명령을 자동으로 실행해서 확인해요.',
+    'A command will check this for you once everything else is in place.',
   ),
   hostOff: text(
-    '{H}의 전원이 꺼져 있어서 명령을 실행할 수 없어요.',
-    "The command can't run because {H} is switched off.",
+    '{H}의 전원이 꺼져 있어서 {command} 명령을 실행할 수 없어요.',
+    "{command} can't run because {H} is powered off.",
   ),
-  timedOut: text('명령이 30초 안에 끝나지 않았어요.', "The command didn't finish within 30 seconds."),
+  timedOut: text('{command} 명령이 30초 안에 끝나지 않았어요.', "{command} didn't finish within 30 seconds."),
   silent: text(
-    '명령이 아무것도 출력하지 않아요. 종료 코드는 {exit|이에요/예요}.',
-    'It prints nothing and exits with code {exit}.',
+    '{command} 명령이 아무것도 출력하지 않고 종료 코드 {exit|으로/로} 끝나요.',
+    '{command} prints nothing and exits with code {exit}.',
   ),
-  otherOutput: text('지금은 `{have}` 내용이 출력돼요.', 'Right now it prints `{have}`.'),
+  otherOutput: text('{command} 명령의 출력은 지금 {have|이에요/예요}.', 'Right now, {command} prints {have}.'),
   otherExit: text(
-    '지금은 종료 코드가 {exit|이에요/예요}. `{have}` 내용이 출력돼요.',
-    'Right now it exits with code {exit} and prints `{have}`.',
+    '{command} 명령이 {have|을/를} 출력하고 종료 코드 {exit|으로/로} 끝나요.',
+    'Right now, {command} exits with code {exit} and prints {have}.',
   ),
 } as const satisfies Readonly<Record<string, Text>>;
 
@@ -89,7 +90,7 @@ export function hostFile(H: string, path: string, contains?: string): Predicate 
     say(contains === undefined ? words.exists : words.contains, values),
     { type: 'file', host: H, path },
     (result) => {
-      if (!result) return unmet(probeMessages.reading);
+      if (!result) return unmet(probeMessages.reading, values);
       if (result.text === undefined) return unmet(probeMessages.noFile, values);
       return includes(result.text, contains ?? '') ? met : unmet(probeMessages.lacks, values);
     },
@@ -102,6 +103,7 @@ export function hostFile(H: string, path: string, contains?: string): Predicate 
  */
 export function runs(H: string, command: string, expected: { prints?: string; exit?: number } = {}): Predicate {
   const { prints, exit = prints === undefined ? 0 : undefined } = expected;
+  const shown = excerpt(command, 60);
   const withoutOutput = exit === 0 ? words.succeeds : words.exits;
   const withOutput = exit === undefined ? words.prints : words.printsAndExits;
   return probing(
@@ -114,12 +116,12 @@ export function runs(H: string, command: string, expected: { prints?: string; ex
     }),
     { type: 'command', host: H, command },
     (result, now) => {
-      if (now.hosts[H]?.powered === false) return unmet(probeMessages.hostOff, { H });
+      if (now.hosts[H]?.powered === false) return unmet(probeMessages.hostOff, { H, command: shown });
       if (!result) return unmet(probeMessages.notRun);
-      if (result.exit === undefined) return unmet(probeMessages.timedOut);
+      if (result.exit === undefined) return unmet(probeMessages.timedOut, { command: shown });
       const { text: output = '' } = result;
       if (includes(output, prints ?? '') && result.exit === (exit ?? result.exit)) return met;
-      const values = { have: excerpt(output, 80), exit: result.exit };
+      const values = { command: shown, have: excerpt(output, 80), exit: result.exit };
       if (values.have === '') return unmet(probeMessages.silent, values);
       return unmet(result.exit === 0 && !exit ? probeMessages.otherOutput : probeMessages.otherExit, values);
     },

@@ -4,15 +4,22 @@ import { messages } from './messages.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';
 import { watchRequests } from './requests.ts';
 import { conv } from './services.ts';
-import type { Text } from '../model/text.ts';
+import { text, type Text } from '../model/text.ts';
+import { unfinishedUpdate, wrongCountOnHost } from './shortfalls.ts';
 
 /* Checks on a swarm that the learner repairs: their messages tell what is still wrong, and never why. */
 
-const text = (ko: string, en: string): Text => ({ ko, en });
-
 /** The messages of these checks. They are here because every lesson loads the other messages. */
 export const repairMessages = {
-  notReady: text('Ready가 아닌 노드가 {n}대예요.', "{n|node isn't/nodes aren't} Ready."),
+  notReady: text('`Ready`가 아닌 노드가 {n}대 있어요.', "{n|node isn't/nodes aren't} `Ready`."),
+  unreachable: text(
+    '매니저 {have}대 중 {n}대가 응답하지 않아요.',
+    "{n} of {have|manager/managers} {n:isn't/aren't} reachable.",
+  ),
+  evenManagers: text(
+    '매니저가 {have}대예요. 홀수여야 해요.',
+    'The swarm has {have} managers, but it needs an odd number.',
+  ),
   notHeard: text(
     '새 리더에 아직 연결되지 않은 노드가 {n}대예요. 몇 초 걸릴 수 있어요.',
     "{n|node hasn't/nodes haven't} reconnected to the new leader yet. This can take a few seconds.",
@@ -26,18 +33,24 @@ export const repairMessages = {
     '{S} was removed. Press Undo and repair it instead.',
   ),
   tooFew: text(
-    '{S}의 태스크 수가 {have}개로 설정돼 있어요. {n}개 이상이어야 해요.',
+    '{S}의 태스크가 {have}개로 설정돼 있어요. {n}개 이상이어야 해요.',
     '{S} is set to run {have|task/tasks}, but it should run at least {n}.',
   ),
   otherService: text('{S}에서 {name|을/를} 조회하면 {have|이/가} 나와요.', 'From {S}, {name} resolves to {have}.'),
-  images: text('{S}의 태스크가 쓰는 이미지가 {have}가지예요.', 'The {S} tasks use {have|image/different images}.'),
+  images: text(
+    '{S}의 태스크가 서로 다른 이미지 {have}가지를 쓰고 있어요.',
+    'The {S} tasks run {have} different images.',
+  ),
   shutPort: text('{p}번 포트가 아직 공개되지 않았어요.', "Port {p} isn't published yet."),
   unanswered: text(
     '{p}번 포트로 보낸 요청 중 일부가 응답을 받지 못해요.',
     'Some requests to port {p} get no response.',
   ),
   notWorking: text('{p}번 포트에서 200 응답을 아직 받지 못했어요.', "Port {p} hasn't returned a 200 response yet."),
-  notYetSteady: text('이대로 {n}초만 더 기다리세요.', 'Leave it like this for {n|more second/more seconds}.'),
+  notYetSteady: text(
+    '모두 정상이에요. 이대로 유지되는지 {n}초 더 지켜볼게요.',
+    'Everything looks right, and has to stay that way for {n|more second/more seconds}.',
+  ),
 } as const satisfies Readonly<Record<string, Text>>;
 
 const second = 1_000_000;
@@ -106,18 +119,20 @@ export function enough(S: string, n: number): Predicate {
 export const oddManagers: Predicate = stateless('mgrs=odd', (now) => {
   const all = nodesOf(now).filter(({ role }) => role === 'manager');
   const r = all.filter(({ reachability }) => reachability === 'reachable').length;
-  return r === all.length && r % 2 === 1 ? met : unmet(messages.managers, { have: all.length, r });
+  if (all.length === 0) return unmet(messages.noLeader);
+  if (r < all.length) return unmet(repairMessages.unreachable, { have: all.length, n: all.length - r });
+  return r % 2 === 1 ? met : unmet(repairMessages.evenManagers, { have: r });
 });
 
 /** At least `k` of the service's tasks run on each Ready node, whether or not it takes new ones. */
 export function everywhere(S: string, k: number): Predicate {
   return stateless(`everywhere(${S})>=${k}`, (now) => {
     const tasks = runningTasks(now, S);
-    const counts = nodesOf(now)
+    const lacking = nodesOf(now)
       .filter(({ state }) => state === 'ready')
-      .map(({ id, hostname }) => ({ hostname, count: tasks.filter(({ nodeId }) => nodeId === id).length }));
-    const have = counts.map(({ hostname, count }) => `${hostname} ${count}`).join(' / ');
-    return counts.every(({ count }) => count >= k) ? met : unmet(messages.spread, { S, have });
+      .map(({ id, hostname }) => ({ hostname, count: tasks.filter(({ nodeId }) => nodeId === id).length }))
+      .find(({ count }) => count < k);
+    return lacking ? wrongCountOnHost(S, lacking.hostname, lacking.count, '>=', k) : met;
   });
 }
 
@@ -127,7 +142,7 @@ export function oneImage(S: string): Predicate {
     if (!serviceNamed(now, S)) return unmet(messages.missing, { S });
     const live = tasksOf(now, S).filter(({ desiredState }) => desiredState === 'running' || desiredState === 'ready');
     const have = new Set(live.map(({ image }) => tagged(image))).size;
-    return have === 1 ? met : unmet(repairMessages.images, { S, have });
+    return have === 1 ? met : unmet(have === 0 ? messages.noneRunning : repairMessages.images, { S, have });
   });
 }
 
@@ -137,7 +152,7 @@ export function updateOver(S: string): Predicate {
     const service = serviceNamed(now, S);
     if (!service) return unmet(messages.missing, { S });
     const have = service.update?.state;
-    return have === undefined || have.endsWith('completed') ? met : unmet(messages.update, { S, have });
+    return have === undefined || have.endsWith('completed') ? met : unfinishedUpdate(S, have);
   });
 }
 

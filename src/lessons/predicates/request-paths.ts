@@ -4,6 +4,7 @@ import { browserName } from '../../lab/browser-name.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 import { entryHost, watchRequests } from './requests.ts';
+import { tooFewAnswered } from './shortfalls.ts';
 
 /* Checks on the path of requests: the host through which they entered, and the services that called each other. */
 
@@ -13,7 +14,7 @@ export function httpAny(p: number, n: number): Predicate {
     const have = since.filter(
       (each) => each.port === p && each.outcome === 'answered' && entryHost(each, now) !== undefined,
     ).length;
-    return have >= n ? met : unmet(messages.answeredAt, { p, have, n });
+    return have >= n ? met : unmet(have === 0 ? messages.notAnsweredAt : messages.answeredAt, { p, have, n });
   });
 }
 
@@ -89,7 +90,7 @@ export function knows(C: string, name: string, d = 1): Predicate {
     (values) => {
       const { size } = new Set([...values].filter((value) => value !== failed));
       if (size >= d) return met;
-      if (size > 0) return unmet(messages.answeredBy, { S: name, d: size });
+      if (size > 0) return tooFewAnswered(name, size, d);
       return unmet(values.has(failed) ? messages.unknown : messages.notAsked, { S: C, name });
     },
   );
@@ -135,7 +136,7 @@ export function measured(C: string, S: string): Predicate {
       const have = Math.min(addresses.size, reached);
       return tasks.length > 0 && have >= tasks.length
         ? met
-        : unmet(messages.notMeasured, { P: C, S, have, n: tasks.length });
+        : unmet(have === 0 ? messages.noneMeasured : messages.notMeasured, { P: C, S, have, n: tasks.length });
     },
   );
 }

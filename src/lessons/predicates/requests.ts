@@ -2,6 +2,7 @@ import type { RequestView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { tooFewAnswered } from './shortfalls.ts';
 
 /* Checks on the results of requests since the step began. */
 
@@ -36,7 +37,7 @@ export function http(H: string, p: number, n: number): Predicate {
     const have = since.filter(
       (each) => each.port === p && each.outcome === 'answered' && entryHost(each, now) === H,
     ).length;
-    return have >= n ? met : unmet(messages.answered, { H, p, have, n });
+    return have >= n ? met : unmet(have === 0 ? messages.notAnswered : messages.answered, { H, p, have, n });
   });
 }
 
@@ -45,7 +46,7 @@ export function by(S: string, d: number): Predicate {
   return watchRequests(`by(${S})>=${d}`, (since, now) => {
     const answering = since.filter((each) => each.outcome === 'answered').map((each) => each.taskId ?? '');
     const tasks = [...new Set(answering)].filter((id) => now.swarm?.tasks[id]?.serviceName === S);
-    return tasks.length >= d ? met : unmet(messages.answeredBy, { S, d: tasks.length });
+    return tasks.length >= d ? met : tooFewAnswered(S, tasks.length, d);
   });
 }
 
@@ -77,7 +78,7 @@ export function differ(S: string): Predicate {
     );
     const latest = new Map(pages.map(({ taskId, answer }) => [taskId, answer]));
     if (new Set(latest.values()).size > 1) return met;
-    return latest.size > 1 ? unmet(messages.samePage, { S }) : unmet(messages.answeredBy, { S, d: latest.size });
+    return latest.size > 1 ? unmet(messages.samePage, { S }) : tooFewAnswered(S, latest.size, 2);
   });
 }
 

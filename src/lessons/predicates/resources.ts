@@ -1,9 +1,13 @@
 import type { ContainerView, ServiceView } from '../../lab/index.ts';
+import { text } from '../model/text.ts';
 import { serviceNamed } from './lookup.ts';
-import { messages, none } from './messages.ts';
+import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
+import { wantedCount } from './shortfalls.ts';
 
 /* Checks on networks, volumes, containers and mounts. */
+
+const words = { driver: text('드라이버', 'driver'), subnet: text('서브넷', 'subnet') };
 
 /** The swarm has a network with this driver and, if given, this subnet. */
 export function net(N: string, driver: string, subnet?: string): Predicate {
@@ -12,13 +16,14 @@ export function net(N: string, driver: string, subnet?: string): Predicate {
     if (!found) {
       const local = Object.values(now.hosts).flatMap((host) => host.networks.filter((each) => each.name === N))[0];
       return local
-        ? unmet(messages.network, { N, what: 'driver', have: local.driver })
+        ? unmet(messages.network, { N, what: words.driver, have: local.driver, want: driver })
         : unmet(messages.noNetwork, { N });
     }
-    if (found.driver !== driver) return unmet(messages.network, { N, what: 'driver', have: found.driver });
-    return subnet === undefined || found.subnet === subnet
-      ? met
-      : unmet(messages.network, { N, what: 'subnet', have: found.subnet ?? none });
+    if (found.driver !== driver)
+      return unmet(messages.network, { N, what: words.driver, have: found.driver, want: driver });
+    if (subnet === undefined || found.subnet === subnet) return met;
+    if (found.subnet === undefined) return unmet(messages.noSubnet, { N });
+    return unmet(messages.network, { N, what: words.subnet, have: found.subnet, want: subnet });
   });
 }
 
@@ -104,7 +109,7 @@ export function mounted(S: string, kind: MountKind, source: string, target: stri
     if (have.some((each) => each.source === source)) return met;
     const other = have[0]?.source;
     return other === undefined
-      ? unmet(messages.mounted, { S, target })
+      ? unmet(messages.mounted, { S, target, want: source })
       : unmet(messages.otherSource, { S, target, have: other, want: source });
   });
 }
@@ -120,7 +125,8 @@ export function vol(H: string, V: string): Predicate {
 export function volumes(V: string, operator: Comparison, n: number): Predicate {
   return stateless(`volumes(${V})${operator}${n}`, (now) => {
     const have = Object.values(now.hosts).filter((host) => host.volumes.includes(V)).length;
-    return compare(have, operator, n) ? met : unmet(messages.volumes, { V, have });
+    if (compare(have, operator, n)) return met;
+    return unmet(have === 0 ? messages.noVolume : messages.volumes, { V, have, want: wantedCount(operator, n, '대') });
   });
 }
 
@@ -156,6 +162,6 @@ export function ctr(
 ): Predicate {
   return stateless(`ctr(${H},${V})`, (now) => {
     const found = Object.values(now.containers).find((each) => each.host === H && each.name === V);
-    return found && condition(found) ? met : unmet(messages.absent, { H, V });
+    return found && condition(found) ? met : unmet(messages.noContainer, { H, V });
   });
 }

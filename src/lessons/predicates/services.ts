@@ -2,6 +2,7 @@ import type { ServiceModeName, ServiceView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed, tagged, tasksOf } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, stateless, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { unfinishedUpdate, wrongTaskCount } from './shortfalls.ts';
 
 /** A predicate that does not hold while the service is missing. */
 function ofService(name: string, S: string, judge: (service: ServiceView, now: View) => Verdict): Predicate {
@@ -24,9 +25,11 @@ export function noSvc(S: string): Predicate {
 /** The service has this mode. */
 export function mode(S: string, name: ServiceModeName): Predicate {
   return ofService(`mode(${S},${name})`, S, (service) =>
-    service.mode === name ? met : unmet(messages.mode, { S, have: service.mode }),
+    service.mode === name ? met : unmet(messages.mode, { S, have: service.mode, want: name }),
   );
 }
+
+const isUnderWay = (update: string): boolean => update === 'updating' || update === 'rollback_started';
 
 /** The number of tasks the service should run. `desired` of a global service leaves out tasks that wait for a restart. */
 function wanted(service: ServiceView, now: View): number {
@@ -45,9 +48,11 @@ function converged(service: ServiceView, now: View, n = wanted(service, now)): V
   const running = runningTasks(now, S).filter(({ nodeId }) => (now.swarm?.nodes[nodeId]?.state ?? 'down') !== 'down');
   const have = running.filter(({ upToDate }) => upToDate).length;
   // The map shows tasks with the earlier settings as running, too.
-  if (have !== n) return unmet(have < running.length ? messages.renewed : messages.running, { S, have, n });
+  if (have < n && have < running.length)
+    return unmet(have === 0 ? messages.noneRenewed : messages.renewed, { S, have, n });
+  if (have !== n) return wrongTaskCount(S, have, '=', n);
   const update = service.update?.state;
-  return update === 'updating' || update === 'rollback_started' ? unmet(messages.update, { S, have: update }) : met;
+  return update && isUnderWay(update) ? unfinishedUpdate(S, update) : met;
 }
 
 /**
@@ -61,11 +66,14 @@ export function conv(S: string, n?: number): Predicate {
 
 /** All running tasks use the image, such as `nginx:1.25`. The default tag is `latest`; digests are ignored. */
 export function img(S: string, reference: string): Predicate {
-  return ofService(`img(${S},${reference})`, S, (_, now) => {
+  return ofService(`img(${S},${reference})`, S, (service, now) => {
     const tasks = runningTasks(now, S);
     const others = tasks.map((task) => tagged(task.image)).filter((image) => image !== tagged(reference));
-    if (others[0] !== undefined) return unmet(messages.image, { S, k: others.length, have: others[0] });
-    return tasks.length > 0 ? met : unmet(messages.running, { S, have: 0, n: 1 });
+    const [have, n] = [tasks.length - others.length, wanted(service, now)];
+    if (others[0] === undefined) return have > 0 ? met : wrongTaskCount(S, 0, '=', n);
+    if (have === 0) return unmet(messages.otherImage, { S, have: others[0], want: reference });
+    if (have < n) return unmet(messages.onImage, { S, have, n, want: reference });
+    return unmet(messages.image, { S, k: others.length, have: others[0] });
   });
 }
 
@@ -73,7 +81,10 @@ export function img(S: string, reference: string): Predicate {
 export function upd(S: string, state: string): Predicate {
   return ofService(`upd(${S},${state})`, S, ({ update }) => {
     if (!update) return unmet(messages.notUpdated, { S });
-    return update.state === state ? met : unmet(messages.update, { S, have: update.state });
+    if (update.state === state) return met;
+    return isUnderWay(update.state)
+      ? unfinishedUpdate(S, update.state)
+      : unmet(messages.update, { S, have: update.state, want: state });
   });
 }
 
@@ -88,24 +99,26 @@ export function pub(S: string, port: string, how: 'ingress' | 'host' = 'ingress'
       how: each.PublishMode ?? 'ingress',
     }));
     const others = ports.filter((each) => each.pair !== port || each.how !== how);
-    const have = others.map((each) => (each.how === 'host' ? `${each.pair} (host)` : each.pair)).join(', ');
+    const have = others.map(({ pair }) => pair).join(', ');
     if (ports.length === 0) return unmet(messages.noPorts, { S });
-    if (others.length === 0) return met;
-    return unmet(others.length < ports.length ? messages.morePorts : messages.ports, { S, have });
+    if (!others[0]) return met;
+    if (others.length < ports.length) return unmet(messages.morePorts, { S, have });
+    if (have === port) return unmet(messages.portMode, { S, have: others[0].how, want: how });
+    return unmet(messages.ports, { S, have, want: port });
   });
 }
 
 /** At least `n` tasks of the job's current iteration have completed. */
 export function job(S: string, n: number): Predicate {
-  return ofService(`job(${S},${n})`, S, (service) =>
-    service.completed >= n ? met : unmet(messages.job, { S, n, have: service.completed }),
+  return ofService(`job(${S},${n})`, S, ({ completed: have }) =>
+    have >= n ? met : unmet(have === 0 ? messages.noneCompleted : messages.job, { S, n, have }),
   );
 }
 
 /** The service is scaled to 0, and none of its tasks runs any more. */
 export function empty(S: string): Predicate {
   return ofService(`empty(${S})`, S, (service, now) => {
-    const have = tasksOf(now, S).filter((task) => task.state === 'running').length;
-    return service.desired === 0 && have === 0 ? met : unmet(messages.runningNow, { S, have });
+    if (service.desired > 0) return unmet(messages.desired, { S, have: service.desired, n: 0 });
+    return tasksOf(now, S).some((task) => task.state === 'running') ? unmet(messages.alive, { S }) : met;
   });
 }

@@ -1,7 +1,8 @@
 import type { TaskView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed, tagged, tasksOf } from './lookup.ts';
-import { countMessage, messages } from './messages.ts';
+import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate } from './predicate.ts';
+import { wantedCount, wrongTaskCount } from './shortfalls.ts';
 
 /* Checks on a service's slots, tasks and containers. */
 
@@ -17,7 +18,7 @@ export function slotsOn(view: View, S: string, reference: string): number {
 export function slots(S: string, image: string, operator: Comparison, n: number): Predicate {
   return stateless(`slots(${S},${image})${operator}${n}`, (now) => {
     const have = slotsOn(now, S, image);
-    return compare(have, operator, n) ? met : unmet(messages.slots, { S, image, have });
+    return compare(have, operator, n) ? met : unmet(messages.slots, { S, image, have, want: wantedCount(operator, n) });
   });
 }
 
@@ -25,7 +26,7 @@ export function slots(S: string, image: string, operator: Comparison, n: number)
 export function running(S: string, operator: Comparison, n: number): Predicate {
   return stateless(`running(${S})${operator}${n}`, (now) => {
     const have = runningTasks(now, S).length;
-    return compare(have, operator, n) ? met : unmet(countMessage(operator), { S, n, have });
+    return compare(have, operator, n) ? met : wrongTaskCount(S, have, operator, n);
   });
 }
 
@@ -45,7 +46,7 @@ export function bodies(S: string, H: string, operator: Comparison, n: number): P
     const have = Object.values(now.containers).filter(
       ({ host, state, taskId }) => host === H && state === 'running' && tasks.has(taskId ?? ''),
     ).length;
-    return compare(have, operator, n) ? met : unmet(messages.bodies, { S, H, have });
+    return compare(have, operator, n) ? met : unmet(messages.bodies, { S, H, have, want: wantedCount(operator, n) });
   });
 }
 

@@ -3,7 +3,8 @@ import { serviceNamed } from './lookup.ts';
 import { fieldWords } from './fields.ts';
 import { messages } from './messages.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate, type Verdict } from './predicate.ts';
-import { say, type Text } from '../model/text.ts';
+import type { Text } from '../model/text.ts';
+import { wantedValue } from './shortfalls.ts';
 
 type Value = string | number | undefined;
 type Spec = ServiceView['spec'];
@@ -66,16 +67,19 @@ export function spec(S: string, path: SpecField, operator: Comparison, want: Val
       typeof have === 'number' && typeof want === 'number'
         ? compare(have, operator, want)
         : operator === (have === want ? '=' : '!=');
-    return holds ? met : mismatch(S, fieldWords[path] ?? path, asFlagValue(path, have));
+    return holds ? met : mismatch(S, fieldWords[path]!, asFlagValue(path, have), operator, asFlagValue(path, want));
   });
 }
 
-const mismatch = (S: string, path: Text | string, have: Value): Verdict =>
-  have === undefined ? unmet(messages.unset, { S, path }) : unmet(messages.spec, { S, path, have });
+function mismatch(S: string, path: Text, have: Value, operator: Comparison, want: Value): Verdict {
+  if (have === undefined) return unmet(messages.unset, { S, path });
+  if (want === undefined || operator === '!=') return unmet(messages.stillSet, { S, path, have: String(have) });
+  return unmet(messages.spec, { S, path, have: String(have), want: wantedValue(operator, want) });
+}
 
 const labels = {
-  label: { ko: '라벨 {key}', en: 'label {key}' },
-  env: { ko: '환경 변수 {key}', en: 'variable {key}' },
+  label: { ko: '라벨', en: 'label' },
+  env: { ko: '환경 변수', en: 'environment variable' },
 } as const;
 
 /** The service has a label, or an environment variable, with this value. */
@@ -89,6 +93,9 @@ export function has(S: string, kind: keyof typeof labels, key: string, want: str
         : container(service.spec)
             ?.Env?.find((line) => line.startsWith(`${key}=`))
             ?.slice(key.length + 1);
-    return have === want ? met : mismatch(S, say(labels[kind], { key }), have);
+    if (have === want) return met;
+    const what = labels[kind];
+    if (have === undefined) return unmet(messages.lacks, { S, what, want: `${key}=${want}` });
+    return mismatch(S, { ko: `\`${key}\` ${what.ko}`, en: `${what.en} \`${key}\`` }, have, '=', want);
   });
 }

@@ -14,7 +14,7 @@ export function up(stack: string, n: number): Predicate {
     const have = names.filter(
       (name) => name.startsWith(`${stack}_`) && conv(name).begin(now)({ now, answers: new Map() }).met,
     ).length;
-    return have >= n ? met : unmet(messages.up, { V: stack, n, have });
+    return have >= n ? met : unmet(have === 0 ? messages.noneUp : messages.up, { V: stack, n, have });
   });
 }
 
@@ -24,7 +24,7 @@ export function closed(S: string): Predicate {
     const service = serviceNamed(now, S);
     if (!service) return unmet(messages.missing, { S });
     const have = service.ports.map((each) => `${each.PublishedPort ?? 0}:${each.TargetPort ?? 0}`).join(', ');
-    return have === '' ? met : unmet(messages.ports, { S, have });
+    return have === '' ? met : unmet(messages.morePorts, { S, have });
   });
 }
 

@@ -88,7 +88,7 @@ export function stable(S: string, seconds: number): Predicate {
         }
         since ??= moment.now.clock.now;
         const held = Math.floor((moment.now.clock.now - since) / second);
-        return held >= seconds ? met : unmet(messages.stable, { S, have: held });
+        return held >= seconds ? met : unmet(messages.stable, { S, n: Math.ceil(seconds - held) });
       };
     },
   };
@@ -166,9 +166,9 @@ function history(
       return ({ now }) => {
         for (const task of endedIn(now)) if (!before.has(task.id)) (counts(task) ? since : others).add(task.id);
         if (since.size >= k) return met;
-        return others.size > 0
-          ? unmet(messages.cutOff)
-          : unmet(messages.history, { S, state: stateWords[state], have: since.size });
+        if (others.size > 0) return unmet(messages.cutOff);
+        const have = since.size;
+        return unmet(have === 0 ? messages.noHistory : messages.history, { S, state: stateWords[state], have, n: k });
       };
     },
   };

@@ -1,27 +1,25 @@
 import type { View } from '../../lab/index.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, text } from '../model/text.ts';
 import { isReady, runningTasks } from './lookup.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';
 
 /* Checks on upgrading and restoring a swarm. Their messages are here because every lesson loads `messages.ts`. */
 
-const text = (ko: string, en: string): Text => ({ ko, en });
-
 const texts = {
-  oneEngine: text('`{H}`의 엔진은 {want}', 'The engine of `{H}` is {want}'),
-  allEngines: text('모든 엔진이 {want}', 'All engines are {want}'),
-  otherEngines: text('나머지 엔진도 모두 {want}', 'All other engines are {want}'),
-  oldEngine: text('{H}의 엔진이 아직 {have|이에요/예요}.', '{H} is still running Engine {have}.'),
-  majority: text('매니저의 과반이 실행 중이에요.', 'A majority of the managers are still running.'),
+  oneEngine: text('`{H}`의 엔진이 {want} 버전임', '`{H}` runs Engine {want}'),
+  allEngines: text('모든 노드의 엔진이 {want} 버전임', 'Every node runs Engine {want}'),
+  otherEngines: text('나머지 노드의 엔진도 모두 {want} 버전임', 'All the other nodes run Engine {want} too'),
+  oldEngine: text('{H}의 엔진이 아직 {have} 버전이에요.', '{H} is still running Engine {have}.'),
+  majority: text('아직 매니저의 과반이 실행 중이에요.', 'A majority of the managers are still running.'),
   stopped: text(
     '멈춘 매니저가 {have}대예요. {n}대여야 해요.',
     '{have|manager is/managers are} stopped, and you need {n}.',
   ),
-  alive: text('Ready 노드에서 `{S}`의 태스크 {n}개가 실행 중', '`{S}` is running {n} tasks on Ready nodes'),
-  oneAlive: text('Ready 노드에서 `{S}`의 태스크 1개가 실행 중', '`{S}` is running 1 task on a Ready node'),
+  alive: text('`Ready`인 노드에서 `{S}`의 태스크 {n}개가 실행 중', '`{S}` is running {n} tasks on `Ready` nodes'),
+  oneAlive: text('`Ready`인 노드에서 `{S}`의 태스크 1개가 실행 중', '`{S}` is running 1 task on a `Ready` node'),
   notAlive: text(
-    'Ready 노드에서 {S}의 태스크 {have}개가 실행 중이에요. {n}개여야 해요.',
-    '{S} has {have} of {n|task/tasks} running on Ready nodes.',
+    '`Ready`인 노드에서 {S}의 태스크 {have}개가 실행 중이에요. {n}개여야 해요.',
+    '{S} is running {have|task/tasks} on `Ready` nodes, but it should run {n}.',
   ),
 };
 

@@ -30,7 +30,7 @@ export function votes(S: string, n: number): Predicate {
   return stateless(`votes(${S})>=${n}`, (now) => {
     if (!serviceNamed(now, S)) return unmet(messages.missing, { S });
     const have = stored(now, S) ?? 0;
-    return have >= n ? met : unmet(messages.votes, { S, have });
+    return have >= n ? met : unmet(have === 0 ? messages.noVotes : messages.votes, { S, have, n });
   });
 }
 

@@ -102,9 +102,9 @@ test(
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
     await expect(shown).toContainText('Hello');
     await expect(page.locator('.statusline')).toContainText(en.openedByItself);
-    await expect(goal).toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+    await expect(goal).toContainText("You haven't had a response from port 80 on swarm-manager yet.");
     await address.press('Enter');
-    await expect(goal).not.toContainText("You've had 0 responses from swarm-manager:80, and you need 1.");
+    await expect(goal).not.toContainText("You haven't had a response from port 80 on swarm-manager yet.");
 
     // The pane opens a port that is published later, and the focus stays in the terminal.
     await page.goto('/en/service-modes/');

@@ -30,7 +30,7 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
-  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/);
+  await expect(goal(page).locator('.checks')).toContainText(/stay that way for \d+ more second/);
   await page.getByRole('radio', { name: '10×', exact: true }).click();
   await expect(goal(page)).toHaveClass(/\bmet\b/);
 

@@ -24,7 +24,7 @@ test('a step that is solved on arrival fails', async () => {
 
 test('a step that its commands leave unsolved fails, with their error', async () => {
   await expect(prove({ 'scaling/en.mdx': text.replace('--replicas 2', '--replica 2') })).rejects.toThrow(
-    /en\.mdx:22: step "create", solution `docker service create .*`: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*no service named web/,
+    /en\.mdx:22: step "create", solution `docker service create .*`: exit 125: unknown flag: --replica\n.*lab\.yaml:4: .*no service named `web`/,
   );
 });
 

@@ -50,7 +50,9 @@ describe('a service runs only on some nodes', () => {
   });
 
   it('not by chance', () => {
-    expect(judge(onManagers, running('swarm-manager')).message?.en).toBe('db could also be placed on swarm-worker1.');
+    expect(judge(onManagers, running('swarm-manager')).message?.en).toBe(
+      'Swarm could still place `db` on `swarm-worker1`.',
+    );
   });
 });
 

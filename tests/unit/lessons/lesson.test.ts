@@ -177,7 +177,7 @@ describe('the tracker', () => {
   it('judges an answer when it is given, and remembers that it was correct', () => {
     const tracker = createTracker(step('web', { checks: [ask('many', question)] }), view());
     expect(tracker.answer(question, 'one').met).toBe(false);
-    expect(tracker.standing.verdicts[0]?.message?.ko).toBe('다시 확인하고 답해 보세요.');
+    expect(tracker.standing.verdicts[0]?.message?.ko).toBe('정답이 아니에요. 다시 확인하고 답해 보세요.');
     expect(tracker.answer(question, 'none').met).toBe(true);
     expect(tracker.update(view({ services: [service('a')] })).met).toBe(true);
   });

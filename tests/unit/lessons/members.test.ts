@@ -26,7 +26,7 @@ describe('checks on members of the swarm', () => {
 
   it('count the rows of a host in the list of nodes', () => {
     expect(en(rows('swarm-worker1', 1), twice)).toBe(
-      'The node list has 2 rows for swarm-worker1, but it should have 1.',
+      'The node list has 2 rows for `swarm-worker1`, but it should have 1.',
     );
     expect(verdict(rows('swarm-worker1', 1), view()).met).toBe(true);
   });
@@ -34,7 +34,7 @@ describe('checks on members of the swarm', () => {
   it('recognise a host that joined again by its new node ID, once it is Ready', () => {
     const before = view({ nodes: [manager, { ...worker, id: 'old' }] });
     expect(verdict(renewed('swarm-worker1'), view({ nodes: [manager, worker] }), before).met).toBe(true);
-    expect(en(renewed('swarm-worker1'), before)).toBe("swarm-worker1 hasn't joined as a new node yet.");
+    expect(en(renewed('swarm-worker1'), before)).toBe("`swarm-worker1` hasn't joined as a new node yet.");
     const down = view({ nodes: [manager, { ...worker, state: 'down' }] });
     expect(verdict(renewed('swarm-worker1'), down, before).met).toBe(false);
   });
@@ -43,9 +43,9 @@ describe('checks on members of the swarm', () => {
     const second = node('swarm-manager2');
     expect(verdict(otherLeader('swarm-manager'), view({ nodes: [second, manager] })).met).toBe(true);
     expect(en(otherLeader('swarm-manager'), view({ nodes: [manager, second] }))).toBe(
-      'swarm-manager is still the leader.',
+      '`swarm-manager` is still the leader.',
     );
-    expect(en(otherLeader('swarm-manager'), view({ nodes: [] }))).toBe('The swarm has no leader yet.');
+    expect(en(otherLeader('swarm-manager'), view({ nodes: [] }))).toBe('The swarm has no leader right now.');
   });
 
   it('recognise a locked engine', () => {
@@ -57,19 +57,19 @@ describe('checks on members of the swarm', () => {
       hosts: { 'swarm-manager': { ...host, swarm: { ...host.swarm, state: 'locked' as const } } },
     };
     expect(verdict(locked('swarm-manager'), waiting).met).toBe(true);
-    expect(en(locked('swarm-manager'), now)).toBe("swarm-manager isn't locked.");
+    expect(en(locked('swarm-manager'), now)).toBe("`swarm-manager` isn't locked.");
   });
 
   it('count the reachable managers', () => {
     const silent = view({ nodes: [manager, node('swarm-manager2', { reachability: 'unreachable' })] });
     expect(verdict(managers(1), silent).met).toBe(true);
-    expect(en(managers(2, '>='), silent)).toBe('The swarm has 2 managers, with 1 responding.');
+    expect(en(managers(2, '>='), silent)).toBe('1 of 2 managers is reachable, but you need at least 2.');
   });
 
   it('call a node idle when it has no task, not even one that is being prepared', () => {
     const coming = task('web', 1, 'swarm-worker1', { state: 'preparing' });
     const gone = task('web', 2, 'swarm-worker1', { state: 'shutdown', desiredState: 'shutdown' });
-    expect(en(idle('swarm-worker1'), view({ tasks: [coming, gone] }))).toBe('swarm-worker1 still has 1 task.');
+    expect(en(idle('swarm-worker1'), view({ tasks: [coming, gone] }))).toBe('`swarm-worker1` still has 1 task.');
     expect(verdict(idle('swarm-worker1'), view({ tasks: [gone] })).met).toBe(true);
   });
 });
@@ -84,7 +84,7 @@ describe('checks on jobs, pending tasks and specs', () => {
 
   it('recognise a job that was run again', () => {
     const ran = (jobIteration: number) => view({ services: [service('migrate', { jobIteration })] });
-    expect(en(rerun('migrate', '>=', 1), ran(0))).toBe("migrate hasn't been rerun yet.");
+    expect(en(rerun('migrate', '>=', 1), ran(0))).toBe("`migrate` hasn't been rerun yet.");
     expect(verdict(rerun('migrate', '>=', 1), ran(1)).met).toBe(true);
   });
 
@@ -92,7 +92,7 @@ describe('checks on jobs, pending tasks and specs', () => {
     const waits = (error: string) =>
       view({ services: [service('cache')], tasks: [task('cache', 1, '', { state: 'pending', error })] });
     expect(verdict(pending('cache'), waits('no suitable node (insufficient resources on 3 nodes)')).met).toBe(true);
-    expect(en(pending('cache'), waits(''))).toBe('No cache task is Pending.');
+    expect(en(pending('cache'), waits(''))).toBe('No `cache` task is `Pending`.');
   });
 
   it('do not order a field that is not set before or after a number', () => {

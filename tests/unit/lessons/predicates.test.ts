@@ -52,19 +52,21 @@ const en = (verdict: Verdict): string | undefined => verdict.message?.en;
 
 describe('existence and mode', () => {
   it('reports a missing service', () => {
-    expect(ko(judge(svc('myweb'), view()))).toBe('서비스 myweb이 없어요.');
-    expect(en(judge(conv('myweb', 2), view()))).toBe("There's no service named myweb.");
+    expect(ko(judge(svc('myweb'), view()))).toBe('`myweb` 서비스가 없어요.');
+    expect(en(judge(conv('myweb', 2), view()))).toBe("There's no service named `myweb`.");
     expect(judge(noSvc('myweb'), view()).met).toBe(true);
   });
 
   it('reports a service that still exists', () => {
-    expect(ko(judge(noSvc('redis'), view({ services: [service('redis')] })))).toBe('서비스 redis가 아직 있어요.');
+    expect(ko(judge(noSvc('redis'), view({ services: [service('redis')] })))).toBe('`redis` 서비스가 아직 있어요.');
   });
 
   it('reports the present mode', () => {
     const now = view({ services: [service('myweb', { mode: 'global' })] });
     expect(judge(mode('myweb', 'global'), now).met).toBe(true);
-    expect(ko(judge(mode('myweb', 'replicated'), now))).toBe('myweb의 모드가 global이에요.');
+    expect(ko(judge(mode('myweb', 'replicated'), now))).toBe(
+      '`myweb`은 `global` 모드예요. `replicated` 모드여야 해요.',
+    );
   });
 });
 
@@ -78,15 +80,15 @@ describe('conv', () => {
   it('counts the running tasks', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { state: 'preparing' })];
     const verdict = judge(conv('myweb', 2), view({ services, tasks }));
-    expect(ko(verdict)).toBe('myweb의 태스크 2개 중 1개가 실행 중이에요.');
-    expect(en(verdict)).toBe('myweb has 1 of 2 tasks running.');
+    expect(ko(verdict)).toBe('`myweb`의 태스크 2개 중 1개가 실행 중이에요.');
+    expect(en(verdict)).toBe('1 of 2 `myweb` tasks is running.');
   });
 
   it('says so when tasks run that still have the earlier settings', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { upToDate: false })];
     const verdict = judge(conv('myweb', 2), view({ services, tasks }));
-    expect(ko(verdict)).toBe('myweb의 태스크 2개 중 1개가 새 설정으로 실행 중이에요.');
-    expect(en(verdict)).toBe('myweb has 1 of 2 tasks running with the new settings.');
+    expect(ko(verdict)).toBe('`myweb`의 태스크 2개 중 1개가 새 설정으로 실행 중이에요.');
+    expect(en(verdict)).toBe('1 of 2 `myweb` tasks runs with the new settings.');
   });
 
   it('does not count tasks of an earlier spec, on a node that is down, or being stopped', () => {
@@ -104,13 +106,13 @@ describe('conv', () => {
 
   it('reports a service with another number of tasks', () => {
     const now = view({ services: [service('myweb', { desired: 5 })], tasks: tasksOn('myweb', hosts) });
-    expect(ko(judge(conv('myweb', 2), now))).toBe('myweb의 태스크 수가 5개로 설정돼 있어요. 2개여야 해요.');
+    expect(ko(judge(conv('myweb', 2), now))).toBe('`myweb`의 태스크가 5개로 설정돼 있어요. 2개여야 해요.');
   });
 
   it('does not hold during an update', () => {
     const update = { state: 'updating', message: '', startedAt: 0, completedAt: undefined } as const;
     const now = view({ services: [service('myweb', { update })], tasks: tasksOn('myweb', ['swarm-manager']) });
-    expect(ko(judge(conv('myweb', 1), now))).toBe('myweb의 업데이트 상태가 updating이에요.');
+    expect(ko(judge(conv('myweb', 1), now))).toBe('`myweb`의 업데이트가 아직 끝나지 않았어요.');
     expect(judge(upd('myweb', 'updating'), now).met).toBe(true);
   });
 });
@@ -123,15 +125,29 @@ describe('spec, image and ports', () => {
   it('compares images by tag, whatever the digest', () => {
     const now = view({ services: [web], tasks: [task('web', 1, 'swarm-manager', { image: 'nginx:1.25@sha256:00' })] });
     expect(judge(img('web', 'nginx:1.25'), now).met).toBe(true);
-    expect(ko(judge(img('web', 'nginx'), now))).toBe('web의 태스크 1개가 아직 nginx:1.25 이미지를 써요.');
+    expect(ko(judge(img('web', 'nginx'), now))).toBe('`web`의 이미지가 아직 `nginx`가 아니라 `nginx:1.25`예요.');
+  });
+
+  it("counts the tasks that run an image against the service's replicas", () => {
+    const onImages = (...images: string[]) => {
+      const tasks = images.map((image, i) => task('web', i + 1, 'swarm-manager', { image }));
+      return en(judge(img('web', 'web:2'), view({ services: [service('web', { desired: 3 })], tasks })));
+    };
+    expect(onImages()).toBe('0 of 3 `web` tasks are running.');
+    expect(onImages('web:1', 'web:1', 'web:1')).toBe('`web` still runs `web:1`, not `web:2`.');
+    expect(onImages('web:2', 'web:1', 'web:1')).toBe('1 of 3 `web` tasks runs `web:2`.');
+    expect(onImages('web:2', 'web:2', 'web:1')).toBe('2 of 3 `web` tasks run `web:2`.');
+    expect(onImages('web:2', 'web:2', 'web:2', 'web:1')).toBe('1 `web` task still runs `web:1`.');
   });
 
   it('reports the published ports', () => {
     expect(judge(pub('web', '8080:80'), view({ services: [web] })).met).toBe(true);
-    expect(ko(judge(pub('web', '80:80'), view({ services: [web] })))).toBe('web의 포트가 8080:80으로 공개돼 있어요.');
+    expect(ko(judge(pub('web', '80:80'), view({ services: [web] })))).toBe(
+      '`web`의 포트가 `8080:80`으로 공개돼 있어요. `80:80`이어야 해요.',
+    );
     const more = service('web', { ports: [...web.ports, { PublishedPort: 30000, TargetPort: 8080 }] });
     expect(ko(judge(pub('web', '8080:80'), view({ services: [more] })))).toBe(
-      'web에 공개된 포트가 더 있어요: 30000:8080.',
+      '`web`이 아직 `30000:8080` 포트를 공개하고 있어요.',
     );
     expect(judge(pub('web', '8080:80', 'host'), view({ services: [web] })).met).toBe(false);
   });
@@ -139,8 +155,10 @@ describe('spec, image and ports', () => {
   it('knows the defaults of fields, and shows durations in the format of the flags', () => {
     const now = view({ services: [web] });
     expect(judge(spec('web', 'update.order', '=', 'stop-first'), now).met).toBe(true);
-    expect(en(judge(spec('web', 'restart.delay', '=', 15e9), now))).toBe('The restart delay for web is 5s.');
-    expect(ko(judge(has('web', 'env', 'A', '1'), now))).toBe('web에 환경 변수 A가 없어요.');
+    expect(en(judge(spec('web', 'restart.delay', '=', 15e9), now))).toBe(
+      "`web`'s restart delay is `5s`, but it should be `15s`.",
+    );
+    expect(ko(judge(has('web', 'env', 'A', '1'), now))).toBe('`web`에 아직 `A=1` 환경 변수가 없어요.');
   });
 });
 
@@ -151,9 +169,7 @@ describe('placement', () => {
 
   it('counts tasks per node', () => {
     expect(judge(on('web', 'swarm-manager', '=', 3), now).met).toBe(true);
-    expect(ko(judge(each('web', 1), now))).toBe(
-      'web의 노드별 태스크 수: swarm-manager 3 / swarm-worker1 1 / swarm-worker2 0.',
-    );
+    expect(ko(judge(each('web', 1), now))).toBe('`swarm-worker2`에서 실행 중인 `web` 태스크가 없어요.');
     expect(judge(even('web'), now).met).toBe(false);
   });
 
@@ -167,11 +183,11 @@ describe('nodes', () => {
   it('checks state, role and number', () => {
     const nodes = [node('swarm-manager'), node('swarm-worker1', { state: 'down' })];
     expect(ko(judge(nodeIs('swarm-worker1', 'STATUS', 'ready'), view({ nodes })))).toBe(
-      'swarm-worker1의 STATUS가 아직 down이에요. ready여야 해요.',
+      '노드 목록에서 `swarm-worker1`은 아직 `Ready`가 아니라 `Down`이에요.',
     );
-    expect(ko(judge(ready(2), view({ nodes })))).toBe('Ready 노드가 1대예요. 2대가 필요해요.');
+    expect(ko(judge(ready(2), view({ nodes })))).toBe('`Ready`인 노드가 1대예요. 2대여야 해요.');
     expect(ko(judge(role('swarm-worker3', 'worker'), view({ nodes })))).toBe(
-      'swarm-worker3이 아직 스웜의 워커가 아니에요.',
+      '`swarm-worker3`이 아직 스웜에 참가하지 않았어요.',
     );
     expect(judge(role('swarm-manager', 'manager'), view({ nodes })).met).toBe(true);
   });
@@ -198,7 +214,9 @@ describe('checks that remember earlier states', () => {
     const at = (seconds: number, tasks = tasksOn('web', ['swarm-manager'])) =>
       view({ seconds, services: [service('web')], tasks });
     expect(judge(stable('web', 10), at(0), at(10)).met).toBe(true);
-    expect(ko(judge(stable('web', 10), at(0), at(5, []), at(6), at(12)))).toBe('web이 안정된 지 6초밖에 안 됐어요.');
+    expect(ko(judge(stable('web', 10), at(0), at(5, []), at(6), at(12)))).toBe(
+      '`web`이 떴어요. 계속 실행되는지 4초 더 지켜볼게요.',
+    );
   });
 
   it('require the tasks that ran as the step began', () => {
@@ -215,7 +233,7 @@ describe('checks that remember earlier states', () => {
     expect(judge(kept('web', 'swarm-manager'), three, two).met).toBe(true);
     expect(judge(kept('web', 'swarm-worker1'), three, two).met).toBe(false);
     expect(judge(cured('web', 'swarm-manager'), three, two).met).toBe(true);
-    expect(ko(judge(cured('web', 'swarm-worker1'), three, two))).toBe('web의 비정상 태스크가 아직 실행 중이에요.');
+    expect(ko(judge(cured('web', 'swarm-worker1'), three, two))).toBe('고장 난 `web` 태스크가 아직 실행 중이에요.');
   });
 
   it('count ended tasks even after the swarm has deleted them', () => {
@@ -223,7 +241,9 @@ describe('checks that remember earlier states', () => {
     const services = [service('web')];
     const views = [[failed(1)], [failed(1), failed(2)], [failed(3)]].map((tasks) => view({ services, tasks }));
     expect(judge(hist('web', 'failed', 2), ...views).met).toBe(true);
-    expect(ko(judge(hist('web', 'failed', 3), ...views))).toBe('web에서 Failed로 끝난 태스크가 2개예요.');
+    expect(ko(judge(hist('web', 'failed', 3), ...views))).toBe(
+      '`web`의 태스크 2개가 `Failed`로 끝났어요. 3개가 필요해요.',
+    );
   });
 });
 
@@ -248,7 +268,7 @@ describe('health', () => {
 
   it('counts running tasks with a healthy container', () => {
     expect(judge(healthy('web', 1), at('healthy')).met).toBe(true);
-    expect(ko(judge(healthy('web', 1), at('starting')))).toBe('web의 태스크 1개 중 0개가 정상(healthy)이에요.');
+    expect(ko(judge(healthy('web', 1), at('starting')))).toBe('헬스 체크를 통과한 `web` 태스크가 아직 없어요.');
     expect(judge(healthy('web', 1), at(undefined)).met).toBe(false);
   });
 
@@ -262,7 +282,7 @@ describe('health', () => {
     const stopped = { ...ended, containers: { c1: { ...container('unhealthy'), state: 'exited' as const } } };
     expect(judge(fellIll('web', 1), at('healthy'), stopped).met).toBe(false);
     expect(ko(judge(fellIll('web', 1), at('healthy'), at('unhealthy')))).toBe(
-      'web에서 비정상(unhealthy)이라 교체된 태스크가 0개예요.',
+      '헬스 체크에 실패해서 교체된 `web` 태스크가 아직 없어요.',
     );
   });
 });
@@ -290,7 +310,7 @@ describe('requests', () => {
     const views = [at([request(0)]), at([request(0), request(1)]), at([request(1), request(2)])];
     expect(judge(http('swarm-manager', 80, 2), ...views).met).toBe(true);
     expect(ko(judge(http('swarm-manager', 80, 3), ...views))).toBe(
-      'swarm-manager:80에서 받은 응답이 2개예요. 3개가 필요해요.',
+      '`swarm-manager`의 80번 포트에서 받은 응답이 2개예요. 3개가 필요해요.',
     );
     expect(judge(by('web', 2), ...views).met).toBe(true);
   });
@@ -303,7 +323,7 @@ describe('requests', () => {
 
   it('are reported when they failed', () => {
     expect(ko(judge(lost('web'), at([]), at([request(1, { outcome: 'refused' })])))).toBe(
-      'web에 보낸 요청 1개가 실패했어요.',
+      '`web`에 보낸 요청 1개가 실패했어요.',
     );
   });
 
@@ -311,9 +331,11 @@ describe('requests', () => {
     const other = request(2, { answer: '<!DOCTYPE html>' });
     expect(judge(differ('web'), at([]), at([request(1)]), at([request(1), other])).met).toBe(true);
     const same = [request(1), request(2)];
-    expect(ko(judge(differ('web'), at([]), at(same)))).toBe('web의 태스크들이 모두 같은 페이지로 응답했어요.');
-    expect(ko(judge(differ('web'), at([])))).toBe('지금까지 응답한 web의 태스크가 0개예요.');
-    expect(ko(judge(differ('web'), at([]), at([request(1)])))).toBe('지금까지 응답한 web의 태스크가 1개예요.');
+    expect(ko(judge(differ('web'), at([]), at(same)))).toBe('`web`의 태스크가 모두 같은 페이지로 응답했어요.');
+    expect(ko(judge(differ('web'), at([])))).toBe('요청에 응답한 `web` 태스크가 아직 없어요.');
+    expect(ko(judge(differ('web'), at([]), at([request(1)])))).toBe(
+      '지금까지 `web`의 태스크 1개가 응답했어요. 2개가 응답해야 해요.',
+    );
     expect(judge(differ('web'), at([]), at([request(1), { ...other, status: 404 }])).met).toBe(false);
     expect(judge(differ('web'), at([]), at([request(1), { ...other, taskId: 'web.1.swarm-manager' }])).met).toBe(false);
   });
@@ -322,9 +344,9 @@ describe('requests', () => {
     const client = { taskId: 'web.1.swarm-manager' } as ContainerView;
     const from = (requests: RequestView[]) => ({ ...at(requests), containers: { client } });
     const call = (more: Partial<RequestView>) => from([request(2, { from: 'client', to: 'api', ...more })]);
-    expect(ko(judge(knows('web', 'api'), from([])))).toBe('web에서 api로 보낸 요청이 아직 없어요.');
+    expect(ko(judge(knows('web', 'api'), from([])))).toBe('`web`에서 `api`로 보낸 요청이 아직 없어요.');
     const unknown = call({ outcome: 'no such host', taskId: undefined });
-    expect(ko(judge(knows('web', 'api'), from([]), unknown))).toBe('web에서 api를 호출할 수 없어요.');
+    expect(ko(judge(knows('web', 'api'), from([]), unknown))).toBe('`web`에서 `api`를 호출할 수 없어요.');
     expect(judge(knows('web', 'api'), from([]), call({})).met).toBe(true);
   });
 

@@ -31,17 +31,19 @@ describe('checks on slots, tasks and containers', () => {
     expect(slotsOn(half, 'web', crash)).toBe(1);
     expect(slotsOn(half, 'web', 'demo/web:1.0')).toBe(1);
     expect(evaluate(slots('web', crash, '=', 1), half)).toBe(true);
-    expect(evaluate(slots('web', crash, '=', 2), half)).toBe('web의 슬롯 1개가 demo/web:2.0-crash로 바뀌었어요.');
+    expect(evaluate(slots('web', crash, '=', 2), half)).toBe(
+      '`web`의 슬롯 1개가 `demo/web:2.0-crash` 이미지를 써요. 2개여야 해요.',
+    );
   });
 
   it('count the tasks that run and are supposed to', () => {
     expect(evaluate(running('web', '<', 2), half)).toBe(true);
-    expect(evaluate(running('web', '>=', 2), half)).toBe('web의 태스크 2개 중 1개가 실행 중이에요.');
+    expect(evaluate(running('web', '>=', 2), half)).toBe('`web`의 태스크 2개 중 1개가 실행 중이에요.');
   });
 
   it('call a service quiet when none of its tasks runs or will start', () => {
-    expect(evaluate(quiet('web'), view())).toBe('서비스 web이 없어요.');
-    expect(evaluate(quiet('web'), half)).toBe('web에 아직 끝나지 않은 태스크가 있어요.');
+    expect(evaluate(quiet('web'), view())).toBe('`web` 서비스가 없어요.');
+    expect(evaluate(quiet('web'), half)).toBe('`web`에 아직 끝나지 않은 태스크가 있어요.');
     expect(evaluate(quiet('web'), view({ services, tasks: [task('web', 1, 'swarm-manager', old)] }))).toBe(true);
     const waits = task('web', 1, 'swarm-manager', { state: 'ready', desiredState: 'ready' });
     expect(evaluate(quiet('web'), view({ services, tasks: [waits] }))).not.toBe(true);
@@ -64,7 +66,7 @@ describe('checks on slots, tasks and containers', () => {
     const now = { ...view({ services, tasks: [lost] }), containers: { c: container } };
     expect(evaluate(bodies('web', 'swarm-worker2', '=', 1), now)).toBe(true);
     expect(evaluate(bodies('web', 'swarm-worker1', '=', 1), now)).toBe(
-      'swarm-worker1에서 실행 중인 web의 컨테이너가 0개예요.',
+      '`swarm-worker1`에서 실행 중인 `web` 컨테이너가 0개예요. 1개여야 해요.',
     );
   });
 
@@ -72,6 +74,6 @@ describe('checks on slots, tasks and containers', () => {
     const two = both(svc('web'), running('web', '=', 1));
     expect(two.name).toBe('svc(web)&running(web)=1');
     expect(evaluate(two, half)).toBe(true);
-    expect(evaluate(two, view())).toBe('서비스 web이 없어요.');
+    expect(evaluate(two, view())).toBe('`web` 서비스가 없어요.');
   });
 });

@@ -56,23 +56,23 @@ const app: View = { ...base, swarm: { ...base.swarm!, networks } };
 describe('services of a stack', () => {
   it('are counted when all their tasks run', () => {
     expect(evaluate(up('app', 2), app)).toBe(true);
-    expect(evaluate(up('app', 3), app)).toBe('The app stack has 2 of 3 services up.');
+    expect(evaluate(up('app', 3), app)).toBe('2 of 3 services in the `app` stack are up.');
   });
 
   it('share a network only if it is not the ingress network', () => {
     expect(common(app, 'app_vote', 'app_db')).toBeUndefined();
     expect(evaluate(apart('app_vote', 'app_db'), app)).toBe(true);
     expect(evaluate(together('app_worker', 'app_db'), app)).toBe(true);
-    expect(evaluate(together('app_vote', 'app_db'), app)).toBe("app_vote and app_db don't share a network.");
+    expect(evaluate(together('app_vote', 'app_db'), app)).toBe("`app_vote` and `app_db` don't share a network yet.");
     expect(evaluate(apart('app_vote', 'app_worker'), app)).toBe(
-      "app_vote and app_worker are both on the front network, but they shouldn't share one.",
+      "`app_vote` and `app_worker` are both on the `front` network, but they shouldn't share one.",
     );
-    expect(evaluate(apart('app_vote', 'gone'), app)).toBe("There's no service named gone.");
+    expect(evaluate(apart('app_vote', 'gone'), app)).toBe("There's no service named `gone`.");
   });
 
   it('publish ports or not', () => {
     expect(evaluate(closed('app_db'), app)).toBe(true);
-    expect(evaluate(closed('app_vote'), app)).toBe('app_vote publishes 5000:80.');
+    expect(evaluate(closed('app_vote'), app)).toBe('`app_vote` still publishes `5000:80`.');
   });
 
   it('count as deployed again even when their spec has not changed', () => {
@@ -127,10 +127,12 @@ const holding = (n: number) => ({
 describe('the database of the voting app', () => {
   it('shows its votes and its password', () => {
     expect(evaluate(votes('db', 2), database('a', holding(2)))).toBe(true);
-    expect(evaluate(votes('db', 2), database('a', holding(1)))).toBe('db holds 1 vote.');
+    expect(evaluate(votes('db', 2), database('a', holding(1)))).toBe('`db` holds 1 vote, and you need 2.');
     expect(evaluate(votes('db', 99), database('a', { PG_VERSION: '15\n' })), 'a file too big for the view').toBe(true);
     expect(evaluate(opens('db', 'postgres'), database('a', holding(0)))).toBe(true);
-    expect(evaluate(opens('db', 's3cret'), database('a', holding(0)))).toBe("db doesn't accept the password s3cret.");
+    expect(evaluate(opens('db', 's3cret'), database('a', holding(0)))).toBe(
+      "`db` doesn't accept the password `s3cret`.",
+    );
   });
 
   it('keeps its votes when its container is replaced, or loses them', () => {

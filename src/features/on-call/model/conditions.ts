@@ -10,9 +10,9 @@ const second = 1_000_000;
 
 const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },
-  recovering: { en: 'The last one failed {n} s ago.', ko: '마지막 실패는 {n}초 전이에요.' },
+  recovering: { en: 'A request last failed {n} seconds ago.', ko: '{n}초 전에 마지막으로 요청이 실패했어요.' },
   missing: { en: "{S} doesn't exist.", ko: '{S} 서비스가 없어요.' },
-  tooFew: { en: '{have} of {n} tasks are running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
+  tooFew: { en: '{have} of {n} tasks {have:is/are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
 } as const satisfies Readonly<Record<string, Text>>;
 
 const noFailures: Predicate = stateless(`traffic=ok for ${healthySeconds}s`, ({ clock, traffic }) => {

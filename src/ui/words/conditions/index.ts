@@ -19,8 +19,9 @@ function shown(group: string, value: string, locale: Locale): string | number {
     case 'n':
       return Number(value);
     case 'driver':
-    case 'subnet':
-      return value;
+      return lookUp(w.drivers, value) ?? code(value);
+    case 'port':
+      return /^\d+$/.test(value) ? value : code(value);
     case 'state':
       // Docker's tables print states with a capital.
       return code(value.charAt(0).toUpperCase() + value.slice(1));

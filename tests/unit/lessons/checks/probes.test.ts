@@ -68,15 +68,15 @@ describe('prove', () => {
   it('reports each condition at the place of its check in the JSON', async () => {
     const checks = [{ swarm: { ready: 1, managers: 1 } }, { file: '/root/a' }];
     expect(await problems({ checks, solution: ['true'] })).toEqual([
-      "steps[0].checks[1]: not met by the solution: /root/a doesn't exist on swarm-manager yet.",
+      "steps[0].checks[1]: not met by the solution: `/root/a` doesn't exist on `swarm-manager` yet.",
     ]);
   });
 
   it('says why commands do not pass', async () => {
     const checks = [{ run: 'echo no', prints: 'yes' }, { run: 'sleep 1h' }];
     expect(await problems({ checks, solution: ['true'] })).toEqual([
-      'steps[0].checks[0]: not met by the solution: Right now it prints `no`.',
-      "steps[0].checks[1]: not met by the solution: The command didn't finish within 30 seconds.",
+      'steps[0].checks[0]: not met by the solution: Right now, `echo no` prints `no`.',
+      "steps[0].checks[1]: not met by the solution: `sleep 1h` didn't finish within 30 seconds.",
     ]);
   });
 });
@@ -96,10 +96,10 @@ describe('a page', () => {
   it('solves a step, also after a reload, and its hand-in is graded the same', { tags: 'slow' }, async () => {
     const first = new Page(lesson);
     await first.reaches('write');
-    await eventually(() => expect(messages(first)?.[0]).toBe("/root/a doesn't exist on swarm-manager yet."));
+    await eventually(() => expect(messages(first)?.[0]).toBe("`/root/a` doesn't exist on `swarm-manager` yet."));
     await first.types('echo one > a; echo $((40 + 2))', '42');
     const page = await first.reload();
-    await eventually(() => expect(messages(page)).toEqual([undefined, 'Right now it prints `one`.']));
+    await eventually(() => expect(messages(page)).toEqual([undefined, 'Right now, `cat a; rm a` prints `one`.']));
     const unsolved = page.lab.lines.length;
 
     await page.types('echo two > a; echo $((40 + 3))', '43');

@@ -62,7 +62,7 @@ describe('a named check', () => {
   it('has words of its own inside seen, never, all and for', () => {
     const check = predicateOf('never: { all: [{ service: a }, { swarm: { managers: "< 3" } }], for: 5s }');
     expect(condition(check, 'en')).toBe(
-      'At no point: `a` exists; The number of reachable managers is less than 3 (for 5 s)',
+      'At no point: `a` exists; The number of reachable managers is less than 3 (for 5 seconds)',
     );
   });
 });

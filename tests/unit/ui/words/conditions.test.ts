@@ -5,27 +5,27 @@ import { course } from '../../../../src/course/built-in.ts';
 
 test.each([
   ['conv(myweb,2)', '`myweb`의 태스크 2개가 실행 중', '`myweb` is running 2 tasks'],
-  ['mode(global_web,global)', '`global_web`의 모드는 `global`', '`global_web` runs in `global` mode'],
+  ['mode(global_web,global)', '`global_web`이 `global` 모드로 실행됨', '`global_web` runs in `global` mode'],
   ['conv(db,1)', '`db`의 태스크 1개가 실행 중', '`db` is running 1 task'],
   [
     'on(global_web,swarm-worker3)=1',
-    '`swarm-worker3`에 `global_web`의 태스크 1개',
-    '`swarm-worker3` has 1 `global_web` task',
+    '`swarm-worker3`에서 `global_web` 태스크 1개가 실행 중',
+    '`swarm-worker3` runs 1 `global_web` task',
   ],
-  ['node(swarm-worker1,down)', '`swarm-worker1`의 상태는 `Down`', '`swarm-worker1` is `Down`'],
-  ['node(a,label disk=ssd)', '`a`에 라벨 `disk=ssd`가 있음', '`a` has the label `disk=ssd`'],
-  ['rows(a)=1', '노드 목록에 `a`가 1줄', '`a` has 1 row in the node list'],
-  ['spec(mem,limits.memory>0)', '`mem`에 메모리 제한이 있음', '`mem` has a memory limit'],
-  ['spec(a,update.delay=10s)', '`a`의 업데이트 간격은 `10s`', "`a`'s update delay is `10s`"],
-  ['cluster(taskHistory=2)', '태스크 기록 한도는 `2`', 'The task history limit is `2`'],
+  ['node(swarm-worker1,down)', '`swarm-worker1`이 `Down` 상태임', '`swarm-worker1` is `Down`'],
+  ['node(a,label disk=ssd)', '`a`에 `disk=ssd` 라벨이 있음', '`a` has the label `disk=ssd`'],
+  ['rows(a)=1', '노드 목록에 `a`가 1줄 있음', '`a` has 1 row in the node list'],
+  ['spec(mem,limits.memory>0)', '`mem`에 메모리 제한을 설정함', "`mem`'s memory limit is set"],
+  ['spec(a,update.delay=10s)', '`a`의 업데이트 간격을 `10s`로 설정함', "`a`'s update delay is `10s`"],
+  ['cluster(taskHistory=2)', '태스크 기록 한도를 `2`로 설정함', 'The task history limit is `2`'],
   ['ask(replicas)', '질문에 답하기', 'Answer the question'],
-  ['vip(api,extra)', '`extra`에 `api`의 VIP가 있음', '`api` has a virtual IP on `extra`'],
+  ['vip(api,extra)', '`extra` 네트워크에 `api`의 VIP가 있음', '`api` has a virtual IP on the `extra` network'],
   [
     'knows(client,api)>=2',
-    '`client`가 호출한 `api`의 태스크 2개 이상이 응답',
+    '`client`가 서로 다른 `api` 태스크 2개에서 응답을 받음',
     '`client` has reached 2 different `api` tasks',
   ],
-  ['pub(web,80:80)', '`web`이 포트 `80:80`을 공개', '`web` publishes port `80:80`'],
+  ['pub(web,80:80)', '`web`이 `80:80` 포트를 공개함', '`web` publishes port `80:80`'],
 ])('%s in words', (name, ko, en) => {
   expect(condition({ name }, 'ko')).toBe(ko);
   expect(condition({ name }, 'en')).toBe(en);
