@@ -2,10 +2,11 @@
  * `node bench/map.ts`: how long a frame of the front page takes while a service with 300 tasks on thirty hosts is updated,
  * compared with the same page at rest: the mean time between frames, in turn within one run (median of 3 rounds).
  */
-import { chromium, type Page } from '@playwright/test';
+import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser.ts';
 import { serveDist } from '../scripts/dist-server.ts';
 import type { LabHeader } from '../src/lab/index.ts';
+import { frameTime } from './frame-time.ts';
 import { median } from './measure.ts';
 
 const [hosts, tasks, rounds, target] = [30, 300, 3, 1.5];
@@ -21,27 +22,9 @@ function withHosts(html: string): string {
       address: `192.168.99.${101 + i}`,
     }));
     const topology = { hosts: all, swarm: all.map(({ name }) => name) };
-    return tag + JSON.stringify({ ...page, header: { ...page.header, topology } });
+    return tag + JSON.stringify({ ...page, setup: [], header: { ...page.header, topology } });
   });
 }
-
-/** The mean time between two frames, in milliseconds. */
-const frameTime = (page: Page): Promise<number> =>
-  page.evaluate(
-    (limit) =>
-      new Promise<number>((resolve) => {
-        let frames = 0;
-        let began = 0;
-        const next = (now: number): void => {
-          began ||= now;
-          if (now - began >= limit) resolve((now - began) / frames);
-          else requestAnimationFrame(next);
-          frames++;
-        };
-        requestAnimationFrame(next);
-      }),
-    period,
-  );
 
 const { executablePath, args } = await findBrowser();
 const server = await serveDist();
@@ -53,6 +36,7 @@ try {
     await route.fulfill({ response, body: withHosts(await response.text()) });
   });
   await page.goto(`${server.origin}/en/`);
+  await page.locator('.opens-terminal').click();
   const run = async (command: string): Promise<void> => {
     await page.locator('.screen').first().click();
     await page.keyboard.type(`${command}\n`);
@@ -71,10 +55,10 @@ try {
   await settled();
   const ratios: number[] = [];
   for (let round = 0; round < rounds; round++) {
-    const rest = await frameTime(page);
+    const rest = await frameTime(page, period);
     await run(`docker service update --detach --image nginx:1.${round % 2 ? 25 : 27} --update-parallelism 20 web`);
     await page.locator('.slots').waitFor();
-    const busy = await frameTime(page);
+    const busy = await frameTime(page, period);
     console.log(`a frame takes ${rest.toFixed(1)} ms at rest, ${busy.toFixed(1)} ms during an update`);
     ratios.push(busy / rest);
     await settled();

@@ -6,6 +6,7 @@ highlights: [service rollback]
 setup:
   - docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0
   - until: { service: web, running: 3 }
+  - visitors: 8080
 
 steps:
   paused:

@@ -45,6 +45,8 @@ steps:
 
   power-off:
     introduces: [power, fast-forward]
+    setup:
+      - visitors: 8080
     checks:
       - { host: swarm-worker1, power: off }
       - { node: swarm-worker1, status: down }

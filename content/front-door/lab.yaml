@@ -99,6 +99,8 @@ steps:
         mark: host
 
   release:
+    setup:
+      - { visitors: 443, domain: shop.lab.test, trust: /root/site.crt }
     checks:
       - { service: site_shop, running: 2, image: demo/web:1.1 }
       # Without the label, a few requests can get through by luck.
@@ -111,8 +113,6 @@ steps:
         from: release/site.yml
       - docker stack deploy -c site.yml site
       - until: { service: front_proxy, stable-for: 16s }
-      - host: swarm-worker1
-        run: for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
       - docker service update --image demo/web:1.1 site_shop
       - until: { service: site_shop, stable-for: 5s }
     outputs:
@@ -122,6 +122,7 @@ steps:
   on-your-own:
     own: true
     setup:
+      - visitors: off
       - docker service create -d --name docs --hostname docs --network edge demo/web:1.0
       - until: { service: docs, running: 1 }
     checks:

@@ -134,20 +134,13 @@ release:
   alternatives:
     - - docker service update -q --label-add traefik.swarm.lbswarm=true site_shop
       - until: { service: front_proxy, stable-for: 16s }
-      - host: swarm-worker2
-        run: ssh swarm-manager cat site.crt > site.crt; for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
       - docker service update --image demo/web:1.1 site_shop -q
       - sleep 5
   nearMisses:
     - actions:
-        - host: swarm-worker1
-          run: for i in $(seq 60); do curl --cacert site.crt https://shop.lab.test; sleep 0.5; done &
         - docker service update --image demo/web:1.1 site_shop
         - sleep 10
       unmet: { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
-    - actions:
-        - docker service update --image demo/web:1.1 site_shop
-      unmet: { service: site_shop, updated-under-load: true, proxy: front_proxy }
 
 on-your-own:
   nearMisses:

@@ -5,13 +5,11 @@ highlights: [--health-cmd]
 
 steps:
   too-early:
+    setup:
+      - visitors: 8081
     checks:
       - { requests: slow, refused: true }
     outputs:
-      refused:
-        at: start
-        run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 3; for i in 1 2 3 4 5 6 7 8; do curl -sS localhost:8081 2>&1; sleep 1; done | tail -3
-        mark: ready
       up:
         at: start
         run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 4; docker service ps slow
@@ -41,11 +39,12 @@ steps:
     setup:
       - docker service create -d --name web --replicas 2 -p 8080:80 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-retries 2 demo/web:1.0
       - until: { all: [{ service: web, running: 2 }, { tasks: web, healthy: 2 }] }
+      - sleep 1
+      - visitors: 8080
     checks:
       - id: automatic-rollback
         seen: { service: web, update: rollback_started }
       - { service: web, image: demo/web:1.0, running: 2 }
-      - { requests: web, answered-by: 2 }
       - { service: web, update: rollback_completed, zero-downtime: true }
     outputs:
       undone:
@@ -77,6 +76,7 @@ steps:
   on-your-own:
     own: true
     setup:
+      - visitors: off
       - docker service create -d --name shop --replicas 2 demo/web:1.0
       - until: { service: shop, running: 2 }
     checks:

@@ -2,17 +2,11 @@
 too-early:
   alternatives:
     - - docker service create -d --name slow -p 8081:80 demo/slow:1
-      - until: { service: slow, running: 1 }
-      - open: http://192.168.99.102:8081/
     - - docker service create -d --name slow --replicas 3 --publish published=8081,target=80,mode=ingress demo/slow:1
-      - until: { service: slow, running: 3 }
-      - host: swarm-worker1
-        run: curl swarm-manager:8081
   nearMisses:
     - actions:
-        - docker service create -d --name slow -p 8081:80 demo/slow:1
+        - docker service create -d --name slow -p 8080:80 demo/slow:1
         - sleep 15
-        - curl -sS localhost:8081
       unmet: { requests: slow, refused: true }
       message:
         en: No request has been refused yet while all the slow tasks were running.
@@ -68,29 +62,16 @@ add-check:
 
 safe-release:
   alternatives:
-    - - host: swarm-worker2
-        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
-      - docker service update -d --update-order start-first --update-failure-action rollback --image demo/web:2.0-sick web
-    - - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
-      - docker service update -d --update-order start-first --update-failure-action rollback --update-monitor 1s --update-parallelism 2 web
+    - - docker service update -d --update-order start-first --update-failure-action rollback --image demo/web:2.0-sick web
+    - - docker service update -d --update-order start-first --update-failure-action rollback --update-monitor 1s --update-parallelism 2 web
       - docker service update --image demo/web:2.0-sick web -d
   nearMisses:
     - actions:
-        - host: swarm-worker1
-          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
         - docker service update --image demo/web:2.0-sick web
       unmet: automatic-rollback
       message:
         en: 'Set the failure action to `rollback`, then release the broken version.'
         ko: '실패 시 동작을 `rollback`으로 바꾼 뒤 고장 난 버전을 배포하세요.'
-    - actions:
-        - docker service update --update-order start-first --update-failure-action rollback web
-        - docker service update --image demo/web:2.0-sick web
-      unmet: { requests: web, answered-by: 2 }
-      message:
-        en: So far, 0 tasks in web responded.
-        ko: 지금까지 응답한 web의 태스크가 0개예요.
     - actions:
         - docker service update -q --no-healthcheck --update-order start-first --update-failure-action rollback web
         - docker service update --image demo/web:2.0-sick web

@@ -21,6 +21,8 @@ steps:
       - { requests: hostname, answered-by: 4 }
 
   empty-node:
+    setup:
+      - visitors: 80
     checks:
       - { service: hostname, running: 1 }
       # The usual words for this check would give the prediction away.
@@ -36,6 +38,8 @@ steps:
       - curl -s 192.168.99.102:8080; echo
 
   host-mode:
+    setup:
+      - visitors: 9090
     checks:
       - { service: local, publish: 9090:80, publish-mode: host }
       - { port: 9090, answered: 1 }
@@ -50,6 +54,8 @@ steps:
 
   on-your-own:
     own: true
+    setup:
+      - visitors: off
     checks:
       - { service: shop, publish: 8000:80, running: 2 }
       - { requests: shop, answered-by: 2 }

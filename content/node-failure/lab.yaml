@@ -4,9 +4,12 @@ minutes: 15
 highlights: [node ls, service ps]
 
 setup:
-  - docker service create -d --name web --replicas 6 nginx:1.25
+  - docker service create -d --name web --replicas 6 -p 8080:80 nginx:1.25
   - docker service create -d --name agent --mode global demo/web:1.0
   - until: { all: [{ service: web, running: 6 }, { service: agent, running: 3 }] }
+  # Nodes learn of a published port a moment after its task has started.
+  - sleep 1
+  - visitors: 8080
 
 steps:
   power-off:

@@ -6,7 +6,7 @@ highlights: [node update --availability]
 setup:
   - host: swarm-worker1
     run: docker run -d --name legacy alpine sleep 1d
-  - docker service create -d --name web --replicas 6 nginx:1.25
+  - docker service create -d --name web --replicas 6 -p 8080:80 nginx:1.25
   - docker service create -d --name agent --mode global demo/web:1.0
   - until: { all: [{ service: web, running: 6 }, { service: agent, running: 3 }] }
 
@@ -38,6 +38,8 @@ steps:
 
   drain:
     introduces: [drain]
+    setup:
+      - visitors: 8080
     checks:
       - { node: swarm-worker1, availability: drain, idle: true }
       - { service: web, running: 9 }

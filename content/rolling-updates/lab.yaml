@@ -53,19 +53,11 @@ steps:
       - docker service create -d --name solo -p 8080:80 demo/web:1.0
       - until: { service: solo, running: 1 }
       - sleep 1
+      # Each node has its own round robin, so only requests to a single one show the short overlap.
+      - { visitors: 8080, hosts: [swarm-manager] }
     checks:
       - { service: solo, image: demo/web:1.1, update-order: start-first }
-      - { requests: solo, answered-by: 2 }
       - { service: solo, zero-downtime: true }
-    solution:
-      - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
-      - docker service update --update-order start-first --image demo/web:1.1 solo
-    outputs:
-      answers:
-        at: start
-        run: docker service update -d --update-order start-first --image demo/web:1.1 solo >/dev/null; for i in $(seq 7); do curl -sS localhost:8080; sleep 0.5; done
-        mark: 1\.1
 
   what-replaces:
     checks:
@@ -79,6 +71,8 @@ steps:
 
   on-your-own:
     own: true
+    setup:
+      - visitors: off
     checks:
       - { service: myweb3, image: nginx:1.25, update-parallelism: 1, update-delay: 5s }
       - { service: myweb3, update: completed }

@@ -121,37 +121,22 @@ timed:
 no-gap:
   alternatives:
     # The whole text: first the update with a gap, then the one without.
-    - - docker service update -d --force solo && for i in $(seq 16); do curl -sS -m 2 localhost:8080; sleep 0.5; done
-      - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
+    - - docker service update --force solo
+      # A slow typist.
+      - sleep 300
       - docker service update --update-order start-first --image demo/web:1.1 solo
-    - - host: swarm-worker2
-        run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
-      - docker service update -d --update-order start-first solo
+    - - docker service update -d --update-order start-first solo
       - docker service update --image demo/web:1.1 solo
-    - - open: http://192.168.99.101:8080/
-      - docker service update --update-order start-first --image demo/web:1.1 solo
-      - open: http://192.168.99.102:8080/
   nearMisses:
     - actions:
-        - host: swarm-worker1
-          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
         - docker service update --image demo/web:1.1 solo
       unmet: { service: solo, zero-downtime: true }
     - actions:
-        - host: swarm-worker1
-          run: for i in $(seq 60); do curl -sS -m 2 localhost:8080; sleep 0.5; done &
         - docker service update --image demo/web:1.1 solo
       unmet: { service: solo, update-order: start-first }
       message:
         en: The update order for solo is stop-first.
         ko: solo의 업데이트 순서가 stop-first예요.
-    - actions:
-        - docker service update --update-order start-first --image demo/web:1.1 solo
-      unmet: { requests: solo, answered-by: 2 }
-      message:
-        en: So far, 0 tasks in solo responded.
-        ko: 지금까지 응답한 solo의 태스크가 0개예요.
   expects:
     - at: start
       run: docker service update -d --update-order start-first --image demo/web:1.1 solo; for i in $(seq 40); do docker service ls -f name=solo --format '{{.Replicas}}'; sleep 0.2; done | uniq
@@ -165,9 +150,6 @@ no-gap:
       stdout: |
         solo
         refused
-    - at: start
-      run: docker service update -d --force solo && for i in $(seq 16); do curl -sS -m 2 localhost:8080; sleep 0.5; done
-      stderr: Failed to connect
 
 what-replaces:
   alternatives:

@@ -78,15 +78,14 @@ steps:
         run: docker rm -f $(docker ps -q -f name=app_db)
 
   release:
+    setup:
+      - visitors: 5000
     checks:
       - { service: app_vote, image: dockersamples/examplevotingapp_vote:after, replicas: '>= 2' }
       - { service: app_vote, health-check: true, update-order: start-first }
       - { service: app_vote, update-failure-action: rollback, running: all }
-      - { requests: app_vote, answered-by: 2 }
       - { service: app_vote, zero-downtime: true }
     solution:
-      - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
       - file: /root/app.yml
         from: release/app.yml
       - docker stack deploy -c app.yml app
@@ -130,6 +129,8 @@ steps:
         mark: Down|Leader
 
   hand-over:
+    setup:
+      - visitors: off
     checks:
       - { service: app_vote, redeployed: unchanged }
       - { service: app_db, redeployed: unchanged }

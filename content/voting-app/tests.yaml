@@ -184,22 +184,14 @@ data:
 release:
   alternatives:
     # The text's rehearsal drops requests, which must not count against the release.
-    - - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
-      - docker service update --force app_vote
+    - - docker service update --force app_vote
       - sleep 30
-      - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
       - file: /root/app.yml
         from: release/app.yml
       - docker stack deploy -c app.yml app
-    - - host: swarm-worker1
-        run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
-      - docker service update -d --replicas 2 --health-cmd 'wget -qO- http://127.0.0.1/' --health-interval 2s --update-order start-first --update-failure-action rollback --image dockersamples/examplevotingapp_vote:after app_vote
+    - - docker service update -d --replicas 2 --health-cmd 'wget -qO- http://127.0.0.1/' --health-interval 2s --update-order start-first --update-failure-action rollback --image dockersamples/examplevotingapp_vote:after app_vote
   nearMisses:
     - actions:
-        - host: swarm-worker1
-          run: for i in $(seq 60); do curl -sS -m 2 -o /dev/null localhost:5000; sleep 0.5; done &
         - file: /root/app.yml
           content: |
             services:
@@ -272,14 +264,6 @@ release:
             volumes: {votes: {}}
         - docker stack deploy -c app.yml app
       unmet: { service: app_vote, health-check: true }
-    - actions:
-        - file: /root/app.yml
-          from: release/app.yml
-        - docker stack deploy -c app.yml app
-      unmet: { requests: app_vote, answered-by: 2 }
-      message:
-        en: No app_vote task has answered a request yet.
-        ko: 요청에 응답한 app_vote 태스크가 아직 없어요.
   expects:
     - run: curl -s localhost:5000 | grep title
       stdout: Java vs .NET

@@ -10,8 +10,8 @@ import { stopsOf } from './visit-stops.ts';
 type VisitorsInput = Extract<Input, { type: 'visitors' }>;
 
 const requestEvery: Micros = second / 2;
-/** A visitor gives up after this long, like the lessons' `curl -m 2`. */
-const patience: Micros = 2 * second;
+/** A visitor gives up after this long. A proxy takes three seconds to report that it can't reach a container. */
+const patience: Micros = 4 * second;
 /** Visitors rest after this long without an input. Otherwise a tab that was left open would be slow to replay. */
 const restAfter: Micros = 600 * second;
 /** Old visits are dropped in blocks, so that most changes of the list are one new item. */

@@ -4,6 +4,7 @@ import { Icon } from '../../ui/controls/icons.tsx';
 import { useLab } from '../../ui/lab/context.tsx';
 import { LiveRegion } from '../../ui/lab/LiveRegion.tsx';
 import { MapView } from '../../ui/lab/map/MapView.tsx';
+import { VisitorStrip } from '../../ui/lab/map/visitors/VisitorStrip.tsx';
 import { PhoneInput } from '../../ui/lab/terminal/PhoneInput.tsx';
 import { Terminals } from '../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../ui/lab/terminal/Tip.tsx';
@@ -79,7 +80,10 @@ export function FrameLayout(props: Props): JSX.Element {
         {map ? (
           <MapView hosts={hosts} view={now} palette={palette} t={t} />
         ) : (
-          <div class="summary">{now && <HostCards view={now} palette={palette} t={t} w={w} live />}</div>
+          <div class="summary">
+            {now && <VisitorStrip view={now} palette={palette} t={t} />}
+            {now && <HostCards view={now} palette={palette} t={t} w={w} live />}
+          </div>
         )}
         <Terminals t={t}>
           <Tip t={t} />

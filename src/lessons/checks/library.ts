@@ -55,7 +55,8 @@ export {
   serves,
   viewed,
 } from '../predicates/request-paths.ts';
-export { by, differ, http, lost, turnedAway } from '../predicates/requests.ts';
+export { by, differ, http } from '../predicates/requests.ts';
+export { lost, turnedAway } from '../predicates/port-requests.ts';
 export { attached, bound, ctr, inUse, joined, mounted, net, sole, vip, vol, volumes } from '../predicates/resources.ts';
 export { conv, empty, img, job, mode, noSvc, pub, svc, upd } from '../predicates/services.ts';
 export { bodies, both, quiet, running, slots } from '../predicates/slots.ts';

@@ -1,8 +1,8 @@
-import type { RequestView, ServiceView, View } from '../../lab/index.ts';
+import type { ServiceView, View } from '../../lab/index.ts';
 import { serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
-import { hasFailed, toPublishedPorts, watchRequests } from './requests.ts';
+import { followRequests, hasFailed, toPublishedPorts, type PortRequest } from './port-requests.ts';
 
 /* Checks on the latest release of a service: an update that replaces its tasks, with the rollback that may follow. */
 
@@ -34,23 +34,26 @@ function watchRelease(
   name: string,
   S: string,
   P: string,
-  judge: (release: Release, requests: readonly RequestView[], now: View) => Verdict,
+  judge: (release: Release, requests: readonly PortRequest[], now: View) => Verdict,
 ): Predicate {
   return {
     name,
     begin: (start) => {
       const earlier = serviceNamed(start, S)?.update?.startedAt;
       let release: Release | undefined;
-      return watchRequests(name, (since, now) => {
+      const newRequests = followRequests(start);
+      let since: PortRequest[] = [];
+      return ({ now }) => {
+        since.push(...newRequests(now));
         const service = serviceNamed(now, S);
         if (!service) return unmet(messages.missing, { S });
         const update = service.update?.startedAt === earlier ? undefined : service.update;
         release = latest(release, update, now.clock.now);
         if (!release) return unmet(messages.notUpdated, { S });
         const { startedAt } = release;
-        const requests = toPublishedPorts(since, now, P).filter(({ at }) => at >= startedAt);
-        return judge(release, requests, now);
-      }).begin(start);
+        since = since.filter(({ at }) => at >= startedAt);
+        return judge(release, toPublishedPorts(since, now, P), now);
+      };
     },
   };
 }

@@ -1,10 +1,9 @@
 import type { RequestView, View } from '../../lab/index.ts';
-import { runningTasks, serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 import { tooFewAnswered } from './shortfalls.ts';
 
-/* Checks on the results of requests since the step began. */
+/* Checks on the requests that the learner and the lab's programs have sent since the step began. Visitors don't count. */
 
 /**
  * A predicate on all requests since the step began, except those that a container sends to itself, as health checks do.
@@ -50,26 +49,6 @@ export function by(S: string, d: number): Predicate {
   });
 }
 
-/** Whether a request got no answer, or an error of the server. */
-export const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outcome !== 'answered' || status >= 500;
-
-/** The requests that went to a published port of the service. */
-export function toPublishedPorts(requests: readonly RequestView[], now: View, S: string): RequestView[] {
-  const ports = (serviceNamed(now, S)?.ports ?? []).map((each) => each.PublishedPort);
-  return requests.filter(({ port }) => ports.includes(port));
-}
-
-/**
- * No request to a published port of the service has failed, or was answered with an error of the server. For updates, use
- * `released`: this holds until the first failure, and never again after it.
- */
-export function lost(S: string): Predicate {
-  return watchRequests(`lost(${S})=0`, (since, now) => {
-    const have = toPublishedPorts(since, now, S).filter(hasFailed).length;
-    return have === 0 ? met : unmet(messages.lost, { S, have });
-  });
-}
-
 /** The latest pages of two tasks of the service differ. Only their first lines are compared: the view has no more. */
 export function differ(S: string): Predicate {
   return watchRequests(`differ(${S})`, (since, now) => {
@@ -80,25 +59,4 @@ export function differ(S: string): Predicate {
     if (new Set(latest.values()).size > 1) return met;
     return latest.size > 1 ? unmet(messages.samePage, { S }) : tooFewAnswered(S, latest.size, 2);
   });
-}
-
-/** A request to a published port of the service was refused although all its tasks were running. */
-export function turnedAway(S: string): Predicate {
-  return {
-    name: `turnedAway(${S})`,
-    begin: (start) => {
-      let last = start.requests.at(-1)?.id ?? -1;
-      let happened = false;
-      return ({ now }) => {
-        const service = serviceNamed(now, S);
-        const ports = (service?.ports ?? []).map((each) => each.PublishedPort);
-        const refused = now.requests.some(
-          ({ id, outcome, port }) => id > last && outcome === 'refused' && ports.includes(port),
-        );
-        last = now.requests.at(-1)?.id ?? last;
-        happened ||= refused && service !== undefined && runningTasks(now, S).length >= service.desired;
-        return happened ? met : unmet(messages.notTurnedAway, { S });
-      };
-    },
-  };
 }

@@ -3,6 +3,7 @@ import type { ComponentType } from 'preact';
 import { LabController, type LabOptions } from '../../client/controller.ts';
 import { FastForward } from '../../client/fast-forward.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
+import { sendMissingVisitors } from '../../client/missing-visitors.ts';
 import type { LabStore } from '../../client/storage/lab-store.ts';
 import { ProgressStore } from '../../client/storage/progress-store.ts';
 import { Terminals } from '../../client/terminals.ts';
@@ -117,6 +118,7 @@ export class LabPage {
     this.trace = new RequestTrace(lab);
     this.faults = new Faults(lab, this.terminals, this.announcer, t);
     lab.eachRun((run) => this.layout.watchMap(run));
+    if (this.lesson) sendMissingVisitors(lab, this.lesson);
   }
 
   get hosts(): readonly HostSpec[] {

@@ -71,6 +71,8 @@ export class ScriptWriter {
       const form = action.form === undefined ? '' : `-d ${quoted(action.form)} `;
       return this.observe(`curl -s -o /dev/null -w '%{http_code}' ${form}${action.url}`);
     }
+    // The recorder has no visitors. Where their requests matter, `visitor-loops.ts` stands in for them.
+    if (action.type === 'visitors') return;
     if (action.type === 'power') return this.#power(action.host, action.on);
     if (action.type === 'engine') {
       this.#noteEngine(action.host, action.running);

@@ -54,7 +54,7 @@ export const service: Subject = {
     ),
     'zero-downtime': condition(
       is.yes,
-      "The step's latest update has ended, and requests sent since its start were answered without a single failure.",
+      "The step's latest update has ended, and requests sent since its start were answered without a single failure. Visitors count.",
       ({ name, options }) => ['released', name, options['grace-period'] ?? 3, options['proxy'] ?? name],
       { takes: ['grace-period', 'proxy'] },
     ),

@@ -23,7 +23,8 @@ export const port: Subject = {
 
 export const requests: Subject = {
   type: is.name,
-  description: 'The requests that were sent to a service during the step.',
+  description:
+    'The requests that were sent to a service during the step. [Visitors](lessons.md#visitors) count only for `failed` and `refused`.',
   example: '{ requests: web, answered-by: 2, failed: 0 }',
   fields: {
     'answered-by': condition(

@@ -213,6 +213,11 @@ function readAction(reader: Reader, place: string, value: unknown, hosts: readon
       ? fault
       : reader.mistake(place, `there is no host ${quoted(missing)}: ${hosts.join(', ')}`);
   }
+  if ('visitors' in value) {
+    const { visitors } = reader.object(place, value, ['visitors']);
+    const port = visitors === 'off' ? undefined : reader.whole(`${place}.visitors`, visitors, 1, 65_535);
+    return { type: 'visitors', ...(port !== undefined && { port }) };
+  }
   if ('until' in value) {
     const until = allOf(readCheck(reader, `${place}.until`, reader.object(place, value, ['until'])['until'], hosts));
     return until && { until };
