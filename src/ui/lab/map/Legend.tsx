@@ -52,7 +52,7 @@ export function Legend(props: {
   const looks = new Set(tasks.map(({ look }) => look));
   const updating = services.find(isUpdating);
   return (
-    <div class="legend">
+    <div class={ports.length > 2 ? 'legend many-ports' : 'legend'}>
       {services.map((service) => (
         <span class="svc" key={service.id}>
           <Hex colour={palette.of(service.id)} />

@@ -28,14 +28,15 @@ export function TaskItem(props: {
 }): JSX.Element {
   const { row, colour, t, targets, isNew, isReplacedAbove, path, networks, place = '' } = props;
   const { task } = row;
-  const past = row.look === 'past';
+  // A task that is being replaced may still be answering requests.
+  const look = row.look === 'past' && row.glyph === 'running' ? 'old' : row.look;
   const open = targets.open.value === row.id;
   const { repository, tag } = shortImageName(row.image);
   return (
     <li class={`${isNew ? 'arrived' : ''} ${place}`} style={{ '--t': `var(--svc-${colour}-tint)` }}>
       <button
         type="button"
-        class={past ? 'cell past' : 'cell'}
+        class={look === 'past' ? 'cell past' : 'cell'}
         aria-label={`${row.name} ${row.image} ${row.word}`}
         style={{
           '--letters':
@@ -45,7 +46,7 @@ export function TaskItem(props: {
         {...targets.target(row.id)}
         onClick={() => targets.toggle(row.id)}
       >
-        <Hex colour={colour} label={row.label} look={row.look} />
+        <Hex colour={colour} label={row.label} look={look} />
         <span class="who">
           <b>
             {isReplacedAbove && '\\_\u00a0'}

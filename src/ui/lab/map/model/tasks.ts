@@ -118,9 +118,14 @@ function rowOf(view: View, task: TaskView, words: TaskWords, slot: readonly Task
   };
 }
 
-/** All tasks: by service in order of creation, then by slot, then the present one before past ones, then newest first. */
+/**
+ * All tasks: by service in order of creation, then by slot, then the present one before past ones, then newest first.
+ * The service that has visitors comes first, so that their way to it is short.
+ */
 export function taskRows(view: View, words: TaskWords): TaskRow[] {
   const place = new Map(Object.keys(view.swarm?.services ?? {}).map((id, i) => [id, i]));
+  for (const { id, ports } of Object.values(view.swarm?.services ?? {}))
+    if (view.visitors && ports.some(({ PublishedPort }) => PublishedPort === view.visitors!.port)) place.set(id, -1);
   const rank = (task: TaskView): number => place.get(task.serviceId) ?? place.size;
   const tasks = Object.values(view.swarm?.tasks ?? {}).sort(
     (a, b) =>
