@@ -1,5 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import { containerRules } from './containers.ts';
+import { imageRules } from './images.ts';
 import { membershipRules } from './membership.ts';
 import { nameRules } from './names.ts';
 import { orderRules } from './order.ts';
@@ -8,7 +9,6 @@ import { presentRows, schedulingRules } from './scheduling.ts';
 import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
 import { say, text, type Text } from '../model/text.ts';
 import { typingRules } from './typing.ts';
-import { unpulledImage } from './unpulled-image.ts';
 
 /**
  * Common mistakes. The first rule that matches is used. A tip names the host that it's about, and suggests removing
@@ -214,49 +214,7 @@ const rules: readonly Rule[] = [
     ),
   },
   ...schedulingRules,
-  {
-    rule: 'image-not-pulled',
-    command: /\bservice (?:ps|create|update)\b/,
-    output: /(?:Rejected .*|\d+\/\d+: )No such image: /,
-    values: (_, { command, view }) => {
-      const image = Object.values(view?.swarm?.tasks ?? {})
-        .filter(({ serviceName }) => command.split(/[ =]/).includes(serviceName))
-        .map(unpulledImage)
-        .find((found) => found !== undefined);
-      return image === undefined ? undefined : { image };
-    },
-    message: text(
-      '노드가 `{image}` 이미지를 내려받지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
-      "The nodes couldn't pull `{image}`. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
-    ),
-  },
-  {
-    rule: 'no-such-image',
-    command: /\bservice (?:ps|create|update)\b/,
-    output: /(?:Rejected .*|\d+\/\d+: )No such image: (?<image>[\w./:-]+)/,
-    message: text(
-      '`{image}` 이미지가 레지스트리에 없어요. 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
-      "`{image}` isn't in the registry, so check the tag. The service still exists, and you only need to update its image.",
-    ),
-  },
-  {
-    rule: 'image-needs-login',
-    command: /\bservice (?:create|update)\b(?!.*--with-registry-auth)/,
-    output: /image (?<image>[\w.-]+:\d+\/\S+) could not be accessed on a registry(?![^]*converged)/,
-    message: text(
-      '레지스트리에서 `{image}` 이미지를 조회하지 못했어요. 이름과 태그가 맞다면 `--with-registry-auth`로 로그인 정보를 함께 보내세요.',
-      "Docker couldn't look up `{image}` in the registry. If the name and tag are right, pass your credentials along with `--with-registry-auth`.",
-    ),
-  },
-  {
-    rule: 'image-not-found',
-    command: /\bservice (?:create|update)\b/,
-    output: /image (?<image>\S+) could not be accessed on a registry(?![^]*converged)/,
-    message: text(
-      '레지스트리에서 `{image}` 이미지를 찾지 못했어요. 이름과 태그를 확인해 보세요. 서비스는 그대로 있으니 이미지만 바꾸면 돼요.',
-      "Docker couldn't find `{image}` in the registry, so check the name and tag. The service still exists, and you only need to update its image.",
-    ),
-  },
+  ...imageRules,
   {
     rule: 'stack-data-is-fixed',
     output: /failed to update (?:secret|config) (?<name>[\w.-]+): .*only updates to Labels are allowed/,

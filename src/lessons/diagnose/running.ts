@@ -1,4 +1,4 @@
-import type { TaskView, View } from '../../lab/index.ts';
+import type { ServiceView, TaskView, View } from '../../lab/index.ts';
 import { wrongOrder } from './order.ts';
 import { imageMeant } from './nearest-image.ts';
 import { say, type Text } from '../model/text.ts';
@@ -14,43 +14,75 @@ export interface StuckCommand {
 /** Microseconds that a task may wait for a node until a command that waits for it counts as stuck. */
 const patience = 10_000_000;
 
-/** So many ended tasks of a new service show that its container cannot run. */
-const crashes = 3;
+/** So many ended tasks without a running successor show that a service's containers can't run. */
+const crashes = 2;
 
-const isRunning = ({ state }: TaskView): boolean => state === 'running';
+/** The commands that show progress until their services have converged, after `sudo` and the client's own options. */
+const waitingCommand =
+  /^(?:sudo )?docker (?:-\S+ (?:[^-]\S* )?)*(service (?:create|update|scale|rollback)|stack (?:deploy|up))\b/;
 
-/** Finds a `docker service` command that waits for ever, because its tasks cannot start. */
-export function findStuckCommand({ terminals, swarm, clock }: View): StuckCommand | undefined {
-  const tasks = Object.values(swarm?.tasks ?? {}).filter((task) => task.upToDate);
-  for (const { host, idle, running: command } of Object.values(terminals)) {
-    if (idle || !/^docker service (?:create|update|scale)\b/.test(command)) continue;
-    const words = command.split(/[ =]/);
-    const own = tasks.filter(({ serviceName }) => words.includes(serviceName));
-    const unpulled = own.map(unpulledImage).find((each) => each !== undefined);
-    if (unpulled !== undefined) return { host, command, message: say(notPulled, { image: unpulled }) };
-    const image = missingImage(tasks, words);
-    // The tasks of a job are meant to end.
-    const isJob = /\bmode[ =]\S*job\b/.test(command);
-    const ended = own.filter(({ state }) => state === 'failed' || (state === 'complete' && !isJob)).length;
-    const isCrashing = /^docker service create\b/.test(command) && ended >= crashes && !own.some(isRunning);
-    const slip = image !== undefined || isCrashing ? wrongOrder(command) : undefined;
-    if (slip) return { host, command, message: { ko: `${slip.ko} ${again.ko}`, en: `${slip.en} ${again.en}` } };
-    if (image !== undefined) return { host, command, message: imageMessage(image) };
-    if (isCrashing) return { host, command, message: say(crashing, { S: own[0]!.serviceName }) };
-    const waits = own.find((task) => isImageMissing(task) || isWaiting(task, clock.now));
-    if (waits) return { host, command, message: say(waiting, { S: waits.serviceName }) };
-  }
+/** Finds a command that waits forever, because the tasks of its service can't start or keep ending. */
+export function findStuckCommand(view: View): StuckCommand | undefined {
+  for (const { host, idle, running: command } of Object.values(view.terminals))
+    for (const service of idle ? [] : awaitedServices(command, view)) {
+      const message = whyStuck(command, service, view);
+      if (message) return { host, command, message };
+    }
   return undefined;
+}
+
+function awaitedServices(command: string, { swarm }: View): ServiceView[] {
+  const verb = waitingCommand.exec(command)?.[1];
+  if (verb === undefined) return [];
+  const services = Object.values(swarm?.services ?? {});
+  const words = command.split(/[ =]/);
+  if (verb.startsWith('stack'))
+    return services.filter(({ spec }) => words.includes(spec.Labels['com.docker.stack.namespace'] ?? ' '));
+  if (verb !== 'service create') return services.filter(({ name }) => words.includes(name));
+  const given = / --name[ =](\S+)/.exec(command)?.[1];
+  const named = services.filter(({ name }) => name === given);
+  if (named.length > 0) return named;
+  // Docker made up a name, so the service is the newest one, once that has the command's image.
+  const newest = services.toSorted((a, b) => b.createdAt - a.createdAt).slice(0, 1);
+  return newest.filter(({ spec }) => namesImage(command, spec.TaskTemplate.ContainerSpec?.Image ?? ''));
+}
+
+function whyStuck(command: string, service: ServiceView, { swarm, clock }: View): Text | undefined {
+  const S = service.name;
+  const tasks = Object.values(swarm?.tasks ?? {}).filter((task) => task.upToDate && task.serviceId === service.id);
+  const unpulled = tasks.map(unpulledImage).find((each) => each !== undefined);
+  if (unpulled !== undefined && !command.includes('--with-registry-auth')) return say(notPulled, { image: unpulled });
+  const image = tasks.find((task) => isImageMissing(task) && namesImage(command, task.image))?.image.split('@')[0];
+  const ended = unreplaced(service, tasks);
+  const slip = image !== undefined || ended.length > 0 ? wrongOrder(command) : undefined;
+  if (slip) return { ko: `${slip.ko} ${again.ko}`, en: `${slip.en} ${again.en}` };
+  if (image !== undefined) return imageMessage(image);
+  // A container that never started has no logs.
+  if (ended.length > 0) return say(ended.every(({ state }) => state === 'rejected') ? waiting : crashing, { S });
+  return tasks.some((task) => isImageMissing(task) || isWaiting(task, clock.now)) ? say(waiting, { S }) : undefined;
+}
+
+/** The ended tasks of slots in which nothing runs, if they show that the service won't converge. */
+function unreplaced({ mode, update, spec }: ServiceView, tasks: readonly TaskView[]): TaskView[] {
+  // An update that replaces tasks pauses, rolls back or completes by itself, which ends the command.
+  if (update) return [];
+  const slotOf = ({ slot, nodeId }: TaskView): number | string => (mode.startsWith('global') ? nodeId : slot);
+  // The tasks of a job are meant to complete.
+  const isFine = ({ state }: TaskView): boolean =>
+    state === 'running' || (state === 'complete' && mode.endsWith('job'));
+  const fine = new Set(tasks.filter(isFine).map(slotOf));
+  const ended = tasks.filter((task) => /^(failed|complete|rejected)$/.test(task.state) && !fine.has(slotOf(task)));
+  const condition = spec.TaskTemplate.RestartPolicy?.Condition;
+  const isFinal =
+    condition === 'none' || (condition === 'on-failure' && ended.some(({ state }) => state === 'complete'));
+  return isFinal || ended.length >= crashes ? ended : [];
 }
 
 const isImageMissing = ({ state, error }: TaskView): boolean =>
   state === 'rejected' && error.startsWith('No such image');
 
-/** The missing image that the command names. */
-function missingImage(tasks: readonly TaskView[], words: readonly string[]): string | undefined {
-  const images = tasks.filter(isImageMissing).map(({ image }) => image.split('@')[0]!);
-  return images.find((image) => words.some((word) => word === image || `${word}:latest` === image));
-}
+const namesImage = (command: string, image: string): boolean =>
+  command.split(/[ =]/).some((word) => [word, `${word}:latest`].includes(image.split('@')[0]!));
 
 /** Whether no node takes the task. */
 const isWaiting = ({ state, error, createdAt }: TaskView, now: number): boolean =>
@@ -79,21 +111,11 @@ const misspelt: Text = {
 const again: Text = { ko: 'Ctrl+C를 누르고 고치세요.', en: 'Press Ctrl+C, then fix it.' };
 
 const crashing: Text = {
-  ko: '{S}의 컨테이너가 시작하자마자 종료돼서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service logs {S}` 명령으로 이유를 확인해 보세요.',
-  en: 'The {S} containers exit as soon as they start, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service logs {S}`.',
+  ko: '`{S}`의 컨테이너가 떴다가 금방 종료돼서 이 명령은 끝나지 않아요. Ctrl+C를 누르고 `docker service logs {S}` 명령으로 로그를 읽어 보세요.',
+  en: "The `{S}` containers don't stay up, so this command will never finish. Press Ctrl+C, then read the logs with `docker service logs {S}`.",
 };
 
 const waiting: Text = {
-  ko: '{S}의 태스크가 시작되지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {S}` 명령으로 이유를 확인해 보세요.',
-  en: "The {S} tasks aren't starting, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {S}`.",
+  ko: '`{S}`의 태스크가 시작되지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {S}` 명령으로 이유를 확인해 보세요.',
+  en: "The `{S}` tasks aren't starting, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {S}`.",
 };
-
-/** Advice for a shell that waits for the end of a quote. */
-export const openQuote = (quote: string): Text =>
-  say(
-    {
-      ko: '따옴표({quote})가 닫히지 않아서 셸이 나머지를 기다려요. 닫고 Enter를 누르거나, Ctrl+C를 누르고 다시 입력하세요.',
-      en: 'A quote ({quote}) is still open, so the shell is waiting for more. Close it and press Enter, or press Ctrl+C and start over.',
-    },
-    { quote },
-  );

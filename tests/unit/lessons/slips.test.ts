@@ -208,3 +208,24 @@ test('a push without a login names the registry', () => {
   const found = diagnose({ command: 'docker push hub:5000/shop:1', host: 'builder', output });
   expect(found?.message.en).toContain('`docker login hub:5000`');
 });
+
+test('after a login, whatever starts tasks without passing it on names the flag', async () => {
+  const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'login');
+  const own = createLab({ ...header, own: { logins: { 'registry.acme.io': 'ci:s3cret' } } });
+  const tipFor = async (command: string) => {
+    const { stdout, stderr } = await runCommand(own, 'swarm-manager', command);
+    return diagnose({ command, host: 'swarm-manager', output: stdout + stderr }, own.view())?.message.en ?? '';
+  };
+  const image = 'registry.acme.io/shop:1';
+  await tipFor(`docker login -u ci -p s3cret registry.acme.io; docker pull nginx; docker tag nginx ${image}`);
+  await tipFor(`docker push ${image}; docker rmi ${image}; echo "services: {web: {image: '${image}'}}" > a.yml`);
+  for (const command of [
+    'docker stack deploy -c a.yml shop; sleep 5',
+    'docker stack ps shop',
+    'docker service ps shop_web',
+    `docker service create -d --name other ${image}`,
+    `docker service update -d --image ${image}.1 other`,
+  ])
+    expect(await tipFor(command), command).toContain('`--with-registry-auth`');
+  expect(await tipFor('docker stack deploy --with-registry-auth -c a.yml shop')).not.toContain('--with-registry-auth');
+});

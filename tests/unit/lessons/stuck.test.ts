@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';
 import { findStuckCommand } from '../../../src/lessons/diagnose/running.ts';
 import { service, task, view } from './views.ts';
 
@@ -66,8 +67,6 @@ test('so are tasks that end again and again', () => {
   const job = view({ services: [service('web', { mode: 'replicated-job' })], tasks: done });
   const command = 'docker service create --name web --mode replicated-job --replicas 5 alpine';
   expect(findStuckCommand({ ...job, terminals: waiting(command, {}).terminals })).toBeUndefined();
-  // An update pauses or rolls back by itself.
-  expect(ended('docker service update --image alpine web', 3)).toBeUndefined();
 });
 
 test('a task for which there is no node is told after ten seconds', () => {
@@ -77,3 +76,44 @@ test('a task for which there is no node is told after ten seconds', () => {
   expect(found(0)?.message.en).toContain('docker service ps --no-trunc web');
   expect(found(minute - 1_000_000)).toBeUndefined();
 });
+
+/** The tip for a command that is typed in a real lab; undefined if the command ends without one. */
+async function tipFor(command: string, before = 'true'): Promise<string | undefined> {
+  const lab = createLab(headerOf(topologyOf({ nodes: 2, managers: 1, swarm: true }), 'stuck'));
+  await runCommand(lab, 'swarm-manager', before);
+  lab.input({ type: 'terminal.open', terminal: 'one', host: 'swarm-manager', cols: 100, rows: 30 });
+  lab.input({ type: 'terminal.input', terminal: 'one', data: `${command}\r` });
+  for (const end = lab.now + minute; lab.now < end;) {
+    await advanceTo(lab, lab.now + 500_000);
+    const found = findStuckCommand(lab.view());
+    if (found) return found.message.en;
+  }
+  expect(lab.view().terminals['one']?.idle, 'the command has ended').toBe(true);
+  return undefined;
+}
+
+const crashing = 'docker service create -d --name web alpine false; sleep 20';
+
+test.each([
+  ['docker service create --name db -e MYSQL_ROOT_PASSWORD_FILE=/nowhere mysql:8.4', 'docker service logs db'],
+  ['docker service create alpine', 'docker service logs '],
+  ['sudo docker service create --name web --mode global alpine', 'docker service logs web'],
+  ['docker service create --name web --restart-condition none alpine', 'docker service logs web'],
+  ['docker service create --name web --mount type=bind,src=/none,dst=/a nginx', 'docker service ps --no-trunc web'],
+  ['docker service scale web=2', 'docker service logs web', crashing],
+  ['docker --context default service update --replicas 2 web', 'docker service logs web', crashing],
+  [
+    'docker stack deploy --detach=false -c a.yml shop',
+    'docker service logs shop_web',
+    'echo "services: {web: {image: alpine}}" > a.yml',
+  ],
+])('%s never finishes', async (command, advice, before?: string) => {
+  expect(await tipFor(command, before)).toContain(advice);
+});
+
+test.each([
+  ['docker service create nginx', crashing],
+  ['docker service update --image nginx --args "" web', crashing],
+  ['docker service update --args false web', 'docker service create --name web --replicas 2 nginx'],
+  ['docker service create --name job --mode replicated-job --replicas 4 alpine true', 'true'],
+])('%s ends by itself', async (command, before) => expect(await tipFor(command, before)).toBeUndefined());

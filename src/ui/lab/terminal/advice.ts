@@ -23,8 +23,9 @@ interface Sources {
 /* The rules are loaded when they are first needed. If that fails, there is no advice. */
 const finishedRules = () => import('../../../lessons/diagnose/diagnose.ts').catch(() => undefined);
 const runningRules = () => import('../../../lessons/diagnose/running.ts').catch(() => undefined);
+const lineRules = () => import('../../../lessons/diagnose/unfinished-line.ts').catch(() => undefined);
 
-/** Gives a tip when a host's last command contains a known mistake, or will never finish. */
+/** Gives a tip when a host's last command contains a known mistake, is incomplete, or will never finish. */
 export class Advice {
   /** The tip for the host whose terminal is in front. */
   readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active));
@@ -33,16 +34,18 @@ export class Advice {
   readonly #page: Sources;
   /** By host, the command that the learner was advised to interrupt. */
   readonly #stuckCommands = new Map<string, string>();
+  /** The host whose shell was last seen waiting for the rest of a command. */
+  #waitingHost: string | undefined;
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
     lab.eachRun((run) => {
-      this.#tips.value = new Map();
-      this.#stuckCommands.clear();
+      this.#clear();
       run.on('line', ({ input }) => {
-        if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#tips.value = new Map();
+        if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#clear();
       });
       run.on('view', (view) => {
+        this.#withdrawOnceRunning(view);
         if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
       });
     });
@@ -50,10 +53,8 @@ export class Advice {
       if (lab.isReady) void this.#checkFinished(command);
     });
     effect(() => {
-      const quote = transcript.openQuote.value;
-      if (quote === undefined) return;
-      const host = untracked(() => terminals.active);
-      void runningRules().then((rules) => rules && this.#give(host, rules.openQuote(quote)));
+      const typed = transcript.unfinishedLine.value;
+      if (typed !== undefined) untracked(() => void this.#checkUnfinished(terminals.active, typed));
     });
   }
 
@@ -66,6 +67,7 @@ export class Advice {
     const { lab, lesson, editor } = this.#page;
     const { run } = lab;
     this.#stuckCommands.delete(command.host);
+    if (command.host === this.#waitingHost) this.#waitingHost = undefined;
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
     const found = rules.diagnose(command, run?.view);
@@ -84,11 +86,34 @@ export class Advice {
     this.#give(found.host, found.message);
   }
 
+  async #checkUnfinished(host: string, typed: string): Promise<void> {
+    const rules = await lineRules();
+    const { lab, transcript } = this.#page;
+    if (!rules || typed !== transcript.unfinishedLine.peek() || isBusy(lab.run?.view, host)) return;
+    this.#waitingHost = host;
+    this.#give(host, rules.explainUnfinished(typed));
+  }
+
+  /** A command that was completed after all needs no tip while it runs. */
+  #withdrawOnceRunning(view: View): void {
+    if (this.#waitingHost === undefined || !isBusy(view, this.#waitingHost)) return;
+    this.#set(this.#waitingHost, undefined);
+    this.#waitingHost = undefined;
+  }
+
+  /** A command that is still stuck gets its tip again. */
+  #clear(): void {
+    this.#tips.value = new Map();
+    this.#stuckCommands.clear();
+    this.#waitingHost = undefined;
+  }
+
   #give(host: string, tip: Text | undefined): void {
     const { lesson: runner, announcer, locale } = this.#page;
     if (runner?.lesson.steps[runner.indexOf(runner.labStep)]?.unaided) return;
+    const isNew = tip?.en !== this.#tips.peek().get(host)?.en;
     this.#set(host, tip);
-    if (tip) announcer.say(tip[locale].replaceAll('`', ''));
+    if (tip && (isNew || host !== this.#waitingHost)) announcer.say(tip[locale].replaceAll('`', ''));
   }
 
   #set(host: string, tip: Text | undefined): void {
@@ -97,4 +122,7 @@ export class Advice {
 }
 
 const hasServiceCommand = ({ terminals }: View): boolean =>
-  Object.values(terminals).some(({ idle, running }) => !idle && running.startsWith('docker service '));
+  Object.values(terminals).some(({ idle, running }) => !idle && /\bdocker .*\b(service|stack) /.test(running));
+
+const isBusy = (view: View | undefined, host: string): boolean =>
+  Object.values(view?.terminals ?? {}).some((terminal) => terminal.host === host && !terminal.idle);

@@ -27,17 +27,13 @@ export function commandsIn(lines: readonly string[]): RanCommand[] | undefined {
   return found.filter(({ command }) => command !== '').map((ran) => ({ ...ran, output: ran.output.trimEnd() }));
 }
 
-/** The quote whose end a shell waits for, with its second prompt `>`; undefined where no quote is open. */
-export function openQuote(lines: readonly string[]): string | undefined {
+/** The lines that a shell has read, while it waits for more at its second prompt, `>`; otherwise undefined. */
+export function unfinishedLine(lines: readonly string[]): string | undefined {
   const at = lines.findLastIndex((line) => prompt.test(line));
   if (at < 0 || !/^> ?$/.test(lines.at(-1) ?? '')) return undefined;
-  const typed = [prompt.exec(lines[at]!)?.[2] ?? '', ...lines.slice(at + 1, -1).map((line) => line.slice(2))].join(
-    '\n',
-  );
-  let open: string | undefined;
-  for (const [found] of typed.matchAll(/\\[^]|["']/g)) {
-    if (found === open) open = undefined;
-    else if (found.length === 1) open ??= found;
-  }
-  return open;
+  const typed = [
+    prompt.exec(lines[at]!)?.[2] ?? '',
+    ...lines.slice(at + 1, -1).map((line) => line.replace(/^> ?/, '')),
+  ];
+  return typed.map((line) => line.trimEnd()).join('\n');
 }

@@ -3,7 +3,7 @@ import type { LabController } from '../../../client/controller.ts';
 import type { LabRun } from '../../../client/run.ts';
 import { hostOf, markedStep } from '../../../client/script.ts';
 import type { Terminals } from '../../../client/terminals.ts';
-import { commandsIn, openQuote } from './commands.ts';
+import { commandsIn, unfinishedLine } from './commands.ts';
 import type { Screen } from './screen.ts';
 
 /** A command that ran in a terminal, with its output as the screen showed it. */
@@ -33,8 +33,8 @@ const retryDelay = 300;
 export class Transcript {
   /** The latest commands, oldest first. */
   readonly commands = signal<readonly FinishedCommand[]>([]);
-  /** The quote that is still open in the line that a shell is reading; undefined if none is. */
-  readonly openQuote = signal<string | undefined>(undefined);
+  /** What a shell has read so far, while it waits for more at its second prompt. */
+  readonly unfinishedLine = signal<string | undefined>(undefined);
   readonly #lab: LabController;
   readonly #terminals: Terminals<Screen>;
   readonly #listeners = new Set<(command: FinishedCommand) => void>();
@@ -88,7 +88,7 @@ export class Transcript {
     screen.textSince((lines) => {
       if (!isDue()) return;
       const found = commandsIn(lines);
-      this.openQuote.value = found ? undefined : openQuote(lines);
+      this.unfinishedLine.value = found ? undefined : unfinishedLine(lines);
       reading.isUpToDate = found !== undefined && reading.enterCount === enterCount && !reading.isUnanswered;
       if (!reading.isUpToDate)
         reading.retry ??= setTimeout(() => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandsIn, openQuote } from '../../../../src/ui/lab/terminal/commands.ts';
+import { commandsIn, unfinishedLine } from '../../../../src/ui/lab/terminal/commands.ts';
 
 const prompt = 'root@swarm-manager:~#';
 
@@ -31,9 +31,9 @@ test('prompts of other users are prompts too', () => {
   ]);
 });
 
-test('a quote that is still open is found, where the shell waits for its end', () => {
-  expect(openQuote([`${prompt} docker run --name "web nginx`, '>'])).toBe('"');
-  expect(openQuote([`${prompt} echo "it's`, "> Ann's", '> '])).toBe('"');
-  expect(openQuote([`${prompt} echo a \\`, '> '])).toBeUndefined();
-  expect(openQuote([`${prompt} echo "a" '`, '> b', `> '`, prompt])).toBeUndefined();
+test('what a shell has read is found while it waits for more', () => {
+  expect(unfinishedLine([`${prompt} docker run --name "web nginx`, '>'])).toBe('docker run --name "web nginx');
+  expect(unfinishedLine([`${prompt} echo "it's`, "> Ann's", '> '])).toBe(`echo "it's\nAnn's`);
+  expect(unfinishedLine([`${prompt} echo a \\`, '> b'])).toBeUndefined();
+  expect(unfinishedLine([`${prompt} echo "a" '`, '> b', `> '`, prompt])).toBeUndefined();
 });
