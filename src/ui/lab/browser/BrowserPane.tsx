@@ -4,6 +4,7 @@ import { fill, lookUp, type Messages } from '../../words/index.ts';
 import type { RequestView, View } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { answeredBy, pathOf } from '../map/model/request-path.ts';
+import { insteadOfLocalhost, type NodeAddress } from './localhost.ts';
 import { publishedPages } from './published-pages.ts';
 import { useLab } from '../context.tsx';
 import { PageFrame } from './PageFrame.tsx';
@@ -14,10 +15,14 @@ const requestsListed = 10;
 
 /** A browser outside the cluster: address bar, page, and once it has made requests, their path and who answered. */
 export default function BrowserPane({ view, t }: { view: View; t: Messages }): JSX.Element {
-  const { lab, browser, trace } = useLab();
+  const { lab, browser, trace, lesson: runner } = useLab();
   const { page, pending, isPreview } = browser;
   const own = view.requests.filter(({ from }) => from === 'browser');
   const shown = own.find(({ id }) => id === trace.pinned.value) ?? own.at(-1);
+  const onNode = page.value?.fault ? insteadOfLocalhost(page.value.url, view) : undefined;
+  // An incident's goal only counts the requests of its simulated users.
+  const step = runner?.lesson.kind === 'incident' ? undefined : runner?.lesson.steps[runner.indexOf(runner.labStep)];
+  const previewNote = step?.checks.length ? t.openedByItself : t.previewWithoutGoal;
   // A preview is an input, so in the past it would cut off the rest of the script.
   const isLive = lab.phase.is === 'live';
   useEffect(() => {
@@ -29,7 +34,9 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
       <div class="parts">
         <div class="window">
           <div class="sheet">
-            {page.value?.fault ? (
+            {onNode ? (
+              <NotANode t={t} instead={onNode} />
+            ) : page.value?.fault ? (
               <Failure t={t} fault={page.value.fault} at={shown?.hops.at(-1)} />
             ) : page.value ? (
               <PageFrame page={page.value} t={t} />
@@ -51,7 +58,7 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
                   <span class={`badge ${page.value.fault || (page.value.status ?? 0) >= 400 ? 'bad' : 'ok'}`}>
                     {page.value.status ?? t.noAnswer}
                   </span>{' '}
-                  {isPreview.value ? t.openedByItself : fill(t.tookMs, { n: Math.round(page.value.took / 1000) })}
+                  {isPreview.value ? previewNote : fill(t.tookMs, { n: Math.round(page.value.took / 1000) })}
                 </>
               )
             )}
@@ -127,6 +134,24 @@ function Failure({ t, fault, at }: { t: Messages; fault: string; at: string | un
           {t.endedAt} <b class="mono">{at}</b>
         </p>
       )}
+    </div>
+  );
+}
+
+/** The error page for `localhost`, which people type because it works in the hosts' terminals. */
+function NotANode({ t, instead }: { t: Messages; instead: NodeAddress }): JSX.Element {
+  const { browser } = useLab();
+  const { url, port, isPublished } = instead;
+  return (
+    <div class="failure">
+      <h3>{t.localhost.title}</h3>
+      <p>{t.localhost.why}</p>
+      <p>
+        {isPublished ? t.localhost.published : fill(t.localhost.unpublished, { port })}{' '}
+        <button type="button" class="address mono" onClick={() => browser.visit(url)}>
+          {url}
+        </button>
+      </p>
     </div>
   );
 }

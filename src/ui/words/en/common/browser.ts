@@ -12,6 +12,13 @@ export const browser = {
   stopLoading: 'Stop',
   tookMs: '{n} ms · sent from outside the cluster',
   openedByItself: 'This is a preview. Reload it to count toward the goal.',
+  previewWithoutGoal: 'This is a preview. Reload it to see which task answers.',
+  localhost: {
+    title: "localhost isn't a node",
+    why: 'This browser runs outside the cluster, so it needs the address of a node.',
+    published: 'Open the page there:',
+    unpublished: "No service publishes port {port} yet. Once it's published, open:",
+  },
   noAnswer: 'No answer',
   endedAt: 'The request got as far as',
   requestPath: 'Path of the request',

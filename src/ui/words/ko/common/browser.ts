@@ -14,6 +14,13 @@ export const browser: typeof en.browser = {
   stopLoading: '멈춤',
   tookMs: '{n}ms · 클러스터 밖에서 보낸 요청',
   openedByItself: '미리보기예요. 목표에 반영하려면 새로고침하세요.',
+  previewWithoutGoal: '미리보기예요. 새로고침하면 어느 태스크가 응답하는지 볼 수 있어요.',
+  localhost: {
+    title: 'localhost는 노드가 아니에요',
+    why: '이 브라우저는 클러스터 밖에 있어서 노드의 주소로 접속해야 해요.',
+    published: '이 주소로 열어 보세요:',
+    unpublished: '{port}번 포트를 공개한 서비스가 아직 없어요. 공개한 뒤에 이 주소로 열어 보세요:',
+  },
   noAnswer: '응답 없음',
   endedAt: '요청이 마지막으로 도달한 곳:',
   requestPath: '요청의 경로',
