@@ -1,11 +1,13 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toText } from '../../sharing/index.ts';
+import { typedSecrets } from '../../sharing/typed-secrets.ts';
 import { fill, type Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/time/moment-words.ts';
 import { copyText } from '../controls/clipboard.ts';
+import { richText } from '../controls/RichText.tsx';
 import { posterOf } from './poster.ts';
 import { transcriptText } from './transcript-text.ts';
 import { saveFile } from '../controls/save-file.ts';
@@ -36,6 +38,14 @@ export default function ShareDialog(props: {
   const [upTo, setUpTo] = useState('');
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState(false);
+  const secrets = useMemo(() => {
+    const count = upTo === '' ? lab.lines.length : moments[Number(upTo)]!.lineCount;
+    const typed = moments.flatMap(({ kind, text, lineCount }) => (kind === 'command' && lineCount < count ? text : []));
+    // The files with which a lesson begins have no moment, and aren't the learner's.
+    const saved = new Set(moments.flatMap(({ kind, lineCount }) => (kind === 'action' ? lineCount : [])));
+    const lines = lab.lines.slice(0, count).filter(({ input }, i) => input.type !== 'file.write' || saved.has(i));
+    return typedSecrets(lines, typed);
+  }, [upTo, moments, lab]);
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {
     const all = lab.lines;
@@ -106,6 +116,16 @@ export default function ShareDialog(props: {
           onFocus={(event) => event.currentTarget.select()}
         />
       </label>
+      {secrets.length > 0 && (
+        <p class="secrets" role="alert">
+          <b>{w.secrets}</b>{' '}
+          {richText(
+            fill(w.secretsText, {
+              kinds: new Intl.ListFormat(locale).format(secrets.map((kind) => w.secretKinds[kind])),
+            }),
+          )}
+        </p>
+      )}
       {isTooLarge && <p role="alert">{w.tooLarge}</p>}
       {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
       <div class="row">

@@ -2,6 +2,15 @@
 export const sharing = {
   title: 'Share this lab',
   what: 'The link contains the whole cluster and everything you did in it. Nothing is uploaded.',
+  secrets: 'This lab contains secrets.',
+  secretsText:
+    'Anyone with the link or the file can read what you typed or saved, including {kinds}. If any of it is real, share an earlier moment instead.',
+  secretKinds: {
+    secret: 'the values of Docker secrets',
+    login: 'your `docker login` password',
+    password: 'passwords or tokens in commands and files',
+    key: 'a private key',
+  },
   upTo: 'Share the lab',
   now: 'as it is now',
   link: 'Link',

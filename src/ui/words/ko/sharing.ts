@@ -3,6 +3,15 @@ import type * as en from '../en/sharing.ts';
 export const sharing: typeof en.sharing = {
   title: '실습 공유하기',
   what: '링크에 클러스터와 지금까지 한 일이 모두 들어 있어요. 서버에는 아무것도 올리지 않아요.',
+  secrets: '이 실습에는 비밀 정보가 들어 있어요.',
+  secretsText:
+    '링크나 파일을 받은 사람은 {kinds}까지, 입력하거나 저장한 내용을 모두 읽을 수 있어요. 실제로 쓰는 값이라면 입력하기 전 시점을 골라 공유하세요.',
+  secretKinds: {
+    secret: '시크릿에 넣은 값',
+    login: '`docker login` 비밀번호',
+    password: '명령이나 파일에 적은 비밀번호와 토큰',
+    key: '개인 키',
+  },
   upTo: '공유할 시점',
   now: '지금 상태',
   link: '링크',
