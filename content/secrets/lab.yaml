@@ -3,6 +3,9 @@ number: 10
 minutes: 15
 highlights: [secret create, --secret]
 
+revisions:
+  - [make, use, inside, rotate, clean, on-your-own]
+
 setup:
   - docker service create -d --name reports -e DB_PASSWORD=1q2w3e4r nginx
   - until: { service: reports, running: 1 }
@@ -68,6 +71,16 @@ steps:
     solution:
       - docker secret rm my_mysql_password
       - docker secret ls
+
+  fix-reports:
+    checks:
+      - { service: reports, password-in-env: false }
+      - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
+      - { service: reports, env: DB_PASSWORD_FILE=/run/secrets/db_password, running: 1 }
+    outputs:
+      environment:
+        run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' reports
+        mark: _FILE
 
   on-your-own:
     own: true

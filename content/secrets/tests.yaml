@@ -133,6 +133,30 @@ clean:
     - run: docker service rollback -d mysql; sleep 20; docker service inspect --pretty mysql
       stdout: rollback_paused
 
+fix-reports:
+  alternatives:
+    - - docker service update -d --secret-add source=my_mysql_password_v2,target=db_password reports
+      - docker service update -d --env-add DB_PASSWORD_FILE=/run/secrets/db_password --env-rm DB_PASSWORD reports
+    - - docker service rm reports
+      - docker service create --name reports --secret source=my_mysql_password_v2,target=db_password -e DB_PASSWORD_FILE=/run/secrets/db_password nginx
+  nearMisses:
+    - actions:
+        - docker service update --secret-add source=my_mysql_password_v2,target=db_password --env-add DB_PASSWORD_FILE=/run/secrets/db_password reports
+      unmet: { service: reports, password-in-env: false }
+      message:
+        en: reports exposes a password in the environment variable DB_PASSWORD.
+        ko: reports의 환경 변수 DB_PASSWORD에 비밀번호가 그대로 보여요.
+    - actions:
+        - docker service update --env-rm DB_PASSWORD reports
+      unmet: { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
+  expects:
+    - run: docker service inspect --pretty reports | grep -c 1q2w3e4r
+      stdout: |
+        0
+      exit: 1
+    - run: docker service inspect -f '{{json .PreviousSpec.TaskTemplate.ContainerSpec.Env}}' reports
+      stdout: DB_PASSWORD=1q2w3e4r
+
 on-your-own:
   nearMisses:
     - actions:
