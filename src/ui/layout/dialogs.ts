@@ -27,13 +27,25 @@ function open(opener: HTMLElement): void {
   if (part !== undefined) {
     dialog.dataset['part'] = part;
     dialog.querySelector('header b')!.textContent = title!;
+    dialog.style.setProperty('--opener-left', `${opener.getBoundingClientRect().left}px`);
   }
   dialog.showModal();
   opener.setAttribute('aria-expanded', 'true');
-  dialog.onclick = ({ target }) => {
-    if (target === dialog || (target as Element).closest('a, [data-close]')) dialog.close();
+  let next: HTMLElement | undefined;
+  dialog.onclick = ({ target, clientX, clientY }) => {
+    if (target !== dialog && !(target as Element).closest('a, [data-close]')) return;
+    const isBackdrop = target === dialog && clientY < dialog.getBoundingClientRect().top;
+    dialog.close();
+    // The top bar is inert behind a dialog, but one click should lead from a menu to the next.
+    const entry = isBackdrop ? document.elementFromPoint(clientX, clientY)?.closest<HTMLElement>('.top nav a') : null;
+    if (entry && entry !== opener) next = entry;
   };
-  dialog.addEventListener('close', () => opener.setAttribute('aria-expanded', 'false'), { once: true });
+  const onClose = (): void => {
+    opener.setAttribute('aria-expanded', 'false');
+    next?.focus();
+    next?.click();
+  };
+  dialog.addEventListener('close', onClose, { once: true });
   dialog.dispatchEvent(new Event('shown'));
   runScripts(dialog);
 }

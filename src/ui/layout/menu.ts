@@ -14,6 +14,8 @@ async function load(address: string): Promise<HTMLElement> {
     link.href = new URL(link.getAttribute('href')!, answer.url).href;
     if (link.href === location.href.replace(/#.*/, '')) link.setAttribute('aria-current', 'page');
   }
+  // These are the targets of links to the menu page, where they would occur twice.
+  for (const part of menu.querySelectorAll('[id]')) part.removeAttribute('id');
   return menu;
 }
 

@@ -21,6 +21,8 @@ export function pagesOf({ isBuiltIn, lessons, guides, challenges, documents }: C
     'menu',
     ...Object.entries(textPages).flatMap(([page, scope]) => (isInScope[scope] ? page : [])),
     ...lessons.map(({ id }) => id),
+    // It leads to `lab`, unless a lesson has that name.
+    ...(lessons.some(({ id }) => id === 'playground') ? [] : ['playground']),
     ...guides.map(({ id }) => `guide/${id}`),
     ...withIndex('challenges', challenges),
     ...withIndex('review', lessons.filter(reviewedStep)),

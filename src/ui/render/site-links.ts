@@ -11,8 +11,11 @@ export interface SiteLink {
   readonly about: string;
 }
 
+/** An entry of the top bar. */
+export type Section = keyof typeof groups;
+
 export interface LinkGroup {
-  readonly id: keyof typeof groups | 'answers';
+  readonly id: Section | 'answers';
   readonly title: string;
   readonly links: readonly SiteLink[];
 }
@@ -31,6 +34,8 @@ const addresses: Readonly<Record<LinkName, string>> = {
   import: 'lab/?import',
   serve: 'serve/',
   teach: 'teach/',
+  plans: 'teach/#teaching-plans',
+  handouts: 'teach/handouts/',
   workshop: 'workshop/',
   embed: 'embed/',
   glossary: 'glossary/',
@@ -40,10 +45,11 @@ const addresses: Readonly<Record<LinkName, string>> = {
 };
 
 const groups = {
-  learn: ['lessons', 'challenges', 'onCall', 'review', 'commands'],
-  try: ['playground', 'rehearse', 'import', 'serve'],
-  teach: ['teach', 'workshop', 'embed'],
-  reference: ['glossary', 'emulated', 'real', 'manual'],
+  learn: ['lessons'],
+  practice: ['challenges', 'review', 'onCall', 'rehearse'],
+  playground: ['playground', 'import'],
+  teach: ['teach', 'plans', 'handouts', 'workshop', 'embed'],
+  reference: ['commands', 'glossary', 'emulated', 'real', 'serve', 'manual'],
 } as const satisfies Record<string, readonly LinkName[]>;
 
 const answers = [
@@ -71,16 +77,30 @@ export function answerLinks(site: Site, course: Edition): SiteLink[] {
 /** All links, by what the visitor wants to do. */
 export function linkGroups(site: Site, course: Edition): LinkGroup[] {
   const all: LinkGroup[] = [
-    ...(Object.keys(groups) as (keyof typeof groups)[]).map((id) => ({
+    ...(Object.keys(groups) as Section[]).map((id) => ({
       id,
       title: siteLinkWords[course.locale].groups[id],
-      links: siteLinks(course, groups[id]),
+      // The teaching plans are for our course.
+      links: siteLinks(
+        course,
+        groups[id].filter((name) => name !== 'plans' || site.isBuiltIn),
+      ),
     })),
     { id: 'answers', title: answerWords[course.locale].title, links: answerLinks(site, course) },
   ];
   return all.filter(({ links }) => links.length > 0);
 }
 
-/** The group with a link to a page, or to a folder that contains it. */
-export const groupOf = (all: readonly LinkGroup[], path: string): LinkGroup['id'] | undefined =>
-  all.find(({ links }) => links.some(({ href }) => path.startsWith(href)))?.id;
+/** The top bar's entries. One with an `href` is a link, and the others open their part of the menu. */
+export const barEntries = (all: readonly LinkGroup[]): { id: Section; title: string; href?: string }[] =>
+  all.flatMap(({ id, title, links }) => {
+    if (id === 'answers') return [];
+    const isLink = id === 'playground' || (id !== 'learn' && links.length === 1);
+    return isLink ? { id, title: links[0]!.name, href: links[0]!.href } : { id, title };
+  });
+
+/** The section with a link to a page, or to a folder that contains it. */
+export function groupOf(all: readonly LinkGroup[], path: string): Section | undefined {
+  const id = all.find(({ links }) => links.some(({ href }) => path.startsWith(href)))?.id;
+  return id === 'answers' ? 'reference' : id;
+}

@@ -46,7 +46,10 @@ test('after one visit, the whole course works without the server', async ({ page
   await expect(page.locator('.monaco-editor .view-lines')).toBeVisible();
   await openMenu(page);
   await expect(page.getByText(w.complete)).toBeVisible();
-  await page.locator('#menu [data-result]').first().click();
+  await page.keyboard.press('Escape');
+  await page.locator('[data-opens="menu"][data-part="practice"]').click();
+  await page.locator('#menu a[href$="/challenges/"]').click();
+  await page.locator('main a[href*="stuck-at-zero"]').first().click();
   await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);
   await manager.enter();
 

@@ -6,7 +6,10 @@ import { violations } from '../../axe.ts';
 /* axe on every page, in both languages and themes, from 320 to 1920 pixels. It takes over half an hour. */
 
 const widths = [320, 768, 1180, 1920];
-const pages = globSync('dist/{ko,en}/**/index.html').map((file) => file.slice('dist'.length, -'index.html'.length));
+// `playground/` only redirects.
+const pages = globSync('dist/{ko,en}/**/index.html', { exclude: ['dist/*/playground/**'] }).map((file) =>
+  file.slice('dist'.length, -'index.html'.length),
+);
 
 for (const path of pages.sort())
   test(`axe finds nothing at any width: ${path}`, { tag: '@full' }, async ({ page }) => {

@@ -27,7 +27,7 @@ test(
     await manager.expectPrompt();
 
     const title = page.getByRole('button', { name: '3 · Service modes' });
-    const menu = page.getByRole('dialog', { name: siteLinkWords.en.bar.lessons });
+    const menu = page.getByRole('dialog', { name: siteLinkWords.en.groups.learn });
     await title.focus();
     await page.keyboard.press('Space');
     await releaseTopBar();
@@ -69,27 +69,31 @@ test('the top bar leads to the tools and the reference, whose code can be copied
   context,
   baseURL,
 }) => {
-  const { groups, links, bar } = siteLinkWords.en;
+  const { groups, links } = siteLinkWords.en;
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   // Even the page for missing addresses has it, in the language of the address.
   expect((await page.goto('/en/nope/'))?.status()).toBe(404);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   const nav = page.getByRole('navigation', { name: en.mainNav });
-  await expect(nav.getByRole('link')).toHaveText([
-    links.onCall.name,
-    links.playground.name,
-    bar.rehearse,
-    groups.teach,
-  ]);
-  await nav.getByRole('button', { name: groups.reference }).click();
-  const menu = page.getByRole('dialog', { name: groups.reference });
-  await expect(menu.getByRole('link', { name: links.glossary.name })).toBeVisible();
-  await expect(menu.getByRole('link', { name: 'Your first swarm' })).toBeHidden();
+  await expect(nav.locator('a')).toHaveText(Object.values(groups));
+  await nav.getByRole('button', { name: groups.practice }).press('Enter');
+  const menu = page.getByRole('dialog');
+  await expect(menu.getByRole('link').locator('b')).toHaveText(
+    [links.challenges, links.review, links.onCall, links.rehearse].map(({ name }) => name),
+  );
+  // One click leads from an open menu to the next, although the bar is inert.
+  const next = (await nav.locator('[data-part="teach"]').boundingBox())!;
+  await page.mouse.click(next.x + 10, next.y + 10);
+  await expect(menu).toHaveAccessibleName(groups.teach);
+  await expect(menu.getByRole('link', { name: links.glossary.name })).toBeHidden();
   await menu.getByRole('link', { name: links.embed.name }).click();
 
   await page.locator('.copyable').first().getByRole('button', { name: en.copy }).click();
   await expect(page.getByRole('button', { name: en.copied })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`src="${baseURL}/embed/v1/embed.js"`);
+
+  await page.goto('/ko/playground/?import#a');
+  await expect(page).toHaveURL(/\/ko\/lab\/\?import#a$/);
 });
 
 test.describe('on a phone', () => {

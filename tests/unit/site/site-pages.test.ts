@@ -4,9 +4,11 @@ import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
 import type { Course } from '../../../src/course/index.ts';
 import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
+import { reviewedStep } from '../../../src/lessons/model/review-task.ts';
 import { manualPages, planPages } from '../../../src/site/render/built-in-pages.ts';
 import { brokenReferences } from '../../../src/ui/render/references.ts';
-import { linkGroups } from '../../../src/ui/render/site-links.ts';
+import { pagesOf } from '../../../src/ui/render/optional-pages.ts';
+import { barEntries, linkGroups } from '../../../src/ui/render/site-links.ts';
 import { Site, type SiteSource } from '../../../src/ui/render/site.ts';
 
 const namesOf = (paths: string[]): string[] => paths.map((path) => basename(path, '.astro'));
@@ -43,5 +45,24 @@ test("the menu of another author's site links only to pages that it has", () => 
   const pages = linkGroups(site, site.edition('en')).flatMap(({ links }) =>
     links.map(({ href }) => href.split('/')[2]),
   );
-  expect([...new Set(pages)].join(' ')).toBe('#course review commands lab rehearse teach glossary emulated');
+  expect([...new Set(pages)].join(' ')).toBe('#course review rehearse lab teach commands glossary emulated');
+});
+
+test('the top bar has a link instead of a menu with one entry', () => {
+  const entries = (changes: Partial<Course>): string[] => {
+    const site = new Site({ course: { ...course, ...changes }, translations: new Map() } as unknown as SiteSource);
+    return barEntries(linkGroups(site, site.edition('en'))).map(({ title, href }) => href ?? title);
+  };
+  expect(entries({})).toEqual(['Learn', 'Practice', '/en/lab/', 'Teach and write', 'Reference']);
+  const withoutReview = course.lessons.filter((lesson) => !reviewedStep(lesson));
+  const small = { isBuiltIn: false, guides: [], challenges: [], lessons: withoutReview };
+  expect(entries(small)).toEqual(['Learn', '/en/rehearse/', '/en/lab/', 'Teach and write', 'Reference']);
+});
+
+test('a lesson may be named playground, although that address otherwise leads to the lab', () => {
+  const [lesson] = course.lessons;
+  const documents = new Map([['playground', course.documents.get(lesson!.id)!]]);
+  const named = pagesOf({ ...course, documents, lessons: [{ ...lesson!, id: 'playground' }] });
+  for (const pages of [pagesOf(course), named]) expect(pages.filter((page) => page === 'playground')).toHaveLength(1);
+  expect(reservedNames).not.toContain('playground');
 });

@@ -1,7 +1,12 @@
 /** The links to the parts of the site, in the top bar, the menu, the footer and on the front page. */
 export const siteLinks = {
-  groups: { learn: 'Learn', try: 'Try', teach: 'Teach', reference: 'Reference' },
-  bar: { lessons: 'Lessons', rehearse: 'Rehearse' },
+  groups: {
+    learn: 'Learn',
+    practice: 'Practice',
+    playground: 'Playground',
+    teach: 'Teach and write',
+    reference: 'Reference',
+  },
   links: {
     lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
@@ -22,6 +27,8 @@ export const siteLinks = {
     },
     serve: { name: 'Test your tools', about: 'Connect the real Docker CLI or an SDK to an emulated swarm.' },
     teach: { name: 'Teach a class', about: 'Use ready-made plans and slides, and watch your learners’ clusters live.' },
+    plans: { name: 'Teaching plans', about: 'Timetables for an hour, half a day and two days.' },
+    handouts: { name: 'Handouts', about: 'Each lesson’s goals, key points and commands, ready to print.' },
     workshop: {
       name: 'Write a lesson',
       about: 'Write your own lesson or exercise, and export it for your site or LMS.',

@@ -1,8 +1,13 @@
 import type * as en from '../en/site-links.ts';
 
 export const siteLinks: typeof en.siteLinks = {
-  groups: { learn: '배우기', try: '실험하기', teach: '가르치기', reference: '참고 자료' },
-  bar: { lessons: '수업', rehearse: '리허설' },
+  groups: {
+    learn: '배우기',
+    practice: '연습하기',
+    playground: '플레이그라운드',
+    teach: '강의와 제작',
+    reference: '참고 자료',
+  },
   links: {
     lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
     challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
@@ -26,6 +31,8 @@ export const siteLinks: typeof en.siteLinks = {
       name: '강의에 활용하기',
       about: '준비된 강의 계획과 슬라이드로 가르치면서 학습자의 클러스터를 실시간으로 볼 수 있어요.',
     },
+    plans: { name: '강의 진행안', about: '1시간, 반나절, 이틀 과정의 시간표를 준비해 뒀어요.' },
+    handouts: { name: '유인물', about: '수업마다 목표와 요점, 명령을 인쇄할 수 있게 정리했어요.' },
     workshop: { name: '수업 만들기', about: '수업이나 실습을 직접 써서 내 사이트나 LMS에 올릴 수 있어요.' },
     embed: { name: '내 문서에 넣기', about: 'HTML 몇 줄이면 내 페이지에서도 클러스터가 실행돼요.' },
     glossary: { name: '용어', about: '스웜의 용어와 태스크 상태를 설명해요.' },
