@@ -1,6 +1,6 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
 import type { Micros } from './phase.ts';
-import { hostOf } from './script.ts';
+import { hostOf, isByLearner } from './script.ts';
 import { typedCommands, type ShellReport } from './typed-commands.ts';
 
 /* The moments of a script that a learner can go back to. */
@@ -33,6 +33,7 @@ const actions: ReadonlySet<Input['type']> = new Set([
   'clock',
   'registry',
   'request',
+  'visitors',
 ]);
 
 /** The ID of a request that repeats an earlier one without another press of a button. */
@@ -44,6 +45,8 @@ function actionOf(input: Input, next: Input | undefined): Pick<Moment, 'text' | 
     return { text: input.cut ? 'unplug' : 'plug', host: input.between[0] };
   if (input.type === 'power') return { text: input.on ? 'power.on' : 'power.off', host: input.host };
   if (input.type === 'engine') return { text: input.running ? 'engine.start' : 'engine.stop', host: input.host };
+  if (input.type === 'visitors')
+    return { text: input.port ? 'visitors.send' : 'visitors.stop', host: String(input.port ?? '') };
   return { text: input.type, host: placeOf(input) };
 }
 
@@ -86,7 +89,7 @@ export function moments(lines: readonly ScriptLine[], reports?: readonly ShellRe
       // Ignore actions before the first step, which prepare it. In a challenge, the list would reveal what is broken.
       if (!found.some(({ kind }) => kind === 'step')) found = found.filter(({ kind }) => kind === 'command');
       found.push({ lineCount: i + 1, kind: 'step', text: input.name.slice('step '.length), host: '' });
-    } else if (input.type === 'request' && input.preview) continue;
+    } else if (actions.has(input.type) && !isByLearner({ input })) continue;
     else if (
       input.type === 'request' &&
       request &&

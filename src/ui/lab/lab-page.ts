@@ -96,8 +96,8 @@ export class LabPage {
       canUndo: true,
       canInjectFaults: true,
       canControlTime: true,
-      hasBrowser: true,
-      canSendVisitors: lesson === undefined,
+      hasBrowser: !lab.isReadOnly,
+      canSendVisitors: lesson === undefined && !lab.isReadOnly,
       hideCauses: (view) => this.challenge?.hideCauses(view) ?? view,
       ...capabilities,
     };

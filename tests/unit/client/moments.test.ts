@@ -76,3 +76,11 @@ test('an undo never goes back beyond the beginning of the step', () => {
   expect(undoTarget(all)).toBeUndefined();
   expect(undoTarget(all.slice(0, 1))?.text).toBe('a');
 });
+
+test("visitors that the learner sent can be undone, but a set-up's can't", () => {
+  const visitors: Input = { type: 'visitors', port: 8080 };
+  expect(momentsOf(visitors, { ...visitors, manual: true }, { type: 'visitors', manual: true })).toEqual([
+    '1 action 8080 visitors.send',
+    '2 action  visitors.stop',
+  ]);
+});

@@ -103,7 +103,7 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
           <ul class="cells">
             {rows.map((each, i) => item(each, rows[i - 1]))}
             {history.length > 0 && (
-              <li class="history">
+              <li class="past-tasks">
                 <PastTasks
                   n={history.length}
                   open={unfolded}

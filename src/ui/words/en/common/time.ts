@@ -51,6 +51,8 @@ export const time = {
     disk: 'filled or freed the disk on {host}',
     clock: 'changed the clock on {host}',
     registry: 'changed the registry',
+    'visitors.send': 'sent visitors to port {host}',
+    'visitors.stop': 'stopped the visitors',
     request: 'opened {host}',
   },
 };

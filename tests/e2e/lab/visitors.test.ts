@@ -1,0 +1,42 @@
+import { expect } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { violations } from '../../axe.ts';
+import { openHost } from '../embed-host.ts';
+import { test } from '../fixtures.ts';
+
+test(
+  "the playground's ports open in the browser, and take visitors until that is undone",
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/lab/');
+    const send = page.getByRole('button', { name: fill(en.visitors.sendTo, { port: 8080 }) });
+    await expect(send).toBeInViewport({ ratio: 1 });
+    await send.click();
+    await expect(page.locator('.tape i').nth(3)).toBeVisible();
+    expect(await violations(page, { within: '#map' })).toEqual([]);
+    await page.getByRole('button', { name: /^Undo: sent visitors to port 8080/ }).click();
+    await expect(page.locator('.visits')).toHaveCount(0);
+
+    await page.getByRole('button', { name: /^Open .*:8080 in the browser$/ }).click();
+    await expect(page.getByRole('textbox', { name: en.address })).toHaveValue(/:8080\/$/);
+    await expect(page.getByRole('tabpanel', { name: en.browser })).toContainText('200');
+  },
+);
+
+for (const view of ['map', 'split'])
+  test(`an embed's attribute sends visitors: ${view}`, { tag: '@full' }, async ({ page, baseURL }) => {
+    const run = 'docker service create --name shop --replicas 3 -p 8080:80 demo/web:1.0';
+    const host = await openHost(
+      `<script src="${baseURL}/embed/v1/embed.js"></script>
+       <div style="width: 720px"><swarm-lab view="${view}" visitors="8080" run="${run}" start="visible"></swarm-lab></div>`,
+    );
+    try {
+      await page.goto(host.address);
+      const frame = page.frameLocator('iframe');
+      await expect(frame.locator('.visits .key')).toContainText('1.0');
+      await expect(frame.locator('.tape i').last()).toBeInViewport();
+    } finally {
+      host.close();
+    }
+  });
