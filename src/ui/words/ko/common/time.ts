@@ -53,8 +53,8 @@ export const time: typeof en.time = {
     disk: '{host} 디스크 채우기/비우기',
     clock: '{host} 시계 변경',
     registry: '레지스트리 변경',
-    'visitors.send': '{host}번 포트로 방문자 보냄',
-    'visitors.stop': '방문자 멈춤',
+    'visitors.send': '{host}번 포트로 방문자 보내기',
+    'visitors.stop': '방문자 중지',
     request: '{host} 열기',
   },
 };
