@@ -8,6 +8,9 @@ parts:
   - title:
       en: Part 1 · First steps
       ko: 1부 시작하기
+    outcome:
+      en: Build a swarm, run a service on it, and scale it or run it on every node.
+      ko: 스웜을 만들어 서비스를 띄우고, 태스크 수를 조절하거나 모든 노드에서 실행할 수 있어요.
     lessons:
       - first-swarm
       - services-and-tasks
@@ -15,6 +18,9 @@ parts:
   - title:
       en: Part 2 · Failure and change
       ko: 2부 장애와 변화
+    outcome:
+      en: Keep an app running through crashes, lost nodes and bad releases, and deploy it from one file.
+      ko: 컨테이너나 노드가 죽거나 배포가 실패해도 앱을 유지하고, 파일 하나로 배포할 수 있어요.
     lessons:
       - self-healing
       - node-failure
@@ -26,6 +32,9 @@ parts:
   - title:
       en: Part 3 · Configuration and data
       ko: 3부 설정과 데이터
+    outcome:
+      en: Give a service its passwords, configuration and storage without rebuilding its image.
+      ko: 이미지를 다시 빌드하지 않고도 서비스에 비밀번호와 설정, 저장 공간을 줄 수 있어요.
     lessons:
       - secrets
       - configs
@@ -33,6 +42,9 @@ parts:
   - title:
       en: Part 4 · Networks
       ko: 4부 네트워크
+    outcome:
+      en: Follow a request from a published port to a task, and connect services privately by name.
+      ko: 공개한 포트에서 태스크까지 요청의 경로를 따라가고, 서비스끼리 내부망에서 이름으로 통신하게 할 수 있어요.
     lessons:
       - ingress
       - overlay-networks
@@ -40,6 +52,9 @@ parts:
   - title:
       en: Part 5 · Operating
       ko: 5부 운영
+    outcome:
+      en: Maintain nodes, decide where tasks run, and recover a swarm that has lost its quorum.
+      ko: 노드를 점검하고, 태스크의 배치를 정하고, 쿼럼을 잃은 스웜을 복구할 수 있어요.
     lessons:
       - nodes
       - placement
@@ -50,6 +65,9 @@ parts:
   - title:
       en: Part 6 · At work
       ko: 6부 실무
+    outcome:
+      en: Run a swarm in production, with a reverse proxy, a release pipeline, backups and alerts.
+      ko: 리버스 프록시와 배포 파이프라인, 백업, 알림을 갖추고 스웜을 운영할 수 있어요.
     lessons:
       - front-door
       - delivery
@@ -59,5 +77,8 @@ parts:
   - title:
       en: Capstone
       ko: 마무리
+    outcome:
+      en: Take a whole app from a half-finished stack file to production, and hand it over.
+      ko: 미완성 스택 파일로 시작해 앱 전체를 운영 환경에 올리고 인수인계할 수 있어요.
     lessons:
       - voting-app

@@ -16,6 +16,8 @@ import type { YamlFile } from './yaml-file.ts';
 
 export interface Part {
   readonly title: Text;
+  /** What learners can do once they have finished it. */
+  readonly outcome?: Text;
   /** The IDs of its lessons, in order. */
   readonly lessons: readonly string[];
 }
@@ -84,7 +86,11 @@ export function readOutline(root: string, { isBuiltIn, edition, withoutDrafts }:
   if (problem !== undefined) yaml.report(['logo'], problem);
   mistakes.throwIfAny();
 
-  const parts = entries.map((part) => ({ title: textOf(part.title, edition), lessons: part.lessons.map(idOf) }));
+  const parts = entries.map((part) => ({
+    title: textOf(part.title, edition),
+    ...(part.outcome !== undefined && { outcome: textOf(part.outcome, edition) }),
+    lessons: part.lessons.map(idOf),
+  }));
   return {
     id,
     title: textOf(title, edition),

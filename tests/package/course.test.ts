@@ -9,6 +9,7 @@ import { findShell } from '../../scripts/browser.ts';
 import { siteFiles } from '../../src/bin/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords } from '../../src/features/classroom/words/index.ts';
+import { goOn } from '../e2e/goal-dock.ts';
 import { User } from './user.ts';
 
 /* An author installs the package in an empty folder, creates a course in German, changes it, and uses it in every way. */
@@ -105,7 +106,7 @@ it(
     )!;
     const page = await open(`${address}/de/first-service/`);
     await solveFirstStep(page);
-    await page.locator('.foot .btn.primary').click();
+    await goOn(page);
     const step = page.locator('.step[data-now]');
     await see(step).toContainText('Traffic has grown');
 

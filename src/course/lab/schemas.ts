@@ -220,6 +220,9 @@ export const courseFile = z.strictObject({
     .array(
       z.strictObject({
         title: text.describe('The name of the part.'),
+        outcome: text
+          .optional()
+          .describe('One sentence on what learners can now do, shown when they finish the part and the course.'),
         lessons: z
           .array(listedLesson)
           .min(1)

@@ -4,8 +4,13 @@ import type { LessonRunner } from '../../client/lesson-runner.ts';
 import type { Exercise } from '../../lessons/formats/exercise/index.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
-import { useLesson } from '../../ui/lab/context.tsx';
+import { useLab, useLesson } from '../../ui/lab/context.tsx';
+import { Checks, checksOf } from '../../ui/lesson/Checks.tsx';
+import { ForwardButton } from '../../ui/lesson/ForwardButton.tsx';
 import { GoalBox } from '../../ui/lesson/GoalBox.tsx';
+import { textColumn } from '../../ui/lesson/reading.ts';
+import { StepHelp } from '../../ui/lesson/StepHelp.tsx';
+import { useWayForward } from '../../ui/lesson/way-forward.ts';
 import { richText } from '../../ui/controls/RichText.tsx';
 import { condition } from '../../ui/words/conditions/index.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -41,6 +46,9 @@ export function Steps({ exercise, scope }: Props): JSX.Element {
 function StepSection({ scope, step, runner }: { scope: TextScope; step: Step; runner: LessonRunner }): JSX.Element {
   const { lesson, locale, text } = scope;
   const { introduction, steps, recap } = text.documents[locale];
+  const page = useLab();
+  const t = commonWords[locale];
+  const checks = step.checks.map((check) => condition(check, locale));
   const own = steps.find(({ id }) => id === step.id);
   const inStep = useMemo(() => ({ ...scope, step: step.id }), [scope, step]);
   const isDone = step.checks.length === 0 || runner.progress.isSolved(step.id);
@@ -64,15 +72,23 @@ function StepSection({ scope, step, runner }: { scope: TextScope; step: Step; ru
           locale={locale}
           step={step.id}
           goal={step.goal[locale] === step.title[locale] ? '' : step.goal[locale]}
-          checks={step.checks.map((check) => condition(check, locale))}
-        />
+        >
+          <Checks rows={checksOf(page, step.id, checks)} t={t} />
+          <div class="row step-help">
+            <StepHelp step={step.id} menuId={`${step.id}-menu`} t={t} />
+          </div>
+        </GoalBox>
       )}
-      {own && isDone && <TextNodes nodes={own.afterwards} scope={inStep} />}
+      {own && isDone && own.afterwards.length > 0 && (
+        <div class="prose afterwards">
+          <TextNodes nodes={own.afterwards} scope={inStep} />
+        </div>
+      )}
       {step === lesson.steps.at(-1) && isDone && recap.length > 0 && (
-        <>
+        <div class="prose recap">
           <h3>{recallWords[locale].recap}</h3>
           <TextNodes nodes={recap} scope={scope} />
-        </>
+        </div>
       )}
     </section>
   );
@@ -85,6 +101,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
   const { steps } = lesson;
   const at = runner.indexOf(shownStep);
   const all = steps[at]!.checks.length;
+  const way = useWayForward();
   if (steps.length === 1 && all === 0) return null;
   const results = runner.resultsOf(shownStep);
   const done = results?.verdicts.filter(({ met }) => met).length ?? 0;
@@ -92,6 +109,8 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
   const areAllSolved =
     steps.length > 1 && steps.every(({ id, checks }) => checks.length === 0 || progress.isSolved(id));
   const isLast = at === steps.length - 1;
+  // A narrow frame hides the text while it shows the map.
+  const canRead = isSolved && way && way.to !== 'step' && way.to !== 'page' && textColumn()?.checkVisibility();
   return (
     <div class={`row step-choice ${isSolved ? 'solved' : ''}`}>
       <span class="row grow">
@@ -110,27 +129,28 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
           )
         )}
       </span>
-      {steps.length > 1 && (
-        <>
-          <button
-            type="button"
-            class="btn icon s quiet"
-            aria-label={w.previous}
-            aria-disabled={at <= 0}
-            onClick={() => runner.previous()}
-          >
-            <Icon name="back" size={14} />
-          </button>
-          <button
-            type="button"
-            class={`btn icon s ${isSolved && !isLast ? 'primary' : 'quiet'}`}
-            aria-label={w.next}
-            aria-disabled={isLast}
-            onClick={() => runner.next()}
-          >
-            <Icon name="next" size={14} />
-          </button>
-        </>
+      {steps.length > 1 && !canRead && (
+        <button
+          type="button"
+          class="btn icon s quiet"
+          aria-label={w.previous}
+          aria-disabled={at <= 0}
+          onClick={() => runner.previous()}
+        >
+          <Icon name="back" size={14} />
+        </button>
+      )}
+      {canRead && <ForwardButton way={way} t={t} />}
+      {steps.length > 1 && !canRead && (
+        <button
+          type="button"
+          class={`btn icon s ${isSolved && !isLast ? 'primary' : 'quiet'}`}
+          aria-label={w.next}
+          aria-disabled={isLast}
+          onClick={() => runner.next()}
+        >
+          <Icon name="next" size={14} />
+        </button>
       )}
     </div>
   );

@@ -119,7 +119,7 @@ function Part({ node }: { node: Exclude<DocumentNode, string | ElementNode> }): 
     case 'folded':
       return (
         <details class="callout">
-          <summary>{node.kind === 'hint' ? t.hint.replace(/ ?\{.*/, '') : t.solutionTitle}</summary>
+          <summary>{node.kind === 'hint' ? t.hint : t.solutionTitle}</summary>
           <div class="prose">{draw(node.children)}</div>
         </details>
       );

@@ -8,6 +8,7 @@ import { island, LabContext } from '../lab/context.tsx';
 import { challengeStep } from '../../lessons/model/challenge.ts';
 import { challengeWords } from '../words/sections.ts';
 import { fill, type Locale } from '../words/index.ts';
+import { CommandWords } from '../controls/CommandWords.tsx';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 
@@ -35,7 +36,7 @@ function Report({ locale }: { locale: Locale }): JSX.Element | null {
             {commands.length === 0 ? (
               <p>{w.noCommands}</p>
             ) : (
-              <pre>{commands.map(({ host, command }) => `${host}$ ${command}\n`)}</pre>
+              <Lines lines={commands.map(({ host, command }) => `${host}$ ${command}`)} />
             )}
           </details>
         )}
@@ -45,7 +46,7 @@ function Report({ locale }: { locale: Locale }): JSX.Element | null {
             <li key={way.name.en}>
               <details>
                 <summary>{way.name[locale]}</summary>
-                <pre>{way.actions.map((action) => `${inWords(action, locale)}\n`)}</pre>
+                <Lines lines={way.actions.map((action) => inWords(action, locale))} />
               </details>
             </li>
           ))}
@@ -56,6 +57,12 @@ function Report({ locale }: { locale: Locale }): JSX.Element | null {
 }
 
 export default island(Report);
+
+const Lines = ({ lines }: { lines: readonly string[] }): JSX.Element => (
+  <pre>
+    <CommandWords line={lines.join('\n')} />
+  </pre>
+);
 
 /** A command with its host where that matters, or an instruction for the map. */
 function inWords(action: Action, locale: Locale): string {

@@ -1,24 +1,29 @@
-import { Fragment, type JSX } from 'preact';
+import type { JSX } from 'preact';
 
-/** Whether a command gets the whole width of its block, with the buttons below it. */
-export const isLong = (line: string): boolean => line.length > 72;
+/** The number of characters that fit on a line of the narrowest text. */
+const shortestLine = 28;
 
-/** Spaces where a command may be broken: not between a flag and its value. */
-const gap = /(?<!(?:^| )-[\w-]+) | (?=-)/;
+/** A flag with the word after it, a word, or the space between them. */
+const piece = /-[\w-]+ [^\s-]\S*|\S+|\s+/g;
 
-/** The parts of a command that are not broken: words, and flags with their values. */
-export const pieces = (line: string): string[] => line.split(gap);
+/** Splits a command into its spaces, words, and flags with their values. */
+export const pieces = (line: string): string[] => line.match(piece) ?? [];
 
-/** A command that is broken between its parts only: never after the hyphens of a flag, nor before its value. */
+/** Whether a word may be wider than its line. It then scrolls sideways, so the keyboard must be able to reach it. */
+export const isLong = (word: string): boolean => word.length > shortestLine;
+
+/** A command that wraps only between its words: see `.w` in base.css. A flag stays with its value if both fit a line. */
 export function CommandWords({ line }: { line: string }): JSX.Element {
+  return <>{pieces(line).map(draw)}</>;
+}
+
+function draw(text: string): JSX.Element | string {
+  if (text.trim() === '') return text;
+  if (!isLong(text)) return <span class="w">{text}</span>;
+  if (text.includes(' ')) return <span class="pair">{text.split(/( )/).map(draw)}</span>;
   return (
-    <>
-      {pieces(line).map((word, i) => (
-        <Fragment key={i}>
-          {i > 0 && ' '}
-          <span class="w">{word}</span>
-        </Fragment>
-      ))}
-    </>
+    <span class="w long" tabIndex={0}>
+      {text}
+    </span>
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import { Icon } from './icons.tsx';
 import { Popover } from './Popover.tsx';
@@ -19,9 +19,12 @@ function closeAfterChoice({ target }: TargetedMouseEvent<HTMLElement>): void {
 /** A "⋯" button that opens a list of rarely needed controls. They are only rendered while it's open. */
 export function MoreMenu({ id, label, children }: Props): JSX.Element {
   const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  // Without its script the menu would open empty, and the press that EarlyClicks.astro repeats would close it again.
+  useLayoutEffect(() => button.current!.setAttribute('popovertarget', id), [id]);
   return (
     <span class="more-menu needs-js">
-      <button type="button" class="btn icon s quiet" popovertarget={id} aria-label={label} title={label}>
+      <button ref={button} type="button" class="btn icon s quiet" aria-label={label} title={label}>
         <Icon name="more" />
       </button>
       <Popover id={id} class="menu-panel" isOpen={isOpen} onToggle={setOpen}>

@@ -38,7 +38,7 @@ function Parts(): JSX.Element {
     <>
       <Tip t={t} />
       {hasWork && forgets && <SafariNotice locale={locale} t={t} />}
-      <StepNotice t={t} />
+      <StepNotice t={t} hasDock />
     </>
   );
   return (

@@ -3,68 +3,39 @@ import { richText } from '../controls/RichText.tsx';
 import type { Messages } from '../words/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { goForward } from '../lesson/steps.ts';
-import { explanation, showExplanation } from '../lesson/explanation.ts';
+import { checksOf } from '../lesson/Checks.tsx';
+import { ForwardButton } from '../lesson/ForwardButton.tsx';
+import { solvedStatus } from '../lesson/solved-status.ts';
+import { useWayForward } from '../lesson/way-forward.ts';
 import { useLab } from './context.tsx';
 
 /**
- * On a phone, the current step above terminal and map: its title, the first condition that does not hold, and the
- * button to the next step once all do. If the step has an explanation or a prediction, the button leads there instead.
+ * On a phone, the current step above terminal and map, in place of the dock below the text: its title with the first
+ * check that fails, or the way forward once the goal is met.
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
-  const { lesson: runner, layout, locale, checkTexts } = useLab();
+  const page = useLab();
+  const way = useWayForward();
+  const { lesson: runner, layout, locale, checkTexts } = page;
   const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
   if (!runner || !step) return null;
-  const results = runner.resultsOf(step.id);
-  const verdicts = results?.verdicts ?? [];
-  const missing = checkTexts.get(step.id)?.[verdicts.findIndex((verdict) => !verdict.met)];
-  const done = verdicts.filter((verdict) => verdict.met).length;
-  const met = runner.progress.isSolved(step.id) || results?.met === true;
-  const hasMore = explanation() !== null || step.predictions !== undefined;
+  const failing = checksOf(page, step.id, checkTexts.get(step.id)).find(({ isMet }) => !isMet);
+  const { title, detail } = way
+    ? solvedStatus(page, way)
+    : { title: step.title[locale], detail: failing?.now ?? failing?.words };
+  const showText = (): void => layout.showView('text');
   return (
-    <section class="sticky-step">
+    <section class={`sticky-step ${way ? 'met' : ''}`}>
       <div class="row">
-        <button type="button" class="what" onClick={() => layout.showView('text')}>
+        <button type="button" class="what" onClick={showText}>
           {runner.lesson.kind !== 'guide' && <span class="no">{runner.indexOf(step.id) + 1}</span>}
           <span class="grow">
-            <b>{step.title[locale]}</b>
-            <small>
-              {done}/{step.checks.length}
-              {missing && (
-                <>
-                  {' '}
-                  · {t.toDo} {richText(missing)}
-                </>
-              )}
-            </small>
+            <b>{title}</b>
+            {detail && <small>{richText(detail)}</small>}
           </span>
-          {!met && <Icon name="down" />}
+          {!way && <Icon name="down" />}
         </button>
-        {met && hasMore && (
-          <button
-            type="button"
-            class="btn primary"
-            onClick={() => {
-              layout.showView('text');
-              showExplanation();
-            }}
-          >
-            {t.readOn}
-          </button>
-        )}
-        {met && !hasMore && (
-          <button
-            type="button"
-            class="btn primary"
-            onClick={() => {
-              // Show the text first: the focus goes to its heading, which must be visible.
-              layout.showView('text');
-              goForward(runner);
-            }}
-          >
-            {t.doneNext}
-          </button>
-        )}
+        {way && <ForwardButton {...{ way, t, showText }} />}
       </div>
       <StepDots runner={runner} />
     </section>

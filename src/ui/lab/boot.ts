@@ -7,7 +7,6 @@ import { loadFromCourse, type LoadedLesson } from './load-lesson.ts';
 import { readPageConfig } from './page-config.ts';
 import { removePreference, savePreference } from '../storage/preferences.ts';
 import { connectSteps, firstStep } from '../lesson/steps.ts';
-import { startCommandCue } from '../lesson/command-cue.ts';
 import { startStepBars } from '../lesson/step-bars.ts';
 import { startStepPanes } from '../lesson/step-panes.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
@@ -42,7 +41,6 @@ export async function boot(): Promise<void> {
   if (!page.lesson) return;
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
-  startCommandCue(page.t);
   startStepPanes(page, page.lesson);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();

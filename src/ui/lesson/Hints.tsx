@@ -8,6 +8,7 @@ import { placeName } from '../../lessons/model/places.ts';
 import type { Lesson, Step } from '../../lessons/model/schema.ts';
 import { CommandBlock } from './CommandBlock.tsx';
 import { FileBlock } from './FileBlock.tsx';
+import { reveal } from './reading.ts';
 import { HintText } from './HintText.tsx';
 import { CommandWords } from '../controls/CommandWords.tsx';
 
@@ -16,17 +17,18 @@ export default function Hints(props: {
   lesson: Lesson;
   step: Step;
   level: number;
+  /** Whether the learner has just opened the last one, which is then brought into view. */
+  isNew: boolean;
   locale: Locale;
   t: Messages;
 }): JSX.Element {
-  const { lesson, step, level, locale } = props;
+  const { lesson, step, level, isNew, locale } = props;
   const opened = hintsOf(lesson, step).filter((hint) => hint.level <= level && (hint.level === 3 || !step.unaided));
   const list = useRef<HTMLOListElement>(null);
-  // A pinned goal has a limited height, and scrolls to the newest hint.
   useLayoutEffect(() => {
-    const newest = list.current!.lastElementChild as HTMLElement | null;
-    if (newest) list.current!.parentElement!.scrollTop = newest.offsetTop - 48;
-  }, [level]);
+    const newest = list.current!.lastElementChild;
+    if (isNew && newest instanceof HTMLElement) reveal(newest);
+  }, [level, isNew]);
   return (
     <ol ref={list} class="hints">
       {opened.map((hint) => (

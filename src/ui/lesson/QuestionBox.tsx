@@ -9,7 +9,7 @@ import { Options } from './Options.tsx';
 /** A question about the lab's current state; answering it correctly is one of the step's conditions. */
 export function QuestionBox(props: {
   question: Question;
-  /** The question's number if the step has several; the step's conditions refer to it. */
+  /** The question's number if the step has several. */
   number: number | undefined;
   locale: Locale;
 }): JSX.Element {
@@ -17,15 +17,17 @@ export function QuestionBox(props: {
   const t = commonWords[locale];
   const runner = useLesson();
   const given = runner?.progress.answerTo(question);
+  // An author may have numbered the questions too.
+  const text = question.question[locale].replace(new RegExp(`^${number}[.)] `), '');
   return (
-    <div class="ask">
+    <div class={given?.right ? 'ask answered' : 'ask'}>
       <p>
         {number !== undefined && <b>{fill(t.question, { n: number })}. </b>}
-        {richText(question.question[locale])}
+        {richText(text)}
       </p>
       <Options
         name={question.question.en}
-        label={question.question[locale].replaceAll('`', '')}
+        label={text.replaceAll('`', '')}
         options={Object.entries(question.options).map(([id, text]) => ({ id, text: text[locale] }))}
         picked={given?.option}
         pickedWord={given?.right === undefined ? t.answerIt : given.right ? t.right : t.wrong}

@@ -5,11 +5,17 @@ import { Icon } from '../controls/icons.tsx';
 import { goForward } from './steps.ts';
 import { useLab } from '../lab/context.tsx';
 
+interface Props {
+  t: Messages;
+  /** Whether another part of the page always shows that the goal is met, and leads on. */
+  hasDock?: boolean;
+}
+
 /**
- * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, that the
- * step's goal is met, or that it will be met by waiting.
+ * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, or that
+ * the step's goal will be met by waiting. In an embed that hides its text, also that the goal is met.
  */
-export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
+export function StepNotice({ t, hasDock = false }: Props): JSX.Element | null {
   const { lab, lesson: runner, timeline, fastForward, locale } = useLab();
   const now = runner?.results;
   if (!runner || !now) return null;
@@ -45,6 +51,7 @@ export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
     );
   }
   if (isMet) {
+    if (hasDock) return null;
     const last = now.step === steps.at(-1)?.id;
     return (
       <div class="notice met">

@@ -62,14 +62,3 @@ export function changesFirst(usages: readonly Usage[]): Usage[] {
   const onlyShows = ({ usage }: Usage): number => Number(shows.test(nameOf(commandsOf(usage)[0]!).at(-1)!));
   return [...usages].sort((a, b) => onlyShows(a) - onlyShows(b));
 }
-
-/**
- * The values that a line adds to its usage: names, numbers, images. Tokens are left out, because learners look them up.
- */
-export function valuesOf(line: string, { usage }: Usage): string[] {
-  const known = commandsOf(usage)[0]!;
-  return line
-    .split(/\s+/)
-    .filter((word) => word !== '' && !word.startsWith('-') && !word.includes('{') && !known.includes(word))
-    .map((word) => word.replace(/^"(.*)"$/, '$1'));
-}

@@ -2,7 +2,6 @@ import { effect } from '@preact/signals';
 import { fill, type Locale } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { peekAtExplanation } from './explanation.ts';
 import { goToStep } from './go-to-step.ts';
 
 /** Goes to the step of a mark in a progress bar. */
@@ -13,8 +12,8 @@ function open(mark: Element): void {
 
 /**
  * Keeps the progress bars above the steps up to date, and their text for screen readers. A click on one goes to its step; the
- * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. Below
- * the last step, what follows the lesson shows once that step is solved.
+ * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. The
+ * lesson's ending shows below the last step once that is solved, and below a skipped step that completes the lesson.
  */
 export function startStepBars(runner: LessonRunner, locale: Locale): void {
   const t = commonWords[locale];
@@ -26,18 +25,18 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
   // Clicked before this script was there: EarlyClicks.astro has marked them.
   document.querySelectorAll('[data-steps] > [aria-busy]').forEach(open);
   const ending = document.querySelector('.ending')!;
-  /** The shown step while it is unsolved: the text only scrolls to an explanation at the moment when it appears. */
-  let unsolved: string | undefined;
+  let wasUnfinished = false;
+  /** The step that was solved last, if the learner has finished the lesson on this page. */
+  let finishedAt: string | undefined;
   effect(() => {
     const { steps } = runner.lesson;
     const now = runner.shownStep;
     const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
     const last = steps.at(-1)?.id;
     const isSolved = runner.progress.isSolved(now);
-    // By the next frame, the goal has been redrawn.
-    if (isSolved && now === unsolved) requestAnimationFrame(peekAtExplanation);
-    unsolved = isSolved ? undefined : now;
-    ending.toggleAttribute('data-now', isSolved && now === last);
+    if (wasUnfinished && done === steps.length) finishedAt = now;
+    wasUnfinished = done < steps.length;
+    ending.toggleAttribute('data-now', isSolved && (now === last || now === finishedAt));
     for (const [i, { id }] of steps.entries()) {
       const section = document.getElementById(id);
       section?.toggleAttribute('data-solved', runner.progress.isSolved(id));

@@ -5,6 +5,7 @@ import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
+import { forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const w = classWords.en;
@@ -27,8 +28,10 @@ test('without a server, a class link prepares the lab, and the board checks what
   const manager = new HostTerminal(learner, 'swarm-manager');
   await manager.enter();
   expect(await manager.output('cat note')).toBe('from your teacher');
-  await manager.run('docker service create --name myweb --replicas 2 nginx');
+  await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
+  await readToEnd(learner);
   await expect(learner.getByText(en.stepClosed)).toBeVisible();
+  await expect(forwardButton(learner)).toBeDisabled();
   await learner.getByRole('link', { name: en.toOtherLabel }).click();
   await expect(learner).toHaveURL(link.replace('/en/', '/ko/'));
   await learner.getByRole('link', { name: ko.toOtherLabel }).click();

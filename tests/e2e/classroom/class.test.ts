@@ -5,10 +5,10 @@ import type { BoardNews, SentLab } from '../../../src/features/classroom/model/p
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
 import { linesFromText } from '../../../src/sharing/index.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
-import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';
+import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { readLesson } from '../../content.ts';
 
@@ -70,11 +70,6 @@ async function untilKept(context: BrowserContext): Promise<() => Promise<void>> 
   return () => expect.poll(() => missing.size, { timeout: 300_000 }).toBe(0);
 }
 
-/** Goes to the lesson's next step. */
-async function goOn({ page }: HostTerminal): Promise<void> {
-  await page.getByRole('button', { name: en.nextStep }).click();
-}
-
 /** Replays a learner's lab from the class server, and compares the digests that the learner's page recorded. */
 async function expectSameReplay(board: Page, name: string): Promise<void> {
   const { code, key } = await board.evaluate(() => history.state as { code: string; key: string });
@@ -130,12 +125,12 @@ test(
       await kept();
       await offline.setOffline(true);
       await ada.run(create);
-      await goOn(ada);
+      await goOn(ada.page);
     });
 
     await test.step('Ben reloads in the middle of the lesson', async () => {
       await ben.run(create);
-      await goOn(ben);
+      await goOn(ben.page);
       await ben.run(scale);
       await expectSolved('Ben', 2);
       await ben.page.reload();

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
-import { common as en } from '../../../src/ui/words/en/index.ts';
-import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';
+import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { readChallenge, readLesson } from '../../content.ts';
 
@@ -54,8 +53,7 @@ async function solve({ page }: Learner, steps: readonly (readonly string[])[]): 
   for (const [i, lines] of steps.entries()) {
     for (const line of lines) await manager.run(line, 120_000);
     await expect(page.locator('.step[data-solved]')).toHaveCount(i + 1, { timeout: 120_000 });
-    const t = page.url().includes('/ko/') ? ko : en;
-    if (i < steps.length - 1) await page.getByRole('button', { name: t.nextStep }).click();
+    if (i < steps.length - 1) await goOn(page);
   }
 }
 

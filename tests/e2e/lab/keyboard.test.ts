@@ -4,6 +4,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { timelineWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
+import { forwardButton, readToEnd } from '../goal-dock.ts';
 import { openLesson, sharedLesson } from '../host-terminal.ts';
 
 const create = (name: string): string =>
@@ -71,9 +72,8 @@ test('the focus goes to the heading of the next step', { tag: '@full' }, async (
   const terminal = await lesson();
   const { page } = terminal;
   await terminal.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-  const next = page.getByRole('button', { name: en.next, exact: true });
-  await expect(next).toHaveAttribute('aria-disabled', 'false');
-  await next.press('Enter');
+  await readToEnd(page);
+  await forwardButton(page).press('Enter');
   await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
 });
 

@@ -5,6 +5,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
+import { goOn } from '../goal-dock.ts';
 import { HostTerminal, languages, openLesson, type Language } from '../host-terminal.ts';
 
 const words = { ko, en };
@@ -197,15 +198,15 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
 
 test('a solved step leads on from the terminal and from the map', async ({ page }) => {
   await openTerminal(page, 'ko');
-  const onwards = page.locator('.sticky-step').getByRole('button', { name: ko.readOn });
+  const onwards = page.locator('.sticky-step').locator('.forward');
   await expect(onwards).toBeHidden();
   await send(page, 'docker service create -d --name myweb --replicas 2 -p 80:80 nginx', 'ko');
   await closeKeyboard(page);
   await expect(onwards).toBeVisible();
   await tab(page, 'map', 'ko').tap();
   await onwards.tap();
-  await expect(page.locator('[data-step="replicated"] .afterwards')).toBeInViewport();
-  await page.getByRole('button', { name: ko.next, exact: true }).tap();
+  await expect(page.locator('[data-step="replicated"] > :focus')).toBeInViewport();
+  await goOn(page);
   await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
 });
 

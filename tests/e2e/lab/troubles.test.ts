@@ -4,6 +4,7 @@ import { searchWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
+import { chooseInDock, dockOf } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 import { expectStored } from '../stored-labs.ts';
 
@@ -412,8 +413,7 @@ test(
     await manager.expectPrompt();
     await manager.run('docker service create --detach --name myweb --replicas 2 -p 80:80 nginx');
     await release();
-    const lower = page.getByRole('region', { name: en.terminal, exact: true });
-    await expect(lower.getByText(en.said.allMet)).toBeVisible();
+    await expect(dockOf(page)).toContainText(en.goalMet);
     await page.getByRole('button', { name: en.transcript }).click();
     await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
   },
@@ -423,11 +423,12 @@ test('buttons of a step that are pressed before the lesson is there take effect 
   const release = await hold(page, lessons);
   await page.goto('/en/service-modes/', { waitUntil: 'commit' });
   const goal = page.locator('[data-step="replicated"]').getByRole('region', { name: en.goal });
-  await goal.getByRole('button', { name: 'Hint 1 of 2' }).click();
-  await page.getByRole('button', { name: en.skip }).click();
+  await dockOf(page).getByRole('button', { name: en.hint }).click();
+  await dockOf(page).getByRole('button', { name: en.stepMenu }).click();
   await release();
+  await page.getByRole('button', { name: en.skip }).click();
   await expect(page.locator('[data-step="scale-up"]')).toBeVisible();
-  await page.getByRole('button', { name: en.back, exact: true }).click();
+  await chooseInDock(page, en.back);
   await expect(goal.locator('.hints > li')).toHaveCount(1);
 });
 

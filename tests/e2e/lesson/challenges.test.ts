@@ -4,6 +4,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { challengeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
+import { dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
 
 const words = { ko, en };
@@ -24,13 +25,13 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   // The page gives no advice that would reveal the cause.
   expect(await manager.output('docker service ps --no-trunc api')).toContain('scheduling constraints not satisfied');
   await expect(page.locator('.tip')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
+  await page.getByRole('button', { name: en.hint, exact: true }).click();
   await expect(goal(page).locator('.hints')).toContainText('Troubleshooting step 3');
 
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
-  await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/);
+  await expect(dockOf(page)).toContainText(/Leave it like this for \d+ more second/);
   await page.getByRole('radio', { name: '10×', exact: true }).click();
   await expect(goal(page)).toHaveClass(/\bmet\b/);
 
@@ -40,7 +41,9 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await expect(report).toContainText('swarm-manager$ docker service ls');
   await expect(report).toContainText('Label the workers');
   expect(await violations(page)).toEqual([]);
-  await report.getByRole('link', { name: 'Next challenge' }).click();
+  await readToEnd(page);
+  await expect(forwardButton(page)).toHaveText('Next challenge');
+  await forwardButton(page).click();
   await expect(page.getByRole('heading', { name: 'Half updated', level: 2 })).toBeVisible();
   await page.goto('/en/challenges/');
   expect(await violations(page)).toEqual([]);
@@ -66,7 +69,7 @@ test.describe('on a phone', () => {
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
       await expect(link).toHaveValue('good');
-      await expect(page.locator('.sticky-step')).toContainText('5/5');
+      await expect(page.locator('.sticky-step')).toContainText(t.goalMet);
       await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
       await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
       const width = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
+import { chooseInDock, dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 /* What a lesson's page keeps in sight, and what it leaves out. */
@@ -26,12 +27,8 @@ test('the goal is in sight, and controls appear with their steps or with the swi
   });
   await page.goto('/en/first-swarm/');
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
-  await expect(page.locator('.step[data-now] .goal')).toBeInViewport({ ratio: 0.99 });
-  const command = page.locator('.step[data-now] > .cmd');
-  await expect(command).not.toBeInViewport();
-  await page.getByRole('button', { name: en.toCommand }).click();
-  await expect(command).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('button', { name: en.toCommand })).toBeHidden();
+  await expect(dockOf(page)).toBeInViewport({ ratio: 0.99 });
+  await expect(dockOf(page)).toContainText('swarm-manager');
   const power = page.getByRole('button', { name: 'Power off swarm-worker1' });
   const editor = page.getByRole('tab', { name: en.editor });
   const showAll = page.getByRole('button', { name: en.allControls });
@@ -60,18 +57,20 @@ for (const size of [
     await step.locator('.quiz label').first().click();
     await step.getByRole('button', { name: en.run, exact: true }).first().click();
     await expect(step.locator('.goal')).toHaveClass(/\bmet\b/);
-    if (size.width < 900) {
-      await expect(page.getByRole('button', { name: en.doneNext })).toHaveCount(0);
-      await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
-    }
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await expect(forwardButton(page)).toHaveText(new RegExp(`${en.forward.command}|${en.forward.explanation}`));
+    await expect(async () => {
+      await forwardButton(page).click();
+      await expect(step.locator('.verdicts')).toBeFocused({ timeout: 500 });
+    }).toPass();
     await expect(step.getByText(en.verdict.wrong)).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.verdict .because')).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.quiz label').first()).toHaveClass(/\bbad\b/);
     await expect(step.locator('.quiz label').last()).toContainText(en.answer);
     // A prediction isn't graded as a question is.
     await expect(step.getByRole('region', { name: en.predict }).getByText(en.wrong)).toHaveCount(0);
-    await step.getByRole('button', { name: en.readOn }).click();
-    await expect(step.locator('.afterwards > :first-child')).toBeInViewport();
+    await readToEnd(page);
+    await expect(step.locator('.afterwards > :last-child')).toBeInViewport();
     expect(await smallTexts(page)).toEqual([]);
   });
 
@@ -81,7 +80,7 @@ test('a step opens on the terminal of its first command, with the cluster in fro
   await expect(selected('swarm-worker1')).toBeVisible();
   await new HostTerminal(page, 'swarm-worker1').expectPrompt();
   await page.getByRole('tab', { name: en.editor }).click();
-  await page.getByRole('button', { name: en.back, exact: true }).click();
+  await chooseInDock(page, en.back);
   await expect(selected('swarm-manager')).toBeVisible();
   await expect(selected(en.cluster)).toBeVisible();
 });
@@ -91,6 +90,10 @@ test('in a short window, notices leave the terminal ten rows', async ({ page }) 
   await page.setViewportSize({ width: 1024, height: 730 });
   await page.goto('/en/first-swarm/');
   await page.getByRole('button', { name: en.run, exact: true }).click();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await expect(dockOf(page)).toContainText(en.goalMet);
+  await manager.enter();
+  await manager.run('dokcer ps');
   await expect(page.locator('.lower > .notice')).toHaveCount(2);
   await expect.poll(() => page.locator('.screen:not([hidden]) .xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
   await expect(page.locator('.time')).toBeInViewport({ ratio: 0.99 });

@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
+import { chooseInDock, dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';
 
 const stepOf = (page: Page, id: string): Locator => page.locator(`[data-step="${id}"]`);
@@ -13,8 +14,7 @@ function goalOf(page: Page, id: string): Locator {
 /** Waits until the goal is met, and goes to the next step. */
 async function finish(page: Page, id: string): Promise<void> {
   await expect(goalOf(page, id)).toHaveClass(/\bmet\b/);
-  const next = page.getByRole('button', { name: en.next, exact: true });
-  if (await next.isVisible()) await next.click();
+  await goOn(page);
   // Each step begins at normal speed.
   await page.getByRole('radio', { name: '100×', exact: true }).dispatchEvent('click');
 }
@@ -28,7 +28,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.screen.click();
 
   await expect(goalOf(page, 'replicated')).not.toHaveClass(/\bmet\b/);
-  await expect(goalOf(page, 'replicated').locator('.checks .no small').first()).toContainText('myweb');
+  await expect(dockOf(page).locator('small')).toContainText('myweb');
   await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
   expect(await manager.text()).toMatch(/verify: Service [0-9a-z]{25} converged/);
   expect(await manager.output('docker service ls')).toMatch(
@@ -72,7 +72,10 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
 
   await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
   // agent and api do not exist: the page says so once for each, not for each of the three conditions.
-  await expect(goalOf(page, 'on-your-own').locator('.checks small')).toHaveCount(2);
+  await dockOf(page)
+    .getByRole('button', { name: /^all \d checks$/ })
+    .click();
+  await expect(dockOf(page).locator('.checks small')).toHaveCount(2);
   await manager.run('docker service create --name agent --mode global nginx');
   await manager.run('docker service create --name api --replicas 5 nginx');
   await expect(goalOf(page, 'on-your-own')).toHaveClass(/\bmet\b/);
@@ -92,11 +95,12 @@ test('hints open one by one, and the solution solves the step', { tag: '@smoke' 
   const manager = await openLesson(page);
   await manager.enter();
   const goal = goalOf(page, 'replicated');
-  await goal.getByRole('button', { name: 'Hint 1 of 2' }).click();
+  await dockOf(page).getByRole('button', { name: en.hint, exact: true }).click();
   await expect(goal.locator('.hints > li')).toHaveCount(1);
-  await goal.getByRole('button', { name: 'Hint 2 of 2' }).click();
+  await dockOf(page).getByRole('button', { name: en.nextHint }).click();
   await expect(goal.locator('.hints > li')).toHaveCount(2);
-  await goal.getByRole('button', { name: en.solution }).click();
+  await expect(goal.locator('.hints > li').last()).toBeInViewport({ ratio: 0.99 });
+  await dockOf(page).getByRole('button', { name: en.solution }).click();
   await goal.getByRole('button', { name: en.run, exact: true }).click();
   await finish(page, 'replicated');
 });
@@ -105,7 +109,7 @@ test('a step can be reset to its beginning', { tag: '@full' }, async ({ page }) 
   const manager = await openLesson(page, 'en', '#scale-up');
   await manager.enter();
   await manager.run('docker service rm myweb');
-  await goalOf(page, 'scale-up').getByRole('button', { name: en.resetStep }).click();
+  await chooseInDock(page, en.resetStep);
   await expect(manager.screen).not.toContainText('service rm');
   await manager.enter();
   await expect.poll(() => manager.output('docker service ls --format "{{.Name}} {{.Replicas}}"')).toBe('myweb 2/2');

@@ -4,6 +4,7 @@ import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import { test } from '../fixtures.ts';
+import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { readLesson } from '../../content.ts';
 
@@ -66,8 +67,7 @@ for (const [lesson, language] of walks)
           await step.getByText(right, { exact: true }).click();
         }
         await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/);
-        const next = page.getByRole('button', { name: t.next, exact: true });
-        if (await next.isVisible()) await next.click();
+        await goOn(page);
       }
       await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();
     },

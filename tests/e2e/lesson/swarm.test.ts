@@ -5,6 +5,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
+import { dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
 
 const words = { ko, en };
@@ -19,8 +20,7 @@ async function open(page: Page, lesson: string, language: Language): Promise<Hos
 async function finish(page: Page, step: string, language: Language): Promise<void> {
   const goal = page.locator(`[data-step="${step}"]`).getByRole('region', { name: words[language].goal });
   await expect(goal).toHaveClass(/\bmet\b/);
-  const next = page.getByRole('button', { name: words[language].next, exact: true });
-  if (await next.isVisible()) await next.click();
+  await goOn(page);
 }
 
 /** Presses a button by keyboard. */
@@ -58,7 +58,7 @@ test.describe('in Korean', () => {
     expect(join).toBeDefined();
     await finish(page, 'init', language);
     // Opening the next step does not solve it.
-    await expect(page.getByRole('button', { name: t.skip, exact: true })).toBeVisible();
+    await expect(dockOf(page).getByRole('button', { name: t.hint, exact: true })).toBeVisible();
     for (const [step, host] of [
       ['join-one', 'swarm-worker1'],
       ['join-two', 'swarm-worker2'],

@@ -5,6 +5,7 @@ import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { readLesson } from '../../content.ts';
 import { test } from '../fixtures.ts';
+import { chooseInDock, dockOf, forwardButton, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 
 /* Tests that the site's messages are true when they appear, and appear where the learner is looking. */
@@ -27,7 +28,7 @@ for (const lesson of Object.keys(allLessons))
       await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
       await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
       await expect(page.getByRole('complementary', { name: cheatSheetWords.en.learnt })).toBeHidden();
-      if (i < steps.length - 1) await page.getByRole('button', { name: en.skip, exact: true }).click();
+      if (i < steps.length - 1) await chooseInDock(page, en.skip);
     }
     const states = Object.values(await storedSteps(page, lesson));
     expect(states).toEqual([...steps.slice(1).map(() => 'skipped'), 'begun']);
@@ -53,13 +54,9 @@ for (const size of windows)
       await manager.run('docker service scael myweb=4');
       await expect(lower.getByText('Did you mean')).toBeInViewport({ ratio: 1 });
       await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-      await expect(lower.getByText(en.said.allMet)).toBeInViewport({ ratio: 1 });
+      await expect(forwardButton(page)).toBeInViewport({ ratio: 1 });
       await expect(lower.getByText('Did you mean')).toHaveCount(0);
-      // On a phone, the way to the next step leads through the explanation.
-      if (size.width < 900) {
-        await page.locator('.sticky-step').getByRole('button', { name: en.readOn }).click();
-        await page.getByRole('button', { name: en.next, exact: true }).click();
-      } else await lower.getByRole('button', { name: en.nextStep }).click();
+      await goOn(page);
       await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');
     },
   );
@@ -77,7 +74,7 @@ test('fast-forward is offered only while waiting can meet the goal', { tag: '@fu
   );
   await expect(offer).toBeInViewport();
   await offer.click();
-  await expect(page.getByText(en.said.allMet).first()).toBeVisible();
+  await expect(dockOf(page)).toContainText(en.goalMet);
 });
 
 test('a question shows at once whether the answer is right, and why', async ({ page }) => {
@@ -93,14 +90,16 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await expect(wrong).toContainText(en.wrong);
   // The reason would give the answer away.
   await expect(question.locator('.because')).toBeEmpty();
-  await expect(goal.locator('.checks .ok')).toHaveCount(0);
+  await expect(dockOf(page)).toContainText('0 of 2 questions');
   await right.click();
   await expect(right).toContainText(en.right);
   await expect(question).toContainText(asked.reason.en.replaceAll('`', ''));
   await expect(question.getByText(en.wrong)).toHaveCount(0);
-  await expect(goal.locator('.checks .ok')).toHaveCount(1);
+  await expect(dockOf(page)).toContainText('1 of 2 questions');
+  await dockOf(page).getByRole('button', { name: en.toQuestion }).click();
+  await expect(goal.locator('.ask').last()).toBeInViewport({ ratio: 0.99 });
   // A step that begins again has no answers, and the page says so.
-  await goal.getByRole('button', { name: en.resetStep }).click();
+  await chooseInDock(page, en.resetStep);
   await expect(question.locator('.because')).toBeEmpty();
   await expect(question.getByRole('radio', { checked: true })).toHaveCount(0);
 });
@@ -159,7 +158,7 @@ test('the command in a hint runs on its host', async ({ page }) => {
   await page.goto('/en/first-swarm/#join-two');
   await new HostTerminal(page, 'swarm-manager').enter();
   const goal = page.locator('[data-step="join-two"] .goal');
-  const nextHint = goal.locator(':scope > .acts button').first();
+  const nextHint = dockOf(page).locator('.hint');
   await nextHint.click();
   await nextHint.click();
   await goal.locator('.hints').getByRole('button', { name: en.run, exact: true }).click();

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { review } from '../../../src/features/review/words/en/review.ts';
 import { setDay, test } from '../fixtures.ts';
+import { forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 test('a finished lesson comes back for review, which leaves the lesson as it was', async ({ page }) => {
@@ -31,10 +32,12 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
   await manager.expectPrompt();
   // As in a lesson, nothing comes after the goal.
   await expect(page.locator('.step > :last-child .goal')).toBeVisible();
-  await page.getByRole('button', { name: /^Hint 1/ }).click();
+  await page.getByRole('button', { name: 'Hint' }).click();
   await solve();
   await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');
-  await page.locator('.ending').getByRole('link', { name: review.back }).click();
+  await readToEnd(page);
+  await expect(forwardButton(page)).toHaveText(review.back);
+  await forwardButton(page).click();
   await expect(page.locator('.review-summary')).toContainText("You're done for today.");
 
   expect(await progress()).toBe(before);

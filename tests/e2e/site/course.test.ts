@@ -4,6 +4,7 @@ import { lessons } from '../../../src/course/loaders.ts';
 import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
+import { readToEnd } from '../goal-dock.ts';
 import { openLesson } from '../host-terminal.ts';
 import { expectStored } from '../stored-labs.ts';
 
@@ -91,11 +92,11 @@ for (const size of [
       await expect(card).toBeHidden();
       await manager.run('docker service create -d --name agent --mode global nginx');
       await manager.run('docker service create -d --name api --replicas 5 nginx');
-      await page.getByRole('button', { name: en.readOn }).click();
-      await expect(page.locator('.step[data-now] > .afterwards, .recap').first()).toBeInViewport();
+      await readToEnd(page);
+      // The lesson's other steps are still to do.
+      await expect(page.locator('.finish-card.unfinished')).toBeInViewport();
+      await expect(page.locator('.recap')).toBeVisible();
       await expect(card).toContainText('docker service scale SERVICE=N');
-      // The step's explanation comes before the recap and the card.
-      if (!phone) await expect(page.locator('[data-step="on-your-own"] > .afterwards')).toBeInViewport({ ratio: 1 });
       expect(await violations(page, { within: '.work > main' })).toEqual([]);
       await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
       // There is only one such button, although the recap's text may link to that lesson too.

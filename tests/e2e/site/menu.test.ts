@@ -3,6 +3,7 @@ import { violations } from '../../axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { menuWords, searchWords, siteLinkWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
+import { chooseInDock } from '../goal-dock.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { openLesson } from '../host-terminal.ts';
 
@@ -46,7 +47,7 @@ test(
     await expect(page).toHaveURL(/#scale-up$/);
     await page.goBack();
     await expect(page.locator('[data-step="global"]')).toBeVisible();
-    await page.getByRole('button', { name: en.back, exact: true }).click();
+    await chooseInDock(page, en.back);
     await expect(page.locator('[data-step="global"]')).toBeHidden();
     await page.goBack();
     await expect(page.locator('[data-step="global"]')).toBeVisible();

@@ -15,7 +15,6 @@ export const challenges = {
   noCommands: 'You fixed it without running any commands.',
   cause: 'What was wrong',
   ways: 'Ways to fix it',
-  practice: 'Put what you learned to the test:',
   next: 'Next challenge',
   all: 'All challenges',
 };

@@ -16,6 +16,7 @@ export * from './dense-map.ts';
 export * from './element.ts';
 export * from './embed.ts';
 export * from './emulated.ts';
+export * from './finish.ts';
 export * from './home.ts';
 export * from './import-errors.ts';
 export * from './map-layers.ts';

@@ -16,7 +16,6 @@ export const challenges: typeof en.challenges = {
   noCommands: '명령을 쓰지 않고 고쳤어요.',
   cause: '원인',
   ways: '고치는 방법',
-  practice: '배운 내용으로 챌린지를 풀어 보세요:',
   next: '다음 챌린지',
   all: '모든 챌린지',
 };

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { changesFirst, recalled, recallKey, stepsOf, usageOf, valuesOf } from '../../../../src/ui/lesson/recall.ts';
+import { changesFirst, recalled, recallKey, stepsOf, usageOf } from '../../../../src/ui/lesson/recall.ts';
+import { recallPrompt } from '../../../../src/ui/lesson/recall-prompt.ts';
 import { course as builtIn } from '../../../../src/course/built-in.ts';
 import { Edition } from '../../../../src/ui/render/edition.ts';
 import { stepDocument } from '../step-document.ts';
@@ -30,11 +31,31 @@ test('a look back begins with commands that change something', () => {
   expect(changesFirst([list!, scale!, image!])).toEqual([scale, image, list]);
 });
 
-test('values are what the line adds to its usage', () => {
-  const values = (line: string): string[] => valuesOf(line, usageOf(line, usages)!);
-  expect(values('docker service scale web=4')).toEqual(['web=4']);
-  expect(values('docker service update --image nginx:1.25 web')).toEqual(['nginx:1.25', 'web']);
-  expect(values('docker swarm join --token {worker-token} 10.0.0.1:2377')).toEqual(['10.0.0.1:2377']);
+test.each([
+  ['docker service ls', 'List the services'],
+  [
+    'docker service update --image nginx:1.25 web',
+    "Change a service's image. Use `nginx:1.25` as the image and `web` as the service.",
+  ],
+  [
+    'docker service update web --image=nginx',
+    "Change a service's image. Use `web` as the service and `nginx` as the image.",
+  ],
+  ['docker service scale web=4', 'Change the number of tasks. Use `web` as the service and `4` as the number.'],
+  [
+    'docker swarm join --token {worker-token} 10.0.0.1:2377',
+    'Join this host to a swarm. Use `10.0.0.1:2377` as the address.',
+  ],
+  ['docker service rm api pool', 'Remove a service. Use `api` and `pool`.'],
+])('a command is asked for in sentences: %s', (line, prompt) => {
+  expect(recallPrompt(line, usageOf(line, usages)!, 'en')).toBe(prompt);
+});
+
+test('the Korean request has the particles that fit its values', () => {
+  const line = 'docker service update --image nginx:1.11 myweb3';
+  expect(recallPrompt(line, usageOf(line, usages)!, 'ko')).toBe(
+    '서비스의 이미지 바꾸기: 이미지는 `nginx:1.11`, 서비스는 `myweb3`을 쓰세요.',
+  );
 });
 
 test('the third step that uses a command asks for it', () => {

@@ -1,0 +1,16 @@
+import type { LabPage } from '../lab/lab-page.ts';
+import { fill } from '../words/index.ts';
+import { isAtEnding } from './reading.ts';
+import type { WayForward } from './way-forward.ts';
+
+/** What to say beside the way forward: what the learner has achieved, and what is left. */
+export function solvedStatus({ lesson, t }: LabPage, way: WayForward): { title: string; detail?: string | undefined } {
+  const runner = lesson!;
+  const { steps, kind } = runner.lesson;
+  const unsolved = steps.filter(({ id }) => !runner.progress.isSolved(id)).length;
+  const isMetNow = runner.resultsOf(runner.shownStep)?.met !== false;
+  const title = isAtEnding() && !kind && unsolved === 0 ? t.lessonDone : isMetNow ? t.goalMet : t.metEarlier;
+  if (way.to === 'command') return { title, detail: t.commandLeft };
+  if (way.to === 'step' && way.isClosed) return { title, detail: t.stepClosed };
+  return { title, detail: isAtEnding() && unsolved > 0 ? fill(t.stepsOpen, { n: unsolved }) : undefined };
+}

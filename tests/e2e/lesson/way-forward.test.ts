@@ -1,0 +1,100 @@
+import { expect, type Page } from '@playwright/test';
+import { progressKey } from '../../../src/client/storage/progress-store.ts';
+import { lessons } from '../../../src/course/loaders.ts';
+import { common as en, finish } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { violations } from '../../axe.ts';
+import { readLesson } from '../../content.ts';
+import { test } from '../fixtures.ts';
+import { dockOf, forwardButton, goOn, readToEnd } from '../goal-dock.ts';
+import { HostTerminal, openLesson } from '../host-terminal.ts';
+
+/* The one button of a solved step, and the moments at the end of a lesson, a part and the course. */
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('one button leads past the command that is left and the explanation, then to the next step', async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  const [dock, button] = [dockOf(page), forwardButton(page)];
+  await expect(dock).toContainText('myweb');
+  await expect(dock.locator('.checks')).toHaveCount(0);
+  await dock.getByRole('button', { name: / checks$/ }).click();
+  await expect(dock.locator('.checks .no').first()).toBeInViewport({ ratio: 1 });
+  await expect(button).toHaveCount(0);
+
+  await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
+  await expect(button).toHaveText(en.forward.command);
+  await expect(page.locator('.work .btn.primary:visible')).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^Next/ })).toHaveCount(0);
+  await button.click();
+  await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeFocused();
+  await expect(button).toHaveText(en.forward.explanation);
+  await button.dblclick();
+  await expect(page.locator('[data-step="replicated"] > .afterwards')).toBeFocused();
+  await readToEnd(page);
+  await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();
+  await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}`);
+  await button.click();
+  await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
+});
+
+test('a learner who scrolls through the explanation needs no extra press', { tag: '@full' }, async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  await page.locator('#text').evaluate((text) => (text.style.paddingBottom = '400px'));
+  await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
+  await expect(forwardButton(page)).toBeVisible();
+  await page.locator('#text').evaluate((text) => text.scrollTo({ top: text.scrollHeight }));
+  await expect(forwardButton(page)).toContainText(en.next);
+});
+
+/** Stores lessons as solved, except for some of their steps. */
+async function haveSolved(page: Page, ids: readonly string[], except: readonly string[]): Promise<void> {
+  const stored = await Promise.all(
+    ids.map(async (lesson) => {
+      const solved = (await readLesson(lesson)).steps.filter(({ id }) => !except.includes(`${lesson}/${id}`));
+      const steps = Object.fromEntries(solved.map(({ id }) => [id, 'solved']));
+      return [progressKey(lesson), JSON.stringify({ version: 1, lesson, steps, hints: {}, predictions: {} })] as const;
+    }),
+  );
+  await page.addInitScript((all) => all.forEach(([key, value]) => localStorage.setItem(key, value)), stored);
+}
+
+const firstPart = ['first-swarm', 'services-and-tasks', 'service-modes'];
+
+for (const [milestone, solved, title] of [
+  ['lesson', ['service-modes'], fill(finish.titles.lesson, { n: 3 })],
+  ['part', firstPart, fill(finish.titles.part, { part: 'Part 1 · First steps' })],
+  ['course', Object.keys(lessons), finish.titles.course],
+] as const)
+  test(`finishing a ${milestone} has a moment of its own`, { tag: '@full' }, async ({ page }) => {
+    await haveSolved(page, solved, ['service-modes/on-your-own']);
+    const manager = await openLesson(page, 'en', '#on-your-own');
+    await manager.enter();
+    const card = page.locator('.finish-card');
+    await expect(card).toBeHidden();
+    await manager.run('docker service create -d --name agent --mode global nginx');
+    await manager.run('docker service create -d --name api --replicas 5 nginx');
+    await readToEnd(page);
+    await expect(dockOf(page)).toContainText(en.lessonDone);
+    await expect(card.getByRole('heading', { level: 2 })).toHaveText(title);
+    await expect(card).toBeInViewport();
+    await expect(card.getByRole('link', { name: finish.incident })).toHaveCount(milestone === 'lesson' ? 0 : 1);
+    expect(await violations(page, { within: '.work > main' })).toEqual([]);
+  });
+
+test('a lesson with a skipped step is finished at that step', { tag: '@full' }, async ({ page }) => {
+  await haveSolved(page, ['service-modes'], ['service-modes/scale-up']);
+  await openLesson(page, 'en', '#on-your-own');
+  const card = page.locator('.finish-card');
+  await expect(card).toContainText(finish.titles.steps);
+  await card.getByRole('link').click();
+  await page.getByRole('button', { name: en.bringHere }).click();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker service scale -d myweb=4');
+  await goOn(page);
+  await expect(card).toContainText(fill(finish.titles.lesson, { n: 3 }));
+  await expect(forwardButton(page)).toHaveText(en.nextLesson);
+});

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { checkRows } from '../../../../src/ui/lesson/check-rows.ts';
+import { readLesson } from '../../../content.ts';
+
+const step = (await readLesson('voting-app')).steps.at(-1)!;
+const [check] = step.checks.filter(({ question }) => !question);
+const questions = step.checks.filter(({ question }) => question);
+
+test('several questions share one row, which counts the right answers', () => {
+  const checks = [check!, ...questions];
+  const words = checks.map((_, i) => `check ${i}`);
+  const verdicts = checks.map((_, i) => ({ met: i < 3 }));
+  expect(checkRows({ checks }, words, verdicts, 'en')).toMatchObject([
+    { words: 'check 0', isMet: true },
+    { words: 'Answer the 5 questions', isMet: false, now: '2 of 5 questions answered correctly.' },
+  ]);
+});
+
+test('a state that fails several checks is told once', () => {
+  const missing = { met: false, message: { en: 'There is no web.', ko: '' } };
+  const rows = checkRows({ checks: [check!, check!] }, ['a', 'b'], [missing, missing], 'en');
+  expect(rows.map(({ now }) => now)).toEqual(['There is no web.', undefined]);
+});
