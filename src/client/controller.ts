@@ -110,6 +110,11 @@ export class LabController {
     return isReady(this.phase);
   }
 
+  /** Whether the lab is on its way to a moment of a script. Nothing that happens on the way is shown. */
+  get isReplaying(): boolean {
+    return this.phase.is === 'replaying';
+  }
+
   /** Whether the lab's clock stands still, for whatever reason. */
   get isStopped(): boolean {
     return this.#isStopped.value;
@@ -379,7 +384,8 @@ export class LabController {
     if (message.type === 'script.line' && !run.recording) this.#saveSoon();
     if (message.type === 'clock') {
       const { now, rate } = message;
-      this.clock.value = { now, rate };
+      const before = this.clock.peek();
+      if (before?.now !== now || before.rate !== rate) this.clock.value = { now, rate };
       this.#arrive({ type: 'tick', now, hasPlayedAll: run.lines.length >= (run.recording?.lines.length ?? 0) });
     }
     if (run === this.#run) this.#advancePreparation(message);

@@ -33,9 +33,11 @@ export class FastForward {
 
   #follow(run: LabRun): void {
     const { time } = this.#lab;
+    this.isWorthIt.value = false;
     /** `since`: when the cluster became busy, or when it last changed. */
     let last: { since: Micros; isBusy: boolean; swarm: View['swarm'] } | undefined;
     run.on('view', (view) => {
+      if (this.#lab.isReplaying) return;
       const [{ now }, { swarm }, isBusy] = [view.clock, view, unsettled(view)];
       const since = last && last.isBusy === isBusy && (isBusy || last.swarm === swarm) ? last.since : now;
       last = { since, isBusy, swarm };

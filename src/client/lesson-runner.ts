@@ -191,16 +191,19 @@ export class LessonRunner {
     });
     // The text goes back with the lab. A lab that is reopened leads only if the page knows no better step.
     const { phase } = this.#lab;
-    if (phase.is === 'replaying' && (run.origin !== 'restore' || this.#origin === 'default')) {
-      const last = this.#stepsIn(run.recording!.lines.filter(({ at }) => at <= phase.until)).at(-1);
-      if (last !== undefined) this.#show(last);
-    }
+    const replayed = phase.is === 'replaying' ? run.recording!.lines.filter(({ at }) => at <= phase.until) : [];
+    const stepOf = ({ input }: ScriptLine): Step | undefined => this.#stepNamed(markedStep(input, 'step'));
+    const lastMark = replayed.findLastIndex(stepOf);
+    if (lastMark >= 0 && (run.origin !== 'restore' || this.#origin === 'default'))
+      this.#show(stepOf(replayed[lastMark]!)!.id);
     run.on('line', (line) => {
       this.#attempt?.tracker.polling?.noteInput(line.input);
       this.#readMark(run, line);
       this.#probe();
     });
     run.on('view', (view) => {
+      // Only the step in which a replay ends ever has results, so the checks of earlier ones needn't run.
+      if (run.lines.length <= lastMark) return;
       this.#attempt?.tracker.update(view);
       this.#publish();
     });
@@ -292,11 +295,7 @@ export class LessonRunner {
     this.#lab.restart();
   }
 
-  /** The steps of this lesson that began in a script. The lesson may have had other steps when it was recorded. */
-  #stepsIn(lines: readonly ScriptLine[]): string[] {
-    return stepsIn(lines).flatMap((name) => this.#stepNamed(name)?.id ?? []);
-  }
-
+  /** The lesson may have had other steps when a script was recorded. */
   #stepNamed(name: string | undefined): Step | undefined {
     return name === undefined ? undefined : this.lesson.steps.find(({ id, was }) => id === name || was === name);
   }

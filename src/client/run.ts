@@ -59,7 +59,7 @@ export class LabRun {
   /** Whether the learner has done anything that is worth saving. */
   hasWork: boolean;
   readonly #post: (message: ToLab) => void;
-  #listeners: { [K in keyof RunEvents]?: Set<(...values: RunEvents[K]) => void> } = {};
+  #listeners: { [K in keyof RunEvents]?: readonly ((...values: RunEvents[K]) => void)[] } = {};
   /** Inputs that were sent, but have not come back as lines yet. */
   readonly #inFlight: Input[] = [];
   readonly #terminals = new Map<string, Terminal>();
@@ -80,14 +80,14 @@ export class LabRun {
 
   /** Adds a listener for as long as the run lasts. Returns a function that removes it earlier. */
   on<K extends keyof RunEvents>(type: K, listener: (...values: RunEvents[K]) => void): () => void {
-    const listeners: Set<typeof listener> = this.#listeners[type] ?? new Set();
-    this.#listeners = { ...this.#listeners, [type]: listeners.add(listener) };
-    return () => listeners.delete(listener);
+    const others = () => this.#listeners[type]?.filter((other) => other !== listener) ?? [];
+    this.#listeners = { ...this.#listeners, [type]: [...others(), listener] };
+    return () => void (this.#listeners = { ...this.#listeners, [type]: others() });
   }
 
   emit<K extends keyof RunEvents>(type: K, ...values: RunEvents[K]): void {
     // A listener may start another run. The remaining listeners must then hear no more of this one.
-    for (const listener of [...(this.#listeners[type] ?? [])]) if (!this.#hasEnded) listener(...values);
+    for (const listener of this.#listeners[type] ?? []) if (!this.#hasEnded) listener(...values);
   }
 
   /** Whether the emulator has applied every input that was sent. */

@@ -31,6 +31,7 @@ export class Timeline {
   #samples: Sample[] = [];
   /** The samples from before the learner went back. They cover the part of the script that the run has yet to reach. */
   #ahead: readonly Sample[] = [];
+  #known: { source: readonly unknown[]; moments: readonly Moment[] } | undefined;
 
   constructor(lab: LabController) {
     this.#lab = lab;
@@ -87,8 +88,13 @@ export class Timeline {
   }
 
   /** The moments that the learner can go back to, oldest first. */
-  moments(): Moment[] {
-    return moments(this.#lab.lines, this.#shells.reports);
+  moments(): readonly Moment[] {
+    const [{ lines }, { reports }] = [this.#lab, this.#shells];
+    // Both lists only grow. The page asks whenever its clock moves, which is far more often.
+    const source = [lines, lines.length, reports, reports?.length];
+    if (!this.#known?.source.every((each, i) => each === source[i]))
+      this.#known = { source, moments: moments(lines, reports) };
+    return this.#known.moments;
   }
 
   /** Where undo would go; undefined if the current step has nothing to undo. */

@@ -81,6 +81,8 @@ export async function runCommand(
 
 /** Milliseconds of real time that one slice of work may take before the session handles new messages. */
 const sliceLimit = 8;
+/** Milliseconds between two reports on the way to the goal of `runTo`. Each costs the page a frame. */
+const reportEvery = 400;
 /**
  * Above these rates, time pauses after `idleLimit` without an input, so that no script takes minutes to replay. Programs
  * outside a served lab can use it without making inputs, so it gets more room than the lab of a page.
@@ -132,6 +134,8 @@ export class Pace {
   #anchor: { virtual: Micros; real: number };
   #lastInput: Micros;
   #goal: Micros | undefined;
+  /** The real time at which `afterSlice` was last called, or the goal was set. */
+  #reportedAt = 0;
   #working = false;
   /** Time stands still until the next input or rate. */
   #stopped = false;
@@ -141,7 +145,7 @@ export class Pace {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /**
-   * @param afterSlice called after each slice of work, to send the collected messages
+   * @param afterSlice called after each slice of work, to send the collected messages; less often on the way to a goal
    * @param onError called when the emulator itself fails; time stands still from then on
    * @param onMissing called when code that is loaded on demand cannot be fetched; the lab continues
    * @param since the real time (as of `Date.now()`) that corresponds to the lab's present time: from then on, the lab's
@@ -194,6 +198,7 @@ export class Pace {
   /** Runs up to a time as fast as possible, even after `stop`, then continues at the rate. */
   runTo(until: Micros): void {
     this.#goal = until;
+    this.#reportedAt = performance.now();
     this.#stopped = false;
     this.#schedule(0);
   }
@@ -277,7 +282,10 @@ export class Pace {
       this.#tie();
     } else if (came === 'reached') this.#idle = this.#lab.now >= this.#end();
     this.#working = false;
-    this.#afterSlice();
+    if (this.#goal === undefined || began - this.#reportedAt > reportEvery) {
+      this.#reportedAt = began;
+      this.#afterSlice();
+    }
     if (came === 'stopped' && this.#goal === undefined) this.#fallBehind();
     if (came !== 'reached' || this.rate > 0) this.#schedule(came === 'reached' ? this.#untilNext() : 0);
   }

@@ -5,14 +5,26 @@ import { prefetch } from './prefetch.ts';
 
 /* The lab of a page, in the Web Worker whose entry is worker.ts. */
 
-const scope = self as unknown as { postMessage: (message: FromLab) => void };
+const scope = self as unknown as { postMessage: (messages: readonly FromLab[]) => void };
+
+let outbox: FromLab[] = [];
+
+/** Posts all messages of a task together. A replay has thousands, and each post is a task for the page. */
+function post(message: FromLab): void {
+  if (outbox.push(message) > 1) return;
+  queueMicrotask(() => {
+    const messages = outbox;
+    outbox = [];
+    scope.postMessage(messages);
+  });
+}
 
 let [prompted, used] = [false, false];
 /** Milliseconds that the page needs to draw the prompt. Compiling code in the meantime would slow that down. */
 const drawing = 250;
 
 const session = new LabSession({ images: catalogue(), hub }, (message) => {
-  scope.postMessage(message);
+  post(message);
   if (message.type === 'script.line' && message.line.input.type === 'terminal.input' && !used) {
     used = true;
     import('./checkpoint-pool.ts').then(

@@ -22,7 +22,8 @@ export class Announcer {
     this.#t = t;
     lab.eachRun((run) => {
       this.#views = undefined;
-      run.on('view', (view) => this.#noteView(view));
+      run.on('view', (view) => lab.isReplaying || this.#noteView(view));
+      run.on('ready', () => run.view && this.#noteView(run.view));
     });
     let before: StepResults | undefined;
     if (lesson)

@@ -79,10 +79,12 @@ async function inWorker(page: Page): Promise<Transcript> {
       new Promise<FromLab[]>((resolve, reject) => {
         const worker = new Worker((globalThis as unknown as { workerUrl: string }).workerUrl, { type: 'module' });
         const messages: FromLab[] = [];
-        worker.onmessage = ({ data }: { data: FromLab }) => {
-          messages.push(data);
-          if (data.type === 'failed') reject(new Error(data.message));
-          if (data.type === 'clock' && data.now >= until) resolve(messages);
+        worker.onmessage = ({ data }: { data: FromLab | FromLab[] }) => {
+          for (const message of [data].flat()) {
+            messages.push(message);
+            if (message.type === 'failed') reject(new Error(message.message));
+            if (message.type === 'clock' && message.now >= until) resolve(messages);
+          }
         };
         worker.postMessage({ type: 'replay', script, until });
         worker.postMessage({ type: 'rate', rate: 0 });

@@ -4,10 +4,10 @@ import { LabSession } from '../../../src/lab/session.ts';
 
 test('a worker creates the lab in its name ahead of time, and shows it when a message asks for it', async () => {
   const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'seed');
-  const sent: FromLab[] = [];
+  const sent: FromLab[][] = [];
   const scope = {
     name: JSON.stringify(header),
-    postMessage: (message: FromLab) => sent.push(message),
+    postMessage: (messages: FromLab[]) => sent.push(messages),
     onmessage: (_: { data: ToLab }): void => undefined,
   };
   const create = vi.spyOn(LabSession.prototype, 'create');
@@ -21,6 +21,6 @@ test('a worker creates the lab in its name ahead of time, and shows it when a me
   expect(sent).toEqual([]);
 
   scope.onmessage({ data: { type: 'create', header, run: 7, rate: 0 } });
-  expect(sent.slice(0, 2)).toMatchObject([{ type: 'ready', run: 7 }, { type: 'view' }]);
+  await expect.poll(() => sent[0]).toMatchObject([{ type: 'ready', run: 7 }, { type: 'view' }, { type: 'clock' }]);
   expect(create).toHaveBeenCalledTimes(1);
 });
