@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals-core';
+import { effect, signal } from '@preact/signals-core';
 import type { LabController } from './controller.ts';
 import type { LabRun, TerminalSize } from './run.ts';
 import { hostOf, terminalOf } from './script.ts';
@@ -7,6 +7,8 @@ import { hostOf, terminalOf } from './script.ts';
 export interface TerminalScreen {
   readonly write: (data: string) => void;
   readonly clear: () => void;
+  /** While a screen is held, it takes output but draws nothing. It draws once when it's released. */
+  readonly hold: (isHeld: boolean) => void;
   readonly size: () => TerminalSize;
   /** Scrolls to the newest output. */
   readonly follow: () => void;
@@ -26,6 +28,10 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     this.#active = signal(first);
     this.#opened = signal<readonly string[]>([first]);
     lab.eachRun((run) => this.#follow(run));
+    effect(() => {
+      const { isReplaying } = lab;
+      for (const screen of this.#screens.values()) screen.hold(isReplaying);
+    });
   }
 
   /** The host whose terminal is in front. */
@@ -73,6 +79,7 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
   /** Connects a screen, which first gets all output so far. Returns a function that disconnects it. */
   attach(host: string, screen: Screen): () => void {
     this.#screens.set(host, screen);
+    screen.hold(this.#lab.isReplaying);
     const output = this.#lab.run?.outputOf(terminalOf(host));
     if (output) screen.write(output);
     this.fit(host);

@@ -11,9 +11,10 @@ export function textScreen(): Screen {
     write: (data) => void (output += data),
     clear: () => void ([output, markedRow] = ['', 0]),
     size: () => defaultTerminalSize,
+    hold: () => undefined,
     follow: () => undefined,
     mark: () => void (markedRow = rows().length - 1),
-    textSince: (done) => done(rows().slice(markedRow)),
+    textSince: () => rows().slice(markedRow),
     lastRows: (count) => rows().slice(-count).join('\n'),
   };
   return screen as Screen;

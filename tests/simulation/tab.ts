@@ -198,6 +198,7 @@ export class Tab {
       write: (data) => void (screen.text += data),
       clear: () => void (screen.text = ''),
       size: () => ({ cols: 100, rows: 20 }),
+      hold: () => undefined,
       follow: () => undefined,
     });
   }

@@ -1,32 +1,48 @@
-import type { JSX } from 'preact';
-import { tableIn } from './output-table.ts';
+import { Fragment, type JSX } from 'preact';
+import { errorHeading, tableIn } from './output-table.ts';
 
-/** A command's output in the transcript. Tables fold within their columns, and their names stay in sight on a phone. */
+/**
+ * A command's output in the transcript. Tables wrap within their columns. Their names stay in sight on a phone, and so
+ * do their errors, which go below their rows.
+ */
 export function OutputText({ output }: { output: string }): JSX.Element {
   const [headings, ...rows] = tableIn(output) ?? [];
   if (!headings) return <pre>{output}</pre>;
-  const name = headings.indexOf('NAME');
+  const error = headings.indexOf(errorHeading);
+  const columns = [...headings.keys()].filter((i) => i !== error);
+  const classOf = (column: number): string | undefined => (headings[column] === 'NAME' ? 'name' : undefined);
   return (
     <div class="wide">
       <table>
         <thead>
           <tr>
-            {headings.map((word, i) => (
-              <th key={word} scope="col" class={i === name ? 'name' : undefined}>
-                {word}
+            {columns.map((i) => (
+              <th key={i} scope="col" class={classOf(i)}>
+                {headings[i]}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
           {rows.map((cells, row) => (
-            <tr key={row}>
-              {cells.map((cell, i) => (
-                <td key={i} class={i === name ? 'name' : undefined}>
-                  {cell}
-                </td>
-              ))}
-            </tr>
+            <Fragment key={row}>
+              <tr class={cells[error] ? 'has-error' : undefined}>
+                {columns.map((i) => (
+                  <td key={i} class={classOf(i)}>
+                    {cells[i]}
+                  </td>
+                ))}
+              </tr>
+              {cells[error] && (
+                <tr>
+                  <td colSpan={columns.length}>
+                    <p class="row-error">
+                      <b>{errorHeading}</b> {cells[error]}
+                    </p>
+                  </td>
+                </tr>
+              )}
+            </Fragment>
           ))}
         </tbody>
       </table>

@@ -19,6 +19,8 @@ const passedOn: Readonly<Record<string, string>> = { Backspace: '\x7f', ArrowUp:
 export function PhoneInput({ t }: { t: Messages }): JSX.Element {
   const { terminals } = useLab();
   const [control, setControl] = useState(false);
+  /** The line, while it's too long for the field. */
+  const [longLine, setLongLine] = useState('');
   const host = terminals.active;
   const ref = useRef<HTMLInputElement>(null);
   /** The line before the latest key. */
@@ -27,6 +29,7 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     before.current = line;
     // Writing the same text would end the composition of a Korean syllable.
     if (ref.current!.value !== line) ref.current!.value = line;
+    setLongLine(line !== '' && ref.current!.scrollWidth > ref.current!.clientWidth ? line : '');
   };
   const line = (): string => withPlainSigns(ref.current!.value);
   useLayoutEffect(() => {
@@ -55,6 +58,11 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
   };
   return (
     <div class="phone-input needs-js">
+      {longLine !== '' && (
+        <p class="long-line" aria-hidden="true">
+          {longLine}
+        </p>
+      )}
       <form
         onSubmit={(event) => {
           event.preventDefault();

@@ -80,7 +80,7 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
           </button>
         </span>
       </div>
-      <div class="screens" id="screens" role="tabpanel" aria-label={active}>
+      <div class={lab.time.isPaused ? 'screens paused' : 'screens'} id="screens" role="tabpanel" aria-label={active}>
         {opened.map((host) => (
           <ScreenView key={host} host={host} hidden={host !== active} t={t} />
         ))}
@@ -101,7 +101,8 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
 function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   const { lab, terminals } = useLab();
   const { phase, header } = lab;
-  const keys = !lab.snapshot && <span class="keys">{typedText(terminals.queuedKeys(host))}</span>;
+  const typed = typedText(terminals.queuedKeys(host));
+  const keys = !lab.snapshot && <span class="keys">{typed}</span>;
   if (phase.is === 'preparing')
     return (
       <p class="preparing">
@@ -112,7 +113,7 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   if (phase.is !== 'replaying') return null;
   const done = ((lab.clock.value?.now ?? header.start) - header.start) / Math.max(phase.until - header.start, 1);
   return (
-    <p class="preparing" role="status">
+    <p class={lab.run?.origin === 'rewind' && typed === '' ? 'preparing rewinding' : 'preparing'} role="status">
       {lab.run?.hasWork ? t.replaying : t.starting}{' '}
       <span aria-hidden="true">{Math.floor(100 * Math.min(1, done))} %</span>
       {keys}

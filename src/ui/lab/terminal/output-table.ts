@@ -1,14 +1,30 @@
 /** A column heading such as `CURRENT STATE`; at least two spaces separate the columns. */
 const headings = /[A-Z][A-Z/%&]*(?: [A-Z/%&]+)*/g;
 
+/** The heading of the column that has to be readable however wide its table is. */
+export const errorHeading = 'ERROR';
+
+export interface Column {
+  readonly heading: string;
+  /** The offset in a line at which the column begins. */
+  readonly start: number;
+}
+
+/** The columns of a table of Docker's, if the line has its headings. */
+export function columnsIn(line: string): Column[] | undefined {
+  if (!/^[A-Z][A-Z/%&]*(?: +[A-Z/%&]+)+ *$/.test(line)) return undefined;
+  const columns = [...line.matchAll(headings)].map(({ 0: heading, index: start }) => ({ heading, start }));
+  return columns.length < 3 ? undefined : columns;
+}
+
+/** Whether a line has a gap of so many spaces before each column that it reaches. */
+export const fitsColumns = (line: string, columns: readonly Column[], gap: number): boolean =>
+  columns.slice(1).every(({ start }) => line.slice(start - gap, start).trim() === '');
+
 /** The rows of an output that is a single table of Docker's, headings first. Undefined for other outputs. */
 export function tableIn(output: string): string[][] | undefined {
-  const [first = '', ...lines] = output.split('\n');
-  if (!/^[A-Z][A-Z/%&]*(?: +[A-Z/%&]+)+$/.test(first) || lines.length === 0) return undefined;
-  const starts = [...first.matchAll(headings)].map((match) => match.index);
-  if (starts.length < 3) return undefined;
-  // Every column begins after a space; otherwise the lines do not belong to this table.
-  if (lines.some((line) => starts.some((start) => start > 0 && ![undefined, ' '].includes(line[start - 1]))))
-    return undefined;
-  return [first, ...lines].map((line) => starts.map((start, i) => line.slice(start, starts[i + 1]).trim()));
+  const lines = output.split('\n');
+  const columns = columnsIn(lines[0]!);
+  if (!columns || lines.length === 1 || !lines.every((line) => fitsColumns(line, columns, 1))) return undefined;
+  return lines.map((line) => columns.map(({ start }, i) => line.slice(start, columns[i + 1]?.start).trim()));
 }

@@ -13,12 +13,12 @@ export interface Screen extends TerminalScreen {
   setWrap: (wrap: boolean) => void;
   /** Marks the cursor's line as the beginning of a command; `textSince` then gives that, its output and the cursor's line. */
   mark: () => void;
-  /** The line of the buffer in which the last command begins that has printed something. */
+  /** The row of `terminal` in which the last command begins that has printed something. */
   lastCommand: () => number;
   /** Scrolls to where it begins. */
   showLastCommand: () => void;
-  textSince: (done: (lines: string[]) => void) => void;
-  /** The text of the last rows, without the empty ones at the end. */
+  textSince: () => string[];
+  /** The text of the last rows as they are shown, without the empty ones at the end. */
   lastRows: (count: number) => string;
   dispose: () => void;
 }

@@ -18,8 +18,8 @@ export interface FinishedCommand {
 interface Reading {
   /** The shell waits for a command, and the screen has been read up to its prompt. */
   isUpToDate: boolean;
-  /** How often Enter was pressed. A screen that was read before the last time is outdated. */
-  enterCount: number;
+  /** The screen may show something that it didn't when it was last read. */
+  hasNews: boolean;
   /** There was no output since Enter, so the screen still shows the previous prompt. */
   isUnanswered: boolean;
   retry?: ReturnType<typeof setTimeout> | undefined;
@@ -38,6 +38,8 @@ export class Transcript {
   readonly #lab: LabController;
   readonly #terminals: Terminals<Screen>;
   readonly #listeners = new Set<(command: FinishedCommand) => void>();
+  /** The same as `commands`, which doesn't change during a replay. */
+  #recorded: readonly FinishedCommand[] = [];
   #count = 0;
   #countBeforeStep = 0;
 
@@ -52,57 +54,70 @@ export class Transcript {
     return this.commands.value.filter(({ id }) => id > this.#countBeforeStep);
   }
 
-  /** Calls the listener for each command that has finished. */
+  /** Calls the listener for each command that has finished, except in a replay. */
   onCommand(listener: (command: FinishedCommand) => void): void {
     this.#listeners.add(listener);
   }
 
   #follow(run: LabRun): void {
-    this.commands.value = [];
+    this.commands.value = this.#recorded = [];
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
-      readings.set(terminal, { isUpToDate: false, enterCount: 0, isUnanswered: false }).get(terminal)!;
+      readings.set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false }).get(terminal)!;
+    const readIdle = (): void => {
+      for (const [terminal, { idle }] of Object.entries(run.view?.terminals ?? {}))
+        if (idle) this.#read(run, terminal, readingOf(terminal));
+        else readingOf(terminal).isUpToDate = false;
+    };
     run.on('line', ({ input }) => {
+      // A replay is too fast for the retries, so the screens are read before each input.
+      if (this.#lab.isReplaying) readIdle();
       if (markedStep(input, 'step') !== undefined) this.#countBeforeStep = this.#count;
       // The view never shows a builtin such as `echo` as running: only the Enter key reveals it.
       if (input.type !== 'terminal.input' || !/[\r\x0c]/.test(input.data)) return;
-      const reading = readingOf(input.terminal);
-      Object.assign(reading, { isUpToDate: false, isUnanswered: true, enterCount: reading.enterCount + 1 });
+      Object.assign(readingOf(input.terminal), { isUpToDate: false, isUnanswered: true });
     });
-    run.on('output', (terminal) => (readingOf(terminal).isUnanswered = false));
-    run.on('view', ({ terminals }) => {
-      for (const [terminal, { idle }] of Object.entries(terminals))
-        if (idle) this.#read(run, terminal, readingOf(terminal));
-        else readingOf(terminal).isUpToDate = false;
+    run.on('output', (terminal, data) => {
+      const reading = readingOf(terminal);
+      reading.isUnanswered = false;
+      // A replay has too much output to read the screen after each piece, so it waits for what could be a prompt.
+      reading.hasNews ||= !this.#lab.isReplaying || /[#$>] /.test(data);
     });
+    run.on('view', readIdle);
+    run.on('message', ({ type }) => type === 'clock' && this.#lab.isReplaying && readIdle());
+    run.on('ready', () => (this.commands.value = this.#recorded));
   }
 
   /** Adds the commands that have finished since the last time, once the prompt is back. */
   #read(run: LabRun, terminal: string, reading: Reading): void {
-    const isDue = (): boolean => run === this.#lab.run && !reading.isUpToDate;
+    if (reading.isUpToDate || run !== this.#lab.run) return;
     const host = hostOf(terminal);
     const screen = this.#terminals.screenOf(host);
-    const { enterCount } = reading;
-    if (!screen || !isDue()) return;
-    screen.textSince((lines) => {
-      if (!isDue()) return;
-      const found = commandsIn(lines);
-      this.openQuote.value = found ? undefined : openQuote(lines);
-      reading.isUpToDate = found !== undefined && reading.enterCount === enterCount && !reading.isUnanswered;
-      if (!reading.isUpToDate)
-        reading.retry ??= setTimeout(() => {
-          reading.retry = undefined;
-          if (run.view?.terminals[terminal]?.idle) this.#read(run, terminal, reading);
-        }, retryDelay);
-      if (!found) return;
-      screen.mark();
-      for (const each of found) this.#add({ id: ++this.#count, host, ...each });
-    });
+    if (!screen) return;
+    if (reading.hasNews) this.#readScreen(host, screen, reading);
+    if (reading.retry === undefined && !reading.isUpToDate)
+      reading.retry = setTimeout(() => {
+        reading.retry = undefined;
+        if (run.view?.terminals[terminal]?.idle) this.#read(run, terminal, reading);
+      }, retryDelay);
+  }
+
+  #readScreen(host: string, screen: Screen, reading: Reading): void {
+    const lines = screen.textSince();
+    const found = commandsIn(lines);
+    this.openQuote.value = found || this.#lab.isReplaying ? undefined : openQuote(lines);
+    reading.hasNews = false;
+    reading.isUpToDate = found !== undefined && !reading.isUnanswered;
+    if (!found) return;
+    screen.mark();
+    for (const each of found) this.#add({ id: ++this.#count, host, ...each });
   }
 
   #add(command: FinishedCommand): void {
-    this.commands.value = [...this.commands.peek(), command].slice(-maxCommands);
+    this.#recorded = [...this.#recorded, command].slice(-maxCommands);
+    if (this.#lab.isReplaying) return;
+    this.commands.value = this.#recorded;
     for (const listener of this.#listeners) listener(command);
   }
 }
