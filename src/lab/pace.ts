@@ -82,7 +82,7 @@ export async function runCommand(
 /** Milliseconds of real time that one slice of work may take before the session handles new messages. */
 const sliceLimit = 8;
 /** Milliseconds between two reports on the way to the goal of `runTo`. Each costs the page a frame. */
-const reportEvery = 400;
+const reportEvery = 300;
 /**
  * Above these rates, time pauses after `idleLimit` without an input, so that no script takes minutes to replay. Programs
  * outside a served lab can use it without making inputs, so it gets more room than the lab of a page.

@@ -18,7 +18,7 @@ export interface Screen extends TerminalScreen {
   /** Scrolls to where it begins. */
   showLastCommand: () => void;
   textSince: () => string[];
-  /** The text of the last rows as they are shown, without the empty ones at the end. */
+  /** The text of the last rows, without the empty ones at the end. They're wrapped as shown, if they have been drawn. */
   lastRows: (count: number) => string;
   dispose: () => void;
 }

@@ -48,6 +48,20 @@ function theme(): ITheme {
 }
 
 /**
+ * xterm measures each new character by writing it into an element and forcing a layout. In the document, every such
+ * change makes the browser evaluate the page's `:has()` rules again, which takes milliseconds. In a shadow tree it doesn't.
+ */
+function isolateMeasuring(glass: HTMLElement): void {
+  const ruler = glass.querySelector('.xterm-width-cache-measure-container');
+  if (!ruler) return;
+  const host = document.createElement('div');
+  // xterm's style sheet doesn't reach into the shadow tree.
+  host.style.cssText = 'position: absolute; top: 0; left: -9999em; visibility: hidden';
+  ruler.replaceWith(host);
+  host.attachShadow({ mode: 'open' }).append(ruler);
+}
+
+/**
  * Creates a terminal in the `.glass` of an element. Tab reaches the element, never xterm's own field. Output goes to a
  * model, from which the terminal on the page is painted.
  */
@@ -69,6 +83,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const inner = element.querySelector<HTMLElement>('.glass')!;
   inner.replaceChildren();
   terminal.open(inner);
+  isolateMeasuring(inner);
   const field = terminal.textarea!;
   field.tabIndex = -1;
   field.setAttribute('aria-label', element.getAttribute('aria-label') ?? '');
@@ -78,12 +93,14 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   /** The number of columns that are in sight. */
   let pane = minColumns;
   let [isHeld, isOutdated, isPainting] = [false, false, false];
+  // xterm can't measure characters in a hidden element, and would try again for each one that it draws.
+  let isShown = element.clientWidth > 0;
   /** Paints once for all that the current task writes, and never before xterm has taken the previous update. */
   const paintSoon = (): void => {
     if (isPainting) return;
     isPainting = true;
     queueMicrotask(() => {
-      if (isHeld || !isOutdated) return void (isPainting = false);
+      if (isHeld || !isShown || !isOutdated) return void (isPainting = false);
       isOutdated = false;
       terminal.write(painter.update(pane), () => {
         isPainting = false;
@@ -137,7 +154,9 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const recolour = new MutationObserver(() => (terminal.options.theme = theme()));
   recolour.observe(document.documentElement, { attributeFilter: ['data-theme'] });
   const refit = new ResizeObserver(() => {
-    if (element.clientWidth > 0) fit();
+    isShown = element.clientWidth > 0;
+    if (isShown) fit();
+    paintSoon();
   });
   refit.observe(element);
 
@@ -198,7 +217,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
       element.scrollLeft = 0;
     },
     textSince: () => model.textSinceMark(),
-    lastRows: (count) => lastRows(terminal.buffer.active, count),
+    lastRows: (count) => lastRows((isOutdated ? model.terminal : terminal).buffer.active, count),
     dispose: () => {
       isHeld = true;
       element.removeEventListener('keydown', enter);
