@@ -5,7 +5,7 @@ import { useLab } from '../../ui/lab/context.tsx';
 import { LiveRegion } from '../../ui/lab/LiveRegion.tsx';
 import { MapView } from '../../ui/lab/map/MapView.tsx';
 import { PhoneInput } from '../../ui/lab/terminal/PhoneInput.tsx';
-import { Terminals } from '../../ui/lab/terminal/Terminals.tsx';
+import { LeaveHint, Terminals } from '../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../ui/lab/terminal/Tip.tsx';
 import { StepNotice } from '../../ui/lesson/StepNotice.tsx';
 import type { Locale } from '../../ui/words/index.ts';
@@ -81,14 +81,12 @@ export function FrameLayout(props: Props): JSX.Element {
         ) : (
           <div class="summary">{now && <HostCards view={now} palette={palette} t={t} w={w} live />}</div>
         )}
-        <Terminals t={t}>
+        <Terminals t={t} hasShortcuts={false}>
           <Tip t={t} />
           <StepNotice t={t} />
           <PhoneInput t={t} />
           <p class="leave">
-            <span>
-              <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
-            </span>
+            <LeaveHint t={t} />
             <span class="grow" />
             <span>{w.notKept}</span>
           </p>

@@ -3,7 +3,7 @@ import { Splitter } from '../controls/Splitter.tsx';
 import type { Messages } from '../words/index.ts';
 import { Shortcuts } from './Shortcuts.tsx';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
-import { TerminalFoot, Terminals } from './terminal/Terminals.tsx';
+import { Terminals } from './terminal/Terminals.tsx';
 import { UpperPanes } from './UpperPanes.tsx';
 
 interface Props {
@@ -30,7 +30,6 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
       <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
       <Terminals t={t}>
         {notices}
-        <TerminalFoot t={t} />
         {suggestions}
         <PhoneInput t={t} />
       </Terminals>

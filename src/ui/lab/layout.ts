@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import type { ComponentChild } from 'preact';
 import type { LabRun } from '../../client/run.ts';
 
 /** A phone shows one of them at a time. */
@@ -19,6 +20,8 @@ export class Layout {
   readonly showTable = signal(false);
   readonly showTranscript = signal(false);
   readonly showShortcuts = signal(false);
+  /** A dialog that a button in the time bar's menu has opened. The bar shows it, because the menu closes. */
+  readonly dialog = signal<ComponentChild>(undefined);
 
   showView(view: PhoneView): void {
     this.phoneView.value = view;

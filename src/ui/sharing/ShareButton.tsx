@@ -4,9 +4,9 @@ import { Icon } from '../controls/icons.tsx';
 
 export function ShareButton({ t, onClick }: { t: Messages; onClick: () => void }): JSX.Element {
   return (
-    <button type="button" class="btn quiet s" aria-label={t.shareLab} title={t.shareLab} onClick={onClick}>
+    <button type="button" class="btn quiet" onClick={onClick}>
       <Icon name="link" />
-      <span class="hide-m">{t.share}</span>
+      {t.shareLab}
     </button>
   );
 }

@@ -10,6 +10,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { sharingWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
+import { pressInTimeMenu } from '../lab-menus.ts';
 import { readLesson } from '../../content.ts';
 
 const jobs = await readLesson('jobs');
@@ -123,7 +124,7 @@ test('without a learning system it works, and says that nothing is recorded', as
 
 test('a lesson’s own page makes the same package', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/jobs/');
-  await page.getByRole('button', { name: en.shareLab }).click();
+  await pressInTimeMenu(page, en.shareLab);
   await page.getByText(sharingWords.en.embed).click();
   await expect(page.getByRole('textbox', { name: sharingWords.en.element })).toHaveValue(
     /<swarm-lab lesson="jobs" lang="en">/,

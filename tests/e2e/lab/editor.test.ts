@@ -6,6 +6,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { compose, HostTerminal, type Language } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -164,7 +165,7 @@ test('the first step of the last lesson is solved in the editor', { tag: '@full'
   await page.keyboard.type('networks: [front, back]');
   await page.keyboard.press('Control+s');
   await expect(page.locator('.editor')).toContainText(en.savesHere);
-  await page.getByRole('radio', { name: '100×', exact: true }).click();
+  await chooseSpeed(page, 100);
   await manager.run('docker stack deploy -c app.yml app');
   const goal = page.locator('[data-step="write"]').getByRole('region', { name: en.goal });
   await expect(goal).toHaveClass(/\bmet\b/);

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 import { openLesson, sharedLesson, type HostTerminal } from '../host-terminal.ts';
+import { pressInTerminalMenu } from '../lab-menus.ts';
 
 /* Commands that never end, or flood the terminal. The page must stay usable meanwhile. */
 
@@ -12,11 +13,10 @@ async function expectUsablePage({ page, screen }: HostTerminal): Promise<void> {
   await page.evaluate(async () => {
     for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
   });
-  const transcript = page.getByRole('button', { name: en.transcript });
-  for (const isPressed of ['true', 'false']) {
-    await transcript.click();
-    await expect(transcript).toHaveAttribute('aria-pressed', isPressed);
-  }
+  await pressInTerminalMenu(page, en.transcript);
+  await expect(page.locator('.transcript')).toBeVisible();
+  await page.getByRole('button', { name: en.closeTranscript }).click();
+  await expect(page.locator('.transcript')).toHaveCount(0);
   await screen.click();
 }
 

@@ -5,6 +5,7 @@ import { timelineWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
 import { openLesson, sharedLesson } from '../host-terminal.ts';
+import { setSpeed } from '../lab-menus.ts';
 
 const create = (name: string): string =>
   `docker service create -d --name ${name} --constraint node.role==manager nginx`;
@@ -48,9 +49,9 @@ test('the focus goes to what is near when its task on the map is removed', { tag
   await terminal.run('sleep 600 && docker service rm web &');
   await task.focus();
   // Lets the time pass without moving the focus.
-  await page.getByRole('radio', { name: '1000×', exact: true }).dispatchEvent('click');
+  await setSpeed(page, 1000);
   await expect(task).toBeHidden();
-  await page.getByRole('radio', { name: '1×', exact: true }).dispatchEvent('click');
+  await setSpeed(page, 1);
   await expect(page.locator('.host h3').first()).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('.host h3').nth(1)).toBeFocused();
@@ -93,38 +94,33 @@ test('the whole lesson is printed, with its title and without buttons, dark on l
   }
 });
 
-test(
-  'arrows go along the timeline and choose an earlier lab, and the focus stays',
-  { tag: '@full' },
-  async ({ page }) => {
-    const terminal = await openLesson(page);
-    await terminal.enter();
-    await terminal.run(create('one'));
-    await terminal.run(create('two'));
-    const timeline = page.getByRole('slider', { name: w.label });
-    await timeline.focus();
-    for (const name of ['two', 'one']) {
-      await timeline.press('ArrowLeft');
-      await expect(timeline).toHaveAttribute(
-        'aria-valuetext',
-        new RegExp(`${fill(w.before, { what: create(name) })}.*${name}`),
-      );
-    }
-    await expect(timeline).toBeFocused();
-    expect(await violations(page, { within: '.time' })).toEqual([]);
-    await terminal.enter();
-    expect(await terminal.output('docker service ls -q')).toBe('');
+test('keys go along the timeline and open an earlier lab, and the focus stays', { tag: '@full' }, async ({ page }) => {
+  const terminal = await openLesson(page);
+  await terminal.enter();
+  await terminal.run(create('one'));
+  await terminal.run(create('two'));
+  const timeline = page.getByRole('slider', { name: w.label });
+  await timeline.focus();
+  for (const name of ['two', 'one']) {
+    await timeline.press('ArrowLeft');
+    await expect(timeline).toHaveAttribute(
+      'aria-valuetext',
+      new RegExp(`${fill(w.before, { what: create(name) })}.*${name}`),
+    );
+  }
+  await expect(timeline).toBeFocused();
+  expect(await violations(page, { within: '.time' })).toEqual([]);
+  await terminal.enter();
+  expect(await terminal.output('docker service ls -q')).toBe('');
 
-    // What came later is an earlier lab: an arrow chooses it, and Enter opens it.
-    const earlier = page.getByRole('combobox', { name: w.earlier });
-    await earlier.focus();
-    await earlier.press('ArrowDown');
-    await expect(earlier.getByRole('option', { selected: true })).not.toHaveText(w.earlier);
-    expect(await terminal.output('docker service ls -q')).toBe('');
-    await earlier.focus();
-    await earlier.press('ArrowDown');
-    await earlier.press('Enter');
-    await terminal.enter();
-    await expect.poll(() => terminal.text()).toContain('--name two');
-  },
-);
+  // What came later is an earlier lab, in the menu.
+  const menu = page.getByRole('button', { name: en.labMenu });
+  await menu.press('Space');
+  const earlier = page.getByRole('group', { name: w.earlier }).getByRole('button').first();
+  await earlier.focus();
+  expect(await violations(page, { within: '.time' })).toEqual([]);
+  await earlier.press('Enter');
+  await expect(menu).toBeFocused();
+  await terminal.enter();
+  await expect.poll(() => terminal.text()).toContain('--name two');
+});

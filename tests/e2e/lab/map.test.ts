@@ -43,7 +43,7 @@ test(
     for (const width of [1280, 1024]) {
       await page.setViewportSize({ width, height: 800 });
       expect(await cutNames(page.locator('.lab'))).toEqual([]);
-      await expect(page.getByRole('button', { name: en.reset, exact: true })).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('button', { name: en.labMenu })).toBeInViewport({ ratio: 1 });
     }
     await page.setViewportSize({ width: 390, height: 844 });
     await page.locator('.mbar').getByRole('button', { name: en.terminal }).click();

@@ -7,6 +7,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold, lessons } from '../hold.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
+import { pressInTerminalMenu } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -61,7 +62,7 @@ test.describe('in Korean', () => {
     async ({ page }) => {
       await open(page, language, 'service-modes/#global');
       await page.locator('body').press('Escape');
-      await page.getByRole('button', { name: t.shortcuts }).click();
+      await pressInTerminalMenu(page, t.shortcuts);
       const list = page.getByRole('dialog', { name: t.shortcuts });
       await expect(list).toContainText('Alt 1');
       expect(await violations(page, { within: '.keys-list' })).toEqual([]);

@@ -6,6 +6,7 @@ import { recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal, languages, openLesson, type Language } from '../host-terminal.ts';
+import { pressInTerminalMenu, setSpeed } from '../lab-menus.ts';
 
 const words = { ko, en };
 const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width: 844, height: 390 } };
@@ -96,7 +97,7 @@ test(
     await send(page, 'sleep 900; seq 200; docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
     await closeKeyboard(page);
     await tab(page, 'text').tap();
-    await page.getByRole('radio', { name: '1000×', exact: true, includeHidden: true }).dispatchEvent('click');
+    await setSpeed(page, 1000);
     await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
     await tab(page, 'terminal').tap();
     await expect.poll(() => terminal.rows()).toContain('200');
@@ -187,7 +188,7 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
   await terminal.expectPrompt();
   await send(page, 'docker service ps myweb');
   await closeKeyboard(page);
-  await page.getByRole('button', { name: en.transcript }).tap();
+  await pressInTerminalMenu(page, en.transcript);
   const table = page.getByRole('log', { name: en.transcript }).getByRole('table');
   const state = table.getByRole('cell', { name: /^Running \d+ seconds ago$/ }).first();
   await state.scrollIntoViewIfNeeded();

@@ -64,6 +64,34 @@ test('“Start of the output” appears only if output has scrolled away since t
   }
 });
 
+test('long commands, errors and the errors in a table can be read without scrolling sideways', async () => {
+  const terminal = await lesson();
+  /** The text of the rows that end inside the terminal's frame, without white space. */
+  const inSight = (): Promise<string> =>
+    terminal.screen.evaluate((frame) =>
+      [...frame.querySelectorAll('.xterm-rows > div')]
+        .filter(
+          (row) => (row.lastElementChild?.getBoundingClientRect().right ?? 0) <= frame.getBoundingClientRect().right,
+        )
+        .map((row) => row.textContent.replace(/\s/g, ''))
+        .join(''),
+    );
+  const label = `node.labels.${'long'.repeat(25)}`;
+  for (const [command, output] of [
+    [`docker service create -d --name nowhere --constraint ${label}==1 nginx`, ''],
+    [`docker service inspect ${label}`, `no such service: ${label}`],
+    [
+      'sleep 1; docker service ps --no-trunc nowhere',
+      'no suitable node (scheduling constraints not satisfied on 3 nodes)',
+    ],
+  ] as const) {
+    await terminal.clear();
+    await terminal.run(command);
+    for (const text of [command, output]) expect(await inSight()).toContain(text.replace(/\s/g, ''));
+  }
+  await terminal.run('docker service rm nowhere');
+});
+
 test('the line can be edited', async () => {
   const terminal = await lesson();
   await terminal.press('Control+l');

@@ -5,6 +5,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
+import { pressInTerminalMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 /* Tests failures of a browser, its storage or the connection, and habits from other terminals. */
@@ -414,7 +415,7 @@ test(
     await release();
     const lower = page.getByRole('region', { name: en.terminal, exact: true });
     await expect(lower.getByText(en.said.allMet)).toBeVisible();
-    await page.getByRole('button', { name: en.transcript }).click();
+    await pressInTerminalMenu(page, en.transcript);
     await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
   },
 );

@@ -5,6 +5,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { challengeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -31,7 +32,7 @@ test('a challenge from the front page to the next one, by typing', async ({ page
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
   await expect(goal(page).locator('.checks')).toContainText(/Leave it like this for \d+ more second/);
-  await page.getByRole('radio', { name: '10×', exact: true }).click();
+  await chooseSpeed(page, 10);
   await expect(goal(page)).toHaveClass(/\bmet\b/);
 
   const report = page.locator('.ending');

@@ -3,6 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';
+import { chooseSpeed, setSpeed } from '../lab-menus.ts';
 
 const stepOf = (page: Page, id: string): Locator => page.locator(`[data-step="${id}"]`);
 
@@ -16,7 +17,7 @@ async function finish(page: Page, id: string): Promise<void> {
   const next = page.getByRole('button', { name: en.next, exact: true });
   if (await next.isVisible()) await next.click();
   // Each step begins at normal speed.
-  await page.getByRole('radio', { name: '100×', exact: true }).dispatchEvent('click');
+  await setSpeed(page, 100);
 }
 
 const lesson = sharedLesson();
@@ -24,7 +25,7 @@ const lesson = sharedLesson();
 test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
-  await page.getByRole('radio', { name: '100×', exact: true }).click();
+  await chooseSpeed(page, 100);
   await manager.screen.click();
 
   await expect(goalOf(page, 'replicated')).not.toHaveClass(/\bmet\b/);
@@ -57,7 +58,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.run('docker service ps global_web');
   await finish(page, 'global');
 
-  const told = await manager.output('docker swarm join-token worker');
+  const told = (await manager.output('docker swarm join-token worker')).replaceAll('\n', ' ');
   const join = /docker swarm join --token SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25} 192\.168\.99\.101:2377/.exec(told);
   expect(join).not.toBeNull();
   const spare = new HostTerminal(page, 'swarm-worker3');
@@ -124,15 +125,15 @@ test('the table of the cluster shows the tasks of a new service', { tag: '@full'
 test('time can be paused, resumed and sped up', async () => {
   const manager = await lesson();
   const { page } = manager;
-  const clock = page.locator('.time .clock');
+  const resume = page.locator('.time').getByRole('button', { name: en.resume, exact: true });
   await page.getByRole('button', { name: en.pause, exact: true }).click();
-  await expect(clock).toContainText(en.paused);
+  await expect(resume).toBeVisible();
   // While time stands still, a command can't end, and the page says so.
   await manager.start('sleep 1800; echo woke $((1 + 1))');
   await expect(page.getByRole('region', { name: en.terminal, exact: true }).getByText(en.timeStopped)).toBeVisible();
-  await page.locator('.time').getByRole('button', { name: en.resume, exact: true }).click();
-  await expect(clock).not.toContainText(en.paused);
+  await resume.click();
+  await expect(resume).toBeHidden();
   // At normal speed, the command would outlast the test.
-  await page.getByRole('radio', { name: '1000×', exact: true }).click();
+  await chooseSpeed(page, 1000);
   await expect.poll(() => manager.rows()).toContain('woke 2');
 });

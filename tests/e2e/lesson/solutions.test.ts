@@ -5,6 +5,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 import { readLesson } from '../../content.ts';
 
 const ingress = await readLesson('ingress');
@@ -31,7 +32,6 @@ for (const [lesson, language] of walks)
       await page.goto(`/${language}/${lesson.id}/`);
       const manager = new HostTerminal(page, 'swarm-manager');
       await manager.enter();
-      const speed = (name: string): Promise<void> => page.getByRole('radio', { name, exact: true }).click();
 
       /** A host by its name; `@web` is the host that runs a task of web. */
       const hostOf = async (name: string): Promise<string> => {
@@ -43,14 +43,14 @@ for (const [lesson, language] of walks)
       for (const { id, solution, checks } of lesson.steps) {
         const step = page.locator(`[data-step="${id}"]`);
         // Each step begins at normal speed.
-        await speed('100×');
+        await chooseSpeed(page, 100);
         for (const action of solution) {
           const command = asCommand(lesson, action);
           if (!command) continue;
           const terminal = new HostTerminal(page, await hostOf(command.host));
           const inBackground = command.line.endsWith('&');
           // The command must still be running when the next line has been typed, even on a slow machine.
-          if (inBackground) await speed('1×');
+          if (inBackground) await chooseSpeed(page, 1);
           await terminal.enter();
           if (inBackground) {
             // Its output may cover the prompt, so do not wait for one.
@@ -58,7 +58,7 @@ for (const [lesson, language] of walks)
             await terminal.press('Enter');
           } else await terminal.run(`${command.line}; echo`); // Not every page ends with a newline.
         }
-        await speed('100×');
+        await chooseSpeed(page, 100);
         for (const { question } of checks) {
           if (!question) continue;
           const { answer, options } = question;

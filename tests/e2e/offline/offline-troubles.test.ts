@@ -208,9 +208,7 @@ test(
         stored: false,
       });
       await startFrame();
-      expect((await storedPaths(page)).filter((path) => /^\/(class|embed)\//.test(path)).sort()).toEqual([
-        '/embed/v1/tools.js',
-      ]);
+      expect((await storedPaths(page)).filter((path) => /^\/(class|embed)\//.test(path))).toEqual([]);
     } finally {
       classes.stop();
     }
@@ -223,14 +221,14 @@ test(
   { tag: '@full' },
   async ({ page, server }) => {
     await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
-    server.drops = (path) => /\/Undo\./.test(path);
+    server.drops = (path) => /\/Timeline\./.test(path);
     await page.goto(`${server.origin}${folder}en/service-modes/`);
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('docker node ls');
     await expect(page.getByText(en.failed)).toBeVisible();
     server.switchOn();
-    await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
+    await expect(page.getByRole('slider')).toBeVisible();
     await expect(page.getByText(en.failed)).toHaveCount(0);
   },
 );

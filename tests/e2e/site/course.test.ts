@@ -5,6 +5,7 @@ import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 import { openLesson } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 const course = Object.keys(lessons);
@@ -108,10 +109,10 @@ test('a lab that was used for long says how far it is while it is replayed', { t
   const manager = await openLesson(page);
   await manager.enter();
   await manager.run('docker service create --name myweb --replicas 6 --health-cmd true --health-interval 1s nginx');
-  await page.getByRole('radio', { name: '100×' }).click();
-  await manager.run('sleep 90');
-  await page.getByRole('radio', { name: '1×', exact: true }).click();
-  await expectStored(page, 'sleep 90');
+  await chooseSpeed(page, 1000);
+  await manager.run('sleep 900');
+  await chooseSpeed(page, 1);
+  await expectStored(page, 'sleep 900');
   await page.addInitScript(() => {
     const seen = new Set<string>();
     Object.assign(globalThis, { seen });

@@ -10,6 +10,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 
 const screens = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
@@ -154,7 +155,7 @@ test(
     await page.goto('/en/');
     await settled(page);
     const terminal = new HostTerminal(page, 'swarm-manager');
-    await page.getByRole('radio', { name: '10×', exact: true }).click();
+    await chooseSpeed(page, 10);
     await page.getByRole('button', { name: homeWords.en.endOne }).click();
     const failed = page.locator('.map').getByRole('button', { name: /Failed$/ });
     await expect(failed).toBeVisible();

@@ -91,6 +91,41 @@ test(
   },
 );
 
+test('a terminal can be clicked during a replay, and draws only its end', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/en/lab/?lab=S3');
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('echo first; sleep 1; seq 50');
+  await manager.run('vi note');
+  await page.getByRole('tab', { name: en.cluster }).click();
+  await manager.run('echo undone');
+
+  // Holds back what the page tells its emulator, and notes all that the terminal shows from now on.
+  const replay = await manager.screen.evaluateHandle((frame) => {
+    const { postMessage } = Worker.prototype;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (message: unknown) {
+      held.push(() => postMessage.call(this, message));
+    };
+    const shown: string[] = [];
+    const rows = frame.querySelector('.xterm-rows')!;
+    new MutationObserver(() => shown.push(rows.textContent)).observe(rows, { childList: true, subtree: true });
+    const release = (): void => {
+      Worker.prototype.postMessage = postMessage;
+      for (const post of held) post();
+    };
+    return { shown, release };
+  });
+  await page.getByRole('button', { name: fill(en.undoWhat, { what: 'echo undone' }) }).press('Enter');
+  await manager.screen.click();
+  await manager.type('echo typed $((1 + 1))\n');
+  await expect(page.locator('.preparing .keys')).toHaveText('echo typed $((1 + 1))');
+  await replay.evaluate(({ release }) => release());
+  await expect.poll(() => manager.rows()).toContain('typed 2');
+  expect(await replay.evaluate(({ shown }) => shown.filter((text) => !text.includes('vi note')))).toEqual([]);
+  await expect(page.getByRole('tab', { name: en.cluster })).toHaveAttribute('aria-selected', 'true');
+});
+
 test.describe('in Safari', () => {
   test('learners are told once that it deletes their work', { tag: '@full' }, async ({ page }) => {
     await page.addInitScript(() =>

@@ -45,7 +45,7 @@ test('a lab, progress and preferences stored by the first release are still ther
   await expect.poll(() => manager.text()).toContain('docker service create -d --name kept nginx');
   expect(await manager.output('docker service ls --format "{{.Name}}"')).toBe('kept\nmyweb');
   await expect(page.getByText(en.savedByOtherVersion)).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('button', { name: en.reset, exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: en.labMenu })).toBeInViewport({ ratio: 1 });
   await page.goto('/en/');
   await expect(page.locator('[data-lesson="swarmbox:progress:service-modes"]')).toContainText('Resume 1/7');
 });

@@ -9,6 +9,7 @@ import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './ScreenView.tsx';
 import { SnapshotRows } from './SnapshotRows.tsx';
 import { Tabs } from '../../controls/Tabs.tsx';
+import { TerminalMenu } from './TerminalMenu.tsx';
 import { Transcript } from './Transcript.tsx';
 import { Troubles } from './Troubles.tsx';
 import { typedText } from './typed-text.ts';
@@ -16,16 +17,17 @@ import { Unanswered } from './Unanswered.tsx';
 import { UndoNotice } from './UndoNotice.tsx';
 import { VersionNotice } from './VersionNotice.tsx';
 
-const sizes = { min: 9, max: 24 };
+interface Props {
+  t: Messages;
+  /** Whether the page has the list of keyboard shortcuts, as the site's pages do. */
+  hasShortcuts?: boolean;
+  children?: ComponentChildren;
+}
 
 /** The terminals of the hosts, one tab each, and the transcript of their commands. */
-export function Terminals({ t, children }: { t: Messages; children?: ComponentChildren }): JSX.Element {
+export function Terminals({ t, hasShortcuts = true, children }: Props): JSX.Element {
   const { lab, hosts, terminals, layout, capabilities } = useLab();
   const { active, opened } = terminals;
-  const { fontSize, wrapLines, showTranscript } = layout;
-  const resizeText = (by: number): void => {
-    fontSize.value = Math.max(sizes.min, Math.min(sizes.max, fontSize.value + by));
-  };
   const prefixes = sharedPrefixes(hosts.map(({ name }) => name));
   const pressed = useRef(false);
   useLayoutEffect(() => {
@@ -36,6 +38,10 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
     else if (left) enterTerminal();
     pressed.current = false;
   }, [active]);
+  const closeTranscript = (): void => {
+    layout.showTranscript.value = false;
+    typeOn();
+  };
   return (
     <section class="lower" aria-label={t.terminal}>
       <h2 class="vh">{t.terminal}</h2>
@@ -53,31 +59,15 @@ export function Terminals({ t, children }: { t: Messages; children?: ComponentCh
           }}
         />
         <span class="end needs-js">
+          <LeaveHint t={t} />
+          {layout.showTranscript.value && (
+            <button type="button" class="btn s quiet" aria-label={t.closeTranscript} onClick={closeTranscript}>
+              <Icon name="cross" />
+              <span class="hide-s">{t.closeTranscript}</span>
+            </button>
+          )}
           {capabilities.canUndo && <UndoButton t={t} />}
-          <button type="button" class="btn icon s quiet hide-s" aria-label={t.smaller} onClick={() => resizeText(-1)}>
-            <Icon name="minus" />
-          </button>
-          <button type="button" class="btn icon s quiet hide-s" aria-label={t.larger} onClick={() => resizeText(1)}>
-            <Icon name="plus" />
-          </button>
-          <button
-            type="button"
-            class="btn quiet s"
-            aria-pressed={wrapLines.value}
-            onClick={() => (wrapLines.value = !wrapLines.value)}
-          >
-            {t.wrap}
-          </button>
-          <button
-            type="button"
-            class="btn quiet s"
-            aria-label={t.transcript}
-            aria-pressed={showTranscript.value}
-            onClick={() => (showTranscript.value = !showTranscript.value)}
-          >
-            <Icon name="text" />
-            <span class="hide-s">{t.transcript}</span>
-          </button>
+          <TerminalMenu t={t} hasShortcuts={hasShortcuts} />
         </span>
       </div>
       <div class={lab.time.isPaused ? 'screens paused' : 'screens'} id="screens" role="tabpanel" aria-label={active}>
@@ -121,21 +111,9 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   );
 }
 
-/** The keys that control the terminal, always visible. */
-export function TerminalFoot({ t }: { t: Messages }): JSX.Element {
-  const { layout } = useLab();
-  return (
-    <div class="termfoot hide-s">
-      <span>
-        <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
-      </span>
-      <span>
-        <kbd>Ctrl C</kbd> {t.copies}
-      </span>
-      <span class="grow" />
-      <button type="button" class="link" onClick={() => (layout.showShortcuts.value = true)}>
-        <kbd>?</kbd> {t.shortcuts}
-      </button>
-    </div>
-  );
-}
+/** How to leave the terminal by keyboard. It keeps its room, and is visible while the focus is there. */
+export const LeaveHint = ({ t }: { t: Messages }): JSX.Element => (
+  <span class="leave-hint">
+    <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
+  </span>
+);

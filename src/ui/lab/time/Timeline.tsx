@@ -45,7 +45,7 @@ const [markWidth, usualWidth] = [14, 200];
  * A slider through the lab's time. The arrow keys go from mark to mark, with Shift by a second. The knob follows the
  * pointer at once, and the lab as fast as it can.
  */
-export default function Timeline({ t }: { t: Messages }): JSX.Element {
+export default function Timeline({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const { lab, timeline, locale } = page;
   const w = timelineWords[locale];
@@ -63,7 +63,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
     observer.observe(rail.current!);
     return () => observer.disconnect();
   }, [isDrawn]);
-  if (start === undefined) return <span class="grow" />;
+  if (start === undefined) return null;
   const end = Math.max(timeline.end, start + 1);
   const present = Math.min(Math.max(timeline.position, start), end);
   const scale = scaleOf([start, ...marks.map(({ at }) => at), end]);
@@ -170,7 +170,7 @@ export default function Timeline({ t }: { t: Messages }): JSX.Element {
       {/* It's always there: appearing would make the line shorter while the knob is being dragged. */}
       <button
         type="button"
-        class={isPast ? 'btn s to-now primary' : 'btn s to-now'}
+        class={isPast ? 'btn s to-now primary' : 'btn s to-now quiet'}
         data-control="timeline"
         title={w.backToNow}
         aria-disabled={!isPast}

@@ -35,7 +35,8 @@ export function UndoButton({ t }: { t: Messages }): JSX.Element {
       }}
     >
       <Icon name="undo" />
-      <span class="hide-m">{t.undo}</span>
+      <span class="word">{t.undo}</span>
+      <span class="what">{target?.what}</span>
     </button>
   );
 }

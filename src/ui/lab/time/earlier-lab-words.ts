@@ -8,7 +8,7 @@ import { branchOf } from './branches.ts';
 import { elapsed } from './elapsed.ts';
 import { momentInWords, stepTitle } from './moment-words.ts';
 
-/** The most characters of a command in the list. Browsers make the list as wide as its longest entry. */
+/** The most characters of a command in the list. */
 const longestCommand = 60;
 
 /** Describes an earlier lab by how it differs from the current one. */
