@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { isHashed, isPage, releaseTag, workerFile, type Release } from '../ui/offline/protocol.ts';
+import { isHashed, isPage, partsFor, pathsWith, releaseTag, workerFile, type Release } from '../ui/offline/protocol.ts';
+import { partsOf } from './offline-parts.ts';
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**
@@ -23,6 +24,13 @@ const pathOf = (file: string): string => file.replace(/(^|\/)index\.html$/, '$1'
 /** The code comes first, so that an interrupted download is most useful, and the fonts last. */
 const rankOf = (file: string): number => (file.endsWith('.woff2') ? 3 : isHashed(file) ? 0 : isPage(file) ? 1 : 2);
 
+/** The size of an offline copy, in bytes. */
+export interface CopySize {
+  /** With gzip. */
+  readonly download: number;
+  readonly stored: number;
+}
+
 /**
  * Makes a built site a release that can be installed and used offline: tells each page the release's ID, and
  * writes the service worker with the list of files. Run it again after changing a built file.
@@ -30,13 +38,9 @@ const rankOf = (file: string): number => (file.endsWith('.woff2') ? 3 : isHashed
  * @param folder of the built site
  * @param files the paths of its files within that folder
  * @param serviceWorker the worker's code, from the toolkit
- * @returns the release, and the bytes of its download with gzip
+ * @returns the size of the offline copy in each language
  */
-export function makeRelease(
-  folder: string,
-  files: readonly string[],
-  serviceWorker: string,
-): { release: Release; download: number } {
+export function makeRelease(folder: string, files: readonly string[], serviceWorker: string): Map<string, CopySize> {
   const contents = new Map(
     files
       .filter((file) => !notStored.test(file))
@@ -50,20 +54,39 @@ export function makeRelease(
   const hashes = (): Release['files'] =>
     Object.fromEntries([...contents].map(([file, content]) => [pathOf(file), sha256(content)]));
   const id = createHash('sha256').update(JSON.stringify(hashes())).digest('hex').slice(0, 16);
-  const download = [...contents.values()].reduce((sum, content) => sum + gzipSync(content).length, 0);
+  const byPath = new Map([...contents].map(([file, content]) => [pathOf(file), content]));
+  const parts = partsOf(byPath);
+  const sizeFor = measure(byPath, { files: hashes(), parts });
 
-  const tag = `<meta name="${releaseTag}" content="${id}" data-megabytes="${Math.round(download / 1e6)}">`;
   for (const [file, content] of contents) {
     if (!isPage(file)) continue;
     // The 404 page is served at any depth, where relative addresses lead nowhere.
     const links = file === '404.html' ? '' : manifestLinks('../'.repeat(file.split('/').length - 1));
+    const megabytes = Math.round(sizeFor(file).download / 1e6);
+    const tag = `<meta name="${releaseTag}" content="${id}" data-megabytes="${megabytes}">`;
     const page = content.toString().replace('</head>', `${tag}${links}</head>`);
     if (!page.includes(id)) throw new Error(`${file} has no </head>.`);
     contents.set(file, Buffer.from(page));
     writeFileSync(join(folder, file), page);
   }
   const bytes = [...contents.values()].reduce((sum, { length }) => sum + length, 0);
-  const release = { id, bytes, files: hashes() };
+  const release: Release = { id, bytes, files: hashes(), parts };
   writeFileSync(join(folder, workerFile), `${serviceWorker}\nswarmbox.start(self, ${JSON.stringify(release)});\n`);
-  return { release, download };
+  const languages = Object.keys(parts).filter((name) => /^[^/]+\/$/.test(name) && byPath.has(name));
+  return new Map(languages.map((folder) => [folder.slice(0, -1), sizeFor(folder)]));
+}
+
+/** Returns a function that gives the size of the offline copy that a visit to a page leaves. */
+function measure(
+  contents: ReadonlyMap<string, Buffer>,
+  release: Pick<Release, 'files' | 'parts'>,
+): (page: string) => CopySize {
+  const compressed = new Map([...contents].map(([path, content]) => [path, gzipSync(content).length]));
+  return (page) => {
+    const paths = pathsWith(release, partsFor(release, page));
+    return {
+      download: paths.reduce((sum, path) => sum + compressed.get(path)!, 0),
+      stored: paths.reduce((sum, path) => sum + contents.get(path)!.length, 0),
+    };
+  };
 }

@@ -26,8 +26,11 @@ export async function writeSite(
   const files = new Map<string, Content>();
   for (const file of await site.files()) files.set(file, (await site.read(file))!);
   writeFiles(folder, files);
-  const { release, download } = makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
+  const copies = makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
   const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
-  const size = `${files.size} files. Offline use downloads ${megabytes(download)} and stores ${megabytes(release.bytes)}.`;
+  const sizes = [...copies].map(
+    ([language, { download, stored }]) => `${megabytes(download)} and stores ${megabytes(stored)} (${language})`,
+  );
+  const size = `${files.size} files. Offline use downloads ${sizes.join(', or ')}.`;
   return { files: [...files.keys(), workerFile], size };
 }

@@ -142,9 +142,11 @@ export class OfflineCopy {
     }
   }
 
-  /** Whether the page's own release is the one that was last stored completely. */
+  /** Whether the page's language has been stored completely, in the page's own release. */
   async #isStored(): Promise<boolean> {
-    const note = await caches.match(new URL('complete', this.#root), { cacheName: cacheNamesOf(this.#root).notes });
+    const [language] = location.pathname.slice(this.#root.pathname.length).split('/');
+    const cacheName = cacheNamesOf(this.#root).notes;
+    const note = await caches.match(new URL(`parts/${language}/`, this.#root), { cacheName });
     return (await note?.json()) === this.#release;
   }
 

@@ -10,13 +10,29 @@ export const releaseTag = 'swarmbox-release';
 export interface Release {
   /** A hash of all its files. */
   readonly id: string;
-  /** The bytes that its files take in the browser's storage. */
+  /** The bytes that all its files would take in the browser's storage. */
   readonly bytes: number;
   /**
    * The SHA-256 of each file in Base64, by its path in the site (`en/nodes/`, `search/en.json`), in the order of the
    * download.
    */
   readonly files: Readonly<Record<string, string>>;
+  /**
+   * The files that are only stored once a page has been opened whose path begins with the part's name, such as `ko/`.
+   * Every offline copy has the files that are in no part.
+   */
+  readonly parts: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The names of the parts that a page needs. */
+export const partsFor = ({ parts }: Pick<Release, 'parts'>, page: string): string[] =>
+  Object.keys(parts).filter((name) => page.startsWith(name));
+
+/** The paths of an offline copy with some parts, in the order of the download. */
+export function pathsWith({ files, parts }: Pick<Release, 'files' | 'parts'>, names: readonly string[]): string[] {
+  const optional = new Set(Object.values(parts).flat());
+  const chosen = new Set(names.flatMap((name) => parts[name] ?? []));
+  return Object.keys(files).filter((path) => chosen.has(path) || !optional.has(path));
 }
 
 /** A page's message to the service worker, which answers with a `Status`. */
@@ -30,7 +46,7 @@ export interface Question {
   readonly download: 'no' | 'yes' | 'again';
 }
 
-/** How far the service worker is with storing its own release. */
+/** How far the service worker is with storing what the page needs of its own release. */
 export interface Status {
   readonly release: string;
   readonly state: 'incomplete' | 'downloading' | 'interrupted' | 'full' | 'complete';

@@ -36,9 +36,10 @@ test('after one visit, the whole course works without the server', async ({ page
   });
 
   const stored = new Set(await storedPaths(page));
-  const built = globSync('{_astro/*,search/*,embed/v1/tools.js,{en,ko}/**/index.html}', { cwd: 'dist' });
-  expect(built.length).toBeGreaterThan(500);
+  const built = globSync('{_astro/*.{js,css},search/en.json,en/**/index.html}', { cwd: 'dist' });
+  expect(built.length).toBeGreaterThan(400);
   expect(built.filter((file) => !stored.has(folder + file.replace(/index\.html$/, '')))).toEqual([]);
+  expect([...stored].filter((path) => /\/ko[/.]|tools\.js/.test(path))).toEqual([]);
 
   // This page and its worker were loaded before there was a service worker.
   expect(await manager.output('echo a b | awk "{ print \\$2 }" | docker secret create s - | wc -c')).toBe('26');
@@ -50,9 +51,9 @@ test('after one visit, the whole course works without the server', async ({ page
   await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);
   await manager.enter();
 
+  // Korean was never opened, so it isn't stored.
   await page.goto(`${site}ko/nodes?slides`);
-  await expect(page).toHaveURL(`${site}ko/nodes/?slides`);
-  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expect(page).toHaveURL(`${site}en/nodes/?slides`);
   expect((await page.goto(`${site}en/no/such/page/`))?.status()).toBe(404);
   await expect(page.getByRole('link', { name: 'Go to the home page' })).toBeVisible();
   await page.goto(site);
@@ -71,6 +72,25 @@ test('after one visit, the whole course works without the server', async ({ page
     manifest.icons ?? [],
   );
   expect(widths).toEqual([192, 512, 512]);
+});
+
+test('another language and the rehearsal are added on first use', { tag: '@full' }, async ({ page, server }) => {
+  const site = server.origin + folder;
+  for (const path of ['en/glossary/', 'ko/rehearse/']) {
+    await page.goto(site + path);
+    await expectCopy(page, 'complete');
+  }
+  server.switchOff();
+  expect(await storedPaths(page)).toContain(`${folder}embed/v1/tools.js`);
+  const failed: string[] = [];
+  page.on('requestfailed', (request) => failed.push(request.url()));
+  for (const language of ['ko', 'en']) {
+    await page.goto(`${site}${language}/nodes/`);
+    await new HostTerminal(page, 'swarm-manager').enter();
+    await expect(page.locator('html')).toHaveAttribute('lang', language);
+    await expectCopy(page, 'complete');
+  }
+  expect(failed.filter((address) => address.endsWith('.woff2'))).toEqual([]);
 });
 
 test(
@@ -172,7 +192,7 @@ test(
     await expectCopy(page, 'unavailable');
     await manager.run('docker node ls');
     // The first command loads the timeline, which has its own test in offline-troubles.test.ts.
-    await expect(page.getByRole('button', { name: en.undo })).toBeVisible();
+    await expect(page.getByRole('slider')).toBeVisible();
     await page.getByRole('tab', { name: en.editor, exact: true }).click();
     await expect(page.locator('.editor')).toBeVisible();
 

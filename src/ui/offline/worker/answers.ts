@@ -74,10 +74,23 @@ export class Answers {
       return stored && (!response || response.status >= 500) ? use(stored) : response!;
     } catch (error) {
       if (stored) return use(stored);
+      const translation = await this.#translationOf(release, path);
+      if (translation !== undefined)
+        return Response.redirect(new URL(translation + new URL(request.url).search, store.root));
       const notFound = Object.hasOwn(release.files, path) ? undefined : await store.file(release, '404.html');
       if (!notFound) throw error;
       return use(new Response(notFound.body, { status: 404, headers: notFound.headers }));
     }
+  }
+
+  /** The path of the same page in a language that is stored. Offline, that is better than the browser's error. */
+  async #translationOf(release: Release, path: string): Promise<string | undefined> {
+    if (!Object.hasOwn(release.files, path)) return undefined;
+    for (const folder of Object.keys(release.files).filter((each) => /^[^/]+\/$/.test(each))) {
+      const translation = path.replace(/^[^/]+\//, folder);
+      if (await this.#store.file(release, translation)) return translation;
+    }
+    return undefined;
   }
 
   /** A page that came from the network, and has not told its release yet, most likely has that of the server. */

@@ -16,7 +16,7 @@ export interface FetchEvent extends ExtendableEvent {
 
 export interface PageMessageEvent<Data> extends ExtendableEvent {
   readonly data: Data;
-  readonly source: { readonly id: string };
+  readonly source: { readonly id: string; readonly url: string };
   readonly ports: readonly MessagePort[];
 }
 

@@ -26,7 +26,8 @@ export function start(scope: WorkerScope<Question>, release: Release): void {
   scope.addEventListener('message', (event) => {
     const reply = async (): Promise<void> => {
       await store.pin(event.source.id, event.data.release);
-      const status = await download.status(event.data.download).catch(() => undefined);
+      const page = new URL(event.source.url).pathname.slice(store.root.pathname.length);
+      const status = await download.status(event.data.download, page).catch(() => undefined);
       event.ports[0]?.postMessage(status);
       if (status?.state === 'complete') await store.prune(isOpen, 'keep');
     };

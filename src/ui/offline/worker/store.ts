@@ -1,4 +1,4 @@
-import { cacheNamesOf, type Release } from '../protocol.ts';
+import { cacheNamesOf, pathsWith, type Release } from '../protocol.ts';
 
 /**
  * The offline copy in the browser's cache storage. One cache has the files of all stored releases, each under its
@@ -6,7 +6,8 @@ import { cacheNamesOf, type Release } from '../protocol.ts';
  * it is idle, so all that it must remember is in a second cache, as notes:
  *
  * - `releases/ID`: the list of a release's files
- * - `complete`: the ID of the last release that was stored completely
+ * - `complete`: the ID of the last release that was stored completely, with the parts that were wanted then
+ * - `parts/NAME`: the ID of the last release of which a part was stored. Later releases get that part too
  * - `full`: the ID of the last release for which there was no room
  * - `pages/CLIENT`: the ID of the release that an open page belongs to
  *
@@ -38,11 +39,22 @@ export class Store {
     return this.#match(new URL(path, this.root).href, { cacheName: this.cacheNames.files, ignoreSearch: true });
   }
 
-  /** The paths of the own release that are not stored. */
-  async missing(): Promise<string[]> {
+  /** The names of the parts that the offline copy has, of whichever release. */
+  async parts(): Promise<string[]> {
+    return this.#notesIn('parts/');
+  }
+
+  /** The paths of the own release with some parts that are not stored. */
+  async missing(parts: readonly string[]): Promise<string[]> {
     const stored = await (await caches.open(this.cacheNames.files)).keys();
     const keys = new Set(stored.map(({ url }) => url));
-    return Object.keys(this.own.files).filter((path) => !keys.has(this.keyOf(this.own, path)));
+    return pathsWith(this.own, parts).filter((path) => !keys.has(this.keyOf(this.own, path)));
+  }
+
+  /** Deletes files of the own release. */
+  async delete(paths: readonly string[]): Promise<void> {
+    const files = await caches.open(this.cacheNames.files);
+    await Promise.all(paths.map((path) => files.delete(this.keyOf(this.own, path))));
   }
 
   async release(id: string | undefined): Promise<Release | undefined> {
@@ -72,16 +84,13 @@ export class Store {
    */
   async prune(isOpen: (client: string) => Promise<boolean>, own: 'keep' | 'delete'): Promise<void> {
     const notes = await caches.open(this.cacheNames.notes);
-    const names = (await notes.keys()).map(({ url }) => url.slice(this.root.href.length));
-    const below = (folder: string): string[] =>
-      names.filter((name) => name.startsWith(folder)).map((name) => name.slice(folder.length));
     const needed = new Set([this.own.id, await this.read('complete')]);
-    for (const client of below('pages/'))
+    for (const client of await this.#notesIn('pages/'))
       if (await isOpen(client)) needed.add(await this.read(`pages/${client}`));
       else await notes.delete(new URL(`pages/${client}`, this.root));
     if (own === 'delete') needed.delete(this.own.id);
 
-    const unneeded = below('releases/').filter((id) => !needed.has(id));
+    const unneeded = (await this.#notesIn('releases/')).filter((id) => !needed.has(id));
     if (unneeded.length === 0) return;
     const kept = new Set<string>();
     for (const id of needed) {
@@ -91,6 +100,13 @@ export class Store {
     const files = await caches.open(this.cacheNames.files);
     await Promise.all((await files.keys()).filter(({ url }) => !kept.has(url)).map((key) => files.delete(key)));
     for (const id of unneeded) await notes.delete(new URL(`releases/${id}`, this.root));
+  }
+
+  /** The names of the notes in a folder, without the folder's. */
+  async #notesIn(folder: string): Promise<string[]> {
+    const start = new URL(folder, this.root).href;
+    const keys = await (await caches.open(this.cacheNames.notes)).keys();
+    return keys.flatMap(({ url }) => (url.startsWith(start) ? url.slice(start.length) : []));
   }
 
   /** Storage that fails counts as empty: the site must still work from the network. */

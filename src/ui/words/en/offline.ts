@@ -1,6 +1,6 @@
 /** The offline copy, and new releases. */
 export const offline = {
-  complete: 'The whole course is available offline.',
+  complete: 'The whole course is available offline in this language.',
   downloading: 'Downloading the course for offline use.',
   progress: 'Download progress',
   onRequest: "Data saving is on, so the course hasn't been downloaded for offline use.",

@@ -1,7 +1,7 @@
 import type * as en from '../en/offline.ts';
 
 export const offline: typeof en.offline = {
-  complete: '이제 인터넷 없이도 모든 수업을 들을 수 있어요.',
+  complete: '이제 인터넷 없이도 모든 수업을 한국어로 들을 수 있어요.',
   downloading: '오프라인에서도 쓸 수 있게 내려받고 있어요.',
   progress: '다운로드 진행률',
   onRequest: '데이터 절약 모드라서 오프라인용 파일을 내려받지 않았어요.',
