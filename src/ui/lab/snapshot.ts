@@ -7,7 +7,7 @@ import type { Screen } from './terminal/screen.ts';
 export const build = import.meta.url;
 
 /** A snapshot is stored twice a second while the learner types, so its size is limited. */
-const limits = { rows: 500, tasks: 2000 };
+const limits = { rows: 100, tasks: 2000 };
 
 /** What the page shows of its lab. A learner who comes back sees this until the replay is done. */
 export function takeSnapshot(terminals: Terminals<Screen>, view: View | undefined): Snapshot {

@@ -7,11 +7,14 @@ import { OutputText } from './OutputText.tsx';
 /** The commands that ran in the terminals, with their output. Screen readers read out new ones, also while it is hidden. */
 export function Transcript({ t }: { t: Messages }): JSX.Element {
   const { layout, transcript } = useLab();
-  const commands = transcript.commands.value;
   const shown = layout.showTranscript.value;
+  // While it's hidden, it only serves to read out what is new.
+  const commands = transcript.commands.value.filter(({ isReplayed }) => shown || !isReplayed);
   const log = useRef<HTMLDivElement>(null);
   const count = commands.length;
-  useEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }), [shown, count]);
+  useEffect(() => {
+    if (shown) log.current!.scrollTo({ top: log.current!.scrollHeight });
+  }, [shown, count]);
   return (
     <div
       ref={log}

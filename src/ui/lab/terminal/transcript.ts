@@ -12,6 +12,8 @@ export interface FinishedCommand {
   host: string;
   command: string;
   output: string;
+  /** Whether it ran in a replay, so that the learner has seen it before. */
+  isReplayed?: boolean;
 }
 
 /** How far a terminal's screen has been read. */
@@ -115,8 +117,9 @@ export class Transcript {
   }
 
   #add(command: FinishedCommand): void {
-    this.#recorded = [...this.#recorded, command].slice(-maxCommands);
-    if (this.#lab.isReplaying) return;
+    const { isReplaying } = this.#lab;
+    this.#recorded = [...this.#recorded, isReplaying ? { ...command, isReplayed: true } : command].slice(-maxCommands);
+    if (isReplaying) return;
     this.commands.value = this.#recorded;
     for (const listener of this.#listeners) listener(command);
   }

@@ -3,6 +3,7 @@ import { Terminal, type ITheme } from '@xterm/xterm';
 import type { Screen } from './screen.ts';
 import { defaultTerminalSize } from '../../../client/controller.ts';
 import { lastRows } from './buffer-lines.ts';
+import { shareCharacterWidths } from './character-widths.ts';
 import { Painter } from './painter.ts';
 import { keyHandler } from './terminal-keys.ts';
 import { TerminalModel } from './terminal-model.ts';
@@ -48,20 +49,6 @@ function theme(): ITheme {
 }
 
 /**
- * xterm measures each new character by writing it into an element and forcing a layout. In the document, every such
- * change makes the browser evaluate the page's `:has()` rules again, which takes milliseconds. In a shadow tree it doesn't.
- */
-function isolateMeasuring(glass: HTMLElement): void {
-  const ruler = glass.querySelector('.xterm-width-cache-measure-container');
-  if (!ruler) return;
-  const host = document.createElement('div');
-  // xterm's style sheet doesn't reach into the shadow tree.
-  host.style.cssText = 'position: absolute; top: 0; left: -9999em; visibility: hidden';
-  ruler.replaceWith(host);
-  host.attachShadow({ mode: 'open' }).append(ruler);
-}
-
-/**
  * Creates a terminal in the `.glass` of an element. Tab reaches the element, never xterm's own field. Output goes to a
  * model, from which the terminal on the page is painted.
  */
@@ -83,7 +70,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const inner = element.querySelector<HTMLElement>('.glass')!;
   inner.replaceChildren();
   terminal.open(inner);
-  isolateMeasuring(inner);
+  shareCharacterWidths(inner);
   const field = terminal.textarea!;
   field.tabIndex = -1;
   field.setAttribute('aria-label', element.getAttribute('aria-label') ?? '');
