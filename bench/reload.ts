@@ -20,8 +20,18 @@ const lesson = await readLesson('rolling-updates');
 const manager = 'swarm-manager';
 const patience = { polling: 250, timeout: 300_000 };
 
-const isLive = (page: Page): Promise<unknown> =>
-  page.waitForFunction(() => document.labPage?.lab.phase.is === 'live', undefined, patience);
+/** Waits without polling, which would add to the page's work. */
+async function isLive(page: Page): Promise<void> {
+  await page.waitForFunction(() => document.labPage !== undefined, undefined, patience);
+  await page.evaluate(
+    () =>
+      new Promise<void>((resolve) => {
+        const { lab } = document.labPage!;
+        if (lab.phase.is === 'live') resolve();
+        else lab.eachRun((run) => run.on('ready', resolve));
+      }),
+  );
+}
 
 /** Lets virtual seconds pass. */
 async function wait(page: Page, seconds: number): Promise<void> {

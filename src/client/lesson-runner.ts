@@ -196,14 +196,14 @@ export class LessonRunner {
     const lastMark = replayed.findLastIndex(stepOf);
     if (lastMark >= 0 && (run.origin !== 'restore' || this.#origin === 'default'))
       this.#show(stepOf(replayed[lastMark]!)!.id);
+    // Only the step in which a replay ends ever has results, so the earlier ones needn't begin.
     run.on('line', (line) => {
+      if (run.lines.length <= lastMark) return;
       this.#attempt?.tracker.polling?.noteInput(line.input);
       this.#readMark(run, line);
       this.#probe();
     });
     run.on('view', (view) => {
-      // Only the step in which a replay ends ever has results, so the checks of earlier ones needn't run.
-      if (run.lines.length <= lastMark) return;
       this.#attempt?.tracker.update(view);
       this.#publish();
     });

@@ -81,8 +81,8 @@ export async function runCommand(
 
 /** Milliseconds of real time that one slice of work may take before the session handles new messages. */
 const sliceLimit = 8;
-/** Milliseconds between two reports on the way to the goal of `runTo`. Each costs the page a frame. */
-const reportEvery = 300;
+/** Milliseconds between two reports on the way to the goal of `runTo`, at first and at most. Each costs the page a frame. */
+const [firstReport, slowestReport] = [200, 1000];
 /**
  * Above these rates, time pauses after `idleLimit` without an input, so that no script takes minutes to replay. Programs
  * outside a served lab can use it without making inputs, so it gets more room than the lab of a page.
@@ -134,8 +134,8 @@ export class Pace {
   #anchor: { virtual: Micros; real: number };
   #lastInput: Micros;
   #goal: Micros | undefined;
-  /** The real time at which `afterSlice` was last called, or the goal was set. */
-  #reportedAt = 0;
+  /** On the way to a goal: the real time of the last report, or of the start, and the pause until the next one. */
+  #report = { at: 0, pause: firstReport };
   #working = false;
   /** Time stands still until the next input or rate. */
   #stopped = false;
@@ -198,7 +198,7 @@ export class Pace {
   /** Runs up to a time as fast as possible, even after `stop`, then continues at the rate. */
   runTo(until: Micros): void {
     this.#goal = until;
-    this.#reportedAt = performance.now();
+    this.#report = { at: performance.now(), pause: firstReport };
     this.#stopped = false;
     this.#schedule(0);
   }
@@ -282,8 +282,8 @@ export class Pace {
       this.#tie();
     } else if (came === 'reached') this.#idle = this.#lab.now >= this.#end();
     this.#working = false;
-    if (this.#goal === undefined || began - this.#reportedAt > reportEvery) {
-      this.#reportedAt = began;
+    if (this.#goal === undefined || began - this.#report.at > this.#report.pause) {
+      this.#report = { at: began, pause: Math.min(2 * this.#report.pause, slowestReport) };
       this.#afterSlice();
     }
     if (came === 'stopped' && this.#goal === undefined) this.#fallBehind();

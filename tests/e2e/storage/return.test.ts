@@ -122,7 +122,9 @@ test('a terminal can be clicked during a replay, and draws only its end', { tag:
   await expect(page.locator('.preparing .keys')).toHaveText('echo typed $((1 + 1))');
   await replay.evaluate(({ release }) => release());
   await expect.poll(() => manager.rows()).toContain('typed 2');
-  expect(await replay.evaluate(({ shown }) => shown.filter((text) => !text.includes('vi note')))).toEqual([]);
+  // xterm empties its rows just before it draws them all again.
+  const pictures = await replay.evaluate(({ shown }) => shown.filter((text) => text !== ''));
+  expect(pictures.filter((text) => !text.includes('vi note'))).toEqual([]);
   await expect(page.getByRole('tab', { name: en.cluster })).toHaveAttribute('aria-selected', 'true');
 });
 

@@ -17,6 +17,8 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
   }, [shown, count]);
   return (
     <div
+      // A new element, so that screen readers don't take the replayed commands for news.
+      key={shown}
       ref={log}
       class={shown ? 'transcript' : 'vh'}
       role="log"
