@@ -6,6 +6,7 @@ import { test, testOnDisk } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
+import { pressInTerminalMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 /* Tests failures of a browser, its storage or the connection, and habits from other terminals. */
@@ -414,7 +415,7 @@ test(
     await manager.run('docker service create --detach --name myweb --replicas 2 -p 80:80 nginx');
     await release();
     await expect(dockOf(page)).toContainText(en.goalMet);
-    await page.getByRole('button', { name: en.transcript }).click();
+    await pressInTerminalMenu(page, en.transcript);
     await expect(page.getByRole('log').getByRole('heading')).toContainText(['docker service create']);
   },
 );

@@ -6,6 +6,7 @@ import { challengeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
+import { chooseSpeed } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -32,7 +33,7 @@ test('a challenge from the front page to the next one, by typing', async ({ page
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
   await expect(dockOf(page)).toContainText(/stay that way for \d+ more second/);
-  await page.getByRole('radio', { name: '10×', exact: true }).click();
+  await chooseSpeed(page, 10);
   await expect(goal(page)).toHaveClass(/\bmet\b/);
 
   const report = page.locator('.ending');
