@@ -23,3 +23,7 @@ export async function chooseSpeed(page: Page, speed: number): Promise<void> {
 /** Changes the speed without moving the focus, and also where the time bar is hidden. */
 export const setSpeed = (page: Page, speed: number): Promise<void> =>
   page.evaluate((value) => document.labPage!.lab.time.setSpeed(value), speed);
+
+export async function pressInMapMenu(page: Page, name: string): Promise<void> {
+  await (await openMenu(page, 'map-menu')).getByRole('button', { name, exact: true }).click();
+}

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { savePreference } from '../storage/preferences.ts';
 import type { Messages } from '../words/index.ts';
@@ -9,17 +9,16 @@ const name = 'all-controls';
 
 /** Shows the controls that the course hasn't introduced yet. */
 export function ControlSwitch({ t }: { t: Messages }): JSX.Element {
-  const [isOn, setOn] = useState(false);
-  useLayoutEffect(() => setOn(document.documentElement.classList.contains(name)), []);
+  const [isOn, setOn] = useState(document.documentElement.classList.contains(name));
   const toggle = (): void => {
     const on = document.documentElement.classList.toggle(name);
     savePreference(name, on ? 'on' : 'off');
     setOn(on);
   };
   return (
-    <button type="button" class="btn quiet s control-switch" title={t.allControls} aria-pressed={isOn} onClick={toggle}>
+    <button type="button" class="btn quiet control-switch" aria-pressed={isOn} onClick={toggle}>
       <Icon name="eye" />
-      <span class="word">{t.allControls}</span>
+      {t.allControls}
     </button>
   );
 }

@@ -10,7 +10,7 @@ interface Props {
   t: Messages;
   /** The CSS property that holds the terminals' height, and its range in pixels. */
   height?: { property: string; min: number; initial: number };
-  /** Controls beside the tabs of the upper panes. */
+  /** Further buttons for the map's menu. */
   tools?: ComponentChildren;
   /** Tips and other messages, directly below the terminal. */
   notices?: ComponentChildren;

@@ -4,6 +4,7 @@ import { Icon } from '../controls/icons.tsx';
 import type { UpperView } from './layout.ts';
 import { useLab } from './context.tsx';
 import { lazy } from '../controls/lazy.tsx';
+import { MoreMenu } from '../controls/MoreMenu.tsx';
 import { LayerButtons } from './map/layers/LayerButtons.tsx';
 import { MapView } from './map/MapView.tsx';
 import { Tabs } from '../controls/Tabs.tsx';
@@ -16,7 +17,7 @@ interface Props {
   t: Messages;
   /** The map as it will be once a new lab is set up. It is shown in place of the lab's own until then. */
   picture?: ComponentChildren;
-  /** Further buttons beside the map's. */
+  /** Further buttons for the map's menu. */
   children?: ComponentChildren;
 }
 
@@ -50,16 +51,13 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
           <span class="end needs-js">
             {/* The front page has a map that nothing is added to. */}
             {!table && !picture && <LayerButtons t={t} />}
-            <button
-              type="button"
-              class="btn quiet s"
-              title={table ? t.asMap : t.asTable}
-              onClick={() => (showTable.value = !showTable.value)}
-            >
-              <Icon name={table ? 'map' : 'table'} />
-              <span class="word">{table ? t.asMap : t.asTable}</span>
-            </button>
-            {children}
+            <MoreMenu id="map-menu" label={t.mapMenu}>
+              <button type="button" class="btn quiet" onClick={() => (showTable.value = !showTable.value)}>
+                <Icon name={table ? 'map' : 'table'} />
+                {table ? t.asMap : t.asTable}
+              </button>
+              {children}
+            </MoreMenu>
           </span>
         )}
       </div>

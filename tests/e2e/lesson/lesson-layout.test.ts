@@ -3,6 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
+import { pressInMapMenu } from '../lab-menus.ts';
 
 /* What a lesson's page keeps in sight, and what it leaves out. */
 
@@ -31,15 +32,14 @@ test('the goal is in sight, and controls appear with their steps or with the swi
   await expect(dockOf(page)).toContainText('swarm-manager');
   const power = page.getByRole('button', { name: 'Power off swarm-worker1' });
   const editor = page.getByRole('tab', { name: en.editor });
-  const showAll = page.getByRole('button', { name: en.allControls });
   await expect(page.getByRole('region', { name: 'swarm-worker1' })).toContainText(en.notInSwarm);
   await expect(power).toBeHidden();
   await expect(editor).toBeHidden();
-  await showAll.click();
+  await pressInMapMenu(page, en.allControls);
   await expect(power).toBeVisible();
   await expect(editor).toBeVisible();
   expect(await smallTexts(page)).toEqual([]);
-  await showAll.click();
+  await pressInMapMenu(page, en.allControls);
   await page.reload();
   await page.evaluate(() => (location.hash = '#power-off'));
   await expect(power).toBeVisible();

@@ -7,6 +7,7 @@ import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
+import { pressInMapMenu } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -116,7 +117,7 @@ test.describe('in Korean', () => {
     await expect(link).toHaveValue('oneWay');
     expect(await violations(page, { within: '#map' })).toEqual([]);
 
-    await page.getByRole('button', { name: t.asTable }).click();
+    await pressInMapMenu(page, t.asTable);
     const table = page.getByRole('table', { name: t.tableCaption });
     await expect(table).toContainText(t.diskFull);
     await press(table.getByRole('button', { name: onHost(t.toolsOf, 'swarm-worker1') }));

@@ -5,6 +5,7 @@ export const map: typeof en.map = {
   map: '클러스터',
   cluster: '클러스터',
   allControls: '모든 기능 보기',
+  mapMenu: '클러스터 화면 옵션',
   asTable: '표로 보기',
   asMap: '그림으로 보기',
   layers: { group: '클러스터 화면에 표시', networks: '네트워크', ports: '포트', portsOf: '{host}의 포트' },
