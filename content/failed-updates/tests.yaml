@@ -8,14 +8,14 @@ paused:
         - docker service update --image demo/web:1.1 web
       unmet: { service: web, update: paused }
       message:
-        en: The update status for web is completed.
-        ko: web의 업데이트 상태가 completed예요.
+        en: web's update status is completed, but it should be paused.
+        ko: web의 업데이트 상태는 지금 completed예요. paused여야 해요.
     - actions:
         - docker service update --image demo/web:2.0-crash web
       unmet: reached
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - at: start
       run: docker service update --image demo/web:2.0-crash web
@@ -38,8 +38,8 @@ rollback:
         - docker service update --image demo/web:1.1 web
       unmet: { service: web, image: demo/web:1.0 }
       message:
-        en: web still has 3 tasks on demo/web:1.1.
-        ko: web의 태스크 3개가 아직 demo/web:1.1 이미지를 써요.
+        en: web still runs demo/web:1.1, not demo/web:1.0.
+        ko: web의 이미지가 아직 demo/web:1.0이 아니라 demo/web:1.1이에요.
   expects:
     - at: start
       run: docker service rollback web
@@ -83,8 +83,8 @@ automatic:
         - docker service update -d --update-failure-action rollback --image demo/web:2.0-crash web
       unmet: { service: web, update-failure-action: rollback }
       message:
-        en: The update failure action for web is pause.
-        ko: web의 업데이트 실패 시 동작이 pause예요.
+        en: web's update failure action is pause, but it should be rollback.
+        ko: web의 업데이트 실패 시 동작은 지금 pause예요. rollback이어야 해요.
     - actions:
         - docker service update --update-failure-action rollback web
       unmet: automatic-rollback

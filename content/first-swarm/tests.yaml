@@ -11,7 +11,7 @@ init:
       unmet: { node: swarm-manager, role: manager }
       message:
         en: swarm-manager isn't a swarm manager yet.
-        ko: swarm-manager가 아직 스웜의 매니저가 아니에요.
+        ko: swarm-manager는 아직 스웜의 매니저가 아니에요.
     - actions:
         - docker node ls
       unmet: { node: swarm-manager, role: manager }
@@ -41,15 +41,15 @@ join-one:
         - docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { swarm: { ready: 2 } }
       message:
-        en: 1 node is Ready, and you need 2.
-        ko: Ready 노드가 1대예요. 2대가 필요해요.
+        en: 1 node is Ready, but there should be 2.
+        ko: Ready인 노드가 1대예요. 2대여야 해요.
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token {manager-token} 192.168.99.101:2377
       unmet: { node: swarm-worker1, role: worker }
       message:
-        en: swarm-worker1 isn't a swarm worker yet.
-        ko: swarm-worker1이 아직 스웜의 워커가 아니에요.
+        en: swarm-worker1 is a manager, but it should be a worker.
+        ko: swarm-worker1은 지금 매니저예요. 워커여야 해요.
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token SWMTKN-1-lost 192.168.99.101:2377
@@ -78,8 +78,8 @@ join-two:
           run: docker node ls
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 2 nodes are Ready, and you need 3.
-        ko: Ready 노드가 2대예요. 3대가 필요해요.
+        en: 2 nodes are Ready, but there should be 3.
+        ko: Ready인 노드가 2대예요. 3대여야 해요.
       diagnosis: no-swarm
     - actions:
         - host: swarm-worker1

@@ -52,7 +52,7 @@ route:
       unmet: { proxy: front_proxy, forwards-to: site_shop }
       message:
         en: front_proxy hasn't forwarded a request from port 80 to site_shop yet.
-        ko: 아직 front_proxy가 80번 포트로 온 요청을 site_shop으로 전달한 적이 없어요.
+        ko: front_proxy가 80번 포트로 온 요청을 아직 site_shop으로 전달하지 않았어요.
     - actions:
         - docker service update -q --publish-add 8080:80 site_shop
         - curl localhost:8080

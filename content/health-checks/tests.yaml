@@ -10,7 +10,7 @@ too-early:
       unmet: { requests: slow, refused: true }
       message:
         en: No request has been refused yet while all the slow tasks were running.
-        ko: slow가 모두 실행 중일 때 거부된 요청이 아직 없어요.
+        ko: slow의 태스크가 모두 실행 중일 때 거부된 요청이 아직 없어요.
     - actions:
         - docker service create -d --name slow demo/slow:1
         - sleep 3
@@ -34,21 +34,21 @@ add-check:
         - docker service update -d --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s slow
       unmet: { service: slow, running: all }
       message:
-        en: slow has 0 of 1 task running.
-        ko: slow의 태스크 1개 중 0개가 실행 중이에요.
+        en: No slow task is running.
+        ko: 실행 중인 slow 태스크가 없어요.
     # The container is healthy at once, while the server is still starting.
     - actions:
         - docker service update --health-cmd true --health-interval 1s slow
       unmet: { service: slow, health-check: true }
       message:
-        en: No health check has had a response from slow yet.
-        ko: slow의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
+        en: slow has no working health check that tests its server yet.
+        ko: slow의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.
     - actions:
         - docker service update --no-healthcheck slow
       unmet: { tasks: slow, healthy: 1 }
       message:
-        en: slow has 0 of 1 task healthy.
-        ko: slow의 태스크 1개 중 0개가 정상(healthy)이에요.
+        en: No slow task is healthy yet.
+        ko: 헬스 체크를 통과한 slow 태스크가 아직 없어요.
   expects:
     - at: start
       run: docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow -d >/dev/null; sleep 8; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1; sleep 10; docker service ps -f desired-state=running --format '{{.CurrentState}}' slow | cut -d' ' -f1
@@ -77,8 +77,8 @@ safe-release:
         - docker service update --image demo/web:2.0-sick web
       unmet: { service: web, image: demo/web:1.0 }
       message:
-        en: web still has 2 tasks on demo/web:2.0-sick.
-        ko: web의 태스크 2개가 아직 demo/web:2.0-sick 이미지를 써요.
+        en: web still runs demo/web:2.0-sick, not demo/web:1.0.
+        ko: web의 이미지가 아직 demo/web:1.0이 아니라 demo/web:2.0-sick이에요.
   expects:
     - at: start
       run: docker service update -q --update-order start-first --update-failure-action rollback web; docker service update --image demo/web:2.0-sick web
@@ -105,8 +105,8 @@ falls-ill:
           run: docker rm -f $(docker ps -q -f name=web)
       unmet: { tasks: web, unhealthy: 1 }
       message:
-        en: So far, web has had 0 unhealthy tasks replaced.
-        ko: web에서 비정상(unhealthy)이라 교체된 태스크가 0개예요.
+        en: No unhealthy web task has been replaced yet.
+        ko: 헬스 체크에 실패해서 교체된 web 태스크가 아직 없어요.
     - actions:
         - host: '@web'
           run: docker exec $(docker ps -q -f name=web) touch /tmp/ill
@@ -133,12 +133,12 @@ on-your-own:
         - docker service update --health-cmd true --health-interval 2s shop
       unmet: { service: shop, health-check: /health }
       message:
-        en: No health check has had a response from shop yet.
-        ko: shop의 서버에서 응답을 받은 헬스 체크가 아직 없어요.
+        en: shop has no working health check that tests its server yet.
+        ko: shop의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.
     # This server answers any path with its front page, even when it is unhealthy.
     - actions:
         - docker service update --health-cmd 'wget -qO- http://localhost/status || exit 1' --health-interval 2s shop
       unmet: { service: shop, health-check: /health }
       message:
-        en: The health check for shop doesn't request /health.
-        ko: shop의 헬스 체크가 /health를 확인하지 않아요.
+        en: shop's health check doesn't request /health.
+        ko: shop의 헬스 체크가 /health 경로를 확인하지 않아요.

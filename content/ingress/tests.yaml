@@ -15,8 +15,8 @@ publish:
         - docker service create -d --name hostname --replicas 4 -p 8080:80 alicek106/book:hostname
       unmet: { service: hostname, publish: 80:80 }
       message:
-        en: hostname publishes 8080:80.
-        ko: hostname의 포트가 8080:80으로 공개돼 있어요.
+        en: hostname publishes 8080:80, but it should publish 80:80.
+        ko: hostname의 포트가 8080:80으로 공개돼 있어요. 80:80이어야 해요.
   expects:
     - run: docker service ls --format "{{.Ports}}"
       stdout: |
@@ -42,14 +42,14 @@ any-door:
         - for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done
       unmet: { port: 80, host: swarm-worker2, answered: 1 }
       message:
-        en: You've had 0 responses from swarm-worker2:80, and you need 1.
-        ko: swarm-worker2:80에서 받은 응답이 0개예요. 1개가 필요해요.
+        en: You haven't had a response from port 80 on swarm-worker2 yet.
+        ko: swarm-worker2의 80번 포트에서 받은 응답이 아직 없어요.
     - actions:
         - open: http://swarm-worker1/
       unmet: { requests: hostname, answered-by: 4 }
       message:
-        en: So far, 1 task in hostname responded.
-        ko: 지금까지 응답한 hostname의 태스크가 1개예요.
+        en: So far, 1 hostname task has answered, and you need 4.
+        ko: 지금까지 hostname의 태스크 1개가 응답했어요. 4개가 응답해야 해요.
   expects:
     - run: for i in 1 2; do for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done; done | sort -u | wc -l
       stdout: |
@@ -75,7 +75,7 @@ empty-node:
       unmet: { service: hostname, running: 1 }
       message:
         en: hostname is set to run 4 tasks, but it should run 1.
-        ko: hostname의 태스크 수가 4개로 설정돼 있어요. 1개여야 해요.
+        ko: hostname의 태스크가 4개로 설정돼 있어요. 1개여야 해요.
   expects:
     - run: for h in 101 102 103; do curl -s 192.168.99.$h; echo; done | sort -u | wc -l
       stdout: |
@@ -99,8 +99,8 @@ busy-port:
         - curl -s 192.168.99.102:8080; echo
       unmet: { service: hostname, publish: 8080:80 }
       message:
-        en: hostname also publishes 80:80.
-        ko: 'hostname에 공개된 포트가 더 있어요: 80:80.'
+        en: hostname still publishes 80:80.
+        ko: hostname이 아직 80:80 포트를 공개하고 있어요.
     - actions:
         - docker service create -d --name second -p 80:80 nginx
       unmet: { service: hostname, publish: 8080:80 }
@@ -132,15 +132,15 @@ host-mode:
         - curl -s 192.168.99.102:9090
       unmet: { service: local, publish: 9090:80, publish-mode: host }
       message:
-        en: local publishes 9090:80.
-        ko: local의 포트가 9090:80으로 공개돼 있어요.
+        en: local publishes its port in ingress mode, but it should use host mode.
+        ko: local의 포트가 ingress 모드로 공개돼 있어요. host 모드여야 해요.
     - actions:
         - docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 4 demo/web:1.0
         - sleep 5
         - curl -s 192.168.99.102:9090
       unmet: { service: local, running: all }
       message:
-        en: local has 3 of 4 tasks running.
+        en: 3 of 4 local tasks are running.
         ko: local의 태스크 4개 중 3개가 실행 중이에요.
   expects:
     - run: curl -s 192.168.99.102:9090

@@ -13,21 +13,21 @@ power-off:
       unmet: { host: swarm-worker1, power: off }
       message:
         en: swarm-worker1 is still powered on.
-        ko: swarm-worker1이 아직 켜져 있어요.
+        ko: swarm-worker1의 전원이 아직 켜져 있어요.
     - actions:
         - docker node update --availability drain swarm-worker1
       unmet: { node: swarm-worker1, status: down }
       message:
-        en: On swarm-worker1, STATUS is ready, but it should be down.
-        ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
+        en: The node list still shows swarm-worker1 as Ready, not Down.
+        ko: 노드 목록에서 swarm-worker1은 아직 Down이 아니라 Ready예요.
     - actions:
         - { power: off, host: swarm-worker1 }
         - sleep 4
         - { power: on, host: swarm-worker1 }
       unmet: { node: swarm-worker1, status: down }
       message:
-        en: On swarm-worker1, STATUS is ready, but it should be down.
-        ko: swarm-worker1의 STATUS가 아직 ready예요. down이어야 해요.
+        en: The node list still shows swarm-worker1 as Ready, not Down.
+        ko: 노드 목록에서 swarm-worker1은 아직 Down이 아니라 Ready예요.
   expects:
     - run: docker node inspect --format '{{.Status.State}}' swarm-worker1
       stdout: |
@@ -47,13 +47,13 @@ replaced:
       unmet: { service: web, running: 6 }
       message:
         en: web is set to run 8 tasks, but it should run 6.
-        ko: web의 태스크 수가 8개로 설정돼 있어요. 6개여야 해요.
+        ko: web의 태스크가 8개로 설정돼 있어요. 6개여야 해요.
     - actions:
         - docker service ls
       unmet: replicas
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - run: docker service ls --format '{{.Name}} {{.Replicas}}'
       stdout: |
@@ -72,14 +72,14 @@ comes-back:
         - docker node update --availability active swarm-worker1
       unmet: { node: swarm-worker1, status: ready }
       message:
-        en: On swarm-worker1, STATUS is down, but it should be ready.
-        ko: swarm-worker1의 STATUS가 아직 down이에요. ready여야 해요.
+        en: The node list still shows swarm-worker1 as Down, not Ready.
+        ko: 노드 목록에서 swarm-worker1은 아직 Ready가 아니라 Down이에요.
     - actions:
         - docker service update --force agent -d
       unmet: back-at-work
       message:
-        en: Power the node on, and give it a few seconds.
-        ko: 노드를 켜고 몇 초 기다리세요.
+        en: Power swarm-worker1 on, and give it a few seconds.
+        ko: swarm-worker1을 켜고 몇 초 기다리세요.
   expects:
     - run: sleep 5; docker service ps --format '{{.CurrentState}} {{.Error}}' web | sed 's/ [0-9l].* ago//' | sort | uniq -c | sed 's/^ *//'
       stdout: |
@@ -105,8 +105,8 @@ stop-engine:
           run: service docker stop
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 2 nodes are Ready, and you need 3.
-        ko: Ready 노드가 2대예요. 3대가 필요해요.
+        en: 2 nodes are Ready, but there should be 3.
+        ko: Ready인 노드가 2대예요. 3대여야 해요.
     - actions:
         - host: swarm-worker2
           run: service docker stop; docker ps
@@ -151,8 +151,8 @@ cut-cable:
         - { link: cut, between: [swarm-worker1, swarm-worker2] }
       unmet: { node: swarm-worker2, status: down }
       message:
-        en: On swarm-worker2, STATUS is ready, but it should be down.
-        ko: swarm-worker2의 STATUS가 아직 ready예요. down이어야 해요.
+        en: The node list still shows swarm-worker2 as Ready, not Down.
+        ko: 노드 목록에서 swarm-worker2는 아직 Down이 아니라 Ready예요.
   expects:
     - host: swarm-worker2
       run: docker ps -q -f name=web | wc -l

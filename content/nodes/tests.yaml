@@ -8,8 +8,8 @@ label:
         - docker node update --label-add disk=hdd swarm-worker1
       unmet: { node: swarm-worker1, label: disk=ssd }
       message:
-        en: On swarm-worker1, disk is hdd, but it should be ssd.
-        ko: swarm-worker1의 disk가 아직 hdd예요. ssd여야 해요.
+        en: swarm-worker1's label disk is hdd, but it should be ssd.
+        ko: swarm-worker1의 disk 라벨은 지금 hdd예요. ssd여야 해요.
     - actions:
         - docker service update -d --label-add disk=ssd web
       unmet: { node: swarm-worker1, label: disk=ssd }
@@ -35,8 +35,8 @@ pause:
         - docker service scale -d web=9
       unmet: { node: swarm-worker2, availability: pause }
       message:
-        en: On swarm-worker2, AVAILABILITY is active, but it should be pause.
-        ko: swarm-worker2의 AVAILABILITY가 아직 active예요. pause여야 해요.
+        en: swarm-worker2's availability is Active, but it should be Pause.
+        ko: swarm-worker2의 가용성은 지금 Active예요. Pause여야 해요.
     - actions:
         - docker node update --availability drain swarm-worker2
         - docker service scale -d web=9
@@ -56,15 +56,15 @@ drain:
         - docker node update --availability pause swarm-worker1
       unmet: { node: swarm-worker1, availability: drain }
       message:
-        en: On swarm-worker1, AVAILABILITY is pause, but it should be drain.
-        ko: swarm-worker1의 AVAILABILITY가 아직 pause예요. drain이어야 해요.
+        en: swarm-worker1's availability is Pause, but it should be Drain.
+        ko: swarm-worker1의 가용성은 지금 Pause예요. Drain이어야 해요.
     - actions:
         - docker node update --availability drain swarm-worker1
         - docker service scale -d web=6
       unmet: { service: web, running: 9 }
       message:
         en: web is set to run 6 tasks, but it should run 9.
-        ko: web의 태스크 수가 6개로 설정돼 있어요. 9개여야 해요.
+        ko: web의 태스크가 6개로 설정돼 있어요. 9개여야 해요.
   expects:
     - host: swarm-worker1
       run: docker ps --format '{{.Names}}'
@@ -86,14 +86,14 @@ return:
         - docker node update --availability active swarm-worker1
       unmet: { node: swarm-worker2, availability: active }
       message:
-        en: On swarm-worker2, AVAILABILITY is pause, but it should be active.
-        ko: swarm-worker2의 AVAILABILITY가 아직 pause예요. active여야 해요.
+        en: swarm-worker2's availability is Pause, but it should be Active.
+        ko: swarm-worker2의 가용성은 지금 Pause예요. Active여야 해요.
     - actions:
         - docker service scale -d web=10
       unmet: { node: swarm-worker1, availability: active }
       message:
-        en: On swarm-worker1, AVAILABILITY is drain, but it should be active.
-        ko: swarm-worker1의 AVAILABILITY가 아직 drain이에요. active여야 해요.
+        en: swarm-worker1's availability is Drain, but it should be Active.
+        ko: swarm-worker1의 가용성은 지금 Drain이에요. Active여야 해요.
   expects:
     - run: docker node ps -f desired-state=running --format '{{.Name}}' swarm-worker1 | cut -d. -f1
       stdout: |
@@ -134,8 +134,8 @@ leave:
         - docker node rm swarm-worker2
       unmet: { swarm: { ready: 3 } }
       message:
-        en: 2 nodes are Ready, and you need 3.
-        ko: Ready 노드가 2대예요. 3대가 필요해요.
+        en: 2 nodes are Ready, but there should be 3.
+        ko: Ready인 노드가 2대예요. 3대여야 해요.
     - actions:
         - docker node rm swarm-worker2
       unmet: { node: swarm-worker2, rejoined: true }

@@ -87,8 +87,8 @@ no-quorum:
           run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
       unmet: { swarm: { leader: false } }
       message:
-        en: It takes about 20 seconds after the host goes off.
-        ko: 호스트가 꺼진 뒤 20초쯤 걸려요.
+        en: The last manager needs about 20 seconds to notice that it's alone.
+        ko: 마지막 매니저가 혼자 남은 걸 알아채기까지 20초쯤 걸려요.
     - actions:
         - { power: off, host: swarm-manager3 }
         - until: { swarm: { leader: false } }

@@ -11,13 +11,13 @@ before:
       unmet: { service: myweb2, running: 3 }
       message:
         en: myweb2 is set to run 1 task, but it should run 3.
-        ko: myweb2의 태스크 수가 1개로 설정돼 있어요. 3개여야 해요.
+        ko: myweb2의 태스크가 1개로 설정돼 있어요. 3개여야 해요.
     - actions:
         - docker service create --name myweb2 --replicas 3 nginx
       unmet: { service: myweb2, image: nginx:1.10 }
       message:
-        en: myweb2 still has 3 tasks on nginx:latest.
-        ko: myweb2의 태스크 3개가 아직 nginx:latest 이미지를 써요.
+        en: myweb2 still runs nginx:latest, not nginx:1.10.
+        ko: myweb2의 이미지가 아직 nginx:1.10이 아니라 nginx:latest예요.
   expects:
     - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' myweb2
       stdout: 'nginx:1.10@sha256:'
@@ -39,8 +39,8 @@ update:
         - docker service update --force myweb2
       unmet: { service: myweb2, image: nginx:1.11 }
       message:
-        en: myweb2 still has 3 tasks on nginx:1.10.
-        ko: myweb2의 태스크 3개가 아직 nginx:1.10 이미지를 써요.
+        en: myweb2 still runs nginx:1.10, not nginx:1.11.
+        ko: myweb2의 이미지가 아직 nginx:1.11이 아니라 nginx:1.10이에요.
   expects:
     - run: docker service ps myweb2 | grep -c '\\_ myweb2\.[123]   nginx:1.10.*Shutdown'
       stdout: |
@@ -61,19 +61,19 @@ policy:
       unmet: { service: myweb3, running: 4 }
       message:
         en: There's no service named myweb3.
-        ko: 서비스 myweb3이 없어요.
+        ko: myweb3 서비스가 없어요.
     - actions:
         - docker service create --replicas 4 --name myweb3 --update-parallelism 2 nginx:1.10
       unmet: { service: myweb3, update-delay: 10s }
       message:
-        en: The update delay for myweb3 is 0s.
-        ko: myweb3의 업데이트 간격이 0s예요.
+        en: myweb3's update delay is 0s, but it should be 10s.
+        ko: myweb3의 업데이트 간격은 지금 0s예요. 10s여야 해요.
     - actions:
         - docker service create --replicas 4 --name myweb3 --rollback-delay 10s --rollback-parallelism 2 nginx:1.10
       unmet: { service: myweb3, update-parallelism: 2 }
       message:
-        en: The update parallelism for myweb3 is 1.
-        ko: myweb3의 동시 업데이트 수가 1이에요.
+        en: myweb3's update parallelism is 1, but it should be 2.
+        ko: myweb3의 동시 업데이트 수는 지금 1이에요. 2여야 해요.
   expects:
     - at: start
       run: 'docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx: 1.10'
@@ -97,14 +97,14 @@ timed:
         - docker service update -d --image nginx:1.11 myweb3
       unmet: { service: myweb3, update: completed }
       message:
-        en: The update status for myweb3 is updating.
-        ko: myweb3의 업데이트 상태가 updating이에요.
+        en: myweb3's update hasn't finished yet.
+        ko: myweb3의 업데이트가 아직 끝나지 않았어요.
     - actions:
         - docker service update --image nginx:1.10 myweb3
       unmet: { service: myweb3, image: nginx:1.11 }
       message:
-        en: myweb3 still has 4 tasks on nginx:1.10.
-        ko: myweb3의 태스크 4개가 아직 nginx:1.10 이미지를 써요.
+        en: myweb3 still runs nginx:1.10, not nginx:1.11.
+        ko: myweb3의 이미지가 아직 nginx:1.11이 아니라 nginx:1.10이에요.
   expects:
     - at: start
       run: docker service update -q --image nginx:1.11 myweb3; docker service inspect -f '{{.UpdateStatus.State}}' myweb3
@@ -135,8 +135,8 @@ no-gap:
         - docker service update --image demo/web:1.1 solo
       unmet: { service: solo, update-order: start-first }
       message:
-        en: The update order for solo is stop-first.
-        ko: solo의 업데이트 순서가 stop-first예요.
+        en: solo's update order is stop-first, but it should be start-first.
+        ko: solo의 업데이트 순서는 지금 stop-first예요. start-first여야 해요.
   expects:
     - at: start
       run: docker service update -d --update-order start-first --image demo/web:1.1 solo; for i in $(seq 40); do docker service ls -f name=solo --format '{{.Replicas}}'; sleep 0.2; done | uniq
@@ -161,16 +161,16 @@ what-replaces:
         - docker service update -q --container-label-add team=a solo
       unmet: { service: solo, label: team=a }
       message:
-        en: solo has no label team.
-        ko: solo에 라벨 team이 없어요.
+        en: solo doesn't have the label team=a yet.
+        ko: solo에 아직 team=a 라벨이 없어요.
     - actions:
         - docker service update -q --label-add team=a solo
         - docker service update -q --env-add A=1 solo
         - docker service ps solo
       unmet: keeper
       message:
-        en: You haven't answered yet.
-        ko: 아직 답하지 않았어요.
+        en: A question is waiting for your answer.
+        ko: 아직 답하지 않은 질문이 있어요.
   expects:
     - at: start
       run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --label-add team=a solo; n; docker service update -q --update-delay 3s solo; n; docker service update -q --env-add A=1 solo; n

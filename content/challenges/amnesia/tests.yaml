@@ -19,12 +19,12 @@ nearMisses:
       - docker node update --availability active swarm-worker1
     unmet: entries-survive-maintenance
     message:
-      en: They could be gone again after the next maintenance or reboot.
-      ko: 다음에 노드를 점검하거나 재부팅하면 또 사라질 수 있어요.
+      en: The entries could vanish again at the next maintenance or reboot.
+      ko: 다음에 노드를 점검하거나 재부팅하면 글이 또 사라질 수 있어요.
   # This works only until swarm-worker1 is needed and made active again.
   - actions:
       - docker node update --availability drain swarm-worker1
     unmet: entries-survive-maintenance
     message:
-      en: They could be gone again after the next maintenance or reboot.
-      ko: 다음에 노드를 점검하거나 재부팅하면 또 사라질 수 있어요.
+      en: The entries could vanish again at the next maintenance or reboot.
+      ko: 다음에 노드를 점검하거나 재부팅하면 글이 또 사라질 수 있어요.
