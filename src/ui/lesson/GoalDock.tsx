@@ -22,19 +22,23 @@ interface Props {
   checks: Readonly<Record<string, readonly string[]>>;
   /** Shown until the page has its lesson. */
   firstGoal: string;
+  /** That of the goals, which may not be the interface's. */
+  language: string;
 }
 
 /**
  * The bar below a lesson's text. It has one line of the goal and the first check that fails, and opens to show both in
  * full. Once the goal is met, it has the way forward instead.
  */
-function GoalDock({ locale, checks, firstGoal }: Props): JSX.Element {
+function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const t = commonWords[locale];
   const page = useContext(LabContext);
   const runner = page?.lesson;
   const step = runner?.shownStep ?? '';
   for (const [id, words] of Object.entries(checks)) page?.checkTexts.set(id, words);
-  const goal = richText(runner?.lesson.steps[runner.indexOf(step)]?.goal[locale] ?? firstGoal);
+  const goal = (
+    <bdi lang={language}>{richText(runner?.lesson.steps[runner.indexOf(step)]?.goal[locale] ?? firstGoal)}</bdi>
+  );
   const rows = checksOf(page, step, checks[step]);
   const failing = rows.find(({ isMet }) => !isMet);
   const way = useWayForward();

@@ -25,7 +25,7 @@ export const blockOf = (button: HTMLElement): HTMLElement => button.closest('.re
 
 /** The goal, which stands for the text above it, and what follows it in a solved step. */
 export function partsToRead(): HTMLElement[] {
-  const ending = isAtEnding() ? ', .recap, .ending > :first-child' : '';
+  const ending = isAtEnding() ? ', .recap, .ending > :is(:first-child, .recall)' : '';
   const parts = `.step[data-now] :is(.goal, .verdicts, .afterwards, .recap)${ending}`;
   return [...document.querySelectorAll<HTMLElement>(parts)];
 }
@@ -67,6 +67,15 @@ export function reveal(element: HTMLElement): void {
   const [view, { top, bottom }] = [column.getBoundingClientRect(), element.getBoundingClientRect()];
   scrollText(column, Math.min(top - margin - view.top, Math.max(0, bottom + margin - view.bottom)));
   continueAt(element);
+}
+
+/** Scrolls one screenful toward an element that is further away than that. Returns false if it's nearer. */
+export function pageToward(element: HTMLElement): boolean {
+  const column = textColumn()!;
+  const view = column.getBoundingClientRect();
+  const isFar = element.getBoundingClientRect().bottom + margin - view.bottom > view.height;
+  if (isFar) scrollText(column, view.height - overlap);
+  return isFar;
 }
 
 /** Shows the next of the parts that are still unread, without passing any text that hasn't been in view. */

@@ -8,6 +8,7 @@ import {
   isAtEnding,
   isExplanation,
   noteSeen,
+  pageToward,
   partsToRead,
   readOn,
   reveal,
@@ -76,6 +77,7 @@ function toCommand({ timeline }: LabPage, runner: LessonRunner): WayForward | un
   const block = button && blockOf(button);
   if (!block || block.dataset['seen']) return undefined;
   const go = (): void => {
+    if (pageToward(block)) return;
     block.dataset['seen'] = 'all';
     reveal(block);
     // The text doesn't move if the command is already in view.

@@ -27,7 +27,7 @@ test(
     await expect(lookBack).toBeHidden();
     await setDay(page, '2027-01-14');
     await page.goto('/ko/node-failure/');
-    await expect(lookBack).toContainText(recallWords.ko.lookBack);
+    await lookBack.getByText(recallWords.ko.lookBack).click();
     await lookBack.getByText(recallWords.ko.showAnswer).click();
     await expect(lookBack.getByText((await readLesson('self-healing')).review!.answer.ko)).toBeVisible();
     await lookBack.getByText(recallWords.ko.show).first().click();

@@ -25,13 +25,13 @@ test('one button leads past the command that is left and the explanation, then t
 
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
   await expect(button).toHaveText(en.forward.command);
-  await expect(page.locator('.work .btn.primary:visible')).toHaveCount(1);
+  await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
   await expect(page.getByRole('button', { name: /^Next/ })).toHaveCount(0);
   await button.click();
   await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeFocused();
   await expect(button).toHaveText(en.forward.explanation);
   await button.dblclick();
-  await expect(page.locator('[data-step="replicated"] > .afterwards')).toBeFocused();
+  await expect(page.locator('[data-step="replicated"] > .afterwards > :first-child')).toBeInViewport({ ratio: 0.99 });
   await readToEnd(page);
   await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();
   await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}`);
