@@ -22,6 +22,7 @@ function draw(text: string): JSX.Element | string {
   if (!isLong(text)) return <span class="w">{text}</span>;
   if (text.includes(' ')) return <span class="pair">{text.split(/( )/).map(draw)}</span>;
   return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
     <span class="w long" tabIndex={0}>
       {text}
     </span>

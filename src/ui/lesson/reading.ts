@@ -88,6 +88,9 @@ export function readOn(unread: readonly HTMLElement[]): void {
   const [toPart, screenful] = [part.getBoundingClientRect().top - margin - view.top, view.height - overlap];
   if (isAboveGoal) scrollText(column, Math.min(toPart, screenful));
   else scrollText(column, isBegun ? Math.max(toPart, screenful) : toPart);
+  // A verdict and the explanation below it are shown as one.
+  if (!isAboveGoal || toPart <= screenful)
+    for (const each of unread.filter(isExplanation)) each.dataset['seen'] ??= 'start';
   // While the learner pages through a long part, the focus stays on the button.
   if (!isBegun || !document.activeElement?.closest('.dock, .step-choice')) continueAt(part);
 }
