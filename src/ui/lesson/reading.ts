@@ -25,7 +25,7 @@ export const blockOf = (button: HTMLElement): HTMLElement => button.closest('.re
 
 /** The goal, which stands for the text above it, and what follows it in a solved step. */
 export function partsToRead(): HTMLElement[] {
-  const ending = isAtEnding() ? ', .recap, .ending > :first-child' : '';
+  const ending = isAtEnding() ? ', .recap, .ending > :is(:first-child, .recall)' : '';
   const parts = `.step[data-now] :is(.goal, .verdicts, .afterwards, .recap)${ending}`;
   return [...document.querySelectorAll<HTMLElement>(parts)];
 }
@@ -69,6 +69,15 @@ export function reveal(element: HTMLElement): void {
   continueAt(element);
 }
 
+/** Scrolls one screenful toward an element that is further away than that. Returns false if it's nearer. */
+export function pageToward(element: HTMLElement): boolean {
+  const column = textColumn()!;
+  const view = column.getBoundingClientRect();
+  const isFar = element.getBoundingClientRect().bottom + margin - view.bottom > view.height;
+  if (isFar) scrollText(column, view.height - overlap);
+  return isFar;
+}
+
 /** Shows the next of the parts that are still unread, without passing any text that hasn't been in view. */
 export function readOn(unread: readonly HTMLElement[]): void {
   const column = textColumn()!;
@@ -79,6 +88,9 @@ export function readOn(unread: readonly HTMLElement[]): void {
   const [toPart, screenful] = [part.getBoundingClientRect().top - margin - view.top, view.height - overlap];
   if (isAboveGoal) scrollText(column, Math.min(toPart, screenful));
   else scrollText(column, isBegun ? Math.max(toPart, screenful) : toPart);
+  // A verdict and the explanation below it are shown as one.
+  if (!isAboveGoal || toPart <= screenful)
+    for (const each of unread.filter(isExplanation)) each.dataset['seen'] ??= 'start';
   // While the learner pages through a long part, the focus stays on the button.
   if (!isBegun || !document.activeElement?.closest('.dock, .step-choice')) continueAt(part);
 }
