@@ -1,6 +1,6 @@
 /*
  * `node bench/reload.ts`: the CPU time of the page's main thread for reloading a lesson with a saved lab, compared with
- * reloading it without one. Other programs on the machine hardly affect CPU time.
+ * reloading it without one: at the first step, whose cluster is empty, and at the last, which the page has to prepare.
  *
  *   --site FOLDER  measures another build instead of dist/
  *   --runs 9       takes medians of 9 runs instead of 5
@@ -78,7 +78,11 @@ const createShop = (page: Page): Promise<void> =>
   type(page, manager, 'docker service create --name shop --replicas 3 -p 8080:80 demo/web:1.0');
 
 const labs: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
-  'no saved lab': isLive,
+  'no saved lab, first step': isLive,
+  'no saved lab, last step': async (page) => {
+    await page.evaluate((step) => document.labPage!.lesson!.goTo(step), lesson.steps.at(-1)!.id);
+    await isLive(page);
+  },
   'the whole lesson': solveLesson,
   'two minutes of scrolling output': async (page) => {
     await createShop(page);
@@ -129,9 +133,11 @@ try {
   }
   for (let run = 0; run < Number(values.runs); run++)
     for (const { page, times } of measured) times.push(await reload(page));
-  const least = median(measured[0]!.times);
-  for (const { name, times } of measured)
-    console.log(`${name}: ${median(times).toFixed(0)} ms, ${(median(times) / least).toFixed(2)}×`);
+  const medians = measured.map(({ times }) => median(times));
+  for (const [i, time] of medians.entries()) {
+    const [first, last] = medians.map((other) => (time / other).toFixed(2));
+    console.log(`${measured[i]!.name}: ${time.toFixed(0)} ms, ${first}× the first step and ${last}× the last`);
+  }
 } finally {
   await browser.close();
   site.close();

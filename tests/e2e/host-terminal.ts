@@ -19,14 +19,22 @@ export class HostTerminal {
     this.screen = page.locator(`.screen[data-host="${host}"]`);
   }
 
-  /** The rows of the screen, without the spaces at their ends. */
-  async rows(): Promise<string[]> {
+  async #rawRows(): Promise<string[]> {
     const texts = await this.screen.locator('.xterm-rows > div').allTextContents();
-    return texts.map((text) => text.replaceAll('\u00a0', ' ').trimEnd());
+    return texts.map((text) => text.replaceAll('\u00a0', ' '));
   }
 
+  /** The rows of the screen, without the spaces at their ends. */
+  async rows(): Promise<string[]> {
+    return (await this.#rawRows()).map((row) => row.trimEnd());
+  }
+
+  /** The text of the screen. A row that has wrapped between words ends with a space, and is joined with the next. */
   async text(): Promise<string> {
-    return (await this.rows()).join('\n');
+    return (await this.#rawRows())
+      .join('\n')
+      .replaceAll(/(?<=\S +)\n(?=\S)/g, '')
+      .replaceAll(/ +$/gm, '');
   }
 
   /** The last row with text. */
@@ -106,7 +114,7 @@ export class HostTerminal {
   async output(line: string): Promise<string> {
     await this.clear();
     await this.run(line);
-    const rows = (await this.rows()).filter((row) => row !== '');
+    const rows = (await this.text()).split('\n').filter((row) => row !== '');
     const typed = (this.prompt + line).replace(/\s/g, '');
     let below = 1;
     while (below < rows.length && rows.slice(0, below).join('').replace(/\s/g, '').length < typed.length) below++;

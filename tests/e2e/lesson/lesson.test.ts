@@ -58,7 +58,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await manager.run('docker service ps global_web');
   await finish(page, 'global');
 
-  const told = (await manager.output('docker swarm join-token worker')).replaceAll('\n', ' ');
+  const told = await manager.output('docker swarm join-token worker');
   const join = /docker swarm join --token SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25} 192\.168\.99\.101:2377/.exec(told);
   expect(join).not.toBeNull();
   const spare = new HostTerminal(page, 'swarm-worker3');

@@ -54,7 +54,7 @@ test.describe('in Korean', () => {
   test('the first swarm, done by typing', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'first-swarm', language);
     const told = await manager.output('docker swarm init --advertise-addr 192.168.99.101');
-    const join = /docker swarm join --token \S+ 192\.168\.99\.101:2377/.exec(told.replaceAll('\n', ' '))?.[0];
+    const join = /docker swarm join --token \S+ 192\.168\.99\.101:2377/.exec(told.replace(/\n(?=\S)/g, ''))?.[0];
     expect(join).toBeDefined();
     await finish(page, 'init', language);
     // Opening the next step does not solve it.

@@ -39,7 +39,7 @@ test('after one visit, the whole course works without the server', async ({ page
   const built = globSync('{_astro/*.{js,css},search/en.json,en/**/index.html}', { cwd: 'dist' });
   expect(built.length).toBeGreaterThan(400);
   expect(built.filter((file) => !stored.has(folder + file.replace(/index\.html$/, '')))).toEqual([]);
-  expect([...stored].filter((path) => /\/ko[/.]|tools\.js/.test(path))).toEqual([]);
+  expect([...stored].filter((path) => /\/ko(\/|\.json)|tools\.js/.test(path))).toEqual([]);
 
   // This page and its worker were loaded before there was a service worker.
   expect(await manager.output('echo a b | awk "{ print \\$2 }" | docker secret create s - | wc -c')).toBe('26');

@@ -23,7 +23,13 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
     if (!page.isOpen) return;
     void import('./screens.ts').then(({ showScreen }) => frame.current && setScreen(showScreen(page, frame.current)));
   }, [page]);
-  useEffect(() => screen && startScrolling(frame.current!, screen.terminal), [screen]);
+  // Scrolling redraws the terminal as it starts, which can wait until somebody sees it.
+  const wasShown = useRef(false);
+  const isNeeded = (wasShown.current ||= !hidden);
+  useEffect(
+    () => (screen && isNeeded ? startScrolling(frame.current!, screen.terminal) : undefined),
+    [screen, isNeeded],
+  );
   return (
     <>
       {/* No ARIA role describes the keys of a terminal. */}
