@@ -9,7 +9,7 @@ const restAfterDrawing = 8;
 /** Milliseconds that fit into a frame. */
 const quickFrame = 12;
 
-/** The view that the page draws. It changes at most once a frame, and not during a replay. */
+/** The view that the page draws. It changes at most once a frame, and not during a replay or a step's setup. */
 export class DrawnView {
   /** The colours of the services. */
   palette = createPalette();
@@ -40,7 +40,9 @@ export class DrawnView {
   /** The view that waits to be drawn, if there is one. */
   #next(): View | undefined {
     const { phase, run } = this.#lab;
-    return phase.is === 'replaying' || run?.view === this.#view.peek() ? undefined : run?.view;
+    const drawn = this.#view.peek();
+    const isOnTheWay = phase.is === 'replaying' || (phase.is === 'preparing' && drawn !== undefined);
+    return isOnTheWay || run?.view === drawn ? undefined : run?.view;
   }
 
   #drawSoon(): void {
