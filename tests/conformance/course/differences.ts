@@ -86,18 +86,10 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   'rolling-updates': [
     {
       steps: ['no-gap'],
-      matching: /seq 7\)/,
+      matching: /background\.log$/,
       reason: {
-        en: 'The new task had not started yet when the sample requests ended, so the old version answered all of them.',
-        ko: '예시 요청이 끝날 때까지 새 태스크가 시작되지 않아서, 모두 이전 버전이 응답했어요.',
-      },
-    },
-    {
-      steps: ['no-gap'],
-      matching: /curl -sS -m 2|background\.log$/,
-      reason: {
-        en: 'Some requests timed out in the slow virtual machine, even around the start-first update. So the recording shows the gap of stop-first, but does not prove that start-first has none.',
-        ko: '느린 가상 머신에서는 start-first 업데이트 전후에도 시간 초과로 끝난 요청이 있었어요. 그래서 stop-first의 공백은 확인했지만, start-first에 공백이 없다는 것까지는 확인하지 못했어요.',
+        en: 'Besides the refused connections, some requests timed out or were reset in the slow virtual machine. So the recording shows the gap of stop-first, but does not prove that start-first has none.',
+        ko: '느린 가상 머신에서는 연결 거부 외에도 시간 초과나 연결 끊김으로 끝난 요청이 있었어요. 그래서 stop-first의 공백은 확인했지만, start-first에 공백이 없다는 것까지는 확인하지 못했어요.',
       },
     },
   ],
@@ -119,6 +111,14 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       reason: {
         en: 'The history of the rolled-back release differs in one stopped task, which has the old image on the real swarm and the broken one in the emulator.',
         ko: '롤백된 배포의 이력에서 종료된 태스크 하나가 달라요. 실제 스웜에서는 이전 이미지이고, 에뮬레이터에서는 문제가 있는 이미지예요.',
+      },
+    },
+    {
+      steps: ['falls-ill'],
+      matching: /docker events/,
+      reason: {
+        en: 'The real swarm started the broken version once more before the rollback replaced it, so two containers were reported as unhealthy instead of one.',
+        ko: '실제 스웜은 롤백으로 교체하기 전에 문제가 있는 버전을 한 번 더 띄웠어요. 그래서 unhealthy로 보고된 컨테이너가 1개가 아니라 2개예요.',
       },
     },
   ],
