@@ -60,6 +60,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { bye: sorry }
+      - { bye: closed }
     checks:
       - { file: /usr/share/nginx/html/index.html, service: site, contains: bye }
       - { service: site, running: all }

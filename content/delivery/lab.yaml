@@ -98,6 +98,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { e52d: 7c4a }
+      - { e52d: b90f }
     setup:
       - file: /root/Dockerfile
         host: builder

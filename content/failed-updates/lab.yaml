@@ -91,6 +91,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { demo/web:3.0: demo/web:1.9, demo/web:1.1: demo/web:1.0 }
+      - { demo/web:3.0: demo/web:4.0 }
     setup:
       - docker service update -d --image demo/web:3.0 web
       - until: { all: [{ tasks: web, image: demo/web:3.0, slots: 3, running: 0 }] }

@@ -28,6 +28,10 @@ steps:
         columns: [ID, HOSTNAME, STATUS, MANAGER STATUS]
 
   first-service:
+    review: true
+    variants:
+      - { web: site, demo/web:1.0: demo/web:1.1, 3: 2, three: two, 8080: 8000 }
+      - { web: shop, demo/web:1.0: nginx, 3: 5, three: five, 8080: 9000 }
     checks:
       - { service: web, running: 3, publish: 8080:80 }
     outputs:

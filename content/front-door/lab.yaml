@@ -121,6 +121,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { docs: manual, docs.lab.test: docs.lab.test }
+      - { docs: wiki, docs.lab.test: docs.lab.test }
     setup:
       - visitors: off
       - docker service create -d --name docs --hostname docs --network edge demo/web:1.0

@@ -75,6 +75,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { shop: store, 2: 3, two: three, both: all three }
+      - { shop: forum, 2: 4, two: four, both: all four }
     setup:
       - visitors: off
       - docker service create -d --name shop --replicas 2 demo/web:1.0

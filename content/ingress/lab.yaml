@@ -54,6 +54,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { shop: forum, 쇼핑몰: 게시판, 8000: 9000 }
+      - { shop: store, 8000: 8500 }
     setup:
       - visitors: off
     checks:

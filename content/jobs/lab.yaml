@@ -49,6 +49,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { load: import, 4: 6, four: six, 네 번: 여섯 번 }
+      - { load: copy, 4: 3, four: three, 네 번: 세 번 }
     checks:
       - { service: load, completed: 4 }
       - id: more-than-one

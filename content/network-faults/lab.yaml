@@ -90,6 +90,8 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { swarm-worker2: swarm-worker1 }
     setup:
       - host: swarm-worker2
         run: iptables -A INPUT -p udp --dport 7946 -j DROP; iptables -A INPUT -p tcp --dport 7946 -j DROP

@@ -79,6 +79,8 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { swarm-worker1: swarm-worker2 }
     checks:
       - id: swarm-worker1-drained
         seen: { node: swarm-worker1, idle: true, availability: drain }

@@ -93,6 +93,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { mail: email, zone: region, b: east }
+      - { mail: mailer, no mail: no mail, zone: tier, b: gold }
     setup:
       - docker service create -d --name mail --constraint node.labels.zone==b nginx
       - until: { tasks: mail, pending: true }

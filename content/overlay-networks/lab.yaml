@@ -71,6 +71,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { backend: private, store: sessions }
+      - { backend: internal, store: queue }
     checks:
       - { network: backend, driver: overlay }
       - { service: app, network: backend }

@@ -92,6 +92,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { report: backup, 4: 2, four: two, r1: r2, r2: r1, swarm-worker2: swarm-worker1 }
+      - { report: render, 4: 5, four: five }
     checks:
       - { service: report, running: 4, constraint: node.labels.rack==r1 }
     solution:

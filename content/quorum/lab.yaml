@@ -128,6 +128,8 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { swarm-manager3: swarm-manager, swarm-manager: swarm-manager3 }
     # The previous step accepts any three managers.
     setup:
       - host: swarm-manager2

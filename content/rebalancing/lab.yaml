@@ -72,6 +72,8 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { swarm-worker2: swarm-worker1 }
     setup:
       - docker node update --availability drain swarm-worker2
       - until: { tasks: web, node: swarm-worker2, running: 0 }

@@ -71,6 +71,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { nginx:1.25: nginx:1.26, 5: 3, five: three }
+      - { nginx:1.25: nginx:alpine, 5: 10, five: ten }
     setup:
       - visitors: off
     checks:

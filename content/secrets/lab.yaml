@@ -84,6 +84,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { api_key: payment_key, app: checkout }
+      - { api_key: gateway_token, app: store }
     checks:
       - { secret: api_key }
       - { service: app, secret: api_key, stable-for: 5s }

@@ -70,6 +70,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { flaky: cart, 20: 45 }
+      - { flaky: search, 20: 30 }
     setup:
       - docker service create -d --name flaky demo/web:2.0-crash
     checks:

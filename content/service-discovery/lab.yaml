@@ -48,6 +48,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { shop: cart }
+      - { shop: search }
     checks:
       - { service: shop, running: 2 }
       - { requests: shop, from: client, answered-by: 2 }

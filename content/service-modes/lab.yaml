@@ -77,6 +77,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { agent: monitor, api: orders, 5: 4, five: four }
+      - { agent: probe, api: search, 5: 6, five: six }
     checks:
       - { service: agent, mode: global }
       - { tasks: agent, per-active-node: 1 }

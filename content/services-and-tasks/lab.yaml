@@ -60,6 +60,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { shop: store, '1.25': '1.27', 3: 2, three: two, 8080: 8090 }
+      - { shop: forum, 쇼핑몰: 게시판, 3: 4, three: four, 8080: 9000 }
     checks:
       - { service: shop, running: 3, image: nginx:1.25, publish: 8080:80 }
     solution:

@@ -62,6 +62,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { notes: drafts, 메모: 초안 }
+      - { notes: bookmarks, 메모: 북마크 }
     checks:
       - { service: notes_redis, stack: notes, volume: notes_data, target: /data, pinned: true }
     solution:

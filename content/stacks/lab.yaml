@@ -90,6 +90,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { blog: wiki, 블로그: 위키, 2: 3, two: three }
+      - { blog: forum, 블로그: 게시판, 2: 4, two: four }
     checks:
       - { service: blog_web, stack: blog, running: 2, image: nginx }
     solution:

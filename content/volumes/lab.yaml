@@ -59,6 +59,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { cache: cart, cachedata: cartdata, swarm-worker1: swarm-worker2 }
+      - { cache: queue, cachedata: queuedata }
     checks:
       - { service: cache, volume: cachedata, target: /data, pinned: true }
       - { tasks: cache, node: swarm-worker1, running: 1 }

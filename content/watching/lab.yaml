@@ -74,6 +74,9 @@ steps:
 
   on-your-own:
     own: true
+    variants:
+      - { audit: tracker, swarm-worker2: swarm-worker1 }
+      - { audit: metrics }
     setup:
       - docker service create -d --name audit --constraint node.hostname==swarm-worker2 -e MEGABYTES=20 demo/chatty:1
       - until: { service: audit, running: 1 }

@@ -2,6 +2,7 @@ import { advanceTo } from '../lab/index.ts';
 import { StepLabs } from '../lessons/run/checkpoints.ts';
 import { prove, type Problem } from '../lessons/formats/exercise/prove.ts';
 import type { LabWork } from '../lessons/run/local-lab.ts';
+import { reviewedStep, reviewTasks } from '../lessons/model/review-task.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
 import type { Folder } from './folder.ts';
 import { openYaml } from './lab/lab-file.ts';
@@ -12,7 +13,8 @@ import { textFilesIn } from './text/translations.ts';
 import type { Path, YamlFile } from './yaml-file.ts';
 
 /**
- * Works through a lesson, or a challenge as one, as a learner would. Then runs its tests and outputs.
+ * Works through a lesson, or a challenge as one, as a learner would. Then runs its tests and outputs, and solves
+ * the variants of its review task.
  * @throws CourseError if a set-up or a test fails, or a step is solved on arrival or not by its solution
  */
 export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void> {
@@ -34,7 +36,19 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<void>
   for (const step of lesson.steps)
     for (const failure of await finish(testStep(lesson, step, labs)))
       report(...placeOf(failure, lesson, step), failure.message);
+  for (const { path, message } of await proveVariants(lesson)) report('lab.yaml', path, message);
   mistakes.throwIfAny();
+}
+
+/** The problems of the variants of a lesson's review task. */
+export async function proveVariants(lesson: Lesson): Promise<{ path: Path; message: string }[]> {
+  const step = reviewedStep(lesson);
+  if (!step?.variants) return [];
+  const problems = [];
+  for (const [i, task] of reviewTasks(lesson).entries())
+    for (const problem of await finish(prove({ lesson: task, run: [] })))
+      problems.push({ path: ['steps', step.id, 'variants', i], message: explain(problem, task).message });
+  return problems;
 }
 
 /** Runs work on labs to its end. It pauses wherever the emulator has to load a part of its code. */

@@ -8,6 +8,7 @@ import type { StepText } from './text/lesson-text.ts';
 import type { MdxFile } from './text/mdx-file.ts';
 import { GoalWords, inAllLanguages, mergeQuestion, requireSameIds } from './text/merge.ts';
 import { mapLanguages, optionalText, type Translations } from './text/translations.ts';
+import { readVariants } from './variants.ts';
 
 /** A step as its text and `lab.yaml` define it together. */
 export interface StepSource {
@@ -47,7 +48,7 @@ export function mergeStep(texts: Translations<StepText>, entry: StepEntry, conte
     id,
     ...(entry.was !== undefined && { was: entry.was }),
     ...(entry.own && { own: true }),
-    ...(entry.review === false && { review: false }),
+    ...(entry.review !== undefined && { review: entry.review }),
     ...(entry.unaided && { unaided: true }),
     ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),
@@ -63,7 +64,9 @@ export function mergeStep(texts: Translations<StepText>, entry: StepEntry, conte
   if (data.solution.length === 0 && !entry.solution && data.checks.some(([name]) => name !== 'ask'))
     lab.yaml.report(path, `The text of the step "${id}" has no commands, so add its "solution" here.`);
   const checksById = new Map(checks.flatMap((check) => (check.id === undefined ? [] : [[check.id, check.call]])));
-  return { data, checksById };
+  const text = languages.flatMap((language) => texts[language].document.body);
+  const variants = entry.variants && readVariants(entry.variants, data, text, lab.yaml);
+  return { data: { ...data, ...(variants && { variants }) }, checksById };
 }
 
 /** The commands before `<Afterwards>`, which are the step's solution unless `lab.yaml` gives another. */

@@ -8,6 +8,6 @@ export const lessons = [...course.lessons, ...course.guides].map((lesson) => ({
 }));
 
 /** Defines a suite for each lesson and guide. It's tagged with the lesson's ID, so that `npm test -- ID` runs it. */
-export function describeLessons(define: (each: (typeof lessons)[number]) => void): void {
-  for (const each of lessons) describe(each.lesson.id, { tags: each.lesson.id }, () => define(each));
+export function describeLessons(define: (each: (typeof lessons)[number]) => void, only = lessons): void {
+  for (const each of only) describe(each.lesson.id, { tags: each.lesson.id }, () => define(each));
 }

@@ -94,7 +94,13 @@ const step = z.strictObject({
   review: z
     .boolean()
     .optional()
-    .describe("The review page repeats a lesson's last `own` step, unless this is `false`."),
+    .describe("Whether it can be the lesson's [review task](#review-tasks). By default, an `own` step can."),
+  variants: z
+    .array(z.record(z.string().min(1), z.union([z.string().min(1), z.number()], 'must be a word or a number.')))
+    .min(1)
+    .max(5)
+    .optional()
+    .describe('Other names and numbers for its [review task](#review-tasks), such as `{ shop: forum, 8000: 9000 }`.'),
   unaided: z.boolean().optional().describe('Turns off hints, and the advice after a failed command.'),
   introduces: z
     .array(z.enum(controlNames))

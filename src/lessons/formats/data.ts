@@ -4,7 +4,7 @@ import type { CheckCall } from '../checks/call.ts';
 import { makeCheck } from '../checks/make.ts';
 import type { Predicate } from '../predicates/predicate.ts';
 import type { Question } from '../model/question.ts';
-import type { Action, Lesson, OutputSource, RemovedStep, Step, Wait } from '../model/schema.ts';
+import type { Action, Lesson, OutputSource, RemovedStep, Step, Variant, Wait } from '../model/schema.ts';
 
 /*
  * Lessons and challenges as JSON, which is what `src/course` makes of their folders and what pages load. Test data
@@ -26,12 +26,15 @@ export interface OutputData extends Omit<OutputSource, 'keep' | 'mark'> {
 
 type TestData = 'alternatives' | 'nearMisses' | 'expects';
 
-export interface StepData extends Omit<Step, 'setup' | 'checks' | 'solution' | 'predictions' | 'outputs' | TestData> {
+type BuiltParts = 'setup' | 'checks' | 'solution' | 'predictions' | 'outputs' | 'variants';
+
+export interface StepData extends Omit<Step, BuiltParts | TestData> {
   readonly setup?: readonly ActionData[];
   readonly checks: readonly CheckCall[];
   readonly solution: readonly ActionData[];
   readonly predictions?: Readonly<Record<string, QuestionData>>;
   readonly outputs?: Readonly<Record<string, OutputData>>;
+  readonly variants?: readonly Variant<StepData>[];
 }
 
 export interface RemovedStepData extends Omit<RemovedStep, 'checks'> {
@@ -113,7 +116,7 @@ export class LessonBuilder {
     return makeCheck(call, this.#library);
   }
 
-  #step({ setup, checks, solution, predictions, outputs, ...rest }: StepData): Step {
+  #step({ setup, checks, solution, predictions, outputs, variants, ...rest }: StepData): Step {
     return {
       ...rest,
       ...(setup && { setup: this.actions(setup) }),
@@ -121,6 +124,7 @@ export class LessonBuilder {
       solution: this.actions(solution),
       ...(predictions && { predictions: mapValues(predictions, (each, id) => this.#question(id, each)) }),
       ...(outputs && { outputs: mapValues(outputs, outputSource) }),
+      ...(variants && { variants: variants.map(({ words, step }) => ({ words, step: this.#step(step) })) }),
     };
   }
 

@@ -1,16 +1,18 @@
 import { asCommand } from './actions.ts';
 import type { Lesson, Step } from './schema.ts';
 
-/** The step that a learner repeats to review a lesson: the last one that they solve alone, in the terminal. */
+/** The step that a learner repeats to review a lesson: by default the last one that they solve alone, in the terminal. */
 export const reviewedStep = (lesson: Lesson): Step | undefined =>
   lesson.steps.findLast(
-    ({ own, review, solution }) => own && review !== false && solution.some((action) => asCommand(lesson, action)),
+    ({ own, review = own, solution }) => review && solution.some((action) => asCommand(lesson, action)),
   );
 
-/** A lesson's review task, as a lesson of one step. Undefined if the lesson has none. */
-export function reviewTask(lesson: Lesson): Lesson | undefined {
-  const step = reviewedStep(lesson);
-  if (!step) return undefined;
+/** A lesson's review task in each of its variants, as lessons of one step. Empty if the lesson has none. */
+export function reviewTasks(lesson: Lesson): Lesson[] {
+  const reviewed = reviewedStep(lesson);
+  if (!reviewed) return [];
   const { steps, revisions: _revisions, removed: _removed, ...rest } = lesson;
-  return { ...rest, kind: 'review', prepared: steps.slice(0, steps.indexOf(step)), steps: [step] };
+  const prepared = steps.slice(0, steps.indexOf(reviewed));
+  const variants = reviewed.variants?.map(({ step }) => step) ?? [reviewed];
+  return variants.map((step) => ({ ...rest, kind: 'review', prepared, steps: [step] }));
 }

@@ -2,6 +2,7 @@ import type { Input, OwnRegistries, Topology } from '../../lab/index.ts';
 import type { Control } from './controls.ts';
 import type { Predicate } from '../predicates/predicate.ts';
 import type { Question } from './question.ts';
+import type { Replacements } from './replacements.ts';
 import type { StartName } from './starts.ts';
 import type { Text } from './text.ts';
 
@@ -67,8 +68,10 @@ export interface Step {
   readonly was?: string;
   /** Whether the learner solves the step alone, at the end of a lesson: its text contains no commands. */
   readonly own?: true;
-  /** Keeps an `own` step off the review page, because it makes no sense without the steps before it. */
-  readonly review?: false;
+  /** Whether it can be the lesson's review task. By default, an `own` step can. */
+  readonly review?: boolean;
+  /** What the review page sets in turn, instead of the step itself. */
+  readonly variants?: readonly Variant[];
   /** The controls that appear with this step. Earlier steps of the course hide them. */
   readonly introduces?: readonly Control[];
   readonly title: Text;
@@ -92,6 +95,13 @@ export interface Step {
   readonly outputs?: Readonly<Record<string, OutputSource>>;
 }
 
+/** A step with other names and numbers. */
+export interface Variant<VariedStep = Step> {
+  /** They're already replaced in `step`, but not in the lesson's text. */
+  readonly words: Replacements;
+  readonly step: VariedStep;
+}
+
 /** A step that only earlier revisions of its lesson have. */
 export interface RemovedStep extends Pick<Step, 'id' | 'title' | 'checks'> {
   /** The current step at which embeds, plans and learners who had reached it continue. */
@@ -112,7 +122,7 @@ export interface Lesson {
   readonly minutes: number;
   /** The final lesson of the course, which may take longer than the others. */
   readonly capstone?: true;
-  /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTask`. */
+  /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTasks`. */
   readonly kind?: 'challenge' | 'guide' | 'review' | 'incident';
   readonly start: StartName | Topology;
   /** Images and logins of registries, besides the public images that every lab has. */

@@ -49,17 +49,22 @@ export function* solve(lesson: Lesson, step: Step, view: View, actions = step.so
   return yield { type: 'settle' };
 }
 
+/** Solves the steps that come before a review task. They get no marks, so the timeline doesn't offer them. */
+export function* solvePrepared(lesson: Lesson, view: View): Walkthrough<View> {
+  let now = view;
+  for (const step of lesson.prepared ?? []) {
+    yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, now);
+    now = yield* solve(lesson, step, yield { type: 'begin', step });
+  }
+  return now;
+}
+
 /**
  * Brings a new lab to the beginning of a step: performs the lesson's set-up, then begins and solves each earlier step.
  * @throws Error when the lesson has no such step
  */
 export function* walkthroughTo(lesson: Lesson, stepId: string, view: View): Walkthrough<View> {
-  let now = yield* perform(lesson, lesson.setup ?? [], 'setup', view);
-  for (const step of lesson.prepared ?? []) {
-    // These steps get no marks, so the timeline doesn't offer them.
-    yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, now);
-    now = yield* solve(lesson, step, yield { type: 'begin', step });
-  }
+  let now = yield* solvePrepared(lesson, yield* perform(lesson, lesson.setup ?? [], 'setup', view));
   for (const step of lesson.steps) {
     now = yield* begin(lesson, step, now);
     if (step.id === stepId) return now;

@@ -47,7 +47,7 @@ export async function boot(): Promise<void> {
 
 async function loadReview(name: string): Promise<PageLesson | undefined> {
   const [lesson, { reviewLab }] = await Promise.all([loadFromCourse(name), import('./review-lab.ts')]);
-  return lesson && reviewLab(lesson.content);
+  return lesson && reviewLab(lesson.content, firstStep().id);
 }
 
 /** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */

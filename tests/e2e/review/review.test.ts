@@ -4,12 +4,14 @@ import { setDay, test } from '../fixtures.ts';
 import { forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
-test('a finished lesson comes back for review, which leaves the lesson as it was', async ({ page }) => {
+test('a finished lesson comes back for review with other names, which leaves the lesson as it was', async ({
+  page,
+}) => {
   const manager = new HostTerminal(page, 'swarm-manager');
-  const solve = async (): Promise<void> => {
+  const solve = async (everywhere: string, replicated: string, replicas: number): Promise<void> => {
     await manager.expectPrompt();
-    await manager.run('docker service create -d --name agent --mode global nginx');
-    await manager.run('docker service create -d --name api --replicas 5 nginx');
+    await manager.run(`docker service create -d --name ${everywhere} --mode global nginx`);
+    await manager.run(`docker service create -d --name ${replicated} --replicas ${replicas} nginx`);
     await expect(page.locator('.ending')).toBeVisible();
   };
   const progress = () => page.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'));
@@ -17,7 +19,7 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
 
   await setDay(page, '2027-01-13');
   await page.goto('/en/service-modes/#on-your-own');
-  await solve();
+  await solve('agent', 'api', 5);
   await manager.run('echo in the lesson');
   await page.goto('/en/');
   await expect(due).toHaveText('Nothing is due today. Your next review is in 2 days.');
@@ -33,12 +35,16 @@ test('a finished lesson comes back for review, which leaves the lesson as it was
   // As in a lesson, nothing comes after the goal.
   await expect(page.locator('.step > :last-child .goal')).toBeVisible();
   await page.getByRole('button', { name: 'Hint' }).click();
-  await solve();
+  await solve('monitor', 'orders', 4);
   await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');
   await readToEnd(page);
   await expect(forwardButton(page)).toHaveText(review.back);
   await forwardButton(page).click();
   await expect(page.locator('.review-summary')).toContainText("You're done for today.");
+
+  await page.goto('/en/review/service-modes/');
+  await expect(page.locator('.step')).toContainText('it takes six copies');
+  await expect(page.locator('.dock')).toContainText('Create probe and search');
 
   expect(await progress()).toBe(before);
   await page.goto('/en/service-modes/');

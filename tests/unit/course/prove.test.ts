@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DiskFolder } from '../../../src/course/disk-folder.ts';
 import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
 import { proveLesson } from '../../../src/course/prove.ts';
-import { lab, text, writeCourse, type Files } from './sample.ts';
+import { lab, mistakesOf, text, writeCourse, type Files } from './sample.ts';
 
 async function prove(changes: Files): Promise<void> {
   const folder = writeCourse(changes);
@@ -68,4 +68,21 @@ test.each([
 test('the example course has no mistakes', async () => {
   const { lessons } = await loadCourse(new CourseFolder('examples'));
   expect(lessons.map(({ id }) => id)).toEqual(['non-root', 'read-only', 'limits']);
+});
+
+const withVariant = (words: string): Files => ({
+  'scaling/lab.yaml': `${lab}    review: true\n    variants:\n      - { web: shop, 2: 3 }\n      - ${words}\n`,
+});
+
+test('a variant that its solution leaves unsolved is reported at its line', async () => {
+  await expect(prove(withVariant('{ replicas: replica }'))).rejects.toThrow(
+    /^[^\n]*lab\.yaml:13: step "create-2", solution .*unknown flag: --replica/,
+  );
+});
+
+test.each([
+  ['{ wbe: shop }', 'The step "create" has no word "wbe" to replace.'],
+  ['{}', 'Name a word to replace, as in { shop: forum }.'],
+])('the variant %s is a mistake', async (words, message) => {
+  expect(await mistakesOf(withVariant(words))).toEqual([`scaling/lab.yaml:13: ${message}`]);
 });

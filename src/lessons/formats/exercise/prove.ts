@@ -3,7 +3,7 @@ import { localLabFor } from '../../run/outputs.ts';
 import { probeMessages } from '../../predicates/probes.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../model/text.ts';
-import { begin, perform, solve } from '../../run/walkthrough.ts';
+import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
 import type { Exercise } from './index.ts';
 
 const second = 1_000_000;
@@ -67,6 +67,7 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[])
   const setup = lesson.setup ?? [];
   note('setup', setup, yield* lab.run(perform(lesson, setup, 'setup', lab.view)));
   note('run', run, yield* lab.run(perform(lesson, run, 'run', lab.view)));
+  yield* lab.run(solvePrepared(lesson, lab.view));
   for (const [i, step] of lesson.steps.entries()) {
     const place = `steps[${i}]`;
     note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));

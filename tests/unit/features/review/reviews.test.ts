@@ -2,7 +2,7 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { progressKey } from '../../../../src/client/storage/progress-store.ts';
 import { ReviewStore } from '../../../../src/features/review/model/review-store.ts';
 import { exportWork, importWork } from '../../../../src/client/storage/work-file.ts';
-import { reviewTask } from '../../../../src/lessons/model/review-task.ts';
+import { reviewTasks } from '../../../../src/lessons/model/review-task.ts';
 import { browserReviews, currentAgenda } from '../../../../src/features/review/model/reviews.ts';
 import { readLesson } from '../../../content.ts';
 import { newBrowser, restoreBrowser } from '../../client/browser-storage.ts';
@@ -69,11 +69,25 @@ test('reviews are exported, and merged with those of the browser that imports th
   expect(browserReviews().read('jobs').days).toEqual({ '2026-01-01': solved });
 });
 
-test('a review task is the last own step that takes commands, unless its author leaves it out', async () => {
+test('a review task is the last own step that takes commands, unless its author chooses otherwise', async () => {
   const lesson = await readLesson('nodes');
-  const [before, own] = [lesson.steps.slice(0, -1), lesson.steps.at(-1)!];
-  expect(reviewTask(lesson)).toMatchObject({ prepared: before, steps: [own] });
-  expect(reviewTask({ ...lesson, steps: before })).toBeUndefined();
-  expect(reviewTask({ ...lesson, steps: [{ ...own, review: false }] })).toBeUndefined();
-  expect(reviewTask({ ...lesson, steps: [{ ...own, solution: [] }] })).toBeUndefined();
+  const { variants: _variants, ...own } = lesson.steps.at(-1)!;
+  const before = lesson.steps.slice(0, -1);
+  expect(reviewTasks({ ...lesson, steps: [...before, own] })).toMatchObject([{ prepared: before, steps: [own] }]);
+  expect(reviewTasks({ ...lesson, steps: before })).toEqual([]);
+  expect(reviewTasks({ ...lesson, steps: [{ ...own, review: false }] })).toEqual([]);
+  expect(reviewTasks({ ...lesson, steps: [{ ...own, solution: [] }] })).toEqual([]);
+  expect(reviewTasks({ ...lesson, steps: [{ ...before[0]!, review: true }] })).toMatchObject([{ prepared: [] }]);
+});
+
+test('a variant of a review task has other names and numbers in its goal, checks and solution', async () => {
+  const [task] = reviewTasks(await readLesson('self-healing'));
+  expect(task!.steps).toMatchObject([
+    {
+      goal: { en: 'Make `cart` wait 45 seconds before each restart.' },
+      setup: ['docker service create -d --name cart demo/web:2.0-crash'],
+      checks: [{ name: expect.stringMatching(/cart.*45/) }],
+      solution: ['docker service update -d --restart-delay 45s cart'],
+    },
+  ]);
 });
