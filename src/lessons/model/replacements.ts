@@ -45,7 +45,7 @@ export function replaceInText(text: string, words: Replacements): string {
   const found = new RegExp(`(${patterns.join('|')})(\`?)(${anyParticle}?)`, 'g');
   return text.replace(
     found,
-    (_, word: string, backtick: string, after: string) => words[word] + backtick + agreeWith(words[word]!, after),
+    (_, word: string, backtick: string, after: string) => words[word]! + backtick + agreeWith(words[word]!, after),
   );
 }
 
