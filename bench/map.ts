@@ -41,17 +41,17 @@ try {
     await page.locator('.screen').first().click();
     await page.keyboard.type(`${command}\n`);
   };
-  const running = page.locator('.cells .st-running');
   const settled = (): Promise<unknown> =>
     page.waitForFunction(
-      (count) =>
-        document.querySelectorAll('.cell:not(.past) .st-running').length === count && !document.querySelector('.slots'),
+      (count) => {
+        const [web] = Object.values(document.labPage!.drawn.view?.swarm?.services ?? {});
+        return web?.running === count && !document.querySelector('.slots');
+      },
       tasks,
       { timeout: 300_000, polling: 500 },
     );
   await page.locator('.xterm-rows', { hasText: 'root@' }).waitFor();
   await run(`docker service create --detach --name web --replicas ${tasks} nginx:1.25`);
-  await running.first().waitFor({ timeout: 120_000 });
   await settled();
   const ratios: number[] = [];
   for (let round = 0; round < rounds; round++) {

@@ -5,6 +5,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 import { pressInTerminalMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
@@ -290,15 +291,13 @@ test(
 test('on the front page too, a tap before anything has loaded waits', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, /\.js$/);
   await page.goto('/en/', { waitUntil: 'commit' });
-  await page.getByRole('button', { name: 'docker service scale web=9' }).click();
-  await page.getByRole('button', { name: 'Power off swarm-worker1' }).last().click();
-  await page.locator('.map').getByRole('button', { name: 'Unplug swarm-worker2' }).click();
+  const { demo } = homeWords.en;
+  await page.getByRole('button', { name: demo.cut }).click();
+  await page.getByRole('button', { name: demo.openTerminal }).click();
   await release();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.screen.scrollIntoViewIfNeeded();
-  await expect.poll(() => manager.text()).toContain('overall progress');
-  await expect(page.getByRole('button', { name: 'Power on swarm-worker1' }).last()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Plug in swarm-worker2' })).toBeVisible();
+  await expect(page.getByRole('button', { name: demo.turnOn })).toBeVisible();
+  await expect(page.locator('.map').getByRole('region', { name: 'swarm-worker1' })).toContainText('Powered off');
+  await new HostTerminal(page, 'swarm-manager').enter();
   await expect(page.locator('[aria-busy]')).toHaveCount(0);
 });
 

@@ -4,6 +4,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { readLesson } from '../../content.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, forwardButton, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
@@ -123,12 +124,13 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     await page.goto('/en/');
+    await page.getByRole('button', { name: homeWords.en.demo.openTerminal }).click();
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     const tip = page.locator('.notice.tip');
     await manager.run('odkcer ps');
     await expect(tip).toContainText('Did you mean docker?');
-    await manager.start('docker service create --name shop ngnix');
+    await manager.start('docker service create --name blog ngnix');
     await expect(tip).toContainText('Press Ctrl+C');
     await manager.press('Control+c');
     await manager.expectPrompt();

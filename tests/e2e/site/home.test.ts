@@ -35,7 +35,7 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await expect(page.locator('.map .why')).toHaveCount(0);
 
   await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();
-  await expect(page.getByRole('tabpanel', { name: en.browser })).toContainText('web 1.0');
+  await expect(page.frameLocator('.browser iframe').locator('body')).toContainText('web 1.0');
 });
 
 test('with reduced motion, a sentence takes the place of the dots', { tag: '@full' }, async ({ page }) => {

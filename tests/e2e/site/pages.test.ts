@@ -6,6 +6,7 @@ import { parseSync } from 'rolldown/utils';
 import { violations } from '../../axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
@@ -43,6 +44,7 @@ for (const [name, path, language] of [
       await page.goto(`/${language}/${path}`);
       const root = page.locator('html');
       await expect(root).toHaveAttribute('data-theme', 'dark');
+      if (name === 'home') await page.getByRole('button', { name: homeWords[language].demo.openTerminal }).click();
       const terminal = new HostTerminal(page, 'swarm-manager');
       await terminal.enter();
       await terminal.run(
