@@ -25,8 +25,6 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     plugins: [coursePlugin()],
     cwd: root,
     platform: 'browser',
-    // A table of words that spreads others would otherwise stay in scripts that don't use it.
-    treeshake: { moduleSideEffects: [{ test: /[\\/]words[\\/](en|ko)[\\/]/, sideEffects: false }] },
     // Frames get the styles of the site's components from the sheets in styles/.
     moduleTypes: { '.css': 'empty' },
     // The Markdown parser's build for browsers needs a document, which a worker lacks.

@@ -1,3 +1,4 @@
+import { joined } from '../joined.ts';
 import { announcements } from './common/announcements.ts';
 import { browser } from './common/browser.ts';
 import { editor } from './common/editor.ts';
@@ -9,14 +10,4 @@ import { terminal } from './common/terminal.ts';
 import { time } from './common/time.ts';
 
 /** What a page with a lab needs from the start. It is part of the page, so keep rarely used strings out of it. */
-export const common = {
-  ...page,
-  ...map,
-  ...browser,
-  ...editor,
-  ...terminal,
-  ...time,
-  ...keys,
-  ...lesson,
-  ...announcements,
-};
+export const common = /* @__PURE__ */ joined(page, map, browser, editor, terminal, time, keys, lesson, announcements);

@@ -1,3 +1,4 @@
+import { joined } from '../joined.ts';
 import { announcements } from './common/announcements.ts';
 import { browser } from './common/browser.ts';
 import { editor } from './common/editor.ts';
@@ -8,14 +9,4 @@ import { page } from './common/page.ts';
 import { terminal } from './common/terminal.ts';
 import { time } from './common/time.ts';
 
-export const common = {
-  ...page,
-  ...map,
-  ...browser,
-  ...editor,
-  ...terminal,
-  ...time,
-  ...keys,
-  ...lesson,
-  ...announcements,
-};
+export const common = /* @__PURE__ */ joined(page, map, browser, editor, terminal, time, keys, lesson, announcements);
