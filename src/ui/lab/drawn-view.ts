@@ -4,10 +4,14 @@ import type { View } from '../../lab/index.ts';
 import { createPalette } from './map/model/services.ts';
 import { build } from './snapshot.ts';
 
-/** After a slow frame, the page rests this many times as long. With a large swarm it would do nothing but draw. */
-const restAfterDrawing = 8;
 /** Milliseconds that fit into a frame. */
 const quickFrame = 12;
+
+/**
+ * How long the page rests after a frame, in milliseconds. With a large swarm it would otherwise do nothing but draw. On a
+ * busy computer every frame is slow, so long ones get less rest, or the map would miss a whole update.
+ */
+const restAfter = (took: number): number => (took < quickFrame ? 0 : Math.min(8 * took, Math.max(300, took)));
 
 /** The view that the page draws. It changes at most once a frame, and not during a replay or a step's setup. */
 export class DrawnView {
@@ -52,8 +56,7 @@ export class DrawnView {
       this.drawNow();
       // This runs once the frame is on the screen.
       setTimeout(() => {
-        const took = performance.now() - began;
-        const rest = took < quickFrame ? 0 : took * restAfterDrawing;
+        const rest = restAfter(performance.now() - began);
         setTimeout(() => {
           this.#isScheduled = false;
           this.#drawSoon();
