@@ -4,6 +4,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
 import { typeOn } from '../terminal/enter.ts';
+import { branchOf } from './branches.ts';
 import { earlierInWords } from './earlier-lab-words.ts';
 import { undo, undoInWords } from './moment-words.ts';
 
@@ -11,10 +12,12 @@ function targetOf(page: LabPage): { what: string; undo: () => void } | undefined
   const last = page.timeline.undoTarget();
   if (last) return { what: undoInWords(page, last), undo: () => undo(page) };
   const [earlier] = page.timeline.earlierLabs;
-  return earlier && { what: earlierInWords(page, earlier), undo: () => page.lab.switchTo(earlier) };
+  // Once the learner has worked in this lab, going back to the other one would undo all of that as well.
+  if (!earlier || branchOf(page.lab.lines, earlier.lab.lines)) return undefined;
+  return { what: earlierInWords(page, earlier), undo: () => page.lab.switchTo(earlier) };
 }
 
-/** Undoes the last command or action. If there is none, it restores the lab that this one has replaced. */
+/** Undoes the last command or action. If there is none, it restores the lab that this one has just replaced. */
 export function UndoButton({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
   const { phase } = page.lab;

@@ -1,0 +1,24 @@
+import { expect } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { test } from '../fixtures.ts';
+import { goOn } from '../goal-dock.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+test(
+  "in a new step, Undo doesn't bring back a lab that was left behind earlier",
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/first-swarm/');
+    const manager = new HostTerminal(page, 'swarm-manager');
+    const undo = page.locator('.time .undo');
+    await manager.enter();
+    await manager.run('echo mistake');
+    await undo.click();
+    await expect(undo).toHaveAccessibleName(/earlier lab/);
+    await manager.enter();
+    await manager.run('docker swarm init --advertise-addr 192.168.99.101');
+    await goOn(page);
+    await expect(page.locator('[data-step="join-one"]')).toBeVisible();
+    await expect(undo).toHaveAccessibleName(en.nothingToUndo);
+  },
+);
