@@ -3,6 +3,7 @@ import { richText } from '../controls/RichText.tsx';
 import type { Messages } from '../words/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
+import { nextToMeet } from '../lesson/check-rows.ts';
 import { checksOf } from '../lesson/Checks.tsx';
 import { ForwardButton } from '../lesson/ForwardButton.tsx';
 import { solvedStatus } from '../lesson/solved-status.ts';
@@ -19,7 +20,7 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const { lesson: runner, layout, locale, checkTexts } = page;
   const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
   if (!runner || !step) return null;
-  const failing = checksOf(page, step.id, checkTexts.get(step.id)).find(({ isMet }) => !isMet);
+  const failing = nextToMeet(checksOf(page, step.id, checkTexts.get(step.id)));
   const { title, detail } = way
     ? solvedStatus(page, way)
     : { title: step.title[locale], detail: failing?.now ?? failing?.words };

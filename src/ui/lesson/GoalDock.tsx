@@ -7,6 +7,7 @@ import { island, LabContext } from '../lab/context.tsx';
 import { keepFocus } from '../lab/keep-focus.ts';
 import { fill, type Locale, type Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
+import { nextToMeet } from './check-rows.ts';
 import { Checks, checksOf } from './Checks.tsx';
 import { ForwardButton } from './ForwardButton.tsx';
 import { nextLessonLink } from './next-lesson-link.ts';
@@ -40,7 +41,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
     <bdi lang={language}>{richText(runner?.lesson.steps[runner.indexOf(step)]?.goal[locale] ?? firstGoal)}</bdi>
   );
   const rows = checksOf(page, step, checks[step]);
-  const failing = rows.find(({ isMet }) => !isMet);
+  const failing = nextToMeet(rows);
   const way = useWayForward();
   const status = way && solvedStatus(page!, way);
   const [openAt, setOpenAt] = useState<string>();

@@ -10,7 +10,13 @@ export interface CheckRow {
   /** The present state, while the check fails. */
   readonly now?: string | undefined;
   readonly isQuestion: boolean;
+  /** Whether it fails because of something that has happened, so that only going back can meet it. */
+  readonly isSpoiled?: true;
 }
+
+/** The check to tell the learner about: the first that fails, unless working on it would be in vain. */
+export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
+  rows.find(({ isSpoiled }) => isSpoiled) ?? rows.find(({ isMet }) => !isMet);
 
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.
@@ -31,6 +37,7 @@ export function checkRows(
     isMet: verdicts[i]?.met ?? false,
     now: told.indexOf(told[i]) === i ? told[i] : undefined,
     isQuestion: checks[i]?.question !== undefined,
+    ...(told[i] !== undefined && checks[i]?.combination?.type === 'never' && { isSpoiled: true as const }),
   }));
   const questions = rows.filter(({ isQuestion }) => isQuestion);
   if (questions.length < 2) return rows;

@@ -5,6 +5,7 @@ import { termNamed } from '../../../src/ui/words/glossary.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
+import { dockOf } from '../goal-dock.ts';
 import { hold, lessons } from '../hold.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
 import { pressInTerminalMenu } from '../lab-menus.ts';
@@ -97,15 +98,14 @@ test(
   { tag: '@full' },
   async ({ page }) => {
     const manager = await open(page, 'en', 'ingress/#any-door');
-    const goal = page.locator('[data-step="any-door"]').getByRole('region', { name: en.goal });
     const shown = page.frameLocator('.browser iframe').locator('body');
     const address = page.getByRole('textbox', { name: en.address });
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
     await expect(shown).toContainText('Hello');
     await expect(page.locator('.statusline')).toContainText(en.openedByItself);
-    await expect(goal).toContainText("You haven't had a response from port 80 on swarm-manager yet.");
+    await expect(dockOf(page)).toContainText('port 80 on swarm-manager yet');
     await address.press('Enter');
-    await expect(goal).not.toContainText("You haven't had a response from port 80 on swarm-manager yet.");
+    await expect(dockOf(page)).toContainText('port 80 on swarm-worker1 yet');
 
     // The pane opens a port that is published later, and the focus stays in the terminal.
     await page.goto('/en/service-modes/');

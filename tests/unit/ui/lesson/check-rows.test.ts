@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkRows } from '../../../../src/ui/lesson/check-rows.ts';
+import type { Verdict } from '../../../../src/lessons/predicates/predicate.ts';
+import { checkRows, nextToMeet } from '../../../../src/ui/lesson/check-rows.ts';
 import { readLesson } from '../../../content.ts';
 
 const step = (await readLesson('voting-app')).steps.at(-1)!;
@@ -20,4 +21,13 @@ test('a state that fails several checks is told once', () => {
   const missing = { met: false, message: { en: 'There is no web.', ko: '' } };
   const rows = checkRows({ checks: [check!, check!] }, ['a', 'b'], [missing, missing], 'en');
   expect(rows.map(({ now }) => now)).toEqual(['There is no web.', undefined]);
+});
+
+test('a check that only undo can meet comes before one that is merely still open', async () => {
+  const { checks } = (await readLesson('rolling-updates')).steps.at(-1)!;
+  const words = checks.map(({ name }) => name);
+  const next = (verdicts: Verdict[]) => nextToMeet(checkRows({ checks }, words, verdicts, 'en'))?.words;
+  const failing = words.map((en) => ({ met: false, message: { en, ko: '' } }));
+  expect(next(failing)).toMatch(/^never/);
+  expect(next([...failing.slice(0, -1), { met: true }])).toBe(words[0]);
 });
