@@ -3,8 +3,10 @@ import type { HostSpec } from '../../lab/index.ts';
 import { RichText } from '../../ui/controls/RichText.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { island, LabPlaceholder, useLab } from '../../ui/lab/context.tsx';
+import type { LabPage } from '../../ui/lab/lab-page.ts';
 import { LiveRegion } from '../../ui/lab/LiveRegion.tsx';
 import { Shortcuts } from '../../ui/lab/Shortcuts.tsx';
+import { shownFrame, typeOn } from '../../ui/lab/terminal/enter.ts';
 import { Terminals } from '../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../ui/lab/terminal/Tip.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
@@ -62,6 +64,15 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
   );
 }
 
+function openTerminal(layout: LabPage['layout']): void {
+  layout.showView('terminal');
+  // It appears with the next frame, usually below the window's edge.
+  requestAnimationFrame(() => {
+    shownFrame()?.scrollIntoView({ block: 'nearest' });
+    typeOn();
+  });
+}
+
 /** Says what is happening. `command-buttons.ts` handles the power button, even if it's pressed before the lab is ready. */
 function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element {
   const { lab, drawn, layout, t } = useLab();
@@ -89,7 +100,7 @@ function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element 
         type="button"
         class="btn quiet needs-js opens-terminal"
         aria-expanded={hasTerminal}
-        onClick={() => layout.showView(hasTerminal ? 'map' : 'terminal')}
+        onClick={() => (hasTerminal ? layout.showView('map') : openTerminal(layout))}
       >
         {hasTerminal ? words.hideTerminal : words.openTerminal}
       </button>

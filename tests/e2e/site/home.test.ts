@@ -69,7 +69,7 @@ for (const [name, size] of Object.entries({
     // A learner who returns gets the saved lab instead of the picture.
     await button(page, demo.openTerminal).click();
     const terminal = new HostTerminal(page, 'swarm-manager');
-    await terminal.screen.scrollIntoViewIfNeeded();
+    await expect(terminal.screen).toBeInViewport({ ratio: 0.9 });
     await page.evaluate(() => document.labPage!.terminals.runCommand('swarm-manager', 'docker service scale shop=9'));
     await expect(runningTasks(page)).toHaveCount(9);
     await page.reload({ waitUntil: 'domcontentloaded' });
