@@ -17,10 +17,10 @@ export function changesBetween(before: View, after: View, t: Messages): string[]
   for (const [id, { name }] of had) if (!has.has(id)) said.push(fill(words.gone, { name }));
   if (withoutLeader(after) && before.swarm?.leader !== undefined) said.push(t.noLeader);
   const then = new Map(hostRows(before, t).map((row) => [row.name, row]));
-  for (const { name, node, status, manager } of hostRows(after, t)) {
+  for (const { name, node, status, manager, apart } of hostRows(after, t)) {
     const old = then.get(name);
     if (!status) continue;
-    if (before.swarm && !old?.node && node) said.push(fill(words.joined, { host: name }));
+    if (before.swarm && !old?.node && node && !apart) said.push(fill(words.joined, { host: name }));
     else if (old?.status && old.status.word !== status.word)
       said.push(fill(words.node, { host: name, state: status.word }));
     if (manager?.glyph === 'leader' && old?.manager && old.manager.glyph !== 'leader')

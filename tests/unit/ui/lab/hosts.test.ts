@@ -4,7 +4,7 @@ import { hostRows, withoutLeader } from '../../../../src/ui/lab/map/model/hosts.
 import { fold, followsReplacement, withoutNode } from '../../../../src/ui/lab/map/model/tasks.ts';
 import { node, service, task, viewOf } from '../view.ts';
 
-const t = { noReport: 'no report', missing: 'missing' };
+const t = { noReport: 'no report', missing: 'missing', stopping: 'stopping' };
 const web = service('s-web', 'web');
 const rowOf = (view: View, host: string) => hostRows(view, t).find((row) => row.name === host)!;
 
@@ -26,6 +26,11 @@ function withHost(view: View, name: string, changes: Partial<HostView>): View {
 }
 
 describe('the rows of a host', () => {
+  test('a task that is told to stop says so while it still runs', () => {
+    const view = viewOf({ services: [web], tasks: [task('old', 'web', 1, 'n2', { desiredState: 'shutdown' })] });
+    expect(words(view, 'w')).toEqual(['1 web.1 stopping past']);
+  });
+
   test('running containers that belong to no task are listed on their host', () => {
     const container = (name: string, more: Partial<ContainerView> = {}): [string, ContainerView] => [
       name,

@@ -61,7 +61,7 @@ test('a network has the services that use it, with or without a virtual IP and t
     ['ingress', ['web']],
   ]);
   const [back, front] = networks.map(({ network }) => network.id);
-  const rows = taskRows(view, { noReport: '', missing: '' });
+  const rows = taskRows(view, { noReport: '', missing: '', stopping: '' });
   expect(rows.map((row) => [row.name, isOn(row, back!)])).toEqual([
     ['web.1', true],
     ['alone.1', false],

@@ -7,7 +7,7 @@ import { imageName, isUpdating } from './services.ts';
 /* The tasks of a swarm as the site shows them. */
 
 /** Words for states that have no name in Docker. */
-export type TaskWords = Pick<Messages, 'noReport' | 'missing'>;
+export type TaskWords = Pick<Messages, 'noReport' | 'missing' | 'stopping'>;
 
 export interface TaskRow {
   id: string;
@@ -65,7 +65,8 @@ function stateOf(
   node: NodeView | undefined,
   words: TaskWords,
 ): Pick<TaskRow, 'glyph' | 'word'> {
-  const reported = { glyph: glyphs[task.state], word: stateWord(task.state) };
+  const isStopping = task.state === 'running' && isPast(task);
+  const reported = { glyph: glyphs[task.state], word: isStopping ? words.stopping : stateWord(task.state) };
   if (!node || endedStates.has(task.state)) return reported;
   const host = view.hosts[node.hostname];
   const leader = view.swarm?.nodes[view.swarm.leader ?? '']?.hostname;

@@ -108,17 +108,20 @@ function drawLines(
   const failing = recent
     .slice(-brokenFor)
     .flatMap(({ failure, stops: [stop] }) => (failure && stop ? [taskAt(view, stop)?.id] : []));
-  const hasMesh = !entrance.querySelector('.mesh.absent');
+  const { hasMesh } = map;
   for (const { name, tasks, host } of hosts) {
     const port = entries.includes(name) ? map.ports.get(name) : undefined;
-    const inlet = port && { x: port.x, y: map.mesh };
     if (port)
-      lines[host.powered ? 'working' : 'broken'].push([...toPort(map.source, port), ...(hasMesh ? [inlet!] : [])]);
+      lines[host.powered ? 'working' : 'broken'].push([
+        ...toPort(map.source, port),
+        ...(hasMesh ? [{ x: port.x, y: map.mesh }] : []),
+      ]);
     for (const { id, task, glyph } of tasks) {
       const isServing = task?.serviceId === serviceId && glyph === 'running' && task?.desiredState === 'running';
       if (!isServing && !failing.includes(id)) continue;
-      const start = !hasMesh && port ? [port, inlet!] : [];
-      lines[failing.includes(id) ? 'broken' : 'working'].push([...start, ...toTarget(map.mesh, map.target(name, id)!)]);
+      const target = map.target(name, id)!;
+      const start = !hasMesh && port ? [port, { x: port.x, y: target.level }] : [];
+      lines[failing.includes(id) ? 'broken' : 'working'].push([...start, ...toTarget(target)]);
     }
   }
   for (const [kind, all] of Object.entries(lines)) {

@@ -9,6 +9,8 @@ export interface Point {
 export interface Target extends Point {
   /** The x of the line that leads down from the mesh, beside the target's host. */
   readonly trunk: number;
+  /** The y at which the way from a port to the trunk runs: that of the mesh, if there is one. */
+  readonly level: number;
 }
 
 /** The places on the map that all routes share. */
@@ -16,8 +18,6 @@ export interface Entrance {
   readonly source: Point;
   /** The middle of the top edge of each host's port, by the host's name. */
   readonly ports: ReadonlyMap<string, Point>;
-  /** The y of the mesh's centre line. */
-  readonly mesh: number;
 }
 
 const curveSegments = 12;
@@ -33,8 +33,8 @@ export function toPort(source: Point, port: Point): Point[] {
 }
 
 /** From the mesh down to a target. */
-export const toTarget = (mesh: number, { x, y, trunk }: Target): Point[] => [
-  { x: trunk, y: mesh },
+export const toTarget = ({ x, y, trunk, level }: Target): Point[] => [
+  { x: trunk, y: level },
   { x: trunk, y },
   { x, y },
 ];
@@ -43,11 +43,11 @@ export const toTarget = (mesh: number, { x, y, trunk }: Target): Point[] => [
  * The whole way of a request. Without targets it ends at the port. A second target is reached directly, because a proxy
  * doesn't use the routing mesh.
  */
-export function routeOf({ source, ports, mesh }: Entrance, entry: string, targets: readonly Target[]): Point[] {
+export function routeOf({ source, ports }: Entrance, entry: string, targets: readonly Target[]): Point[] {
   const port = ports.get(entry);
   if (!port) return [];
   const [first, ...further] = targets;
-  return [...toPort(source, port), ...(first ? [{ x: port.x, y: mesh }, ...toTarget(mesh, first), ...further] : [])];
+  return [...toPort(source, port), ...(first ? [{ x: port.x, y: first.level }, ...toTarget(first), ...further] : [])];
 }
 
 /** The share of a route's length at which each of its points is reached, from 0 to 1. */

@@ -62,6 +62,7 @@ export const map = {
   drain: 'Drain {host}',
   activate: 'Activate {host}',
   noReport: 'no report',
+  stopping: 'stopping',
   missing: 'missing',
   pastTasks: '{n} past {n|task|tasks}',
   newVersion: 'new',
