@@ -159,7 +159,7 @@ export const orderRules: readonly Rule[] = [
       typed: `\`docker service scale ${name ?? last ?? ''}=${n ?? first ?? '3'}\``,
     }),
     message: text(
-      '이름과 개수는 공백 없이 `=`로 이어요. {typed}처럼 쓰세요.',
+      '이름과 개수는 공백 없이 `=`로 연결해서 {typed}처럼 쓰세요.',
       'Join the name and the number with `=` and no spaces: {typed}.',
     ),
   },

@@ -1,5 +1,6 @@
 /** Commands that learners have to recall. */
 export const recall = {
+  fromMemory: 'Type it from memory',
   show: 'Show the command',
   own: 'Your turn: work out the commands yourself. Open a hint if you get stuck.',
   recap: 'Recap',

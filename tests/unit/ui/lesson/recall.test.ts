@@ -51,10 +51,10 @@ test.each([
   expect(recallPrompt(line, usageOf(line, usages)!, 'en')).toBe(prompt);
 });
 
-test('the Korean request has the particles that fit its values', () => {
+test('the Korean request names each value', () => {
   const line = 'docker service update --image nginx:1.11 myweb3';
   expect(recallPrompt(line, usageOf(line, usages)!, 'ko')).toBe(
-    '서비스의 이미지 바꾸기: 이미지는 `nginx:1.11`, 서비스는 `myweb3`을 쓰세요.',
+    '서비스의 이미지 바꾸기(이미지는 `nginx:1.11`, 서비스는 `myweb3`)',
   );
 });
 
