@@ -8,8 +8,10 @@ async function openMenu(page: Page, id: string): Promise<Locator> {
   return page.locator(`#${id}`);
 }
 
+export const openTimeMenu = (page: Page): Promise<Locator> => openMenu(page, 'time-menu');
+
 export async function pressInTimeMenu(page: Page, name: string): Promise<void> {
-  await (await openMenu(page, 'time-menu')).getByRole('button', { name, exact: true }).click();
+  await (await openTimeMenu(page)).getByRole('button', { name, exact: true }).click();
 }
 
 export async function pressInTerminalMenu(page: Page, name: string): Promise<void> {
@@ -17,7 +19,7 @@ export async function pressInTerminalMenu(page: Page, name: string): Promise<voi
 }
 
 export async function chooseSpeed(page: Page, speed: number): Promise<void> {
-  await (await openMenu(page, 'time-menu')).getByRole('radio', { name: `${speed}×`, exact: true }).click();
+  await (await openTimeMenu(page)).getByRole('radio', { name: `${speed}×`, exact: true }).click();
 }
 
 /** Changes the speed without moving the focus, and also where the time bar is hidden. */

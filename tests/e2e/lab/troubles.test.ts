@@ -1,13 +1,12 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { searchWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { homeWords, searchWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
-import { pressInTerminalMenu } from '../lab-menus.ts';
+import { openTimeMenu, pressInTerminalMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 /* Tests failures of a browser, its storage or the connection, and habits from other terminals. */
@@ -96,6 +95,7 @@ test(
       await expect(alert).toContainText(en.partMissing);
       await context.setOffline(false);
       await Promise.all([page.waitForEvent('load'), alert.getByRole('button', { name: en.retry }).click()]);
+      if (path === '/en/') await page.getByRole('button', { name: homeWords.en.demo.openTerminal }).click();
       await new HostTerminal(page, 'swarm-manager').enter();
       await expect(alert).toHaveCount(0);
     }
@@ -257,7 +257,8 @@ testOnDisk(
     await page.reload();
     await first.enter();
     expect(await first.output('cat note')).toBe('unsaved');
-    await page.getByLabel(timelineWords.en.earlier).selectOption({ index: 1 });
+    const menu = await openTimeMenu(page);
+    await menu.getByRole('group', { name: timelineWords.en.earlier }).getByRole('button').first().click();
     await expect.poll(() => first.text()).toMatch(/^second$/m);
   },
 );

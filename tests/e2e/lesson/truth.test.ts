@@ -1,10 +1,9 @@
 import { lessons as allLessons } from '../../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { cheatSheetWords, homeWords } from '../../../src/ui/words/sections.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { readLesson } from '../../content.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, forwardButton, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

@@ -105,7 +105,7 @@ test.describe('on a phone', () => {
     { tag: '@full' },
     async ({ page }) => {
       await page.goto('/ko/lab/');
-      await page.getByRole('button', { name: menuWords.ko.menu }).tap();
+      await page.getByRole('button', { name: menuWords.ko.menu, exact: true }).tap();
       const menu = page.getByRole('dialog', { name: menuWords.ko.menu });
       await expect(menu.getByRole('link', { name: '첫 스웜 만들기' })).toBeVisible();
       expect(await violations(page)).toEqual([]);

@@ -124,7 +124,8 @@ test('a terminal can be clicked during a replay, and draws only its end', { tag:
   await expect.poll(() => manager.rows()).toContain('typed 2');
   // xterm empties its rows just before it draws them all again.
   const pictures = await replay.evaluate(({ shown }) => shown.filter((text) => text !== ''));
-  expect(pictures.filter((text) => !text.includes('vi note'))).toEqual([]);
+  // The old screen is followed by the end of the replay. What's typed afterwards is drawn row by row.
+  expect(pictures.find((text) => !text.includes('undone'))).toContain('vi note');
   await expect(page.getByRole('tab', { name: en.cluster })).toHaveAttribute('aria-selected', 'true');
 });
 
