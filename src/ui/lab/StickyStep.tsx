@@ -3,27 +3,29 @@ import { richText } from '../controls/RichText.tsx';
 import type { Messages } from '../words/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { nextToMeet } from '../lesson/check-rows.ts';
+import { nextToMeet, statusOf } from '../lesson/check-rows.ts';
 import { checksOf } from '../lesson/Checks.tsx';
 import { ForwardButton } from '../lesson/ForwardButton.tsx';
 import { solvedStatus } from '../lesson/solved-status.ts';
 import { useWayForward } from '../lesson/way-forward.ts';
 import { useLab } from './context.tsx';
+import { VisitorMarks } from './map/visitors/VisitorStrip.tsx';
 
 /**
  * On a phone, the current step above terminal and map, in place of the dock below the text: its title with the first
- * check that fails, or the way forward once the goal is met.
+ * check that fails, or the way forward once the goal is met. Above the terminal, it also shows what a command does to the
+ * visitors.
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const way = useWayForward();
-  const { lesson: runner, layout, locale, checkTexts } = page;
+  const { lesson: runner, layout, locale, checkTexts, drawn } = page;
   const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
   if (!runner || !step) return null;
   const failing = nextToMeet(checksOf(page, step.id, checkTexts.get(step.id)));
   const { title, detail } = way
     ? solvedStatus(page, way)
-    : { title: step.title[locale], detail: failing?.now ?? failing?.words };
+    : { title: step.title[locale], detail: failing && statusOf(failing, t) };
   const showText = (): void => layout.showView('text');
   return (
     <section class={`sticky-step ${way ? 'met' : ''}`}>
@@ -39,6 +41,9 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
         {way && <ForwardButton {...{ way, t, showText }} />}
       </div>
       <StepDots runner={runner} />
+      {layout.phoneView.value === 'terminal' && drawn.view && (
+        <VisitorMarks view={drawn.view} palette={drawn.palette} t={t} />
+      )}
     </section>
   );
 }

@@ -7,7 +7,7 @@ import { island, LabContext } from '../lab/context.tsx';
 import { keepFocus } from '../lab/keep-focus.ts';
 import { fill, type Locale, type Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
-import { nextToMeet } from './check-rows.ts';
+import { nextToMeet, statusOf } from './check-rows.ts';
 import { Checks, checksOf } from './Checks.tsx';
 import { ForwardButton } from './ForwardButton.tsx';
 import { nextLessonLink } from './next-lesson-link.ts';
@@ -56,7 +56,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
         <div class="dock-text">
           <b class="clip">{status ? status.title : goal}</b>
           <small>
-            {status ? status.detail : failing && richText((failing.now ?? failing.words).replace(/\.$/, ''))}
+            {status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}
             {failing && (!status || status.detail) && ' · '}
             {failing?.isQuestion && !isOpen ? (
               <button type="button" class="link" onClick={showQuestion}>

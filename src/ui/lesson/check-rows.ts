@@ -1,6 +1,6 @@
 import type { Step } from '../../lessons/model/schema.ts';
 import type { Verdict } from '../../lessons/predicates/predicate.ts';
-import { fill, type Locale } from '../words/index.ts';
+import { fill, type Locale, type Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
 
 /** A check as the learner sees it. */
@@ -17,6 +17,10 @@ export interface CheckRow {
 /** The check to tell the learner about: the first that fails, unless working on it would be in vain. */
 export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
   rows.find(({ isSpoiled }) => isSpoiled) ?? rows.find(({ isMet }) => !isMet);
+
+/** What to say about a failing check. On their own, its words would sound as if it were met. */
+export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages, 'toDo'>): string =>
+  now ?? (isQuestion ? words : `${t.toDo} ${words}`);
 
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.

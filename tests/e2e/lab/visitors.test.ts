@@ -40,3 +40,13 @@ for (const view of ['map', 'split'])
       host.close();
     }
   });
+
+test("a phone shows the visitors' strip above the terminal", { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/en/rolling-updates/#no-gap');
+  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.terminal }).click();
+  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  await page.locator('.phone-input input').fill('docker service update --force solo');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.sticky-step .failed')).toBeVisible();
+});

@@ -15,10 +15,16 @@ interface Props {
 /** Failures count as over once this many requests in a row have been answered. */
 const answersToRecover = 10;
 
-/** One mark for each of the visitors' latest requests: hollow for an old version, solid for the current one, or a cross. */
-export function VisitorStrip({ view, palette, t }: Props): JSX.Element | null {
-  const summary = summarize(view);
-  useFailureAnnouncements(summary, t);
+/** The visitors' latest requests, for the eye and for screen readers. A page must have only one at a time. */
+export function VisitorStrip(props: Props): JSX.Element {
+  const summary = summarize(props.view);
+  useFailureAnnouncements(summary, props.t);
+  return <VisitorMarks {...props} summary={summary} />;
+}
+
+/** One mark for each request: hollow for an old version, solid for the current one, or a cross. */
+export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Element | null {
+  const { view, palette, t, summary = summarize(view) } = props;
   const { visitors } = view;
   if (!visitors || visitors.state === 'waiting') return null;
   const { marks, versions, failures, failed } = summary;
