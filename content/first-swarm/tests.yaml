@@ -10,8 +10,8 @@ init:
           run: docker swarm init --advertise-addr 192.168.99.102
       unmet: { node: swarm-manager, role: manager }
       message:
-        en: swarm-manager isn't a swarm manager yet.
-        ko: swarm-manager는 아직 스웜의 매니저가 아니에요.
+        en: The swarm's manager is swarm-worker1, not swarm-manager.
+        ko: 스웜의 매니저가 swarm-manager가 아니라 swarm-worker1이에요.
     - actions:
         - docker node ls
       unmet: { node: swarm-manager, role: manager }

@@ -17,6 +17,10 @@ export function role(H: string, wanted: 'manager' | 'worker'): Predicate {
     const actual = own?.state === 'active' ? (own.manager ? 'manager' : 'worker') : undefined;
     if (actual === wanted) return met;
     if (actual) return unmet(messages.otherRole, { H, have: roles[actual], r: roles[wanted] });
+    const [only, ...others] = Object.values(now.swarm?.nodes ?? {});
+    // `docker swarm init` ran on the wrong host.
+    if (wanted === 'manager' && only && others.length === 0 && only.hostname !== H)
+      return unmet(messages.ledByOther, { H, holder: only.hostname });
     return unmet(now.swarm && wanted === 'worker' ? messages.noNode : messages.role, { H, r: roles[wanted] });
   });
 }

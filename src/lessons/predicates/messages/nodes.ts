@@ -5,6 +5,10 @@ export const nodeMessages = {
   noSwarm: text('아직 스웜이 없어요.', "There's no swarm yet."),
   noNode: text('{H|이/가} 아직 스웜에 참가하지 않았어요.', "{H} hasn't joined the swarm yet."),
   role: text('{H|은/는} 아직 스웜의 {r|이/가} 아니에요.', "{H} isn't a swarm {r} yet."),
+  ledByOther: text(
+    '스웜의 매니저가 {H|이/가} 아니라 {holder|이에요/예요}.',
+    "The swarm's manager is {holder}, not {H}.",
+  ),
   otherRole: text(
     '{H|은/는} 지금 {have|이에요/예요}. {r|이어야/여야} 해요.',
     '{H} is a {have}, but it should be a {r}.',
