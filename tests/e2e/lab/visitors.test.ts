@@ -4,6 +4,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { violations } from '../../axe.ts';
 import { openHost } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
 
 test(
   "the playground's ports open in the browser, and take visitors until that is undone",
