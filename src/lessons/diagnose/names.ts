@@ -130,8 +130,8 @@ export const nameRules: readonly Rule[] = [
     output: taken,
     values: ({ name, holder }) => (name === holder ? { name: name! } : undefined),
     message: text(
-      '{name|이라는/라는} 서비스가 이미 있어요. 다시 만들려면 `docker service rm`으로 먼저 지우고, 설정만 바꾸려면 `docker service update`를 쓰세요.',
-      'A service named {name} already exists. To create it again, first remove it with `docker service rm`. To change it, use `docker service update`.',
+      '{name|이라는/라는} 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
+      'A service named {name} already exists. Use `docker service update` to change it, or choose another name for a second one.',
     ),
   },
   {
