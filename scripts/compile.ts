@@ -2,11 +2,10 @@
  * `node scripts/compile.ts`: compiles the command-line tools and the library into lib/, as JavaScript for the oldest
  * Node that the package supports. Other packages are compiled in, so that the package has no dependencies.
  */
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { coursePlugin } from '../src/course/plugin.ts';
-import { licenses } from './licenses.ts';
 
 rmSync('lib/esm', { recursive: true, force: true });
 
@@ -43,5 +42,3 @@ await build({
 
 const [, frameworks] = readFileSync('src/embed/page/frameworks.ts', 'utf8').split(/(?=^declare global)/m);
 appendFileSync('lib/esm/embed.d.ts', `\n${frameworks}`);
-
-writeFileSync('lib/licenses.txt', licenses());

@@ -41,7 +41,7 @@ it('weighs less than 17 MB packed and 50 MB installed, and brings no other packa
   );
   expect(existsSync(join(installed, 'src'))).toBe(false);
   expect(readdirSync(join(installed, 'docs'))).toEqual(readdirSync('docs'));
-  expect(readFileSync(join(installed, 'lib/licenses.txt'), 'utf8')).toMatch(/^yaml \S+ \(ISC\)\n\nCopyright /m);
+  expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/^yaml \S+ \(ISC\)\n\nCopyright /m);
 });
 
 describe('npx swarmbox', () => {
