@@ -51,7 +51,7 @@ export function HostCards(props: {
             <ul>
               {live.length === 0 && <li class="faint">{t.noTasks}</li>}
               {live.slice(0, tasksShown).map((row) => (
-                <li key={row.id} title={`${row.name} ${row.image} ${row.word}`}>
+                <li key={row.id} title={`${row.name} ${row.word}`}>
                   <Hex colour={palette.of(row.serviceId)} label={row.label} look={row.look} />
                   <span class="mono clip">{row.name}</span>
                   <span class={`st st-${row.glyph}`}>

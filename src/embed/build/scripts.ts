@@ -35,7 +35,13 @@ async function script(input: string, output: OutputOptions = {}, external: RegEx
     },
     checks: { missingNameOptionForIifeExport: false, bundlerTimings: false },
   });
-  const { output: files } = await built.generate({ format: 'iife', codeSplitting: false, minify: true, ...output });
+  const { output: files } = await built.generate({
+    format: 'iife',
+    codeSplitting: false,
+    minify: true,
+    comments: { annotation: false },
+    ...output,
+  });
   await built.close();
   return files[0].code;
 }
