@@ -12,7 +12,7 @@ export function openLab(started?: Worker): LabPort {
   const tell = (message: FromLab): void => {
     for (const listener of [...listeners]) listener(message);
   };
-  worker.onmessage = ({ data }: { data: FromLab | FromLab[] }) => [data].flat().forEach(tell);
+  worker.onmessage = ({ data }: { data: FromLab[] }) => data.forEach(tell);
   worker.onerror = (event: Event) =>
     // The event has no message if the worker's file cannot be fetched.
     tell(

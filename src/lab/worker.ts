@@ -8,7 +8,7 @@ import type { FromLab, LabHeader, ToLab } from './port.ts';
 
 const scope = self as unknown as {
   readonly name: string;
-  postMessage: (message: FromLab) => void;
+  postMessage: (messages: readonly FromLab[]) => void;
   onmessage: (event: { data: ToLab }) => void;
 };
 
@@ -16,11 +16,12 @@ const early: ToLab[] = [];
 scope.onmessage = ({ data }) => early.push(data);
 
 import('./worker-lab.ts').then(
-  ({ receive, anticipate }) => {
+  ({ startSession }) => {
+    const session = startSession((messages) => scope.postMessage(messages));
     // A page can pass the header of its lab as the worker's name, long before its scripts are ready to ask for the lab.
-    if (scope.name.startsWith('{')) anticipate(JSON.parse(scope.name) as LabHeader);
-    for (const message of early) receive(message);
-    scope.onmessage = ({ data }) => receive(data);
+    if (scope.name.startsWith('{')) session.anticipate(JSON.parse(scope.name) as LabHeader);
+    for (const message of early) session.receive(message);
+    scope.onmessage = ({ data }) => session.receive(data);
   },
-  (error: unknown) => scope.postMessage({ type: 'failed', message: String(error), missing: true }),
+  (error: unknown) => scope.postMessage([{ type: 'failed', message: String(error), missing: true }]),
 );
