@@ -24,7 +24,7 @@ interface Props {
 /** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
 export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   const page = useLab();
-  const { lab, hosts, layout } = page;
+  const { lab, hosts, layers, layout } = page;
   const { view, palette } = page.drawn;
   const { upperView, showTable } = layout;
   const isPictured = Boolean(picture) && (lab.phase.is === 'opening' || lab.phase.is === 'preparing');
@@ -33,7 +33,13 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   const shown = now ? upperView.value : 'map';
   const table = showTable.value && now !== undefined;
   return (
-    <section class="upper" id="map" tabIndex={-1} aria-label={t[shown]}>
+    <section
+      class={layers.shown.value.length > 0 ? 'upper layered' : 'upper'}
+      id="map"
+      tabIndex={-1}
+      aria-label={t[shown]}
+      data-pane={shown === 'map' && table ? 'table' : shown}
+    >
       <h2 class="vh">{t[shown]}</h2>
       <div class="tabs">
         <Tabs

@@ -1,3 +1,4 @@
+import { useLayoutEffect } from 'preact/hooks';
 import type { LabPage } from './lab-page.ts';
 
 const targets = [
@@ -6,7 +7,10 @@ const targets = [
   ['#map', 'map', '#map'],
 ] as const;
 
-/** Makes the skip links move the focus without changing the address, whose fragment may name the lab. */
+/**
+ * Makes the skip links move the focus without changing the address, whose fragment may name the lab. On a screen without
+ * a lab, only the link to the text is shown.
+ */
 export function handleSkipLinks(page: Pick<LabPage, 'layout'> | undefined, until: AddEventListenerOptions = {}): void {
   for (const [href, view, target] of targets) {
     const onClick = (event: Event): void => {
@@ -14,6 +18,17 @@ export function handleSkipLinks(page: Pick<LabPage, 'layout'> | undefined, until
       page?.layout.showView(view);
       document.querySelector<HTMLElement>(target)?.focus();
     };
-    document.querySelector(`.skip a[href="${href}"]`)?.addEventListener('click', onClick, until);
+    const link = document.querySelector(`.skip a[href="${href}"]`);
+    link?.toggleAttribute('hidden', !page && view !== 'text');
+    link?.addEventListener('click', onClick, until);
   }
+}
+
+/** Handles the skip links for as long as a screen without a lab is shown. */
+export function useSkipLinksWithoutLab(): void {
+  useLayoutEffect(() => {
+    const mounted = new AbortController();
+    handleSkipLinks(undefined, { signal: mounted.signal });
+    return () => mounted.abort();
+  }, []);
 }

@@ -50,6 +50,7 @@ export function connectSteps(runner: LessonRunner): void {
     for (const each of sections()) each.toggleAttribute('data-now', each.dataset['step'] === step);
     if (step === before) return;
     before = step;
+    hideControlsOfStep();
     document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
     const state: AddressState = { followed: true, step };
     const address = location.hash === '' || namedInAddress() ? `#${step}` : undefined;
@@ -66,6 +67,12 @@ export function connectSteps(runner: LessonRunner): void {
     follow(linkedStep());
     noteStep();
   });
+}
+
+/** Hides the lab's controls that the course introduces after the shown step: see introduced-controls.css. */
+function hideControlsOfStep(): void {
+  const section = document.querySelector<HTMLElement>('.step[data-now]');
+  section?.closest('.work')?.setAttribute('data-hides', section.dataset['hides'] ?? '');
 }
 
 /** Goes to the next step, and moves the focus to its heading. */

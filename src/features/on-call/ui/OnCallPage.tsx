@@ -1,14 +1,10 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
+import { useSkipLinksWithoutLab } from '../../../ui/lab/skip-links.ts';
 
 /** The frame of a screen without a lab. Its content has the heading. */
 export function OnCallPage(props: { keywords?: string | undefined; children: ComponentChildren }): JSX.Element {
-  useLayoutEffect(() => {
-    const mounted = new AbortController();
-    handleSkipLinks(undefined, { signal: mounted.signal });
-    return () => mounted.abort();
-  }, []);
+  useSkipLinksWithoutLab();
   return (
     <main class="on-call-page" id="text" tabIndex={-1} data-keywords={props.keywords}>
       {props.children}

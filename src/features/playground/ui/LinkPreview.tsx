@@ -10,6 +10,7 @@ import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
 import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';
 import { LabPoster } from './LabPoster.tsx';
+import { useSkipLinksWithoutLab } from '../../../ui/lab/skip-links.ts';
 
 /** The most commands and actions that the preview lists. */
 const maxMoments = 12;
@@ -27,6 +28,7 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
   const s = sharingWords[locale];
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
+  useSkipLinksWithoutLab();
   const isStack = 'stack' in content;
   return (
     <main class="link-preview" id="text" tabIndex={-1}>

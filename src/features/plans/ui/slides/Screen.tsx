@@ -1,3 +1,4 @@
+import { useLayoutEffect } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import { startTimes } from '../../model/agenda.ts';
 import type { Agenda } from '../../model/agenda.ts';
@@ -27,6 +28,10 @@ interface Props {
 /** One screen for the whole room, which scales with the window and never scrolls. */
 export function Screen({ locale, invitation, agenda, now, label, title, controls, children }: Props): JSX.Element {
   const w = agendaWords[locale];
+  useLayoutEffect(() => {
+    document.documentElement.classList.add('projecting');
+    return () => document.documentElement.classList.remove('projecting');
+  }, []);
   return (
     <div class="projector">
       {invitation}
