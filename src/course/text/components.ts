@@ -73,7 +73,9 @@ export const components = {
   Usage: {
     place: topLevel,
     required: ['command'],
-    description: 'Describes a command for the cheat sheet. Write placeholders in capitals.',
+    optional: ['ask'],
+    description:
+      'Describes a command for the cheat sheet. Write placeholders in capitals. `ask` is how a later step asks for it: `Scale {SERVICE} to {N}.`',
   },
   Review: {
     place: topLevel,

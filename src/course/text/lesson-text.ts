@@ -57,7 +57,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const [review] = tags.take('Review', 1).map((tag) => readReview(file, tag));
   const recap = tags.take('Recap', 1).flatMap((tag) => prose.read(blocksOf(tag)));
   const usages = tags.take('Usage').map((tag) => ({
-    command: file.attributes(tag, components.Usage).command,
+    ...file.attributes(tag, components.Usage),
     meaning: plainText(file, blocksOf(tag)),
   }));
   const firstStep = tags.rest.findIndex((node) => isComponent(node) && node.name === 'Step');

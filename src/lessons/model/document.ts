@@ -93,7 +93,7 @@ export interface LessonDocument {
   /** What follows the last step. */
   readonly recap: readonly DocumentNode[];
   /** The commands that the lesson teaches, with placeholders in capitals. In `meaning`, code is between backticks. */
-  readonly usages: readonly { readonly command: string; readonly meaning: string }[];
+  readonly usages: readonly { readonly command: string; readonly meaning: string; readonly ask?: string | undefined }[];
 }
 
 /** The nodes and everything inside them, in reading order. */

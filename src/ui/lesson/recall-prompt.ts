@@ -41,16 +41,27 @@ function valuesOf(line: string, usage: string): Value[] {
   });
 }
 
+/** Whether a request has a place for each value, and a value for each place. */
+const fits = (request: string, names: readonly string[]): boolean =>
+  [...new Set(request.match(/(?<=\{)[\w=]+/g))].sort().join() === names.toSorted().join();
+
 /** The request for a line, with code between backticks. Tokens are left out, because learners look them up. */
-export function recallPrompt(line: string, { usage, means }: Usage, locale: Locale): string {
+export function recallPrompt(line: string, { usage, means, asks }: Usage, locale: Locale): string {
   const w = recallWords[locale];
   const values = valuesOf(line, usage).filter(({ text }) => !/^\{[\w-]+-token\}$/.test(text));
   if (values.length === 0) return means[locale];
-  const nouns = values.map(({ placeholder = '' }) => lookUp(w.placeholders, placeholder.replace(/:\d+$/, '')));
-  const items = values.map(({ text }, i) => {
-    const value = `\`${shownLine(text)}\``;
-    return nouns.includes(undefined) ? value : fill(w.valueAs, { value, noun: nouns[i]! }, locale);
-  });
+  const names = values.map(({ placeholder = '' }) => placeholder.replace(/:\d+$/, ''));
+  const shown = values.map(({ text }) => `\`${shownLine(text)}\``);
+  const request = asks?.[locale];
+  if (request !== undefined && fits(request, names)) {
+    // A template's slot is a single word, which `KEY=VALUE` isn't.
+    const slots = Object.fromEntries(names.map((name, i) => [name.replace('=', '_'), shown[i]!]));
+    return fill(request.replace(/(\{\w+)=/g, '$1_'), slots, locale);
+  }
+  const nouns = names.map((name) => lookUp(w.placeholders, name));
+  const items = shown.map((value, i) =>
+    nouns.includes(undefined) ? value : fill(w.valueAs, { value, noun: nouns[i]! }, locale),
+  );
   const list = [items.slice(0, -1).join(', '), items.at(-1)].filter(Boolean).join(w.beforeLast);
   return fill(w.withValues, { does: means[locale].replace(/\.$/, ''), values: list }, locale);
 }

@@ -7,6 +7,8 @@ import type { Language, Text } from '../../lessons/model/text.ts';
 export interface Usage {
   readonly usage: string;
   readonly means: Text;
+  /** A request for the command, with its placeholders in braces: `Scale {SERVICE} to {N}.` */
+  readonly asks?: Readonly<Record<Language, string | undefined>>;
 }
 
 /** `$(…)` without another one inside. */
@@ -70,8 +72,12 @@ export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usa
 
 /** The usages that a lesson's `<Usage>` tags describe. One without a Korean meaning has the English one. */
 export function usagesOf({ ko, en }: Readonly<Record<Language, Pick<LessonDocument, 'usages'>>>): Usage[] {
-  return en.usages.map(({ command, meaning }) => ({
-    usage: command,
-    means: { en: meaning, ko: ko.usages.find((each) => each.command === command)?.meaning ?? meaning },
-  }));
+  return en.usages.map(({ command, meaning, ask }) => {
+    const korean = ko.usages.find((each) => each.command === command);
+    return {
+      usage: command,
+      means: { en: meaning, ko: korean?.meaning ?? meaning },
+      ...((ask ?? korean?.ask) && { asks: { en: ask, ko: korean?.ask } }),
+    };
+  });
 }

@@ -33,29 +33,21 @@ test('a look back begins with commands that change something', () => {
 
 test.each([
   ['docker service ls', 'List the services'],
-  [
-    'docker service update --image nginx:1.25 web',
-    "Change a service's image. Use `nginx:1.25` as the image and `web` as the service.",
-  ],
-  [
-    'docker service update web --image=nginx',
-    "Change a service's image. Use `web` as the service and `nginx` as the image.",
-  ],
-  ['docker service scale web=4', 'Change the number of tasks. Use `web` as the service and `4` as the number.'],
-  [
-    'docker swarm join --token {worker-token} 10.0.0.1:2377',
-    'Join this host to a swarm. Use `10.0.0.1:2377` as the address.',
-  ],
+  ['docker service update --image nginx:1.25 web', 'Update `web` to `nginx:1.25`.'],
+  ['docker service update web --image=nginx', 'Update `web` to `nginx`.'],
+  ['docker service scale web=4', 'Scale `web` to `4`.'],
+  ['docker node update --label-add disk=ssd one', 'Add the label `disk=ssd` to `one`.'],
+  ['docker service ps api pool', 'List the tasks of a service and the nodes they run on. Use `api` and `pool`.'],
+  ['docker service rm api', 'Remove a service. Use `api` as the service.'],
+  ['docker swarm join --token {worker-token} 10.0.0.1:2377', 'Join this host to the swarm at `10.0.0.1:2377`.'],
   ['docker service rm api pool', 'Remove a service. Use `api` and `pool`.'],
 ])('a command is asked for in sentences: %s', (line, prompt) => {
   expect(recallPrompt(line, usageOf(line, usages)!, 'en')).toBe(prompt);
 });
 
-test('the Korean request names each value', () => {
+test('the Korean request has the particle that fits its value', () => {
   const line = 'docker service update --image nginx:1.11 myweb3';
-  expect(recallPrompt(line, usageOf(line, usages)!, 'ko')).toBe(
-    '서비스의 이미지 바꾸기(이미지는 `nginx:1.11`, 서비스는 `myweb3`)',
-  );
+  expect(recallPrompt(line, usageOf(line, usages)!, 'ko')).toBe('`myweb3`의 이미지를 `nginx:1.11`로 바꾸세요.');
 });
 
 test('the third step that uses a command asks for it', () => {
