@@ -10,7 +10,7 @@ function openAt(hash: string, isPlaced = false): void {
   const sections = ['one', 'two', 'three'].map((step) => ({
     id: step,
     dataset: { step },
-    closest: () => ({ dataset: { step } }),
+    closest: () => ({ dataset: { step }, setAttribute: () => undefined }),
     toggleAttribute: () => true,
   }));
   const entries = [{ hash, state: null as unknown }];
