@@ -152,10 +152,8 @@ test('the next step keeps the cluster only if the step was solved in this run', 
   expect(await earlierOf(page)).toEqual([before!.id]);
 });
 
-test('a tip shows only in the tab of its host', async () => {
-  const page = new Page(selfHealing, first);
-  const { lab, terminals, runner } = page;
-  const advice = new Advice({
+function adviceOf({ lab, terminals, runner }: Page): Advice {
+  return new Advice({
     locale: 'en',
     lab,
     terminals,
@@ -164,6 +162,25 @@ test('a tip shows only in the tab of its host', async () => {
     editor: { adviceOn: () => undefined },
     announcer: { say: () => undefined },
   });
+}
+
+test('a line that is entered during an update gets a tip until the update is over', async () => {
+  const page = new Page(selfHealing, first);
+  const advice = adviceOf(page);
+  await page.reaches(first);
+  await page.types('docker service create --name early nginx', 'overall progress');
+  expect(advice.tip.value).toBeUndefined();
+  page.terminals.type(page.host, 'echo late$((1+1))\r');
+  await eventually(() => expect(advice.tip.value?.en).toContain('`docker service create` is still running'));
+  page.lab.advanceTo(page.lab.run!.now + 60_000_000);
+  await eventually(() => expect(page.printed()).toContain('late2'));
+  await eventually(() => expect(advice.tip.value).toBeUndefined());
+});
+
+test('a tip shows only in the tab of its host', async () => {
+  const page = new Page(selfHealing, first);
+  const { terminals } = page;
+  const advice = adviceOf(page);
   await page.reaches(first);
   await page.types('dokcer ps', 'command not found');
   await eventually(() => expect(advice.tip.value?.en).toContain('Did you mean `docker`?'));

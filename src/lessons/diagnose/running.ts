@@ -31,6 +31,12 @@ export function findStuckCommand(view: View): StuckCommand | undefined {
   return undefined;
 }
 
+/** Tells someone who enters a line too early why nothing happens, if the running command shows progress. */
+export function explainTypeAhead(command: string): Text | undefined {
+  const verb = waitingCommand.exec(command)?.[1];
+  return verb === undefined ? undefined : say(typedAhead, { command: `docker ${verb}` });
+}
+
 function awaitedServices(command: string, { swarm }: View): ServiceView[] {
   const verb = waitingCommand.exec(command)?.[1];
   if (verb === undefined) return [];
@@ -118,4 +124,9 @@ const crashing: Text = {
 const waiting: Text = {
   ko: '`{S}`의 태스크가 시작되지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {S}` 명령으로 이유를 확인해 보세요.',
   en: "The `{S}` tasks aren't starting, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {S}`.",
+};
+
+const typedAhead: Text = {
+  ko: '`{command}` 명령이 아직 실행 중이에요. 방금 입력한 내용은 이 명령이 끝난 뒤에 실행돼요.',
+  en: '`{command}` is still running. What you typed will run when it finishes.',
 };

@@ -25,7 +25,7 @@ const finishedRules = () => import('../../../lessons/diagnose/diagnose.ts').catc
 const runningRules = () => import('../../../lessons/diagnose/running.ts').catch(() => undefined);
 const lineRules = () => import('../../../lessons/diagnose/unfinished-line.ts').catch(() => undefined);
 
-/** Gives a tip when a host's last command contains a known mistake, is incomplete, or will never finish. */
+/** Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, or keeps another one waiting. */
 export class Advice {
   /** The tip for the host whose terminal is in front. */
   readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active));
@@ -43,6 +43,7 @@ export class Advice {
       this.#clear();
       run.on('line', ({ input }) => {
         if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#clear();
+        if (lab.isReady && input.type === 'terminal.input') void this.#checkTypeAhead(run.view, input);
       });
       run.on('view', (view) => {
         this.#withdrawOnceRunning(view);
@@ -84,6 +85,15 @@ export class Advice {
     if (!found || found.command === this.#stuckCommands.get(found.host)) return;
     this.#stuckCommands.set(found.host, found.command);
     this.#give(found.host, found.message);
+  }
+
+  async #checkTypeAhead(view: View | undefined, keys: { terminal: string; data: string }): Promise<void> {
+    const before = view?.terminals[keys.terminal];
+    if (!before || before.idle || !keys.data.includes('\r')) return;
+    const tip = (await runningRules())?.explainTypeAhead(before.running);
+    // A command that will never finish has a more useful tip.
+    if (tip && isBusy(this.#page.lab.run?.view, before.host) && !this.#stuckCommands.has(before.host))
+      this.#give(before.host, tip);
   }
 
   async #checkUnfinished(host: string, typed: string): Promise<void> {
