@@ -16,10 +16,12 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
         const { run, host } = button.dataset;
         return (
           <button type="button" class="btn s" key={run} data-run={run} data-host={host}>
-            {button.closest('.cmd')?.querySelector('code')?.textContent}
+            <span>{button.closest('.cmd')?.querySelector('code')?.textContent?.split(/(\s+)/).map(unbroken)}</span>
           </button>
         );
       })}
     </div>
   );
 }
+
+const unbroken = (text: string): JSX.Element | string => (text.trim() === '' ? ' ' : <span class="w">{text}</span>);
