@@ -20,6 +20,12 @@ const glyphs = {
       <path d="M6 2a4 4 0 0 1 0 8z" fill="currentColor" />
     </>
   ),
+  stopping: (
+    <>
+      <rect x="2.2" y="2.2" width="7.6" height="7.6" {...line} stroke-width="1.5" />
+      <path d="M6 2.2h3.8v7.6H6z" fill="currentColor" />
+    </>
+  ),
   pending: <circle cx="6" cy="6" r="4.2" {...line} stroke-width="1.5" stroke-dasharray="2.2 2.2" />,
   failed: <path d="m2.4 2.4 7.2 7.2M9.6 2.4 2.4 9.6" {...line} stroke-width="2.3" />,
   rejected: (

@@ -36,8 +36,7 @@ export function changesBetween(before: View, after: View, t: Messages): string[]
 /** How many tasks of each service run, and how many should. */
 function countsOf(view: View, t: Messages): Map<string, { name: string; have: number; want: number }> {
   const rows = taskRows(view, t);
-  const runs = (id: string, { serviceId, glyph, look }: TaskRow): boolean =>
-    serviceId === id && glyph === 'running' && look !== 'past';
+  const runs = (id: string, { serviceId, glyph }: TaskRow): boolean => serviceId === id && glyph === 'running';
   return new Map(
     Object.values(view.swarm?.services ?? {}).map(({ id, name, desired }) => [
       id,

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import type { ServiceView, View } from '../../../lab/index.ts';
 import { Hex, Status, type GlyphName } from '../../controls/status.tsx';
@@ -10,9 +10,7 @@ import type { TaskRow } from './model/tasks.ts';
 
 /** Counts the tasks that the map shows as running. `docker service ls` also counts those on lost nodes. */
 function mode(service: ServiceView, tasks: readonly TaskRow[], t: Messages): string {
-  const running = tasks.filter(
-    ({ serviceId, glyph, look }) => serviceId === service.id && glyph === 'running' && look !== 'past',
-  );
+  const running = tasks.filter(({ serviceId, glyph }) => serviceId === service.id && glyph === 'running');
   if (service.mode === 'replicated') return fill(t.replicated, { n: `${running.length}/${service.desired}` });
   return service.mode === 'global' ? t.global : t.job;
 }
@@ -25,6 +23,7 @@ const shapes: readonly (readonly [GlyphName, string?])[] = [
   ['pending', 'Pending'],
   ['starting', 'Starting'],
   ['running'],
+  ['stopping'],
   ['complete'],
   ['failed'],
   ['rejected'],
@@ -38,10 +37,12 @@ export function Legend(props: {
   tasks: readonly TaskRow[];
   palette: Palette;
   t: Messages;
+  /** Controls for the end of its last line. */
+  children?: ComponentChildren;
 }): JSX.Element | null {
-  const { view, tasks, palette, t } = props;
+  const { view, tasks, palette, t, children } = props;
   const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
-  if (services.length === 0 && tasks.length === 0) return null;
+  if (services.length === 0 && tasks.length === 0 && !children) return null;
   const states = shapes.flatMap(([glyph, shared]) =>
     [...new Set(tasks.flatMap((row) => (row.glyph === glyph ? (shared ?? row.word) : [])))].map((word) => ({
       glyph,
@@ -79,6 +80,7 @@ export function Legend(props: {
           )}
         </>
       )}
+      {children}
     </div>
   );
 }

@@ -64,6 +64,8 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
   const network = hosts[0]?.address.replace(/\.\d+$/, '.0/24') ?? '';
   const ingress = Object.values(view?.swarm?.networks ?? {}).find((each) => each.ingress);
   const hasVisitors = view?.visitors !== undefined && view.visitors.state !== 'waiting';
+  const hasPaths = hasVisitors && !isDense;
+  const registry = view && <RegistryControl view={view} t={t} />;
   const updates = swarms.some(({ swarm }) => Object.values(swarm?.services ?? {}).some(isUpdating)) && (
     <UpdateStrips {...{ swarms, palette, t }} />
   );
@@ -100,7 +102,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
       <UnassignedTasks rows={waiting} palette={palette} t={t} />
       {layerList('networks')}
       {view && <VisitorStrip {...{ view, palette, t }} />}
-      {hasVisitors && !isDense && <VisitorPaths {...{ view, hosts: rows, t }} />}
+      {hasPaths && <VisitorPaths {...{ view, hosts: rows, t }} />}
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
       ) : isDense ? (
@@ -119,7 +121,7 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
             {t.overlay} {ingress.name} {ingress.subnet}
           </span>
         )}
-        {view && <RegistryControl view={view} t={t} />}
+        {!hasPaths && registry}
       </div>
       {/* Above the hosts, these would move the visitors' paths, or push the hosts out of sight. */}
       {hasVisitors && updates}
@@ -133,7 +135,9 @@ export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
           tasks={[...waiting, ...rows.flatMap(({ tasks }) => fold(tasks, view.clock.now).rows)]}
           palette={palette}
           t={t}
-        />
+        >
+          {hasPaths && registry}
+        </Legend>
       )}
     </div>
   );

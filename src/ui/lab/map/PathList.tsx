@@ -43,5 +43,6 @@ export default function PathList(props: {
 function noteOf(stop: PathStop, before: PathStop | undefined, t: Messages): string {
   if (stop.kind === 'balancer') return t.balanced;
   if (stop.kind === 'container' && stop.host !== undefined) return `@ ${stop.host}`;
-  return stop.kind === 'host' && before?.kind === 'client' ? t.entered : '';
+  if (stop.kind !== 'host') return '';
+  return !before ? t.sent : before.kind === 'client' ? t.entered : '';
 }

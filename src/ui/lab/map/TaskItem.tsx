@@ -29,7 +29,7 @@ export function TaskItem(props: {
   const { row, colour, t, targets, isNew, isReplacedAbove, path, networks, place = '' } = props;
   const { task } = row;
   // A task that is being replaced may still be answering requests.
-  const look = row.look === 'past' && row.glyph === 'running' ? 'old' : row.look;
+  const look = row.glyph === 'stopping' ? 'old' : row.look;
   const open = targets.open.value === row.id;
   const { repository, tag } = shortImageName(row.image);
   return (

@@ -47,7 +47,7 @@ test('an update turns the earlier answers hollow, and a rollback turns them soli
 test('tasks of the same image are told apart as old and new', async () => {
   const lab = await visitedShop(1);
   await docker(lab, 'service update -q --force shop');
-  expect(sentence(lab, 'en')).toMatch(/running 1\.0 \(old\), .* running 1\.0 \(new\), \d were refused\.$/);
+  expect(sentence(lab, 'en')).toMatch(/running 1\.0 \(old task\), .* running 1\.0 \(new task\), \d were refused\.$/);
 });
 
 test('scaling makes no answer old', async () => {

@@ -66,7 +66,9 @@ function stateOf(
   words: TaskWords,
 ): Pick<TaskRow, 'glyph' | 'word'> {
   const isStopping = task.state === 'running' && isPast(task);
-  const reported = { glyph: glyphs[task.state], word: isStopping ? words.stopping : stateWord(task.state) };
+  const reported: Pick<TaskRow, 'glyph' | 'word'> = isStopping
+    ? { glyph: 'stopping', word: words.stopping }
+    : { glyph: glyphs[task.state], word: stateWord(task.state) };
   if (!node || endedStates.has(task.state)) return reported;
   const host = view.hosts[node.hostname];
   const leader = view.swarm?.nodes[view.swarm.leader ?? '']?.hostname;

@@ -71,10 +71,10 @@ export function summarize(view: View): VisitSummary {
   return { marks, versions: [...versions.values()], failures, failed };
 }
 
-/** A version's name, which says whether it's the old or the new one if both have the same image. */
+/** A version's name, which says whether an old or a new task answered if both have the same image. */
 export function versionName(version: Version, all: readonly Version[], t: Messages): string {
   const hasTwin = all.some(({ name, isOld }) => name === version.name && isOld !== version.isOld);
-  return hasTwin ? `${version.name} (${version.isOld ? t.oldVersion : t.newVersion})` : version.name;
+  return hasTwin ? `${version.name} (${version.isOld ? t.visitors.oldTask : t.visitors.newTask})` : version.name;
 }
 
 /** What the strip and the moving dots show, in one sentence. */

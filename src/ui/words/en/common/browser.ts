@@ -27,6 +27,7 @@ export const browser = {
   nobodyYet: 'No answers yet',
   showPath: 'Show the path of request {n} in the cluster view',
   client: 'Client',
+  sent: 'sent the request',
   entered: 'received the request',
   balanced: 'load balancer (round robin)',
   outcomes: {

@@ -95,6 +95,8 @@ export const map = {
     stop: 'Stop visitors',
     stopAt: 'Stop visitors to port {port}',
     failed: '{n} failed',
+    oldTask: 'old task',
+    newTask: 'new task',
     failedEarlier: '{n} failed earlier',
     counts: {
       refused: '{n} failed (refused)',

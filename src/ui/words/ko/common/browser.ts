@@ -29,6 +29,7 @@ export const browser: typeof en.browser = {
   nobodyYet: '아직 없음',
   showPath: '{n}번 요청의 경로를 클러스터 화면에서 보기',
   client: '클라이언트',
+  sent: '요청을 보낸 호스트',
   entered: '요청을 받은 노드',
   balanced: '로드 밸런싱(라운드 로빈)',
   outcomes: {

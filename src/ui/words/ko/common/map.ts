@@ -104,6 +104,8 @@ export const map: typeof en.map = {
     stop: '방문자 멈추기',
     stopAt: '{port}번 포트의 방문자 멈추기',
     failed: '실패 {n}건',
+    oldTask: '이전 태스크',
+    newTask: '새 태스크',
     failedEarlier: '지난 실패 {n}건',
     counts: {
       refused: '실패 {n}건(연결 거부)',
