@@ -10,6 +10,7 @@ import { coursePlugin } from './src/course/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';
+import { inlineRuntime } from './src/site/build/inline-runtime.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
@@ -40,7 +41,7 @@ export default defineConfig({
     plugins: [coursePlugin(), keepLazyCss(), onlyWhatIsUsed(), retryImports(), wordSections(), await emulated()],
     worker: {
       format: 'es',
-      plugins: () => [retryImports()],
+      plugins: () => [inlineRuntime(), retryImports()],
       rolldownOptions: { output: { codeSplitting: workerChunks() } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
