@@ -170,7 +170,7 @@ test('a line that is entered during an update gets a tip until the update is ove
   await page.reaches(first);
   await page.types('docker service create --name early nginx', 'overall progress');
   expect(advice.tip.value).toBeUndefined();
-  page.terminals.type(page.host, 'echo late$((1+1))\r');
+  page.terminals.type(page.host, 'echo late$((1+1)); sleep 1d\r');
   await eventually(() => expect(advice.tip.value?.en).toContain('`docker service create` is still running'));
   page.lab.advanceTo(page.lab.run!.now + 60_000_000);
   await eventually(() => expect(page.printed()).toContain('late2'));

@@ -25,17 +25,24 @@ const finishedRules = () => import('../../../lessons/diagnose/diagnose.ts').catc
 const runningRules = () => import('../../../lessons/diagnose/running.ts').catch(() => undefined);
 const lineRules = () => import('../../../lessons/diagnose/unfinished-line.ts').catch(() => undefined);
 
-/** Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, or keeps another one waiting. */
+interface ShownTip {
+  readonly text: Text;
+  /** For a tip about a passing state: whether that state still lasts. */
+  readonly applies?: ((view: View) => boolean) | undefined;
+}
+
+/**
+ * Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, or keeps another
+ * one waiting.
+ */
 export class Advice {
   /** The tip for the host whose terminal is in front. */
-  readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active));
+  readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active)?.text);
   /** By host. */
-  readonly #tips = signal<ReadonlyMap<string, Text | undefined>>(new Map());
+  readonly #tips = signal<ReadonlyMap<string, ShownTip | undefined>>(new Map());
   readonly #page: Sources;
   /** By host, the command that the learner was advised to interrupt. */
   readonly #stuckCommands = new Map<string, string>();
-  /** The host whose shell was last seen waiting for the rest of a command. */
-  #waitingHost: string | undefined;
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
@@ -46,7 +53,7 @@ export class Advice {
         if (lab.isReady && input.type === 'terminal.input') void this.#checkTypeAhead(run.view, input);
       });
       run.on('view', (view) => {
-        this.#withdrawOnceRunning(view);
+        for (const [host, tip] of this.#tips.peek()) if (tip?.applies?.(view) === false) this.#set(host, undefined);
         if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
       });
     });
@@ -68,7 +75,6 @@ export class Advice {
     const { lab, lesson, editor } = this.#page;
     const { run } = lab;
     this.#stuckCommands.delete(command.host);
-    if (command.host === this.#waitingHost) this.#waitingHost = undefined;
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
     const found = rules.diagnose(command, run?.view);
@@ -91,42 +97,35 @@ export class Advice {
     const before = view?.terminals[keys.terminal];
     if (!before || before.idle || !keys.data.includes('\r')) return;
     const tip = (await runningRules())?.explainTypeAhead(before.running);
+    const applies = (now: View | undefined): boolean =>
+      isBusy(now, before.host) && now?.terminals[keys.terminal]?.running === before.running;
     // A command that will never finish has a more useful tip.
-    if (tip && isBusy(this.#page.lab.run?.view, before.host) && !this.#stuckCommands.has(before.host))
-      this.#give(before.host, tip);
+    if (tip && applies(this.#page.lab.run?.view) && !this.#stuckCommands.has(before.host))
+      this.#give(before.host, tip, applies);
   }
 
   async #checkUnfinished(host: string, typed: string): Promise<void> {
     const rules = await lineRules();
     const { lab, transcript } = this.#page;
     if (!rules || typed !== transcript.unfinishedLine.peek() || isBusy(lab.run?.view, host)) return;
-    this.#waitingHost = host;
-    this.#give(host, rules.explainUnfinished(typed));
-  }
-
-  /** A command that was completed after all needs no tip while it runs. */
-  #withdrawOnceRunning(view: View): void {
-    if (this.#waitingHost === undefined || !isBusy(view, this.#waitingHost)) return;
-    this.#set(this.#waitingHost, undefined);
-    this.#waitingHost = undefined;
+    this.#give(host, rules.explainUnfinished(typed), (view) => !isBusy(view, host));
   }
 
   /** A command that is still stuck gets its tip again. */
   #clear(): void {
     this.#tips.value = new Map();
     this.#stuckCommands.clear();
-    this.#waitingHost = undefined;
   }
 
-  #give(host: string, tip: Text | undefined): void {
+  #give(host: string, text: Text | undefined, applies?: ShownTip['applies']): void {
     const { lesson: runner, announcer, locale } = this.#page;
     if (runner?.lesson.steps[runner.indexOf(runner.labStep)]?.unaided) return;
-    const isNew = tip?.en !== this.#tips.peek().get(host)?.en;
-    this.#set(host, tip);
-    if (tip && (isNew || host !== this.#waitingHost)) announcer.say(tip[locale].replaceAll('`', ''));
+    const isRepeated = applies !== undefined && text?.en === this.#tips.peek().get(host)?.text.en;
+    this.#set(host, text && { text, applies });
+    if (text && !isRepeated) announcer.say(text[locale].replaceAll('`', ''));
   }
 
-  #set(host: string, tip: Text | undefined): void {
+  #set(host: string, tip: ShownTip | undefined): void {
     this.#tips.value = new Map(this.#tips.peek()).set(host, tip);
   }
 }
