@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentNode } from '../../../src/lessons/model/document.ts';
 import { replaceInData, replaceInNodes, replaceInText } from '../../../src/lessons/model/replacements.ts';
@@ -34,4 +35,17 @@ test('a particle agrees with the code before it, and links keep their addresses'
     '를 보세요. ',
     link('wiki'),
   ]);
+});
+
+test('swapping words twice restores any text', () => {
+  const swap = { shop: 'web', web: 'shop', 2: '3', 3: '2' };
+  const piece = fc.constantFrom('shop', 'web', '2', '3', 's', '.', '_', ':', ' ', '`', '$&', '개');
+  fc.assert(
+    fc.property(fc.array(piece, { maxLength: 30 }), (pieces) => {
+      const text = `shop ${pieces.join('')}`;
+      const swapped = replaceInText(text, swap);
+      expect(swapped).toMatch(/^web /);
+      expect(replaceInText(swapped, swap)).toBe(text);
+    }),
+  );
 });

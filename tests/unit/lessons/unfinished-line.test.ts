@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { explainUnfinished } from '../../../src/lessons/diagnose/unfinished-line.ts';
 
@@ -27,3 +28,22 @@ test.each([
   'cat > a.yml <<EOF',
   "cat <<-'END' | docker config create a -\nit's not done",
 ])('%j continues on purpose', (typed) => expect(explainUnfinished(typed)).toBeUndefined());
+
+test('closed quotes and escapes, whatever they contain, never change the tip', () => {
+  const content = fc
+    .array(fc.constantFrom(' done', ' fi', '<<EOF', '#', ';', ' ', '한'))
+    .map((parts) => parts.join(''));
+  const word = fc.oneof(
+    content.map((text) => `'${text}"'`),
+    content.map((text) => `"${text}'\\""`),
+    fc.constantFrom("\\'", '\\"', 'a#b'),
+  );
+  fc.assert(
+    fc.property(fc.array(word), (words) => {
+      const loop = `for i in 1 2; do echo a ${words.join(' ')}`;
+      expect(explainUnfinished(`${loop} done`)?.en).toContain('a `;` before `done`');
+      expect(explainUnfinished(`${loop};`)?.en).toContain('Press Ctrl+C, unless');
+      expect(explainUnfinished(`${loop} "`)?.en).toContain('A quote (")');
+    }),
+  );
+});
