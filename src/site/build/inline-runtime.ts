@@ -24,7 +24,7 @@ export function inlineRuntime(): Plugin {
           imports,
           (_whole, names: string) => `const{${names.replaceAll(/\s+as\s+/g, ':')}}=(()=>{${code}return{${result}}})();`,
         );
-      delete bundle[runtime.fileName];
+      Reflect.deleteProperty(bundle, runtime.fileName);
     },
   };
 }
