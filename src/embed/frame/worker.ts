@@ -1,4 +1,4 @@
-import type { ToLab } from '../../lab/index.ts';
+import type { FromLab, ToLab } from '../../lab/index.ts';
 import { loadScript } from './load.ts';
 
 /*
@@ -26,7 +26,8 @@ function ordinary(address: string): Promise<Worker> {
       reject(new Error('no worker'));
     };
     worker.onerror = fail;
-    worker.onmessage = ({ data }: { data: { type: string } }) => (data.type === 'failed' ? fail() : resolve(worker));
+    worker.onmessage = ({ data }: { data: FromLab[] }) =>
+      data.some(({ type }) => type === 'failed') ? fail() : resolve(worker);
     // Any request does: its answer shows that the worker runs.
     worker.postMessage({ type: 'file.get', host: '', path: '' } satisfies ToLab);
   });

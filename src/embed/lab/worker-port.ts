@@ -8,7 +8,7 @@ export function portTo(worker: Promise<Worker>): LabPort {
   };
   const running = worker.then(
     (started) => {
-      started.onmessage = ({ data }: { data: FromLab | FromLab[] }) => [data].flat().forEach(emit);
+      started.onmessage = ({ data }: { data: FromLab[] }) => data.forEach(emit);
       started.onerror = (event) => emit({ type: 'failed', message: event.message });
       return started;
     },

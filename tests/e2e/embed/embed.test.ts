@@ -61,6 +61,21 @@ for (const [where, attributes] of [
     expect(errors).toEqual([]);
   });
 
+test("if the site's worker can't load the emulator, the lab uses the embed's own copy", async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  const paths = requestsTo(page, baseURL);
+  await page.context().route(/\/_astro\/(?!worker-)[^/]+\.js$/, (route) => route.abort());
+  await host(frame(baseURL));
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await lab!.type('hostname');
+  await lab!.expectRow(/^swarm-manager$/);
+  expect(paths).toContain('/embed/v1/emulator.js');
+});
+
 test('a page loads at most 15 KB for a lab that nobody has started, 4 of them for the element', () => {
   const sizeOf = (file: string): number => gzipSync(readFileSync(`dist/embed/v1/${file}`)).length;
   expect(sizeOf('embed.js')).toBeLessThan(4_000);

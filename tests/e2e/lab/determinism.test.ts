@@ -79,8 +79,8 @@ async function inWorker(page: Page): Promise<Transcript> {
       new Promise<FromLab[]>((resolve, reject) => {
         const worker = new Worker((globalThis as unknown as { workerUrl: string }).workerUrl, { type: 'module' });
         const messages: FromLab[] = [];
-        worker.onmessage = ({ data }: { data: FromLab | FromLab[] }) => {
-          for (const message of [data].flat()) {
+        worker.onmessage = ({ data }: { data: FromLab[] }) => {
+          for (const message of data) {
             messages.push(message);
             if (message.type === 'failed') reject(new Error(message.message));
             if (message.type === 'clock' && message.now >= until) resolve(messages);

@@ -107,7 +107,7 @@ test('after a crash of the emulator the lab goes back to before the last command
     globalThis.Worker = class extends Worker {
       constructor(...given: ConstructorParameters<typeof Worker>) {
         super(...given);
-        const data = { type: 'failed', message: 'out of memory' };
+        const data = [{ type: 'failed', message: 'out of memory' }];
         Object.assign(globalThis, { crash: () => this.dispatchEvent(new MessageEvent('message', { data })) });
       }
     };
