@@ -49,7 +49,8 @@ test('Ctrl-C at the prompt discards the line; while a service converges, it only
   await expect.poll(() => terminal.text()).toContain('overall progress');
   await terminal.press('Control+c');
   await terminal.expectPrompt();
-  expect(await terminal.text()).toContain('Operation continuing in background.');
+  // The tip disappears now, so the terminal grows, and its rows are empty until the next frame.
+  await expect.poll(() => terminal.text()).toContain('Operation continuing in background.');
   expect(await terminal.output('docker service ls --format "{{.Name}}"')).toBe('web');
 });
 

@@ -6,7 +6,7 @@ import { HostTerminal } from '../host-terminal.ts';
 
 test('a known command is asked for by what it does, and one click away', async ({ page }) => {
   await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of a service' });
+  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web and' });
   await expect(known.locator('[data-run]')).toBeHidden();
   await known.getByText(recallWords.en.show).click();
   await known.getByRole('button', { name: 'Run' }).click();
