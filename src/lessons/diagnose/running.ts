@@ -62,7 +62,7 @@ function whyStuck(command: string, service: ServiceView, { swarm, clock }: View)
   const ended = unreplaced(service, tasks);
   const slip = image !== undefined || ended.length > 0 ? wrongOrder(command) : undefined;
   if (slip) return { ko: `${slip.ko} ${again.ko}`, en: `${slip.en} ${again.en}` };
-  if (image !== undefined) return imageMessage(image);
+  if (image !== undefined) return imageMessage(image, S);
   // A container that never started has no logs.
   if (ended.length > 0) return say(ended.every(({ state }) => state === 'rejected') ? waiting : crashing, { S });
   return tasks.some((task) => isImageMissing(task) || isWaiting(task, clock.now)) ? say(waiting, { S }) : undefined;
@@ -94,9 +94,11 @@ const namesImage = (command: string, image: string): boolean =>
 const isWaiting = ({ state, error, createdAt }: TaskView, now: number): boolean =>
   state === 'pending' && error.includes('no suitable node') && now - createdAt >= patience;
 
-function imageMessage(image: string): Text {
+function imageMessage(image: string, S: string): Text {
   const meant = imageMeant(image);
-  return meant === undefined ? say(missing, { image }) : say(misspelt, { image, meant });
+  return meant === undefined
+    ? say(missing, { image })
+    : say(misspelt, { image, meant, fix: `\`docker service update --image ${meant} ${S}\`` });
 }
 
 const missing: Text = {
@@ -110,8 +112,8 @@ const notPulled: Text = {
 };
 
 const misspelt: Text = {
-  ko: '레지스트리에 {image} 이미지가 없어서 이 명령은 끝나지 않아요. {meant|을/를} 쓰려던 건가요? Ctrl+C를 누르고 고치세요.',
-  en: "{image} isn't in the registry, so this command will never finish. Did you mean {meant}? Press Ctrl+C, then fix it.",
+  ko: '레지스트리에 {image} 이미지가 없어서 이 명령은 끝나지 않아요. {meant|을/를} 쓰려던 건가요? 서비스는 이미 있으니 Ctrl+C를 누르고 {fix} 명령으로 고치세요.',
+  en: "{image} isn't in the registry, so this command will never finish. Did you mean {meant}? Press Ctrl+C. The service already exists, so fix it with {fix}.",
 };
 
 const again: Text = { ko: 'Ctrl+C를 누르고 고치세요.', en: 'Press Ctrl+C, then fix it.' };

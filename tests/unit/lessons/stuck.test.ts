@@ -97,6 +97,7 @@ const crashing = 'docker service create -d --name web alpine false; sleep 20';
 test.each([
   ['docker service create --name db -e MYSQL_ROOT_PASSWORD_FILE=/nowhere mysql:8.4', 'docker service logs db'],
   ['docker service create alpine', 'docker service logs '],
+  ['docker service create --name web ngnix', '`docker service update --image nginx web`'],
   ['sudo docker service create --name web --mode global alpine', 'docker service logs web'],
   ['docker service create --name web --restart-condition none alpine', 'docker service logs web'],
   ['docker service create --name web --mount type=bind,src=/none,dst=/a nginx', 'docker service ps --no-trunc web'],
