@@ -228,3 +228,9 @@ test('code in the words of a page is shown as code, never as backticks', () => {
   );
   expect(found).toEqual([]);
 });
+
+test('the field for commands on a phone shows two dashes as two, without a ligature', async ({ page }) => {
+  await page.setViewportSize(screens.phone);
+  await page.goto('/en/first-swarm/');
+  await expect(page.locator('.phone-input input').first()).toHaveCSS('font-variant-ligatures', 'no-contextual');
+});
