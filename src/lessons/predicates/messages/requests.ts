@@ -94,8 +94,8 @@ export const requestMessages = {
   // During updates
   lost: text('{S}에 보낸 요청 {have}개가 실패했어요.', '{have|request/requests} to {S} failed.'),
   lostInRelease: text(
-    '{S|을/를} 업데이트하는 동안 요청 {have}개가 실패했어요. 원인을 고치고 다시 업데이트하세요.',
-    '{have|request/requests} failed while {S} was updating. Fix the cause, then update it again.',
+    '{S|을/를} 업데이트하는 동안 요청 {have}개가 실패했어요. 원인을 고치고 다시 업데이트하세요. 이미지가 그대로라면 `--force`를 붙이세요.',
+    '{have|request/requests} failed while {S} was updating. Fix the cause, then update it again, with `--force` if the image stays the same.',
   ),
   watching: text(
     '업데이트가 끝났어요. 뒤늦게 실패하는 요청이 없는지 {n}초 더 지켜볼게요.',
