@@ -175,21 +175,21 @@ what-replaces:
     - at: start
       run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --label-add team=a solo; n; docker service update -q --update-delay 3s solo; n; docker service update -q --env-add A=1 solo; n
       stdout: |
-        2
-        solo
-        2
-        solo
-        2
+        3
         solo
         3
+        solo
+        3
+        solo
+        4
     - at: start
       run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --constraint-add node.platform.os==linux solo; n; docker service update -q --limit-memory 64M solo; n
       stdout: |
-        2
-        solo
-        2
+        3
         solo
         3
+        solo
+        4
 
 on-your-own:
   alternatives:
