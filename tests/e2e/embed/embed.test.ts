@@ -1,28 +1,10 @@
-import { createServer } from 'node:http';
 import { pathToFileURL } from 'node:url';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../../axe.ts';
-import { EmbeddedLab, openHost, type HostSite } from '../embed-host.ts';
-import { test as base } from '../fixtures.ts';
-
-const test = base.extend<{ host: (html: string, headers?: Record<string, string>) => Promise<string> }>({
-  host: async ({ page }, use) => {
-    const open: HostSite[] = [];
-    await use(async (html, headers) => {
-      const site = await openHost(html, headers);
-      open.push(site);
-      await page.goto(site.address);
-      return site.address;
-    });
-    for (const site of open) site.close();
-  },
-});
-
-const lesson = '/embed/v1/en/rolling-updates/';
-const frame = (baseURL: string | undefined, attributes = '', address = `${lesson}?step=update`): string =>
-  `<p>Above</p><iframe ${attributes} src="${baseURL}${address}" width="720" height="420"></iframe>`;
+import { EmbeddedLab } from '../embed-host.ts';
+import { element, errorsOf, frame, lesson, test } from './host-page.ts';
 
 /** The paths that the page requests from the site, without versions. */
 function requestsTo(page: Page, origin: string | undefined): string[] {
@@ -32,15 +14,6 @@ function requestsTo(page: Page, origin: string | undefined): string[] {
     if (url.origin === origin) paths.push(url.pathname);
   });
   return paths;
-}
-
-function errorsOf(page: Page): string[] {
-  const found: string[] = [];
-  page.on('pageerror', (error) => found.push(error.message));
-  page.on('console', (message) => {
-    if (message.type() === 'error') found.push(message.text());
-  });
-  return found;
 }
 
 for (const [where, attributes] of [
@@ -215,184 +188,6 @@ test('the element follows the theme and the language of its page', async ({ page
   await page.evaluate(() => (document.documentElement.lang = 'en'));
   await expect(lab!.frame.getByRole('button', { name: 'Pause' })).toBeVisible();
   expect(await lab!.rows()).toContain('kept');
-});
-
-const exercise = {
-  title: 'Scale the shop',
-  hosts: 2,
-  minutes: 5,
-  setup: ['docker service create --name shop nginx'],
-  run: ['docker service ls'],
-  steps: [
-    {
-      id: 'three',
-      title: 'Three <b>tasks</b>',
-      text: 'Scale it:\n\n`docker service scale shop=3`',
-      checks: [['conv', 'shop', 3]],
-      solution: ['docker service scale shop=3'],
-    },
-  ],
-};
-const element = (baseURL: string | undefined, inside: string, attributes = ''): string =>
-  `<script src="${baseURL}/embed/v1/embed.js"></script>
-  <swarm-lab ${attributes}><a href="https://example.org/">Read on</a>${inside}</swarm-lab>`;
-const json = (value: string): string => `<script type="application/json">${value}</script>`;
-
-test('a page supplies its own exercise, and receives events of what its reader does', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const html = element(baseURL, json(JSON.stringify(exercise).replaceAll('<', '\\u003c')));
-  await host(`${html}<script>
-    heard = [];
-    for (const type of ['ready', 'size', 'step', 'check', 'complete', 'error'])
-      document.querySelector('swarm-lab').addEventListener(type, ({ detail }) => heard.push([type, detail]));
-  </script>`);
-  const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('#title')).toHaveText('Scale the shop');
-  await expect(lab!.frame.locator('.card')).toHaveCount(2);
-  await expect(lab!.frame.locator('#facts')).toContainText('about 5 min');
-  // The set-up has not run yet.
-  await expect(lab!.frame.locator('#poster')).not.toContainText('No tasks');
-  await lab!.start();
-  await lab!.expectRow(/docker service ls$/);
-  await expect(lab!.frame.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
-  await lab!.frame.getByTitle('Run on swarm-manager').first().click();
-  const heard = (): Promise<[string, Record<string, unknown>][]> => page.evaluate('heard');
-  await expect.poll(async () => (await heard()).at(-1)).toEqual(['complete', { step: 'three', left: 0, shown: false }]);
-  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
-  const types = new Set((await heard()).map(([type]) => type));
-  expect([...types].sort()).toEqual(['check', 'complete', 'ready', 'size', 'step']);
-
-  const opening = page.waitForEvent('popup');
-  await lab!.frame.locator('#full').click();
-  const large = await opening;
-  const again = new EmbeddedLab(large, large.mainFrame());
-  await expect(large.locator('#title')).toHaveText('Scale the shop');
-  await again.start();
-  await expect(large.locator('#full')).toBeHidden();
-  await expect(large.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
-  await expect(large.locator('.checks .ok')).toHaveCount(1);
-});
-
-test('Next step keeps the reader’s cluster after a solved step, and reports no step that nobody solved', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const steps = ['one', 'two', 'three'].map((id) => ({
-    id,
-    title: id,
-    checks: [['conv', id, 1]],
-    solution: [`docker service create -d --name ${id} nginx`],
-  }));
-  await host(`${element(baseURL, json(JSON.stringify({ hosts: 1, steps })))}<script>
-    completed = [];
-    document.querySelector('swarm-lab').addEventListener('complete', ({ detail }) => completed.push(detail.step));
-  </script>`);
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  await lab!.type(`echo mine > note; ${steps[0]!.solution[0]}`);
-  await expect.poll(() => page.evaluate('completed')).toEqual(['one']);
-  const next = lab!.frame.locator('.step-choice button').last();
-  await next.click();
-  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'two');
-  await lab!.type('cat note');
-  await lab!.expectRow(/^mine$/);
-  expect(await page.evaluate('completed')).toEqual(['one']);
-});
-
-test('an exercise starts at the step that the page names, and an unknown step is reported', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const two = json(JSON.stringify({ hosts: 1, steps: [{ title: 'First' }, { title: 'Second' }] }));
-  await host(`${element(baseURL, two, 'step="step-3"')}<script>
-    document.querySelector('swarm-lab').addEventListener('error', ({ detail }) => (document.title = detail.message));
-  </script>`);
-  await expect(page).toHaveTitle('no step "step-3": step-1, step-2');
-  const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('#said')).toContainText('There is no step “step-3”');
-  await page.evaluate(`document.querySelector('swarm-lab').goto('step-2')`);
-  await lab!.start();
-  await expect(lab!.frame.getByRole('heading', { name: 'Second' })).toBeVisible();
-});
-
-test('on request, a lab shows the whole lesson: commands, predictions, outputs and terms', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const errors = errorsOf(page);
-  await host(element(baseURL, '', 'lesson="secrets" text="full"'));
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  const step = lab!.frame.locator('.step[data-now]');
-  await step.locator('dfn > a').first().click();
-  await expect(step.locator('.means').first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  // The output answers the prediction, so it appears only once the step is solved.
-  const output = step.locator('.recorded pre').first();
-  await step.locator('.quiz label').first().click();
-  await expect(output).toBeHidden();
-  await step.locator('[data-run*="secret create"]').first().click();
-  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
-  await expect(output).toContainText('my_mysql_password');
-  await expect(step.locator('.verdict .because')).toBeVisible();
-  expect(errors).toEqual([]);
-});
-
-test('a set-up that never ends is stopped with a message', { tag: '@full' }, async ({ page, host, baseURL }) => {
-  await host(element(baseURL, json(JSON.stringify({ setup: ['tail -f /dev/null'] }))));
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.frame.locator('#run').click();
-  await expect(lab!.frame.getByRole('alert')).toContainText('never finish');
-});
-
-test('hosts and commands can stand in attributes', { tag: '@full' }, async ({ page, host, baseURL }) => {
-  await host(element(baseURL, '', 'hosts="2" run="docker service create --name web --replicas 2 nginx"'));
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  await lab!.expectRow(/^overall progress: 2 out of 2 tasks$/);
-});
-
-test('an exercise reaches a lab whose page comes slowly', { tag: '@full' }, async ({ page, baseURL }) => {
-  // Forwards all requests, but delays the end of the frame's page.
-  const slow = createServer((request, response) => {
-    if (request.url === '/') return void response.end(element('', '', 'hosts="2"'));
-    void fetch(`${baseURL}${request.url}`).then(async (answer) => {
-      const content = Buffer.from(await answer.arrayBuffer());
-      const type = answer.headers.get('content-type') ?? '';
-      response.writeHead(answer.status, { 'content-type': type });
-      const head = type.startsWith('text/html') ? content.indexOf('</head>') : 0;
-      response.write(content.subarray(0, head));
-      setTimeout(() => response.end(content.subarray(head)), head > 0 ? 2000 : 0);
-    });
-  });
-  await new Promise<void>((resolve) => slow.listen(0, '127.0.0.1', resolve));
-  await page.goto(`http://127.0.0.1:${(slow.address() as { port: number }).port}/`);
-  const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('.card')).toHaveCount(2);
-  slow.close();
-});
-
-for (const [language, message] of [
-  ['en', 'there is no check "convv"'],
-  ['ko', '"convv" 조건은 없어요'],
-])
-  test(`mistakes in an exercise are named with their places: ${language}`, async ({ page, host, baseURL }) => {
-    const wrong = json('{ "steps": [{ "title": "a", "checks": [["convv", "web"]] }] }');
-    await host(element(baseURL, wrong, `lang="${language}"`));
-    const [lab] = await EmbeddedLab.all(page);
-    await lab!.frame.locator('#run').click();
-    await expect(lab!.frame.locator('#said')).toContainText(`steps[0].checks[0]: ${message}`);
-  });
-
-test('an exercise of 10 MB is refused at once', async ({ page, host, baseURL }) => {
-  await host(element(baseURL, json(JSON.stringify({ title: 'a'.repeat(10_000_000) }))));
-  await expect(page.frameLocator('iframe').locator('#said')).toContainText('longer than 256 KB');
 });
 
 test('a page asks its lab for something and gets an answer', async ({ page, host, baseURL }) => {

@@ -33,7 +33,10 @@ test('an embedded incident runs from its report to its review, and a bad ID is e
   await expect(frame.getByRole('heading', { level: 1 })).toHaveText(incident.title.en);
 
   for (const n of [1, 2, 3]) await frame.getByRole('button', { name: `Show hint ${n}` }).click();
-  for (const button of await frame.locator('[data-hint] [data-run]').all()) await button.click();
+  const [fault] = incident.faults;
+  const repair = frame.locator('[data-hint] [data-run]');
+  await expect(repair).toHaveCount(fault.repairs[0].commands.length);
+  for (const button of await repair.all()) await button.click();
   const review = frame.getByRole('button', { name: 'See the review', exact: true });
   await expect(async () => {
     await frame.getByRole('button', { name: 'Wait 30 s' }).click();
@@ -42,7 +45,6 @@ test('an embedded incident runs from its report to its review, and a bad ID is e
   await expect(events).toContainText('complete{"step":"resolve","left":0,"shown":true}');
   await review.click();
   const dialog = frame.getByRole('dialog', { name: 'Review' });
-  const [fault] = incident.faults;
   await expect(dialog.getByRole('heading', { level: 1 })).toHaveText(fault.title.en.replaceAll('`', ''));
   await expect(dialog.getByRole('link')).toHaveAttribute('href', `${baseURL}/en/${fault.lesson}/`);
   await dialog.getByRole('button', { name: 'Back to the lab' }).click();
