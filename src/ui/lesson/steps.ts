@@ -48,9 +48,9 @@ export function connectSteps(runner: LessonRunner): void {
   effect(() => {
     const step = runner.shownStep;
     for (const each of sections()) each.toggleAttribute('data-now', each.dataset['step'] === step);
+    hideControlsOfStep();
     if (step === before) return;
     before = step;
-    hideControlsOfStep();
     document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
     const state: AddressState = { followed: true, step };
     const address = location.hash === '' || namedInAddress() ? `#${step}` : undefined;
