@@ -14,6 +14,7 @@ const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
   ['mapMove', '← → ↑ ↓ Home End'],
   ['mapTask', 'Enter · Esc'],
   ['enterTerminal', 'Enter'],
+  ['typeCommand', 'A – Z'],
   ['leaveTerminal', 'Esc, Tab'],
   ['interrupt', 'Ctrl C'],
   ['paste', 'Ctrl V'],

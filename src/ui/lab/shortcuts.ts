@@ -1,4 +1,5 @@
 import type { LabPage } from './lab-page.ts';
+import { enterTerminal } from './terminal/enter.ts';
 
 const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map', selector: string]>> = {
   '1': ['text', '#text'],
@@ -6,19 +7,29 @@ const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map
   '3': ['map', '#map [data-target][tabindex="0"]'],
 };
 
+/** Where the focus is when people go on to type a command. On a button, its first space would press that again. */
+const besideTerminal = ':is(#text, .dock, .map, .time) *:not(dialog *, [popover] *)';
+
 /**
- * Listens to the keyboard shortcuts of a page with a lab: Alt with 1, 2, 3 goes to text, terminal, map; Alt with an arrow in
- * the lab to another host; `?` opens the list. They are off in fields and terminals and while an input method composes.
+ * Listens to the keyboard shortcuts of a page with a lab. Alt with 1, 2 or 3 goes to the text, the terminal or the map,
+ * Alt with an arrow key in the lab goes to another host, and `?` opens the list. A letter that is typed in the text or
+ * the map goes to the terminal. The shortcuts are off in fields and terminals, and while an input method is composing.
  */
 export function startShortcuts({ lab, layout, terminals }: LabPage, until: AddEventListenerOptions = {}): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.isComposing) return;
     const from = event.target;
-    if (from instanceof HTMLElement && from.matches('input, textarea, select, [contenteditable=true]')) return;
+    if (
+      from instanceof HTMLElement &&
+      from.matches('input:not([type=radio]), textarea, select, [contenteditable=true]')
+    )
+      return;
     if (event.key === '?') {
       event.preventDefault();
       layout.showShortcuts.value = true;
     }
+    if (!event.altKey && /^\p{L}$/u.test(event.key) && from instanceof Element && from.matches(besideTerminal))
+      return enterTerminal();
     if (!event.altKey || event.shiftKey) return;
     const place = places[event.key];
     if (place) {

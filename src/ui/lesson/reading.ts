@@ -55,8 +55,9 @@ function scrollText(column: HTMLElement, distance: number): void {
   column.scrollBy({ top, behavior: matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth' });
 }
 
-/** Keyboards and screen readers continue from the element. */
+/** Keyboards and screen readers continue from the element, unless it came so late that the learner is typing again. */
 function continueAt(element: HTMLElement): void {
+  if (document.activeElement?.closest('.screen')) return;
   element.tabIndex = -1;
   element.focus({ preventScroll: true });
 }

@@ -1,9 +1,11 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
+import { dockOf } from '../goal-dock.ts';
+import { hold } from '../hold.ts';
 import { openLesson } from '../host-terminal.ts';
 
-/* Habits from other terminals: pasting, copying and the Option key. */
+/* Habits from other terminals: pasting, copying, the Option key, and typing without a click. */
 
 test('Ctrl+V pastes', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -68,3 +70,21 @@ test(
     await manager.expectPrompt();
   },
 );
+
+test('a command that is typed after a click on a button goes to the terminal, and presses nothing', async ({
+  page,
+}) => {
+  const manager = await openLesson(page);
+  await manager.expectPrompt();
+  await page.getByRole('button', { name: 'Power off swarm-worker1' }).click();
+  await page.keyboard.type('echo after power');
+  await manager.submit('echo after power');
+  await expect(page.getByRole('button', { name: 'Power on swarm-worker1' })).toBeVisible();
+  // A hint that arrives late doesn't interrupt the typing.
+  const release = await hold(page, /\.js$/);
+  await dockOf(page).getByRole('button', { name: en.hint }).click();
+  await page.keyboard.type('echo after hint');
+  await release();
+  await expect(page.locator('.step[data-now] .hints > li')).toHaveCount(1);
+  await manager.submit('echo after hint');
+});

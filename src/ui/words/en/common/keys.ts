@@ -10,6 +10,7 @@ export const keys = {
     mapMove: 'in the cluster view: move between hosts and tasks',
     mapTask: "in the cluster view: open or close a task's details",
     enterTerminal: 'on a terminal: start typing',
+    typeCommand: 'in the text or cluster view: start typing a command',
     leaveTerminal: 'in a terminal: leave it',
     interrupt: 'in a terminal: copy the selection, or interrupt',
     paste: 'in a terminal: paste',

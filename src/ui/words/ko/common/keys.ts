@@ -12,6 +12,7 @@ export const keys: typeof en.keys = {
     mapMove: '클러스터 화면에서: 호스트와 태스크 사이 이동',
     mapTask: '클러스터 화면에서: 태스크 열기, 닫기',
     enterTerminal: '터미널에서: 입력 시작',
+    typeCommand: '글이나 클러스터 화면에서: 명령 입력 시작',
     leaveTerminal: '터미널 안에서: 나가기',
     interrupt: '터미널 안에서: 선택 영역 복사, 없으면 명령 중단',
     paste: '터미널 안에서: 붙여넣기',
