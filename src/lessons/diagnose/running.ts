@@ -61,7 +61,7 @@ function whyStuck(command: string, service: ServiceView, { swarm, clock }: View)
   const image = tasks.find((task) => isImageMissing(task) && namesImage(command, task.image))?.image.split('@')[0];
   const ended = unreplaced(service, tasks);
   const slip = image !== undefined || ended.length > 0 ? wrongOrder(command) : undefined;
-  if (slip) return { ko: `${slip.ko} ${again.ko}`, en: `${slip.en} ${again.en}` };
+  if (slip) return say(startOver, { slip, remove: `\`docker service rm ${S}\`` });
   if (image !== undefined) return imageMessage(image, S);
   // A container that never started has no logs.
   if (ended.length > 0) return say(ended.every(({ state }) => state === 'rejected') ? waiting : crashing, { S });
@@ -116,7 +116,10 @@ const misspelt: Text = {
   en: "{image} isn't in the registry, so this command will never finish. Did you mean {meant}? Press Ctrl+C. The service already exists, so fix it with {fix}.",
 };
 
-const again: Text = { ko: 'Ctrl+C를 누르고 고치세요.', en: 'Press Ctrl+C, then fix it.' };
+const startOver: Text = {
+  ko: '{slip} Ctrl+C를 누르고 {remove} 명령으로 잘못 만든 서비스를 지운 다음, 다시 만드세요.',
+  en: '{slip} Press Ctrl+C, remove the service with {remove}, and create it again.',
+};
 
 const crashing: Text = {
   ko: '`{S}`의 컨테이너가 떴다가 금방 종료돼서 이 명령은 끝나지 않아요. Ctrl+C를 누르고 `docker service logs {S}` 명령으로 로그를 읽어 보세요.',

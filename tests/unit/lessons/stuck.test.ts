@@ -40,7 +40,7 @@ test('words in the wrong order are told while the command still waits', () => {
   const shop = { state: 'rejected', error: 'No such image: shop:latest', image: 'shop:latest' } as const;
   const named = findStuckCommand(waiting('docker service create shop --replicas 3 nginx', shop));
   expect(named?.message.en).toContain('Put the name after `--name`');
-  expect(named?.message.en).toContain('Press Ctrl+C');
+  expect(named?.message.en).toContain('Press Ctrl+C, remove the service with `docker service rm web`');
 });
 
 test('so are tasks that end again and again', () => {
