@@ -22,7 +22,7 @@ export function CommandBlock({ host, line, locale, namesHost = true }: Props): J
     <div class="cmd">
       <div class="text-side">
         {namesHost && <span class="at">{place}</span>}
-        <pre>
+        <pre class={line.includes('\n') ? undefined : 'one-line'}>
           <code>
             <CommandWords line={shownLine(line)} />
           </code>
