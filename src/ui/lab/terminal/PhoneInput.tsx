@@ -60,7 +60,7 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     <div class="phone-input needs-js">
       {longLine !== '' && (
         <p class="long-line" aria-hidden="true">
-          {longLine}
+          {longLine.split(/(\s+)/).map((word, i) => (i % 2 === 1 ? word : <span key={i}>{word}</span>))}
         </p>
       )}
       <form
