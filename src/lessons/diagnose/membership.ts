@@ -70,6 +70,37 @@ const onWorker = text(
 );
 
 export const membershipRules: readonly Rule[] = [
+  {
+    rule: 'wrong-advertised-address',
+    command: /\bswarm init .*--advertise-addr[ =](?<wrong>\d+(?:\.\d+){3})/,
+    output: /Swarm initialized/,
+    values: ({ wrong = '' }, { host, view, command }) => {
+      const meant = view?.hosts[host]?.address ?? wrong;
+      // Leaving would throw away the services of a swarm that is being recovered.
+      if (meant === wrong || command.includes('--force-new-cluster')) return undefined;
+      return { H: host, meant, typed: `\`docker swarm init --advertise-addr ${meant}\`` };
+    },
+    message: text(
+      '{H}의 주소({meant})와 다른 주소를 입력해서 다른 호스트가 참가할 수 없어요. `docker swarm leave --force`를 실행한 뒤 {typed} 명령으로 다시 만드세요.',
+      "That isn't the address of {H}, which is {meant}, so other hosts won't be able to join. Run `docker swarm leave --force`, then {typed}.",
+    ),
+  },
+  {
+    rule: 'join-address-unknown',
+    command: /\bswarm join .* (?<wrong>\d+(?:\.\d+){3})(?::\d+)?$/,
+    output: /Timeout was reached before node joined/,
+    values: ({ wrong = '' }, situation) => {
+      const { host, view } = situation;
+      const holder = managerOf(targetSwarm(situation), view);
+      const meant = typeof holder === 'string' ? view?.hosts[holder]?.address : undefined;
+      const isKnown = Object.values(view?.hosts ?? {}).some(({ address }) => address === wrong);
+      return meant === undefined || isKnown ? undefined : { H: host, holder, wrong, meant };
+    },
+    message: text(
+      '주소가 {wrong}인 호스트는 없어요. {H}에서 `docker swarm leave`를 실행한 뒤 {holder}의 주소({meant})로 다시 참가하세요. `swarm init`에도 틀린 주소를 입력했다면 스웜부터 다시 만들어야 해요.',
+      'No host has the address {wrong}, and {holder} is at {meant}. Run `docker swarm leave` on {H}, then join again. If you also gave `swarm init` the wrong address, first create the swarm again.',
+    ),
+  },
   { rule: 'on-a-worker', output: workerError, values: (_, situation) => hostAndManager(situation), message: onWorker },
   {
     rule: 'on-a-worker',

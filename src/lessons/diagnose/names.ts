@@ -130,8 +130,8 @@ export const nameRules: readonly Rule[] = [
     output: taken,
     values: ({ name, holder }) => (name === holder ? { name: name! } : undefined),
     message: text(
-      '{name|이라는/라는} 서비스가 이미 있어요. 설정만 바꾸려면 `docker service update`를 쓰세요. 새로 만들려면 먼저 `docker service rm {name}` 명령으로 지우거나 다른 이름을 쓰세요.',
-      'A service named {name} already exists. You can change it with `docker service update`. To create a new one, first run `docker service rm {name}`, or choose another name.',
+      '{name|이라는/라는} 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
+      'A service named {name} already exists. Use `docker service update` to change it, or choose another name for a second one.',
     ),
   },
   {

@@ -9,6 +9,8 @@ export interface StuckCommand {
   readonly host: string;
   readonly command: string;
   readonly message: Text;
+  /** What's left to do once the command has been interrupted, if its output won't tell. */
+  readonly afterwards?: Text;
 }
 
 /** Microseconds that a task may wait for a node until a command that waits for it counts as stuck. */
@@ -25,6 +27,11 @@ const waitingCommand =
 export function findStuckCommand(view: View): StuckCommand | undefined {
   for (const { host, idle, running: command } of Object.values(view.terminals))
     for (const service of idle ? [] : awaitedServices(command, view)) {
+      const slip = hasFailingTasks(command, service, view) ? wrongOrder(command) : undefined;
+      if (slip) {
+        const values = { slip, remove: `\`docker service rm ${service.name}\`` };
+        return { host, command, message: say(interruptAndStartOver, values), afterwards: say(startOver, values) };
+      }
       const message = whyStuck(command, service, view);
       if (message) return { host, command, message };
     }
@@ -53,19 +60,31 @@ function awaitedServices(command: string, { swarm }: View): ServiceView[] {
   return newest.filter(({ spec }) => namesImage(command, spec.TaskTemplate.ContainerSpec?.Image ?? ''));
 }
 
-function whyStuck(command: string, service: ServiceView, { swarm, clock }: View): Text | undefined {
+const currentTasks = (service: ServiceView, { swarm }: View): TaskView[] =>
+  Object.values(swarm?.tasks ?? {}).filter((task) => task.upToDate && task.serviceId === service.id);
+
+/** Whether a service's tasks lack the image that the command names, or keep ending. */
+function hasFailingTasks(command: string, service: ServiceView, view: View): boolean {
+  const tasks = currentTasks(service, view);
+  return missingImage(command, tasks) !== undefined || unreplaced(service, tasks).length > 0;
+}
+
+const missingImage = (command: string, tasks: readonly TaskView[]): string | undefined =>
+  tasks.find((task) => isImageMissing(task) && namesImage(command, task.image))?.image.split('@')[0];
+
+function whyStuck(command: string, service: ServiceView, view: View): Text | undefined {
   const S = service.name;
-  const tasks = Object.values(swarm?.tasks ?? {}).filter((task) => task.upToDate && task.serviceId === service.id);
+  const tasks = currentTasks(service, view);
   const unpulled = tasks.map(unpulledImage).find((each) => each !== undefined);
   if (unpulled !== undefined && !command.includes('--with-registry-auth')) return say(notPulled, { image: unpulled });
-  const image = tasks.find((task) => isImageMissing(task) && namesImage(command, task.image))?.image.split('@')[0];
+  const image = missingImage(command, tasks);
   const ended = unreplaced(service, tasks);
-  const slip = image !== undefined || ended.length > 0 ? wrongOrder(command) : undefined;
-  if (slip) return say(startOver, { slip, remove: `\`docker service rm ${S}\`` });
   if (image !== undefined) return imageMessage(image, S);
   // A container that never started has no logs.
   if (ended.length > 0) return say(ended.every(({ state }) => state === 'rejected') ? waiting : crashing, { S });
-  return tasks.some((task) => isImageMissing(task) || isWaiting(task, clock.now)) ? say(waiting, { S }) : undefined;
+  return tasks.some((task) => isImageMissing(task) || isWaiting(task, view.clock.now))
+    ? say(waiting, { S })
+    : undefined;
 }
 
 /** The ended tasks of slots in which nothing runs, if they show that the service won't converge. */
@@ -117,6 +136,11 @@ const misspelt: Text = {
 };
 
 const startOver: Text = {
+  ko: '{slip} {remove} 명령으로 잘못 만든 서비스를 지운 다음, 다시 만드세요.',
+  en: '{slip} Remove the service with {remove}, and create it again.',
+};
+
+const interruptAndStartOver: Text = {
   ko: '{slip} Ctrl+C를 누르고 {remove} 명령으로 잘못 만든 서비스를 지운 다음, 다시 만드세요.',
   en: '{slip} Press Ctrl+C, remove the service with {remove}, and create it again.',
 };

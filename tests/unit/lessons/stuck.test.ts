@@ -41,6 +41,7 @@ test('words in the wrong order are told while the command still waits', () => {
   const named = findStuckCommand(waiting('docker service create shop --replicas 3 nginx', shop));
   expect(named?.message.en).toContain('Put the name after `--name`');
   expect(named?.message.en).toContain('Press Ctrl+C, remove the service with `docker service rm web`');
+  expect(named?.afterwards?.en).toContain('Remove the service with `docker service rm web`');
 });
 
 test('so are tasks that end again and again', () => {

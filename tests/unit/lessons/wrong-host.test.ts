@@ -13,6 +13,23 @@ const sampleToken = `SWMTKN-1-3${'a'.repeat(49)}-${'a'.repeat(25)}`;
 
 const story: readonly (readonly [host: string, line: string, rule?: string, ...parts: string[]])[] = [
   [manager, 'docker node ls', 'no-swarm', 'docker swarm init'],
+  [
+    manager,
+    'docker swarm init --advertise-addr 192.168.99.110',
+    'wrong-advertised-address',
+    'docker swarm leave --force',
+    'docker swarm init --advertise-addr 192.168.99.101',
+  ],
+  [
+    worker1,
+    'docker swarm join --token WORKER_TOKEN 192.168.99.110:2377',
+    'join-address-unknown',
+    '192.168.99.101',
+    'docker swarm leave',
+    'swarm init',
+  ],
+  [worker1, 'docker swarm leave || true'],
+  [manager, 'docker swarm leave --force'],
   [manager, 'docker swarm init'],
   [manager, join('WORKER_TOKEN'), 'join-on-manager', worker1],
   [manager, 'docker swarm leave', 'leave-on-manager'],

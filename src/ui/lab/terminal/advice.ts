@@ -4,6 +4,7 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { markedStep } from '../../../client/script.ts';
 import type { Terminals } from '../../../client/terminals.ts';
 import type { View } from '../../../lab/index.ts';
+import type { StuckCommand } from '../../../lessons/diagnose/running.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import type { Locale } from '../../words/index.ts';
 import type { Announcer } from '../announcer.ts';
@@ -42,7 +43,7 @@ export class Advice {
   readonly #tips = signal<ReadonlyMap<string, ShownTip | undefined>>(new Map());
   readonly #page: Sources;
   /** By host, the command that the learner was advised to interrupt. */
-  readonly #stuckCommands = new Map<string, string>();
+  readonly #stuckCommands = new Map<string, StuckCommand>();
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
@@ -74,13 +75,14 @@ export class Advice {
   async #checkFinished(command: FinishedCommand): Promise<void> {
     const { lab, lesson, editor } = this.#page;
     const { run } = lab;
+    const remaining = this.#stuckCommands.get(command.host)?.afterwards;
     this.#stuckCommands.delete(command.host);
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
     const found = rules.diagnose(command, run?.view);
     const isCauseHidden = lesson?.lesson.kind === 'challenge' || lesson?.lesson.kind === 'incident';
     if (found && isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
-    else this.#give(command.host, found?.message ?? editor.adviceOn(command));
+    else this.#give(command.host, remaining ?? found?.message ?? editor.adviceOn(command));
   }
 
   async #checkRunning(): Promise<void> {
@@ -88,8 +90,8 @@ export class Advice {
     // The command may have ended while the rules were loaded.
     const view = this.#page.lab.run?.view;
     const found = view && rules?.findStuckCommand(view);
-    if (!found || found.command === this.#stuckCommands.get(found.host)) return;
-    this.#stuckCommands.set(found.host, found.command);
+    if (!found || found.command === this.#stuckCommands.get(found.host)?.command) return;
+    this.#stuckCommands.set(found.host, found);
     this.#give(found.host, found.message);
   }
 
