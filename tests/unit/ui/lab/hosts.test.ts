@@ -153,6 +153,15 @@ describe('past tasks', () => {
     expect(words(viewOf({ services: [web], tasks }), 'w')).toEqual(['1 web.1 Running new', '2 web.2 Failed past']);
   });
 
+  test("an old failure doesn't come back when the task that followed it is lost", () => {
+    const tasks = [
+      past('a', 1, 1, 'rejected'),
+      past('b', 1, 2, 'running'),
+      task('c', 'web', 1, '', { state: 'pending' }),
+    ];
+    expect(words(viewOf({ services: [web], tasks }), 'w').join()).not.toContain('Rejected');
+  });
+
   test('a failed global task folds once its node is no longer meant to run one', () => {
     const global = service('s-web', 'web', { mode: 'global', desired: 1, running: 1 });
     const tasks = [task('a', 'web', 0, 'n1'), past('b', 0, 1, 'failed')];

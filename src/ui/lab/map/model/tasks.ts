@@ -94,7 +94,9 @@ const recoveryTime = 10_000_000;
  */
 function foldTime(task: TaskView, slot: readonly TaskView[], service: ServiceView | undefined): number {
   if (!endedStates.has(task.state)) return Infinity;
-  if (task.state === 'shutdown' || task !== slot.find((each) => isPast(each) && endedStates.has(each.state))) return 0;
+  // A later task that got as far as running, such as one on a lost node, shows that this failure is over.
+  const latest = slot.find((each) => isPast(each) && (each.state === 'running' || endedStates.has(each.state)));
+  if (task.state === 'shutdown' || task !== latest) return 0;
   const present = slot.find((each) => !isPast(each));
   if (!present) return service && service.running < service.desired ? Infinity : 0;
   return present.state === 'running' ? present.since + recoveryTime : present.state === 'complete' ? 0 : Infinity;
