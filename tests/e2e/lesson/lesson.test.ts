@@ -74,7 +74,7 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
   // agent and api do not exist: the page says so once for each, not for each of the three conditions.
   await dockOf(page)
-    .getByRole('button', { name: /^all \d checks$/ })
+    .getByRole('button', { name: /^Show \d checks$/ })
     .click();
   await expect(dockOf(page).locator('.checks small')).toHaveCount(2);
   await manager.run('docker service create --name agent --mode global nginx');

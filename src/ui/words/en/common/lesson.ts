@@ -9,7 +9,7 @@ export const lesson = {
   copied: 'Copied',
   selected: 'Selected: copy it with Ctrl+C or ⌘C',
   runWaits: 'Runs as soon as the lab is ready',
-  output: 'Output',
+  output: 'Sample output',
   afterGuess: 'hidden for now, since it gives away the answer',
   goal: 'Goal',
   goalPaused: 'Time is paused.',

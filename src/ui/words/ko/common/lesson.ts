@@ -11,7 +11,7 @@ export const lesson: typeof en.lesson = {
   copied: '복사했어요',
   selected: '선택했어요. Ctrl+C나 ⌘C로 복사하세요',
   runWaits: '실습이 준비되면 바로 실행돼요',
-  output: '출력',
+  output: '출력 예시',
   afterGuess: '답이 드러나서 잠시 가려 뒀어요',
   goal: '목표',
   goalPaused: '시간이 일시 정지돼 있어요.',
