@@ -8,7 +8,7 @@ const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map
 };
 
 /** Where the focus is when people go on to type a command. On a button, its first space would press that again. */
-const besideTerminal = ':is(#text, .dock, .map, .time) *:not(dialog *, [popover] *)';
+const besideTerminal = 'body, #text, :is(#text, .dock, .map, .time) *:not(dialog *, [popover] *)';
 
 /**
  * Listens to the keyboard shortcuts of a page with a lab. Alt with 1, 2 or 3 goes to the text, the terminal or the map,
@@ -17,7 +17,7 @@ const besideTerminal = ':is(#text, .dock, .map, .time) *:not(dialog *, [popover]
  */
 export function startShortcuts({ lab, layout, terminals }: LabPage, until: AddEventListenerOptions = {}): void {
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.ctrlKey || event.metaKey || event.isComposing) return;
+    if (event.ctrlKey || event.metaKey || event.isComposing || event.defaultPrevented) return;
     const from = event.target;
     if (
       from instanceof HTMLElement &&

@@ -71,11 +71,13 @@ test(
   },
 );
 
-test('a command that is typed after a click on a button goes to the terminal, and presses nothing', async ({
+test('a command that is typed on arrival or after a click on a button goes to the terminal, and presses nothing', async ({
   page,
 }) => {
   const manager = await openLesson(page);
   await manager.expectPrompt();
+  await page.keyboard.type('echo on arrival');
+  await manager.submit('echo on arrival');
   await page.getByRole('button', { name: 'Power off swarm-worker1' }).click();
   await page.keyboard.type('echo after power');
   await manager.submit('echo after power');
