@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ContainerView, HostView, View } from '../../../../src/lab/index.ts';
+import type { ContainerView, HostView, TaskView, View } from '../../../../src/lab/index.ts';
 import { hostRows, withoutLeader } from '../../../../src/ui/lab/map/model/hosts.ts';
 import { fold, followsReplacement, withoutNode } from '../../../../src/ui/lab/map/model/tasks.ts';
 import { node, service, task, viewOf } from '../view.ts';
@@ -118,7 +118,7 @@ describe('the rows of a host', () => {
 
 describe('past tasks', () => {
   const second = 1_000_000;
-  const past = (id: string, slot: number, createdAt: number, state: 'failed' | 'shutdown', nodeId = 'n2') =>
+  const past = (id: string, slot: number, createdAt: number, state: TaskView['state'], nodeId = 'n2') =>
     task(id, 'web', slot, nodeId, { desiredState: 'shutdown', state, createdAt });
 
   test('the latest failure of a slot stays until its replacement has run for ten seconds', () => {
