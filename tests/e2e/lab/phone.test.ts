@@ -223,6 +223,16 @@ test('a command that is sent before the emulator is there is shown, and runs', a
   await expect.poll(async () => (await manager.rows()).slice(0, 3)).toEqual(lines);
 });
 
+test('the suggestions move on to the next command', async ({ page }) => {
+  await page.goto('/en/ingress/#any-door');
+  await tab(page, 'terminal').tap();
+  const next = page.getByRole('group', { name: en.suggestions }).getByRole('button', { name: /for h in/ });
+  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  await expect(next).not.toBeInViewport({ ratio: 0.9 });
+  await send(page, 'for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done');
+  await expect(next).toBeInViewport({ ratio: 0.9 });
+});
+
 test('the terminal suggests the commands of the text, and those that are asked for only once opened', async ({
   page,
 }) => {
