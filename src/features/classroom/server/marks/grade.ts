@@ -1,4 +1,6 @@
 import { checkScript } from '../../../../client/grading/check-script.ts';
+import { isSolvedBySetup } from '../../../../client/grading/edited-setup.ts';
+import type { LabPort } from '../../../../lab/index.ts';
 import { openLocalLab } from '../../../../lab/local-port.ts';
 import { formerIds, gradedStep } from '../../../../lessons/model/revisions.ts';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
@@ -39,17 +41,23 @@ async function gradeIncident(id: string, part: string, lab: SubmittedLab): Promi
   return { ...result, solved: result.verdict === 'resolved' ? [part] : [] };
 }
 
+function inNewLab<T>(work: (port: LabPort) => Promise<T>): Promise<T> {
+  const port = openLocalLab();
+  return work(port).finally(() => port.close());
+}
+
 async function gradeStep(lesson: Lesson, part: string, lab: SharedLab): Promise<ReplayResult> {
   const id = gradedStep(lesson, part)?.id;
   if (id === undefined) return { verdict: 'notReached', solved: [] };
-  const port = openLocalLab();
-  const { solved, diverged } = await checkScript(lesson, lab, port).finally(() => port.close());
+  const { solved, diverged } = await inNewLab((port) => checkScript(lesson, lab, port));
   if (!solved.includes(id)) return { verdict: diverged ? 'otherEmulator' : 'notReached', solved: [] };
-  // The lesson may have been assigned before this step was renamed, or took the place of others.
   const current = lesson.steps.find((step) => step.id === id);
+  if (current && (await inNewLab((port) => isSolvedBySetup(lesson, current, lab, port))))
+    return { verdict: 'changedSetup', solved: [] };
   const fingerprint = fingerprintOf(lab.script.lines);
   return {
     verdict: 'resolved',
+    // The lesson may have been assigned before this step was renamed, or took the place of others.
     solved: [id, ...(current ? formerIds(lesson, current) : [])],
     ...(fingerprint !== undefined && { fingerprint }),
   };

@@ -1,0 +1,46 @@
+import type { Input, LabPort, Script } from '../../lab/index.ts';
+import { asCommand } from '../../lessons/model/actions.ts';
+import { gradedStep } from '../../lessons/model/revisions.ts';
+import type { Action, Lesson, Step } from '../../lessons/model/schema.ts';
+import { headerFor } from '../../lessons/model/starts.ts';
+import type { SharedLab } from '../../sharing/index.ts';
+import { isByLearner, markedStep, sameHeader, sameInput } from '../script.ts';
+import { checkScript } from './check-script.ts';
+
+const needsInput = (action: Action): boolean => typeof action === 'string' || !('until' in action);
+
+/** Whether an input performs an action. A placeholder, such as a join token, stands for any one word. */
+function performs(lesson: Lesson, input: Input, action: Action): boolean {
+  const command = asCommand(lesson, action);
+  if (!command || input.type !== 'exec') return sameInput(input, action as Input);
+  const wanted = `${command.prelude ?? ''} ${command.line}`.trim().split(/\s+/);
+  const words = input.command.trim().split(/\s+/);
+  return words.length === wanted.length && wanted.every((word, i) => word === words[i] || /\{[\w:-]+\}/.test(word));
+}
+
+/** Whether a script has the lesson's hosts and all of the step's set-up, and no other set-up. */
+function hasOriginalSetup(lesson: Lesson, step: Step, { header, lines }: Script): boolean {
+  const earlier = lesson.steps.slice(0, lesson.steps.indexOf(step));
+  const required = [lesson, ...earlier, step].flatMap(({ setup = [] }) => setup).filter(needsInput);
+  // The page solves the steps that a learner skips.
+  const allowed = [...required, ...earlier.flatMap(({ solution }) => solution)];
+  return (
+    sameHeader(header, headerFor(lesson, header.seed)) &&
+    required.every((action) => lines.some(({ input }) => performs(lesson, input, action))) &&
+    lines.every(({ input }) => input.type !== 'exec' || allowed.some((action) => performs(lesson, input, action)))
+  );
+}
+
+/**
+ * Whether a lab has a set-up of its own that reaches a step's goal without the learner. A different set-up alone proves
+ * nothing, because the author may have edited the lesson since the lab began.
+ */
+export async function isSolvedBySetup(lesson: Lesson, step: Step, lab: SharedLab, port: LabPort): Promise<boolean> {
+  const { header, lines } = lab.script;
+  const start = lines.findIndex(({ input }) => gradedStep(lesson, markedStep(input, 'step')) === step);
+  const before = lines.slice(0, start);
+  if (!step.solution.some(needsInput) || hasOriginalSetup(lesson, step, { header, lines: before })) return false;
+  const unattended = [...before, ...lines.slice(start).filter((line) => !isByLearner(line))];
+  const { solved } = await checkScript(lesson, { ...lab, script: { header, lines: unattended } }, port);
+  return solved.includes(step.id);
+}
