@@ -234,6 +234,14 @@ describe.each(all)('on $name', (kind) => {
     expect(JSON.stringify(await room.post('homework', ben))).not.toContain(ann.id);
   });
 
+  test('keeps a waived due date through a merge', async () => {
+    const room = await open();
+    const [annie, ann] = [await room.join('Annie'), await room.join('Ann')];
+    await room.ask('assign', { item, due: 1, excused: [annie.id] });
+    await room.ask('merge', { learner: annie.id, into: ann.id });
+    expect((await room.book()).assignments).toMatchObject([{ due: 1, excused: [ann.id] }]);
+  });
+
   test('gives a zero to someone who sat an exam and finished nothing', async () => {
     const room = await open();
     const [ann] = [await room.join('Ann'), await room.join('Absent')];

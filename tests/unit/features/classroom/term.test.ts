@@ -102,6 +102,17 @@ describe.each(all)('on $name', (kind) => {
     expect([doorOpen, Math.floor(deleteAt! / day)]).toEqual([false, 31]);
   });
 
+  test('an archive has the earlier labs of a learner whose page has never stored its work', async () => {
+    const room = await classIn(await openSqlite(':memory:'));
+    const ann = await room.join('Ann');
+    await room.post('save', { ...ann, ...batch });
+    await room.post('save', { ...ann, ...batch, batch: 2, lab: 2, standing: { ...standing, lesson: 'quorum' } });
+    const target = await classIn(await kind.open());
+    await importClass(target.post, await exportClass(room.ask));
+    for (const table of ['labs', 'lines'])
+      expect(await target.database.read(`SELECT lab FROM ${table} ORDER BY lab`)).toEqual([{ lab: 1 }, { lab: 2 }]);
+  });
+
   test('a wrong archive is refused with its cause, and changes nothing', async () => {
     const { room, ann, file, text } = await fullClass();
     const target = await classIn(await kind.open());

@@ -37,12 +37,6 @@ export async function exportLearner(database: Database, code: string, id: string
   const [learner] = await rowsIn(database, 'learners', 'id = $1 AND class = $2', id, code);
   if (!learner) return [];
   const parts = [[learner]];
-  // Only the current lab of these two tables is ever read. `work` has the others, in a fraction of the space.
-  for (const table of learnerTables)
-    parts.push(
-      await (table === 'labs' || table === 'lines'
-        ? rowsIn(database, table, 'learner = $1 AND lab = $2', id, learner['lab'] as number)
-        : rowsIn(database, table, 'learner = $1', id)),
-    );
+  for (const table of learnerTables) parts.push(await rowsIn(database, table, 'learner = $1', id));
   return parts.flat();
 }

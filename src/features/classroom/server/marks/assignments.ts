@@ -86,3 +86,12 @@ export async function assign(
 /** Gives an exam its column in the gradebook. */
 export const examStatement = (code: string, shift: string): Statement =>
   statement(`${insert} ON CONFLICT DO NOTHING`, code, shiftItem(shift), JSON.stringify({ isExam: true }));
+
+/** Passes the due dates that were waived for one learner on to another. */
+export const moveWaivers = (code: string, from: string, into: string): Statement =>
+  statement(
+    'UPDATE assignments SET body = replace(body, $2, $3) WHERE class = $1',
+    code,
+    JSON.stringify(from),
+    JSON.stringify(into),
+  );
