@@ -10,8 +10,9 @@ import type { LearnerRow } from '../../model/protocol.ts';
 import { classWords, peopleWords, rosterWords } from '../../words/index.ts';
 import { useInvitation } from '../board/Invitation.tsx';
 import type { BoardState } from '../state/board.ts';
+import { problemText } from '../state/use-request.ts';
 import { CopyLink } from './CopyLink.tsx';
-import { detailsOf, failureOf } from './describe.ts';
+import { detailsOf } from './describe.ts';
 import { PersonDialog, type Task } from './PersonDialog.tsx';
 import { RosterImport } from './RosterImport.tsx';
 
@@ -35,7 +36,7 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
       .then((tokens) =>
         use(({ id }) => (tokens[id] ? personalLink(root, document.documentElement.lang, tokens[id]) : '')),
       )
-      .catch((error: unknown) => setSaid({ text: failureOf(w, error) }));
+      .catch((error: unknown) => setSaid({ text: problemText(error, locale, w.refused) }));
   const copy = (row: LearnerRow): void =>
     withLinks(async (linkOf) => {
       const [link, { name }] = [linkOf(row), row];
@@ -70,7 +71,7 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
     <div class="people-tab">
       <p>{rows.length > 0 ? w.intro : w.nobody}</p>
       {isOnlyHere && <p class="warn">{classWords[locale].onlyHere}</p>}
-      <RosterImport {...{ w, board }} onDone={(text) => setSaid({ text, takesFocus: true })} />
+      <RosterImport {...{ locale, board }} onDone={(text) => setSaid({ text, takesFocus: true })} />
       {rows.length > 0 && (
         <button type="button" class="btn" onClick={saveAll}>
           {w.saveLinks}

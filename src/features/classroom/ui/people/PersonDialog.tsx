@@ -6,7 +6,8 @@ import { personLimits } from '../../model/people.ts';
 import type { LearnerRow } from '../../model/protocol.ts';
 import { rosterWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
-import { detailsOf, failureOf } from './describe.ts';
+import { problemText } from '../state/use-request.ts';
+import { detailsOf } from './describe.ts';
 
 const routes = { rename: 'edit-learner', merge: 'merge', replace: 'replace-link', remove: 'remove' } as const;
 export type Task = keyof typeof routes;
@@ -37,7 +38,7 @@ export function PersonDialog({ locale, board, task, row, rows, onClose }: Props)
       // Closing the dialog, unlike removing it, returns the focus to the button that opened it.
       form.closest('dialog')?.close();
     } catch (error) {
-      setProblem(failureOf(w, error));
+      setProblem(problemText(error, locale, w.refused));
       setBusy(false);
     }
   };

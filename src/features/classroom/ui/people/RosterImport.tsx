@@ -1,26 +1,28 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { fill } from '../../../../ui/words/index.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { RosterOutcome } from '../../model/people.ts';
 import { maxRosterBytes, RosterError } from '../../model/roster/error.ts';
 import type { Roster } from '../../model/roster/read.ts';
-import type { RosterWords } from '../../words/index.ts';
+import { rosterWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
-import { detailsOf, failureOf } from './describe.ts';
+import { problemText } from '../state/use-request.ts';
+import { detailsOf } from './describe.ts';
 
 const countNew = (outcomes: readonly RosterOutcome[]): number =>
   outcomes.filter(({ status }) => status === 'new').length;
 
 /** Reads a roster from a file or pasted cells, and shows what it would change before it does. */
 export function RosterImport({
-  w,
+  locale,
   board,
   onDone,
 }: {
-  w: RosterWords;
+  locale: Locale;
   board: BoardState;
   onDone: (result: string) => void;
 }): JSX.Element {
+  const w = rosterWords[locale];
   const [pasted, setPasted] = useState('');
   const [preview, setPreview] = useState<Roster & { outcomes: RosterOutcome[] }>();
   /** The positions of the people whom the teacher has unticked. */
@@ -35,7 +37,11 @@ export function RosterImport({
     setProblem('');
     void work()
       .catch((error: unknown) =>
-        setProblem(error instanceof RosterError ? fill(w.faults[error.fault], error.details) : failureOf(w, error)),
+        setProblem(
+          error instanceof RosterError
+            ? fill(w.faults[error.fault], error.details)
+            : problemText(error, locale, w.refused),
+        ),
       )
       .then(() => setBusy(false));
   };

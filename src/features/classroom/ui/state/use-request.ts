@@ -2,11 +2,15 @@ import { useState } from 'preact/hooks';
 import { lookUp, type Locale } from '../../../../ui/words/index.ts';
 import { classWords, termWords } from '../../words/index.ts';
 
-/** Why a teacher's request failed, in words. */
-export function problemText(error: unknown, locale: Locale): string {
+/**
+ * Why a teacher's request failed, in words.
+ * @param specific texts for the reasons that mean something more precise in one form
+ */
+export function problemText(error: unknown, locale: Locale, specific: Readonly<Record<string, string>> = {}): string {
   const { reason = 'other' } = error as { reason?: string };
   return (
-    lookUp({ ...classWords[locale].refused, ...termWords[locale].refused }, reason) ?? classWords[locale].refused.other
+    lookUp({ ...classWords[locale].refused, ...termWords[locale].refused, ...specific }, reason) ??
+    classWords[locale].refused.other
   );
 }
 

@@ -44,9 +44,6 @@ export const roster = {
     'name taken': 'Someone else in the class has this name. Choose another one, or merge the two.',
     'not understood': "A name can't be blank.",
     'class full': 'Nobody was added, because a class can have at most 500 people.',
-    'no such learner': 'This person is no longer in the class.',
-    'no such class': 'This class has been deleted.',
-    other: "Couldn't reach the class server. Try again in a moment.",
   },
   importRoster: 'Import a roster',
   rosterHelp:

@@ -44,9 +44,6 @@ export const roster: typeof en.roster = {
     'name taken': '이름이 같은 학습자가 이미 있어요. 다른 이름을 쓰거나 두 사람을 합치세요.',
     'not understood': '이름은 비워 둘 수 없어요.',
     'class full': '클래스 정원인 500명을 넘기 때문에 아무도 추가하지 않았어요.',
-    'no such learner': '이제 클래스에 없는 학습자예요.',
-    'no such class': '삭제된 클래스예요.',
-    other: '클래스 서버에 연결하지 못했어요. 잠시 후에 다시 시도하세요.',
   },
   importRoster: '명단 가져오기',
   rosterHelp:
