@@ -97,7 +97,9 @@ test(
       if (place === 1) await server.restart();
       if (place === 2) {
         await cho.page.close();
-        cho.page = await join(cho.context, code, 'Cho');
+        cho.page = await cho.context.newPage();
+        await cho.page.goto(`http://127.0.0.1:${server.port}/en/join/#${code}`);
+        await cho.page.getByRole('button', { name: 'Continue as Cho' }).click();
       }
     }
 
