@@ -118,6 +118,8 @@ test('removing a learner can be undone after both pages were reloaded', async ({
   await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
   await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
   await expect(button(page, w.raise)).toBeVisible();
+  await (await terminalOf(page)).start('sleep 1h');
+  await expect(rowOf(board, 'Ann')).toContainText('sleep 1h');
   // Ann hasn't closed the teacher's message, so it has survived the reload too.
   await expect(page.getByText('Five minutes left')).toBeVisible();
 

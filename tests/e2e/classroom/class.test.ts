@@ -33,7 +33,7 @@ const addressAt = (host: string): string => `http://${host}:${server.port}`;
 
 /** Opens a class on a lesson; returns its board and code. */
 async function openBoard(browser: Browser): Promise<{ board: Page; code: string }> {
-  const board = await (await browser.newContext({ locale: 'en-GB', viewport: { width: 1440, height: 900 } })).newPage();
+  const board = await (await browser.newContext({ locale: 'en-GB' })).newPage();
   await board.goto(`${addressAt('127.0.0.1')}/en/teach/`);
   await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
   await board.getByRole('button', { name: w.startLive }).click();
@@ -147,6 +147,7 @@ test(
       await rowOf('Cho').getByRole('button', { name: 'Cho' }).click();
       const panel = board.getByRole('region', { name: fill(w.clusterOf, { name: 'Cho' }) });
       await expect(panel.getByText('myweb.1').first()).toBeVisible();
+      await panel.getByRole('button', { name: w.hideMap }).click();
       await expect(panel.locator('.xterm-rows')).toContainText('docker service create');
       await panel.getByRole('textbox', { name: w.hintFor }).fill('<i>Look</i> at REPLICAS.');
       await panel.getByRole('button', { name: fill(w.hintToAll, { n: 2 }) }).click();

@@ -38,6 +38,8 @@ export class Transcript {
   readonly commands = signal<readonly FinishedCommand[]>([]);
   /** What a shell has read so far, while it waits for more at its second prompt. */
   readonly unfinishedLine = signal<string | undefined>(undefined);
+  /** The command line that was entered last, which may still be running. */
+  latestLine: { readonly id: number; readonly text: string } | undefined;
   readonly #lab: LabController;
   readonly #terminals: Terminals<Screen>;
   readonly #listeners = new Set<(command: FinishedCommand) => void>();
@@ -64,6 +66,7 @@ export class Transcript {
 
   #follow(run: LabRun): void {
     this.commands.value = this.#recorded = [];
+    this.latestLine = undefined;
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
@@ -88,7 +91,10 @@ export class Transcript {
       reading.hasNews ||= !this.#lab.isReplaying || /[#$>] /.test(data);
     });
     run.on('view', readIdle);
-    run.on('message', ({ type }) => type === 'clock' && this.#lab.isReplaying && readIdle());
+    run.on('message', (message) => {
+      if (message.type === 'command') this.latestLine = message;
+      if (message.type === 'clock' && this.#lab.isReplaying) readIdle();
+    });
     run.on('ready', () => (this.commands.value = this.#recorded));
   }
 

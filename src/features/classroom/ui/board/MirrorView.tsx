@@ -29,6 +29,7 @@ interface Props {
 export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Props): JSX.Element {
   const [mirror, setMirror] = useState<Mirror>();
   const [isTooLarge, setTooLarge] = useState(false);
+  const [hasMap, setHasMap] = useState(true);
   const t = commonWords[locale];
   const latestAsk = useRef(ask);
   latestAsk.current = ask;
@@ -55,11 +56,14 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Prop
   return (
     <LabContext.Provider value={page}>
       <div class="mirror">
-        <MapView hosts={page.hosts} view={page.drawn.view} palette={page.drawn.palette} t={t} />
+        {hasMap && <MapView hosts={page.hosts} view={page.drawn.view} palette={page.drawn.palette} t={t} />}
         <div class="mirror-terminal">
           <p class="row">
             <b class="mono grow">{page.terminals.active}</b>
             <span class="mute">{type ? w.canType : w.readOnly}</span>
+            <button type="button" class="btn s quiet" onClick={() => setHasMap(!hasMap)}>
+              {hasMap ? w.hideMap : w.showMap}
+            </button>
           </p>
           <MirrorScreen label={fill(type ? w.terminalOpen : w.terminalOf, { name })} onInput={type} />
         </div>

@@ -323,7 +323,7 @@ export class Learner {
     const { lesson, progress, results } = runner;
     const missing = results?.verdicts.findIndex(({ met }) => !met) ?? -1;
     const text = results?.verdicts[missing]?.message;
-    const last = transcript.commands.value.at(-1);
+    const last = transcript.latestLine;
     const shown = lesson.steps.map(({ id }) => id).filter((id) => progress.current.steps[id] === 'shown');
     const shift = this.#placeInShift?.();
     return {
@@ -334,7 +334,7 @@ export class Learner {
       ...(shift ? { shift } : text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
       hints: Object.values(progress.current.hints).reduce((sum, count) => sum + count, 0),
       ...(shown.length > 0 && { shown }),
-      ...(last && { command: last.command, commandId: last.id }),
+      ...(last && { command: last.text, commandId: last.id }),
       guesses: progress.current.predictions,
       ...(this.isPausedByTeacher.value && !lab.time.isPaused ? { runs: true } : {}),
     };

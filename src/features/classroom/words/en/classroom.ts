@@ -116,6 +116,8 @@ export const classroom = {
   hintsOpened: 'Opened {n} {n|hint|hints} in this lesson.',
   noLabYet: 'Their cluster appears here once they open a lab.',
   readOnly: 'read-only',
+  showMap: 'Show the map',
+  hideMap: 'Hide the map',
   canType: 'you can type here',
   moreForClass: 'More class tools',
   moreForLearner: 'More for this learner',

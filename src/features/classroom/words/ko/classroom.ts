@@ -108,6 +108,8 @@ export const classroom: typeof en.classroom = {
   hintsOpened: '이 수업에서 힌트를 {n}개 열었어요.',
   noLabYet: '실습을 시작하면 여기에 클러스터가 보여요.',
   readOnly: '읽기 전용',
+  showMap: '지도 보기',
+  hideMap: '지도 숨기기',
   canType: '함께 입력 가능',
   moreForClass: '클래스 도구 더 보기',
   moreForLearner: '이 학습자 메뉴',
