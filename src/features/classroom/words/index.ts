@@ -16,7 +16,6 @@ export const peopleWords = { en: peopleEn, ko: peopleKo };
 export const rosterWords = { en: rosterEn, ko: rosterKo };
 
 export type PeopleWords = typeof peopleEn;
-export type RosterWords = typeof rosterEn;
 export const termWords = { en: termEn, ko: termKo };
 export const examWords = { en: examEn, ko: examKo };
 export const markWords = { en: marksEn, ko: marksKo };
