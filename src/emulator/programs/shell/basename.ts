@@ -1,8 +1,8 @@
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Prints the last part of a path. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'as:', { suffix: 's', multiple: 'a' });
+  const options = yield* readOptions(self, 'a|multiple s|suffix=');
   const [first, suffix = ''] = options.operands;
   if (first === undefined) throw new Failure("missing operand\nTry 'basename --help' for more information.");
   const many = options.has('a') || options.has('s');
