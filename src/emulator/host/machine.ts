@@ -13,6 +13,7 @@ import {
 } from '../sim/index.ts';
 import { createTree, Files } from './files.ts';
 import { Disk, treeOf } from './inode.ts';
+import { Journal } from './journal.ts';
 import { LinuxSpace } from './space.ts';
 import { Sockets } from './sockets.ts';
 import { sshServer } from './ssh-server.ts';
@@ -61,6 +62,7 @@ export class Machine implements Host {
   readonly plug: Netns;
   readonly root: LinuxSpace;
   bootedAt: Micros;
+  readonly journal: Journal;
   readonly services = new Map<string, Service>();
   readonly sockets: Map<string, HttpHandler>;
   readonly reportCommand: Host['reportCommand'];
@@ -78,6 +80,7 @@ export class Machine implements Host {
     this.processors = options.processors ?? new Processors(options.clock);
     this.clock = new HostClock(options.clock);
     this.chance = options.chance;
+    this.journal = new Journal(this.clock, () => this.root.hostname);
     this.#onPower = options.onPower;
     this.reportCommand = options.onCommand ?? (() => undefined);
     this.plug = options.fabric.plug(options.name, options.address);
@@ -203,6 +206,7 @@ export class Machine implements Host {
 
   #boot(): void {
     this.bootedAt = this.clock.now;
+    this.journal.beginBoot();
     mountRun(this, this.#disk, this.root.files);
     this.root.sysctls.boot(this.root.files);
     this.root.start({ argv: ['/sbin/init'], program: init });

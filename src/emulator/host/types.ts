@@ -1,5 +1,6 @@
 import type { Certified, Connection, HttpHandler, HttpRequest, HttpResponse, Netns } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros, Part } from '../sim/index.ts';
+import type { Journal } from './journal.ts';
 
 export type Signal =
   | `SIG${'HUP' | 'INT' | 'QUIT' | 'ILL' | 'TRAP' | 'ABRT' | 'BUS' | 'FPE' | 'KILL' | 'USR1' | 'SEGV' | 'USR2' | 'PIPE'}`
@@ -440,6 +441,7 @@ export interface Host {
   /** Processors for heavy work; several machines may share them. */
   readonly processors: { work: (span: Micros) => Co<void> };
   readonly kernelRelease: string;
+  readonly journal: Journal;
   readonly services: Map<string, Service>;
   /** Servers of Unix sockets, by path. */
   readonly sockets: Map<string, HttpHandler>;
