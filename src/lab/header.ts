@@ -8,7 +8,7 @@ import type { LabHeader, Topology } from './port.ts';
  * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still
  * replayed, with a notice.
  */
-export const emulatorVersion = '0.3.3';
+export const emulatorVersion = '0.4.0';
 
 /** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
 export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => emulator !== emulatorVersion;

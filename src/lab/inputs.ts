@@ -84,6 +84,7 @@ const effects: Effects = {
     on(lab, host, ({ host: machine }) => {
       machine.clockSkew = skew;
     }),
+  skip: ({ cluster }, { span }) => cluster.clock.skip(span),
   registry: ({ cluster }, { reachable, slowness }) => {
     Object.assign(cluster.registry, { reachable, slowness });
   },

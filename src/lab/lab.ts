@@ -139,9 +139,9 @@ export class Lab {
     }
   }
 
-  /** A new lab with the same header and images, to which nothing has been done yet. */
+  /** A new lab with the same header and images, to which nothing has been done yet. It sends no patches. */
   blankCopy(): Lab {
-    return new Lab(this.header, this.#options);
+    return new Lab(this.header, { ...this.#options, publishes: false });
   }
 
   script(): Script {

@@ -1,5 +1,6 @@
 import { isPlain } from './guards.ts';
 import {
+  boolean,
   entries,
   exactly,
   like,
@@ -43,6 +44,8 @@ export const imageSchema = exactly({
     exactly({
       title: text(),
       table: optional(matching(/^\w+$/, 'the name of a table')),
+      records: optional(matching(/^\w+$/, 'the name of a table')),
+      fragilePool: optional(boolean),
       requires: optional(like((value) => isList(value, (each) => typeof each === 'string'), 'a list of variables')),
       megabytes: optional(whole(0, 64)),
       bug: optional(text()),

@@ -112,6 +112,11 @@ export type Input =
   | { type: 'disk'; host: string; full: boolean }
   /** Puts a host's clock ahead by `skew` microseconds (negative: behind); 0 corrects it. */
   | { type: 'clock'; host: string; skew: Micros }
+  /**
+   * Moves the date forward by `span` microseconds in which nothing happens. Everything ages, but timers don't advance, so
+   * a set-up can give a cluster weeks of history at no cost.
+   */
+  | { type: 'skip'; span: Micros }
   /** Makes the registry of all hosts unreachable, or its downloads take `slowness` times as long. */
   | { type: 'registry'; reachable: boolean; slowness: number }
   /**
@@ -124,8 +129,9 @@ export type Input =
    * Starts simulated users, who request `/` on a port of each host in turn, twice a second, and expect a text in the page.
    * The view's `traffic` counts their requests. Only the first of these inputs has an effect.
    * `caFile`: the users speak HTTPS, and trust the certificate authorities that this file on the first host lists now.
+   * `records`: a path to which every fourth user posts a line of text, and which must then list that line.
    */
-  | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string; caFile?: string }
+  | { type: 'traffic'; hosts: readonly string[]; port: number; expect: string; caFile?: string; records?: string }
   /**
    * Sends visitors to a port, in place of any earlier ones. Without `port`, it only stops those. They request `/` twice
    * a second, from each host in turn on which the port is open, and the view's `visitors` shows what became of each.
@@ -156,13 +162,27 @@ export interface Script {
 /** A question about a lab that its view doesn't answer. Asking it has no effect on the lab or its script. */
 export type Probe =
   | { readonly type: 'file'; readonly host: string; readonly path: string }
-  | { readonly type: 'command'; readonly host: string; readonly command: string };
+  | { readonly type: 'command'; readonly host: string; readonly command: string; readonly trial?: Trial };
+
+/**
+ * Makes a command a test of the cluster's future. It starts once the lab has been left alone, with no input and no failed
+ * request, for `after`. So its result depends on the script alone, not on when it's asked for, and a grader gets the
+ * same one as the page.
+ */
+export interface Trial {
+  readonly after: Micros;
+  /** The time that is skipped before the command. */
+  readonly skip: Micros;
+  readonly timeout: Micros;
+}
 
 export interface ProbeResult {
   /** The file's content, or the command's standard output followed by its standard error. Absent if there is no such file. */
   readonly text?: string;
   /** Absent for a file, and for a command that did not end in time. */
   readonly exit?: number;
+  /** For a trial: when its command began, and the cluster when it ended. */
+  readonly trial?: { readonly began: Micros; readonly view: View };
 }
 
 /** An earlier moment of a lab: its time, and the number of script lines that had been applied. */

@@ -1,14 +1,23 @@
 import { second, type Micros } from '../emulator/sim/index.ts';
+import { mayChangeResults } from './effective-input.ts';
 import type { Lab } from './lab.ts';
-import type { Probe, ProbeMoment, ProbeResult } from './port.ts';
+import type { Probe, ProbeMoment, ProbeResult, Trial } from './port.ts';
 
 /* Reads files and runs commands for checks, without any effect on the lab or its script. */
 
 /** A command is given up after this much virtual time, or after this many events if it computes without end. */
 const timeout: Micros = 30 * second;
-const maxEvents = 100_000;
+const maxEvents = { command: 100_000, trial: 1_000_000 };
 /** The characters of a file or an output that are kept. */
 const maxLength = 1_000_000;
+
+/** The moment at which a trial starts, which may lie in the future. */
+function startOf({ after }: Trial, lab: Lab): ProbeMoment {
+  const { lines } = lab.script();
+  const last = lines.findLastIndex(({ input }) => mayChangeResults(input));
+  const disturbed = Math.max(lines[last]?.at ?? lab.header.start, lab.traffic?.view.lastFailure?.at ?? 0);
+  return { now: disturbed + after, lines: last + 1 };
+}
 
 /**
  * Carries out probes in order. A lab cannot be copied, so commands run in a second lab that replays the script of the first.
@@ -27,9 +36,11 @@ export function* runProbes(
   }
 
   if (at || probes.some(({ type }) => type === 'command')) {
+    const trial = probes.find((probe) => probe.type === 'command')?.trial;
+    const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
     probed = lab.blankCopy();
-    probed.replay(lab.script().lines.slice(0, at?.lines));
-    yield* advance(Math.min(at?.now ?? Infinity, lab.now));
+    probed.replay(lab.script().lines.slice(0, start.lines));
+    yield* advance(start.now);
   }
 
   // Files are read first, so that no command can change them.
@@ -46,12 +57,16 @@ export function* runProbes(
       result = { text: message.stdout.slice(0, maxLength) + message.stderr.slice(0, maxLength), exit: message.exit };
     });
     const { clock } = probed.cluster;
-    const lastEvent = clock.steps + maxEvents;
+    const { trial } = probe;
+    const lastEvent = clock.steps + maxEvents[trial ? 'trial' : 'command'];
+    if (trial) probed.input({ type: 'skip', span: trial.skip });
+    const began = probed.now;
     probed.input({ type: 'exec', id, host: probe.host, command: probe.command });
-    yield* advance(probed.now + timeout, () => result !== undefined || clock.steps > lastEvent);
+    yield* advance(began + (trial?.timeout ?? timeout), () => result !== undefined || clock.steps > lastEvent);
     unsubscribe();
     if (result) results[i] = result;
     else probed.input({ type: 'exec.signal', id, signal: 'SIGKILL' });
+    if (trial) results[i] = { ...result, trial: { began, view: probed.view() } };
   }
   return results;
 }

@@ -5,7 +5,15 @@ import type { FromLab, LabHeader, Script, ToLab } from './port.ts';
 import { Run } from './run.ts';
 
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
-const timeless: ReadonlySet<string> = new Set(['mark', 'file.write', 'traffic', 'visitors']);
+const timeless: ReadonlySet<string> = new Set([
+  'mark',
+  'file.write',
+  'traffic',
+  'visitors',
+  'skip',
+  'nic',
+  'link.quality',
+]);
 
 /** Keeps labs at earlier moments, so that going back there takes less time: see checkpoint-pool.ts. */
 export interface Checkpoints {

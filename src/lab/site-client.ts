@@ -14,6 +14,12 @@ export interface Site {
   readonly caFile?: { readonly host: string; readonly path: string } | undefined;
 }
 
+/** A path to request. With a body, the request is a POST. */
+export interface Page {
+  readonly target: string;
+  readonly body?: string;
+}
+
 /** What became of a request. */
 export interface Reply {
   failure?: TrafficFailure;
@@ -39,21 +45,22 @@ export class SiteClient {
     this.#authorities = site.caFile && certificatesIn(cluster, site.caFile);
   }
 
-  /** Requests the front page from an address, and gives up after `patience`. */
-  *get(address: string, patience: Micros): Co<Reply> {
+  /** Requests a page from an address, and gives up after `patience`. */
+  *get(address: string, patience: Micros, page: Page = { target: '/' }): Co<Reply> {
     const reply: Reply = { path: [] };
-    const request = this.#request(address, reply);
+    const request = this.#request(address, page, reply);
     const failure = yield* within(this.#cluster.clock, request, patience, (): TrafficFailure => 'timed out');
     return failure ? { ...reply, failure } : reply;
   }
 
   /** Returns how the request failed, if it did. It fills in `reply` as it goes, since it may be cut short. */
-  *#request(address: string, reply: Reply): Co<TrafficFailure | undefined> {
+  *#request(address: string, page: Page, reply: Reply): Co<TrafficFailure | undefined> {
     const { clock } = this.#cluster;
     const { port, domain: name = address } = this.#site;
     const authorities = this.#authorities;
     const host = port === (authorities ? 443 : 80) ? name : `${name}:${port}`;
-    const request = { method: 'GET', target: '/', headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' } };
+    const method = page.body === undefined ? 'GET' : 'POST';
+    const request = { method, ...page, headers: { host, 'user-agent': 'Mozilla/5.0', accept: '*/*' } };
     try {
       const connection = yield* browserOf(this.#cluster).dial(address, port, { onPath: (path) => (reply.path = path) });
       reply.server = connection.server;

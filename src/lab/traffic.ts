@@ -1,14 +1,17 @@
 import { run, second, sleep, type Co, type Micros } from '../emulator/sim/index.ts';
 import type { Cluster } from './cluster.ts';
+import { Ledger } from './ledger.ts';
 import type { Input } from './port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
-import type { TrafficPeriod, TrafficView } from './view.ts';
+import type { TrafficFailure, TrafficPeriod, TrafficView } from './view.ts';
 
 type TrafficInput = Extract<Input, { type: 'traffic' }>;
 
 const requestEvery: Micros = second / 2;
 /** A user gives up on a request after this long. */
 const patience: Micros = 5 * second;
+/** One in this many users stores a record. It's coprime with three, so they use each of the usual hosts. */
+const storeEvery = 4;
 const periodLength: Micros = 5 * second;
 /** Old periods are dropped in blocks, so that most changes of the list are one new item. */
 const keptPeriods = { least: 1440, most: 2160 };
@@ -21,6 +24,8 @@ export class Traffic {
   readonly #cluster: Cluster;
   readonly #site: TrafficInput;
   readonly #client: SiteClient;
+  readonly #ledger = new Ledger();
+  #visits = 0;
   #view: TrafficView;
   #period: TrafficPeriod;
 
@@ -54,20 +59,43 @@ export class Traffic {
   #endPeriod(): void {
     const { periods } = this.#view;
     const kept = periods.length < keptPeriods.most ? periods : periods.slice(-keptPeriods.least);
-    this.#view = { ...this.#view, periods: [...kept, this.#period] };
+    // Periods follow each other without a gap, so they start over after the lab has skipped time.
+    const hasGap = this.#cluster.clock.now > this.#period.from + periodLength;
+    this.#view = { ...this.#view, periods: hasGap ? [] : [...kept, this.#period] };
     this.#period = { from: this.#cluster.clock.now, requests: 0, failed: 0 };
   }
 
   *#visit(address: string): Co<void> {
     const { clock } = this.#cluster;
-    const { port, expect, caFile } = this.#site;
+    const { port, expect, caFile, records } = this.#site;
+    const stores = records !== undefined && this.#visits++ % storeEvery === 0;
     const { failure, response } = yield* this.#client.get(address, patience);
     const isExpected = typeof response?.body === 'string' && response.body.includes(expect);
-    const kind = failure ?? (isExpected ? undefined : 'wrong page');
+    const onFrontPage = failure ?? (isExpected ? undefined : 'wrong page');
+    const kind = onFrontPage ?? (stores ? yield* this.#storeAndRead(address, records) : undefined);
     const { from, requests, failed } = this.#period;
     this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
     if (!kind) return;
-    const url = `${caFile === undefined ? 'http' : 'https'}://${address}:${port}/`;
+    const url = `${caFile === undefined ? 'http' : 'https'}://${address}:${port}${onFrontPage ? '/' : records}`;
     this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
+  }
+
+  /** Stores a record, and looks for it and the earlier ones in the site's list. Returns how that failed, if it did. */
+  *#storeAndRead(address: string, target: string): Co<TrafficFailure | undefined> {
+    const { clock } = this.#cluster;
+    const record = Ledger.referenceAt(clock.now);
+    const stored = yield* this.#client.get(address, patience, { target, body: record });
+    if (stored.failure) return stored.failure;
+    if (stored.response?.status !== 201) return 'wrong page';
+    const storedAt = clock.now;
+    this.#ledger.add(record, storedAt);
+    const { failure, response } = yield* this.#client.get(address, patience, { target });
+    if (failure) return failure;
+    const listed = new Set(typeof response?.body === 'string' ? response.body.trim().split('\n') : []);
+    const { lost, hasOriginal } = this.#ledger.audit(listed, storedAt);
+    const { lost: before, ...rest } = this.#view;
+    if (lost?.count !== before?.count || lost?.oldest !== before?.oldest)
+      this.#view = { ...rest, ...(lost && { lost }) };
+    return hasOriginal && listed.has(record) ? undefined : 'wrong page';
   }
 }

@@ -53,12 +53,14 @@ const fields: { readonly [K in Input['type']]: Fields } = {
   },
   disk: { host: string, full: boolean },
   clock: { host: string, skew: whole(-decade, decade) },
+  skip: { span: whole(0, decade) },
   registry: { reachable: boolean, slowness: number(1, 1_000) },
   request: { id: string, url: string, form: optional(string), preview: optional(boolean) },
   traffic: {
     hosts: list(string),
     port: whole(1, 65_535),
     expect: string,
+    records: optional(string),
     caFile: optional(string),
   },
   visitors: {

@@ -98,6 +98,10 @@ export interface WebApp {
   readonly title: string;
   /** The table whose `name` column its page lists; `items` by default. */
   readonly table?: string;
+  /** A table with a `reference` column. A POST to `/TABLE` adds its body as a row, and a GET lists the rows. */
+  readonly records?: string;
+  /** It stores records through a pool of connections, which doesn't recover once one of them breaks in use. */
+  readonly fragilePool?: boolean;
   /** Variables without which it doesn't start. */
   readonly requires?: readonly string[];
   /** The memory that it needs to start, up to 64. */

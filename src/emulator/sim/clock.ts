@@ -34,6 +34,7 @@ export class Clock {
   #timers: Timer[] = [];
   #holds: Hold[] = [];
   #steps = 0;
+  #skipped: Micros = 0;
 
   /** @param start the first instant, microseconds since the Unix epoch */
   constructor(start: Micros) {
@@ -47,7 +48,7 @@ export class Clock {
 
   /** The same instant on a clock that is never set: for measuring spans (CLOCK_MONOTONIC). */
   get steady(): Micros {
-    return this.now;
+    return this.now - this.#skipped;
   }
 
   /** The number of pieces of work that have run, which measures the cost of replaying a script. */
@@ -113,6 +114,13 @@ export class Clock {
     if (this.#holds.length > 0) return 'held';
     this.#now = Math.max(this.#now, until);
     return 'reached';
+  }
+
+  /** Moves the date forward without running anything. Scheduled work is postponed by as much. */
+  skip(span: Micros): void {
+    this.#now += span;
+    this.#skipped += span;
+    for (const timer of this.#timers) timer.at += span;
   }
 
   /** Opens a hold: no work runs until it is released. */

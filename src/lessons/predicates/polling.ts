@@ -1,3 +1,4 @@
+import { mayChangeResults } from '../../lab/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
 import { withParts, type Polling, type Predicate, type ProbeRequest, type Verdict } from './predicate.ts';
 
@@ -10,12 +11,6 @@ const second = 1_000_000;
 
 const probesIn = (check: Predicate, type: Probe['type']): Probe[] =>
   withParts(check).flatMap(({ probe }) => (probe?.type === type ? [probe] : []));
-
-/** Whether an input can change what a probe finds. Keys can, once they end a line or are a shortcut such as an editor's ^O. */
-function mayChangeResults(input: Input): boolean {
-  if (input.type === 'terminal.input') return /[\x00-\x07\n-\x1a]/.test(input.data);
-  return input.type === 'request' ? !input.preview : !/^(terminal\.|mark$)/.test(input.type);
-}
 
 /** The probes of one type, which are carried out together. */
 class Batch {
@@ -134,10 +129,11 @@ export class StepPolling implements Polling {
   }
 
   #areCommandsDue(now: number): boolean {
-    const { startedAt, isFresh } = this.#commands;
+    const { probes, startedAt, isFresh } = this.#commands;
     if (!this.#othersHold || now < this.#notBefore) return false;
     if (startedAt === undefined || startedAt < this.#quietSince) return true;
-    if (this.#commandsPass && isFresh) return false;
+    // A trial would give the same result again.
+    if (isFresh && (this.#commandsPass || probes.every((probe) => 'trial' in probe))) return false;
     // The interval doubles in a lab at rest, and grows by a quarter while the cluster is changing.
     const isChanging = (['swarm', 'containers'] as const).some((part) => this.#view[part] !== this.#probedView?.[part]);
     return now >= startedAt + Math.max(second, (startedAt - this.#quietSince) / (isChanging ? 4 : 1));

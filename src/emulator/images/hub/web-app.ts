@@ -1,8 +1,17 @@
-import { Errno, NetError, type HttpResponse, type OwnImage, type Process, type WebApp } from '../../host/index.ts';
+import {
+  Errno,
+  NetError,
+  type HttpRequest,
+  type HttpResponse,
+  type OwnImage,
+  type Process,
+  type WebApp,
+} from '../../host/index.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../daemon.ts';
 import { askRedis } from '../redis-client.ts';
 import { askSql } from '../sql/client.ts';
+import { FragilePool } from '../sql/fragile-pool.ts';
 import { refusal } from '../sql/login.ts';
 
 /*
@@ -16,7 +25,7 @@ import { refusal } from '../sql/login.ts';
  *   PAYMENTS_URL          another HTTP service
  *   INSTANCE              what the page calls this container; its host name by default
  *
- * `/health` only tells whether the server runs.
+ * The page of its records, if it has any, uses the same dependencies. `/health` only tells whether the server runs.
  */
 
 /** How long it waits for a dependency. */
@@ -35,12 +44,14 @@ class Server {
   readonly #self: Process;
   readonly #app: WebApp;
   readonly #version: string;
+  readonly #pool: FragilePool | undefined;
   #dbPassword = '';
 
   constructor(self: Process, app: WebApp, version: string) {
     this.#self = self;
     this.#app = app;
     this.#version = version;
+    this.#pool = app.fragilePool ? new FragilePool(self) : undefined;
   }
 
   log(level: 'INFO' | 'ERROR' | 'FATAL', message: string): Co<void> {
@@ -67,7 +78,7 @@ class Server {
     const port = Number(self.env.get('PORT') ?? 8080);
     if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new AppError('PORT is not a port number');
     try {
-      self.serve(port, ({ target }) => this.#answer(target.replace(/\?.*/, '')));
+      self.serve(port, (request) => this.#answer(request));
     } catch (error) {
       throw error instanceof NetError ? new AppError(`cannot listen on port ${port}: ${error.fault}`) : error;
     }
@@ -88,23 +99,45 @@ class Server {
     }
   }
 
-  *#answer(path: string): Co<HttpResponse> {
+  *#answer(request: HttpRequest): Co<HttpResponse> {
+    const path = request.target.replace(/\?.*/, '');
+    const { table = 'items', records } = this.#app;
+    const isRecords = records !== undefined && path === `/${records}`;
     if (path === '/health') return text(200, 'ok');
-    if (path !== '/') return text(404, 'Not Found');
+    if (path !== '/' && !isRecords) return text(404, 'Not Found');
     const { env, space } = this.#self;
     const instance = env.get('INSTANCE') ?? space.hostname;
     try {
       if (this.#app.bug !== undefined) throw new AppError(this.#app.bug);
       yield* this.#writeSession();
       yield* this.#use('cache', 'CACHE_HOST', (host) => this.#countVisit(host));
-      const items = yield* this.#use('database', 'DB_HOST', (host) => this.#readItems(host));
+      if (isRecords) return yield* this.#answerRecords(records, request);
+      const names = yield* this.#query(`SELECT name FROM ${table}`);
+      const items = names && (names.join(', ') || 'nothing to show');
       yield* this.#use('payments', 'PAYMENTS_URL', (url) => this.#call(url));
       return text(200, `${this.#app.title} ${this.#version}: ${items ?? 'ok'} (${instance})`);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
-      yield* this.log('ERROR', `GET / failed: ${error.message}`);
+      yield* this.log('ERROR', `${request.method} ${path} failed: ${error.message}`);
       return text(500, `Internal Server Error (${instance})`);
     }
+  }
+
+  *#answerRecords(table: string, { method, body }: HttpRequest): Co<HttpResponse> {
+    yield* this.#use('payments', 'PAYMENTS_URL', (url) => this.#call(url));
+    if (method !== 'POST') {
+      const references = yield* this.#query(`SELECT reference FROM ${table}`, this.#pool);
+      return text(200, references?.join('\n') || 'nothing to show');
+    }
+    const reference = typeof body === 'string' ? body.trim() : '';
+    if (!/^.{1,80}$/.test(reference)) return text(400, 'Send a reference: one line of up to 80 characters');
+    yield* this.#query(`INSERT INTO ${table} (reference) VALUES ('${reference.replaceAll("'", "''")}')`, this.#pool);
+    return text(201, `Saved ${reference}`);
+  }
+
+  /** Returns the first column of the result; undefined if the application has no database. */
+  #query(sql: string, pool?: FragilePool): Co<string[] | undefined> {
+    return this.#use('database', 'DB_HOST', (host) => this.#askDatabase(host, sql, pool));
   }
 
   /** Uses a dependency if its variable is set, and names it in the error. */
@@ -142,12 +175,13 @@ class Server {
     if (typeof reply === 'object' && reply && 'error' in reply) throw new AppError(reply.error);
   }
 
-  *#readItems(host: string): Co<string> {
+  *#askDatabase(host: string, sql: string, pool?: FragilePool): Co<string[]> {
     const { env } = this.#self;
     const user = env.get('DB_USER') ?? 'postgres';
     const login = { user, password: this.#dbPassword, database: env.get('DB_NAME') ?? user };
-    const query = `SELECT name FROM ${this.#app.table ?? 'items'}`;
-    const answer = yield* askSql(this.#self, host, 5432, { ...login, text: query });
+    const request = { ...login, text: sql };
+    const answer = yield* pool ? pool.ask(host, 5432, request) : askSql(this.#self, host, 5432, request);
+    if (answer === 'broken') throw new AppError('pool is unusable: an idle connection was reset by peer');
     if (typeof answer === 'string') throw new NetError(answer);
     // Another kind of server listens there.
     if (typeof answer !== 'object') throw new AppError('unexpected response');
@@ -155,8 +189,7 @@ class Server {
       throw new AppError(refusal({ ...login, host, port: 5432 }, answer.refused).replace(/^.*?failed: /, ''));
     if (answer.error) throw new AppError(`relation "${answer.error.subject}" does not exist`);
     const [result] = answer.results;
-    const names = result && 'rows' in result ? result.rows.map(([name]) => String(name)) : [];
-    return names.join(', ') || 'nothing to show';
+    return result && 'rows' in result ? result.rows.map(([cell]) => String(cell)) : [];
   }
 
   *#call(url: string): Co<void> {

@@ -37,6 +37,7 @@ export class SqlError extends Error {
 export type Facts = Readonly<Record<string, Cell>>;
 
 const name = '[`"]?([\\w.]+)[`"]?';
+const systemTable = /^(pg_|(information|performance)_schema\.)/i;
 const unquoted = (text: string): string =>
   text
     .trim()
@@ -111,7 +112,7 @@ export class Session {
 
   table(text = ''): Table {
     const table = this.#tables[unquoted(text).replace(/^public\./, '')];
-    if (!table) throw new SqlError('table', unquoted(text));
+    if (!table) throw new SqlError(systemTable.test(text) ? 'beyond' : 'table', unquoted(text));
     return table;
   }
 
@@ -250,7 +251,7 @@ const statements: readonly Statement[] = [
       const rows = table.rows.filter(whereOf(where, table, session.facts));
       const at = (column: string): number => {
         const found = columns.indexOf(unquoted(column));
-        if (found < 0) throw new SqlError('column', column);
+        if (found < 0) throw new SqlError(/^[`"]?\w+[`"]?$/.test(column) ? 'column' : 'beyond', column);
         return found;
       };
       if (order !== undefined) {
@@ -258,7 +259,8 @@ const statements: readonly Statement[] = [
         const sign = /desc/i.test(direction ?? '') ? -1 : 1;
         rows.sort((a, b) => ((a[key] ?? '') < (b[key] ?? '') ? -sign : sign));
       }
-      if (/^count\(.*\)$/i.test(what)) return { columns: ['count'], expressions: [what], rows: [[rows.length]] };
+      if (/^count\( ?(\*|\w+) ?\)$/i.test(what))
+        return { columns: ['count'], expressions: [what], rows: [[rows.length]] };
       const wanted = what.trim() === '*' ? columns.map((_, i) => i) : parts(what).map(at);
       const shown = rows.slice(0, limit === undefined ? undefined : Number(limit));
       return {

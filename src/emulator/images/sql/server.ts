@@ -92,7 +92,8 @@ export function serveSql(self: Process, server: DatabaseServer): void {
       if (!(error instanceof SqlError)) throw error;
       return reply({ results, error: { kind: error.kind, subject: error.subject } });
     } finally {
-      files.writeFile(file, JSON.stringify(all), { parents: true });
+      if (!files.exists(file) || results.some((result) => 'done' in result))
+        files.writeFile(file, JSON.stringify(all), { parents: true });
     }
   });
 }
