@@ -7,6 +7,27 @@ import lists from './real-options.json' with { type: 'json' };
 
 const realOptions: Readonly<Record<string, string>> = lists;
 
+/** The first line of `--version` on Debian 12, where `%` is the program's name. Scripts use it to test for a program. */
+const versions: readonly (readonly [programs: string, line: string])[] = [
+  [
+    `arch base64 basename cat chgrp chmod chown comm cp cut date df dirname du env fold groups head id install ln ls md5sum
+    mkdir mktemp mv nl nohup nproc paste printenv readlink realpath rm rmdir seq sha256sum shuf sleep sort stat sync tac
+    tail tee timeout touch tr truncate tty uname uniq wc who whoami yes`,
+    '% (GNU coreutils) 9.1',
+  ],
+  ['cmp diff', '% (GNU diffutils) 3.8'],
+  ['find xargs', '% (GNU findutils) 4.9.0'],
+  ['egrep fgrep grep', 'grep (GNU grep) 3.8'],
+  ['free pgrep pkill ps sysctl uptime watch', '% from procps-ng 4.0.2'],
+  ['column dmesg flock last more nsenter rev su whereis', '% from util-linux 2.38.1'],
+  ['apt apt-cache apt-get apt-mark', 'apt 2.6.1 (amd64)'],
+  ['envsubst', '% (GNU gettext-runtime) 0.21'],
+  ['gzip', '% 1.12'],
+  ['sed', '% (GNU sed) 4.9'],
+  ['tar', '% (GNU tar) 1.34'],
+  ['wget', 'GNU Wget 1.21.3 built on linux-gnu.'],
+];
+
 /** How a program treats its command line. */
 export interface Manner {
   /** Its name in real-options.json, such as `git log`. By default, the name that it was called by. */
@@ -33,6 +54,9 @@ export function resolve(
   // BusyBox's help leaves out most of its long options.
   const applet = isBusybox(self) && !isLong ? realOptions[`busybox ${command}`] : undefined;
   const real = (applet ?? realOptions[command])?.split(' ');
+  // Many programs let `--no-` turn any option off, without listing both forms.
+  const opposite = option.startsWith('--no-') ? option.replace('no-', '') : option.replace('--', '--no-');
+  if (/^(apt|git|wget)/.test(command) && real?.includes(opposite)) real.push(option);
   const known = [...new Set([...declared, ...(real ?? [option]), '--help'])];
   const meant = known.includes(option) ? [option] : known.filter((name) => isLong && !exact && name.startsWith(option));
   const [name] = meant;
@@ -47,5 +71,7 @@ export function resolve(
   if (declared.includes(name)) return name;
   if (name === '--help')
     throw new Exit(`Swarmbox emulates these options of ${command}: ${declared.join(' ') || 'none'}\n`, 0);
+  const version = isBusybox(self) ? undefined : versions.find(([names]) => names.split(/\s+/).includes(command));
+  if (name === '--version' && version) throw new Exit(`${version[1].replace('%', command)}\n`, 0);
   throw new NotEmulated(`option ${name}`, undefined, status);
 }
