@@ -2,7 +2,7 @@ import { Errno, Interrupted, type Process, type Program, type Terminal } from '.
 import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
 import { takeOptions } from './builtins/options.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
-import { oneLine, remember } from './editor/history.ts';
+import { oneLine, type History } from './editor/history.ts';
 import { Exit, Leave, Return, ShellError } from './flow.ts';
 import { complain, readLine, write } from './io.ts';
 import { reap } from './jobs.ts';
@@ -103,8 +103,8 @@ function* readScript(sh: Shell, path: string, io: Io): Co<string> {
   }
 }
 
-/** Histories by machine or container. They outlive the shell. */
-const histories = new WeakMap<object, string[]>();
+/** Histories by machine or container, and by user ID. They outlive the shell. */
+const histories = new WeakMap<object, Map<number, History>>();
 
 /** A shell at its prompt. */
 class Prompt {
@@ -120,8 +120,9 @@ class Prompt {
     this.#io = io;
     sh.interactive = true;
     sh.numbered = false;
-    sh.history = histories.get(sh.self.space) ?? [];
-    histories.set(sh.self.space, sh.history);
+    const byUser = histories.get(sh.self.space) ?? new Map<number, History>();
+    sh.history = byUser.get(sh.self.user.uid) ?? sh.history;
+    histories.set(sh.self.space, byUser.set(sh.self.user.uid, sh.history));
     if (sh.vars.get('PS1') === undefined) sh.vars.set('PS1', defaultPrompt(sh));
     if (sh.vars.get('PS2') === undefined) sh.vars.set('PS2', '> ');
     this.#terminal = io.get(0)?.terminal;
@@ -129,7 +130,7 @@ class Prompt {
     if (!this.#terminal || !input || !output) return;
     const complete = (text: string, cursor: number): ReturnType<typeof Language.complete> =>
       this.#complete(text, cursor);
-    this.#editor = new Editor({ input, output, terminal: this.#terminal, history: sh.history, complete });
+    this.#editor = new Editor({ input, output, terminal: this.#terminal, history: sh.history.lines, complete });
   }
 
   *#load(): Co<typeof Language> {
@@ -157,6 +158,7 @@ class Prompt {
     const startup = `${sh.vars.get('HOME') ?? '/root'}/.bashrc`;
     if (sh.flavour === 'bash' && sh.self.space.files.exists(startup))
       yield* this.#runText(sh.self.space.files.readFile(startup), startup);
+    if (sh.flavour === 'bash') sh.readHistory();
     for (let line = 1; ;) {
       const done = reap(sh);
       if (done) yield* write(this.#io, 2, done);
@@ -247,7 +249,7 @@ class Prompt {
         if (end !== undefined) {
           const at = `here-document at line ${String(sh.firstLine + 1)}`;
           yield* complain(sh, io, `warning: ${at} delimited by end-of-file (wanted \`${end}')`);
-          remember(sh.history, entry);
+          sh.history.remember(entry, sh.self.clock.now);
           return `${text}\n`;
         }
         yield* complain(sh, io, 'syntax error: unexpected end of file');
@@ -260,7 +262,7 @@ class Prompt {
         text !== '' && (endOfFile(text) !== undefined || malformed(text, parse(text))?.message.endsWith("`''"));
       const { line, missing } = isData
         ? { line: outcome.text, missing: undefined }
-        : expandHistory(outcome.text, sh.history);
+        : expandHistory(outcome.text, sh.history.lines);
       if (missing !== undefined) {
         yield* complain(sh, io, missing);
         return '';
@@ -272,7 +274,7 @@ class Prompt {
       const error = text.trim() === '' ? undefined : malformed(text, parse(text));
       literal = error !== undefined && (/matching/.test(error.message) || text.includes('<<'));
       if (error?.incomplete) continue;
-      remember(sh.history, entry);
+      sh.history.remember(entry, sh.self.clock.now);
       return text;
     }
   }

@@ -1,6 +1,7 @@
-import type { OpenFile, Process } from '../host/index.ts';
-import type { Co } from '../sim/index.ts';
 import type { Assignment, CompoundCommand, CompoundList, parse, Redirected, Statement } from 'unbash';
+import { Errno, type OpenFile, type Process } from '../host/index.ts';
+import type { Co } from '../sim/index.ts';
+import { History } from './editor/history.ts';
 import { Variables } from './variables.ts';
 
 /** The kind of shell, which determines error texts and options. */
@@ -56,7 +57,7 @@ export class Shell {
   traps = new Map<string, string>();
   /** Signals whose trap has not run yet. */
   pending: string[] = [];
-  history: string[] = [];
+  history = new History();
   interactive = false;
   /** Whether messages contain `line N:`, as everywhere except at a prompt. */
   numbered = true;
@@ -92,6 +93,20 @@ export class Shell {
   evaluate(statements: readonly Statement[], io: Io): Co<number> {
     if (!this.interpreter) throw new Error('a command runs before the interpreter is loaded');
     return this.interpreter.evaluate(this, statements, io);
+  }
+
+  get historyFile(): string {
+    return this.self.resolve(this.vars.get('HISTFILE') ?? `${this.vars.get('HOME') ?? '/root'}/.bash_history`);
+  }
+
+  /** Adds what is new in the history file, if it can be read. */
+  readHistory(): void {
+    const { disk, clock } = this.self;
+    try {
+      if (disk.exists(this.historyFile)) this.history.read(disk.readFile(this.historyFile), clock.now);
+    } catch (error) {
+      if (!(error instanceof Errno)) throw error;
+    }
   }
 
   /** The copy for a forked child: without traps and jobs. */

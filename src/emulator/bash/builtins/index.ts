@@ -1,6 +1,7 @@
 import { control } from './control.ts';
 import { declarations } from './declare.ts';
 import { directories } from './directories.ts';
+import { history } from './history.ts';
 import { information } from './information.ts';
 import { jobControl } from './jobs.ts';
 import { options } from './options.ts';
@@ -10,6 +11,7 @@ import { builtins } from './table.ts';
 import { test } from './test.ts';
 
 Object.assign(builtins, control, declarations, directories, information, jobControl, options, output, test, {
+  history,
   read,
   mapfile,
   readarray: mapfile,

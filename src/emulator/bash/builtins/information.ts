@@ -121,16 +121,6 @@ export const information: Readonly<Record<string, Builtin>> = {
     }
     return status;
   },
-  *history(sh, args, io) {
-    if (args[0] === '-c') {
-      sh.history.length = 0;
-      return 0;
-    }
-    const first = Math.max(0, sh.history.length - Number(args[0] ?? Infinity));
-    for (const [i, entry] of sh.history.entries())
-      if (i >= first) yield* write(io, 1, `${String(i + 1).padStart(5)}  ${entry}\n`);
-    return 0;
-  },
   *hash(_sh, args, io) {
     if (args.length === 0) yield* write(io, 1, 'hash: hash table empty\n');
     return 0;

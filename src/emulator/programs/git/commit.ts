@@ -1,13 +1,21 @@
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { hunksOf } from '../shared/hunks.ts';
-import { linesOf } from '../shared/input.ts';
-import { Failure, getopt } from '../shared/options.ts';
-import { changed, Repository } from './repository.ts';
+import { Failure, NotEmulated, readOptions } from '../shared/options.ts';
+import { dateOf, knownPaths, replacing, type Call } from './arguments.ts';
+import { overwritten } from './checkout.ts';
+import { shortStat } from './diff.ts';
+import { dateText } from './format.ts';
+import { changed, fatal, Repository, subjectOf } from './repository.ts';
 import { status } from './status.ts';
 
-/** A setting such as `user.name`, from the repository's configuration or else from the user's. */
+/** A setting such as `user.name`, from `git -c`, the repository's configuration or else the user's. */
 function setting(self: Process, key: string, repository?: Repository): string | undefined {
+  const given = self.env
+    .get('GIT_CONFIG_PARAMETERS')
+    ?.split('\n')
+    .findLast((line) => line.startsWith(`${key}=`));
+  if (given !== undefined) return given.slice(key.length + 1);
   const [section = '', name = ''] = key.split('.');
   const home = `${self.env.get('HOME') ?? '/root'}/.gitconfig`;
   const { files } = self.space;
@@ -17,10 +25,11 @@ function setting(self: Process, key: string, repository?: Repository): string | 
 }
 
 /** `git config`: reads a value, or sets it. */
-export function* config(self: Process, argv: readonly string[]): Co<number> {
-  const globally = argv.includes('--global');
-  const [key = '', value] = argv.slice(1).filter((given) => !given.startsWith('--'));
-  const repository = globally ? undefined : Repository.of(self);
+export function* config(self: Process, call: Call): Co<number> {
+  // These say what happens anyway: one word reads a value, and two add one to the repository's file.
+  const options = yield* readOptions(self, 'global', { ...call, inert: 'get add local' });
+  const [key = '', value] = options.operands;
+  const repository = options.has('global') ? undefined : Repository.of(self);
   if (value === undefined) {
     const found = setting(self, key, repository);
     if (found !== undefined) yield* self.print(`${found}\n`);
@@ -36,59 +45,137 @@ export function* config(self: Process, argv: readonly string[]): Co<number> {
   return 0;
 }
 
-/** `git commit -m MESSAGE`. */
-export function* commit(self: Process, argv: readonly string[]): Co<number> {
-  const options = getopt(argv, 'm:aq', { message: 'm', all: 'a', quiet: 'q' });
+/** `Name <address>` of whoever runs git. */
+function identity(self: Process, role: 'Author' | 'Committer'): string {
+  const [name = self.user.name, email] = ['name', 'email'].map(
+    (key) => self.env.get(`GIT_${role}_${key}`.toUpperCase()) ?? setting(self, `user.${key}`, Repository.of(self)),
+  );
+  if (email !== undefined) return `${name} <${email}>`;
+  throw new Failure(
+    `${role} identity unknown\n\n*** Please tell me who you are.\n\nRun\n\n  git config --global user.email "you@example.com"\n  git config --global user.name "Your Name"\n\nto set your account's default identity.\nOmit --global to set the identity only in this repository.\n\nfatal: unable to auto-detect email address (got 'root@${self.space.hostname}.(none)')`,
+    128,
+  );
+}
+
+/** Commits the index, and returns git's report of that. */
+function record(self: Process, verb: 'commit' | 'revert', message: string, author: string, when?: string): string {
   const repository = Repository.of(self);
-  const { work, branch, head } = repository;
-  const [name, email] = ['user.name', 'user.email'].map((key) => setting(self, key, repository));
-  if (email === undefined)
-    throw new Failure(
-      `Author identity unknown\n\n*** Please tell me who you are.\n\nRun\n\n  git config --global user.email "you@example.com"\n  git config --global user.name "Your Name"\n\nto set your account's default identity.\nOmit --global to set the identity only in this repository.\n\nfatal: unable to auto-detect email address (got 'root@${self.space.hostname}.(none)')`,
-      128,
-    );
-  if (options.has('a'))
-    repository.index = Object.fromEntries(
-      Object.keys(repository.index).flatMap((path) => (work[path] === undefined ? [] : [[path, work[path]]])),
-    );
-  const { index } = repository;
+  const { index, head, branch } = repository;
+  const committer = identity(self, 'Committer');
+  const date = dateOf(self, when ?? self.env.get('GIT_AUTHOR_DATE') ?? 'now');
+  const committed = dateOf(self, self.env.get('GIT_COMMITTER_DATE') ?? 'now');
+  const made = {
+    files: index,
+    parent: head,
+    author,
+    date,
+    message,
+    committer: committer === author ? undefined : committer,
+    committed: committed === date ? undefined : committed,
+  };
+  const id = repository.write(made);
+  repository.move(id, `${verb}${head ? '' : ' (initial)'}: ${subjectOf(made)}`);
   const last = repository.read(head).files;
-  const paths = changed(last, index);
-  if (paths.length === 0) {
-    yield* status(self, ['status']);
+  return [
+    `[${branch ?? 'detached HEAD'}${head ? '' : ' (root-commit)'} ${id.slice(0, 7)}] ${subjectOf(made)}\n`,
+    committer === author ? '' : ` Author: ${author}\n`,
+    when !== undefined || verb === 'revert' ? ` Date: ${dateText(date, date)}\n` : '',
+    shortStat(last, index),
+    ...changed(last, index).map((path) =>
+      path in last && path in index ? '' : ` ${path in index ? 'create' : 'delete'} mode 100644 ${path}\n`,
+    ),
+  ].join('');
+}
+
+export function* commit(self: Process, call: Call): Co<number> {
+  // There are no hooks to skip.
+  const options = yield* readOptions(self, 'm|message= a|all q|quiet author= date= allow-empty', {
+    ...call,
+    inert: 'n|no-verify',
+  });
+  const repository = Repository.of(self);
+  const { work, head, index } = repository;
+  const author = options.value('author') ?? identity(self, 'Author');
+  if (!/ <.*>$/.test(author)) throw new NotEmulated('searching for an author', "Write --author='Name <email>'.");
+  const last = repository.read(head).files;
+  const named = knownPaths(self, { ...last, ...index }, options.operands);
+  const staged = replacing(index, options.has('a') ? Object.keys(index) : named, work);
+  const next = named.length > 0 ? replacing(last, named, work) : staged;
+  if (changed(last, next).length === 0 && !options.has('allow-empty')) {
+    yield* status(self, { args: [] });
     return 1;
   }
   const message = options.values('m').join('\n\n');
-  if (message === '') throw new Failure('error: there is no editor here: git commit -m MESSAGE');
-  const id = repository.write({
-    files: index,
-    parent: head,
-    author: `${name ?? self.user.name} <${email}>`,
-    date: self.clock.now,
-    message,
-  });
-  repository.move(id);
-  const counts = { insertion: 0, deletion: 0 };
-  for (const path of paths)
-    for (const { a, b } of hunksOf(linesOf(last[path] ?? ''), linesOf(index[path] ?? ''))) {
-      counts.deletion += a[1] - a[0];
-      counts.insertion += b[1] - b[0];
-    }
-  const some = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`;
-  const marks = { insertion: '(+)', deletion: '(-)' };
-  const shown = Object.entries(counts)
-    .filter(([, n]) => n > 0)
-    .map(([what, n]) => `, ${some(n, what)}${marks[what as keyof typeof marks]}`);
-  const made = paths.flatMap((path) =>
-    last[path] === undefined
-      ? [` create mode 100644 ${path}\n`]
-      : index[path] === undefined
-        ? [` delete mode 100644 ${path}\n`]
-        : [],
+  if (message === '') throw new NotEmulated('writing the message in an editor', 'Use git commit -m MESSAGE.');
+  repository.index = next;
+  const report = record(self, 'commit', message, author, options.value('date'));
+  repository.index = staged;
+  if (!options.has('q')) yield* self.print(report);
+  return 0;
+}
+
+/** Applies the change from `base` to `theirs` to our version of a file. Undefined stands for no file. */
+function merged(
+  path: string,
+  base: string | undefined,
+  ours: string | undefined,
+  theirs: string | undefined,
+): string | undefined {
+  if (ours === base || ours === theirs) return theirs;
+  const conflict = new NotEmulated(
+    `resolving the conflict in ${path}`,
+    'Edit the file, or use git checkout REVISION -- FILE.',
   );
-  if (!options.has('q'))
+  if (base === undefined || ours === undefined || theirs === undefined) throw conflict;
+  const lines = base.split('\n');
+  const edits = [ours, theirs]
+    .map((text) => text.split('\n'))
+    .flatMap((side) => hunksOf(lines, side).map(({ a: [from, to], b }) => ({ from, to, text: side.slice(...b) })))
+    .sort((x, y) => y.from - x.from);
+  for (const [i, edit] of edits.entries()) {
+    const later = edits[i - 1];
+    if (JSON.stringify(edit) === JSON.stringify(later)) continue;
+    if (later && edit.to >= later.from) throw conflict;
+    lines.splice(edit.from, edit.to - edit.from, ...edit.text);
+  }
+  return lines.join('\n');
+}
+
+/** `git revert`: undoes commits with new ones. */
+export function* revert(self: Process, call: Call): Co<number> {
+  // No editor opens, so the message is always git's own.
+  const options = yield* readOptions(self, 'n|no-commit', { ...call, inert: 'no-edit' });
+  const repository = Repository.of(self);
+  if (options.operands.length === 0) throw new Failure('usage: git revert [<options>] <commit-ish>...', 129);
+  if (options.operands.some((word) => word.includes('..')))
+    throw new NotEmulated('reverting a range', 'Name each commit.');
+  for (const id of options.operands.map((word) => repository.find(word) ?? fatal(`bad revision '${word}'`))) {
+    const { index, work, head } = repository;
+    const undone = repository.read(id);
+    const before = repository.read(undone.parent).files;
+    const paths = changed(before, undone.files);
+    if (!options.has('n') && changed(repository.read(head).files, index).length > 0)
+      throw new Failure(
+        'error: your local changes would be overwritten by revert.\nhint: commit your changes or stash them to proceed.\nfatal: revert failed',
+        128,
+      );
+    const edited = paths.filter((path) => work[path] !== index[path]);
+    if (edited.length > 0) throw new Failure(`${overwritten(edited, 'merge', 'merge')}\nfatal: revert failed`, 128);
+    const results: Record<string, string> = {};
+    for (const path of paths) {
+      const text = merged(path, undone.files[path], index[path], before[path]);
+      if (text !== undefined) results[path] = text;
+      if (text !== before[path]) yield* self.print(`Auto-merging ${path}\n`);
+    }
+    repository.checkOut(index, replacing(index, paths, results));
+    if (options.has('n')) continue;
+    if (changed(index, repository.index).length === 0) {
+      yield* status(self, { args: [] });
+      return 1;
+    }
     yield* self.print(
-      `[${branch ?? 'detached HEAD'}${head ? '' : ' (root-commit)'} ${id.slice(0, 7)}] ${message.split('\n')[0] ?? ''}\n ${some(paths.length, 'file')} changed${shown.join('')}\n${made.join('')}`,
+      record(self, 'revert', `Revert "${subjectOf(undone)}"\n\nThis reverts commit ${id}.`, identity(self, 'Author')),
     );
+  }
   return 0;
 }

@@ -1,19 +1,23 @@
-import type { Process, Program } from '../../host/index.ts';
+import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { Failure, getopt } from '../shared/options.ts';
-import { strftime } from '../../text/strftime.ts';
-import { checkout } from './checkout.ts';
-import { commit, config } from './commit.ts';
+import { Exit, Failure, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
+import { isDirectory } from '../shared/paths.ts';
+import { commitOf, within, type Call } from './arguments.ts';
+import { blame } from './blame.ts';
+import { checkout, reset, restore, switchBranch } from './checkout.ts';
+import { commit, config, revert } from './commit.ts';
+import { diff } from './diff.ts';
+import { log, reflog, show } from './log.ts';
 import { clone, pull } from './remote.ts';
 import { fatal, Repository } from './repository.ts';
 import { status } from './status.ts';
 
-/* The git commands of tutorials: clone a repository, switch branches, commit changes. */
+/* The git commands for cloning a repository, committing changes, and reading or undoing its history. */
 
-type Command = (self: Process, argv: readonly string[]) => Co<number>;
+type Command = (self: Process, call: Call) => Co<number>;
 
-function* init(self: Process, argv: readonly string[]): Co<number> {
-  const { operands, has, value } = getopt(argv, 'qb:', { 'initial-branch': 'b', quiet: 'q' });
+function* init(self: Process, call: Call): Co<number> {
+  const { operands, has, value } = yield* readOptions(self, 'b|initial-branch= q|quiet', call);
   const repository = new Repository(self, self.resolve(operands[0] ?? '.'));
   const again = repository.get('HEAD') !== undefined;
   if (!again) repository.set('HEAD', `ref: refs/heads/${value('b') ?? 'master'}`);
@@ -25,15 +29,17 @@ function* init(self: Process, argv: readonly string[]): Co<number> {
   return 0;
 }
 
-function* add(self: Process, argv: readonly string[]): Co<number> {
-  const { operands, has } = getopt(argv, 'Auvf', { all: 'A', update: 'u' });
+function* add(self: Process, call: Call): Co<number> {
+  const { operands, has } = yield* readOptions(self, 'A|all u|update', {
+    ...call,
+    // No file is ignored.
+    inert: 'f|force',
+  });
   const repository = Repository.of(self);
   const { index, work, root } = repository;
   const next = new Map(Object.entries(index));
   for (const operand of operands.length > 0 ? operands : has('A') || has('u') ? [root] : []) {
-    const path = self.resolve(operand).slice(root.length + 1);
-    const within = (name: string): boolean => path === '' || name === path || name.startsWith(`${path}/`);
-    const names = Object.keys({ ...index, ...work }).filter(within);
+    const names = Object.keys(within(self, has('u') ? index : { ...index, ...work }, [operand]));
     if (names.length === 0 && !self.space.files.exists(self.resolve(operand)))
       fatal(`pathspec '${operand}' did not match any files`);
     for (const name of names)
@@ -44,37 +50,15 @@ function* add(self: Process, argv: readonly string[]): Co<number> {
   return 0;
 }
 
-function* log(self: Process, argv: readonly string[]): Co<number> {
-  const repository = Repository.of(self);
-  const short = argv.includes('--oneline');
-  const limit = Number(/(?:^| )(?:-n ?|-|--max-count=)(\d+)/.exec(argv.slice(1).join(' '))?.[1] ?? Infinity);
-  const { branch, head } = repository;
-  if (!head) fatal(`your current branch '${branch ?? ''}' does not have any commits yet`);
-  let n = 0;
-  for (let id = head; id && n < limit; n++) {
-    const { author, date, message, parent } = repository.read(id);
-    const names = ['heads', 'remotes'].flatMap((kind) =>
-      repository
-        .names(`refs/${kind}`)
-        .filter((name) => repository.get(`refs/${kind}/${name}`) === id && name !== branch),
-    );
-    const heads = [...(id === head ? [branch === undefined ? 'HEAD' : `HEAD -> ${branch}`] : []), ...names];
-    const refs = heads.length > 0 && self.stdout.terminal ? ` (${heads.join(', ')})` : '';
-    const time = strftime('%a %b %-d %H:%M:%S %Y +0000', date);
-    yield* self.print(
-      short
-        ? `${id.slice(0, 7)}${refs} ${message.split('\n')[0] ?? ''}\n`
-        : `${n > 0 ? '\n' : ''}commit ${id}${refs}\nAuthor: ${author}\nDate:   ${time}\n\n${message.replace(/^/gm, '    ')}\n`,
-    );
-    id = parent;
-  }
-  return 0;
-}
-
-function* branches(self: Process, argv: readonly string[]): Co<number> {
+function* branches(self: Process, call: Call): Co<number> {
+  const { operands, has } = yield* readOptions(self, 'a|all r|remotes show-current', call);
   const repository = Repository.of(self);
   const { branch, head = '' } = repository;
-  const [name, start] = argv.slice(1).filter((given) => !given.startsWith('-'));
+  const [name, start] = operands;
+  if (has('show-current')) {
+    if (branch !== undefined) yield* self.print(`${branch}\n`);
+    return 0;
+  }
   if (name !== undefined) {
     repository.set(
       `refs/heads/${name}`,
@@ -82,86 +66,81 @@ function* branches(self: Process, argv: readonly string[]): Co<number> {
     );
     return 0;
   }
-  const all = argv.includes('-a') || argv.includes('--all');
-  if (!argv.includes('-r'))
+  const all = has('a');
+  if (!has('r'))
     for (const each of repository.names('refs/heads').sort())
       yield* self.print(`${each === branch ? '*' : ' '} ${each}\n`);
-  if (all || argv.includes('-r'))
+  if (all || has('r'))
     for (const each of repository.names('refs/remotes').sort())
       yield* self.print(`  ${all ? 'remotes/' : ''}${each}\n`);
   return 0;
 }
 
-function* reset(self: Process, argv: readonly string[]): Co<number> {
-  const repository = Repository.of(self);
-  const target = argv.slice(1).find((given) => !given.startsWith('-')) ?? 'HEAD';
-  const id = repository.find(target);
-  if (id === undefined)
-    return fatal(`ambiguous argument '${target}': unknown revision or path not in the working tree.`);
-  const { files, message } = repository.read(id);
-  repository.move(id);
-  if (argv.includes('--hard')) {
-    const { index, work } = repository;
-    repository.checkOut(
-      Object.fromEntries(Object.entries(work).filter(([path]) => path in index || path in files)),
-      files,
-    );
-    yield* self.print(`HEAD is now at ${id.slice(0, 7)} ${message.split('\n')[0] ?? ''}\n`);
-  } else if (!argv.includes('--soft')) repository.index = files;
-  return 0;
-}
-
-function* remote(self: Process, argv: readonly string[]): Co<number> {
+function* remote(self: Process, call: Call): Co<number> {
+  const { operands, has } = yield* readOptions(self, 'v|verbose', { ...call, stop: true });
+  if (operands[0] !== undefined) throw new NotEmulated(`remote ${operands[0]}`);
   const url = /^\s*url = (.*)$/m.exec(Repository.of(self).get('config') ?? '')?.[1];
-  if (url !== undefined)
-    yield* self.print(argv.includes('-v') ? `origin\t${url} (fetch)\norigin\t${url} (push)\n` : 'origin\n');
+  if (url !== undefined) yield* self.print(has('v') ? `origin\t${url} (fetch)\norigin\t${url} (push)\n` : 'origin\n');
   return 0;
 }
 
-function* revParse(self: Process, argv: readonly string[]): Co<number> {
+function* revParse(self: Process, call: Call): Co<number> {
   const repository = Repository.of(self);
-  const [name = 'HEAD'] = argv.slice(1).filter((given) => !given.startsWith('-'));
-  const id =
-    repository.find(name) ?? fatal(`ambiguous argument '${name}': unknown revision or path not in the working tree.`);
-  const short = argv.some((given) => given.startsWith('--short'));
-  yield* self.print(
-    `${argv.includes('--abbrev-ref') ? (repository.branch ?? 'HEAD') : argv.includes('--show-toplevel') ? repository.root : short ? id.slice(0, 7) : id}\n`,
-  );
+  const { operands, has, value } = yield* readOptions(self, 'short=? abbrev-ref show-toplevel', call);
+  if (has('show-toplevel')) yield* self.print(`${repository.root}\n`);
+  for (const name of operands) {
+    const id = commitOf(repository, name).slice(0, has('short') ? Number(value('short') || 7) : undefined);
+    yield* self.print(`${has('abbrev-ref') ? (name === 'HEAD' ? (repository.branch ?? name) : name) : id}\n`);
+  }
   return 0;
 }
 
 const commands: Readonly<Record<string, Command>> = {
   add,
+  blame,
   branch: branches,
   checkout,
   clone,
   commit,
   config,
+  diff,
   fetch: pull,
   init,
   log,
   pull,
+  reflog,
   remote,
   reset,
+  restore,
   'rev-parse': revParse,
+  revert,
+  show,
   status,
-  switch: checkout,
+  switch: switchBranch,
 };
 
-export const main: Program = function* (self) {
-  const [, ...words] = self.argv;
-  // `git -C FOLDER …` runs in FOLDER.
-  if (words[0] === '-C') self.cwd = self.resolve(words.splice(0, 2)[1] ?? '.');
-  const [verb = '', ...rest] = words;
+const invalid = (option: string): Error =>
+  new Failure(`error: unknown ${option.startsWith('--') ? 'option' : 'switch'} \`${option.replace(/^--?/, '')}'`, 129);
+
+export const main = program(function* (self) {
   try {
-    if (/^(--version|version|-v)$/.test(verb)) yield* self.print('git version 2.39.5\n');
-    else if (verb === '') throw new Failure('usage: git [-v | --version] [-C <path>] <command> [<args>]');
-    else if (commands[verb]) return yield* commands[verb](self, [`git ${verb}`, ...rest]);
-    else throw new Failure(`'git ${verb}' is not emulated by Swarmbox.`);
-    return 0;
+    // There is no pager.
+    const options = yield* readOptions(self, 'C= c= v|version', { inert: 'P|no-pager', stop: true, invalid });
+    for (const folder of options.values('C')) {
+      if (!isDirectory(self, folder)) fatal(`cannot change to '${folder}': No such file or directory`);
+      self.cwd = self.resolve(folder);
+    }
+    for (const setting of options.values('c')) oneOf(setting.split('=')[0]!, ['user.name', 'user.email'], '-c ');
+    self.env.set('GIT_CONFIG_PARAMETERS', options.values('c').join('\n'));
+    const [verb, ...args] = options.operands;
+    if (options.has('v') || verb === 'version') throw new Exit('git version 2.39.5\n', 0);
+    if (verb === undefined) throw new Failure('usage: git [-v | --version] [-C <path>] <command> [<args>]');
+    if (!Object.hasOwn(commands, verb)) throw new Failure(`'git ${verb}' is not emulated by Swarmbox.`);
+    return yield* commands[verb]!(self, { command: `git ${verb}`, args, invalid, status: 129 });
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    yield* self.printError(`${error.message}\n`);
-    return error.status;
+    // Git's own errors don't begin with its name.
+    throw error instanceof Failure && error.constructor === Failure
+      ? new Exit(`${error.message}\n`, error.status)
+      : error;
   }
-};
+});

@@ -1,7 +1,8 @@
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { sendRequest, parseUrl } from '../http/client.ts';
-import { Failure, getopt } from '../shared/options.ts';
+import { parseUrl, sendRequest } from '../http/client.ts';
+import { Failure, readOptions } from '../shared/options.ts';
+import type { Call } from './arguments.ts';
 import { fatal, Repository, type Commit } from './repository.ts';
 
 /** A server's answer about a repository. */
@@ -51,15 +52,11 @@ function* tell(self: Process, { branches }: Advertised): Co<void> {
   );
 }
 
-export function* clone(self: Process, argv: readonly string[]): Co<number> {
-  const options = getopt(argv, 'qb:vo:', {
-    branch: 'b',
-    depth: 'o',
-    quiet: 'q',
-    recursive: 'v',
-    'recurse-submodules': 'v',
-    'single-branch': 'v',
-    progress: 'v',
+export function* clone(self: Process, call: Call): Co<number> {
+  const options = yield* readOptions(self, 'b|branch= q|quiet single-branch', {
+    ...call,
+    // The lab's repositories have one commit on each branch, and no submodules.
+    inert: 'depth= recursive|recurse-submodules',
   });
   const [url = fatal('You must specify a repository to clone.'), place] = options.operands;
   const name =
@@ -82,16 +79,21 @@ export function* clone(self: Process, argv: readonly string[]): Co<number> {
     `[core]\n\tbare = false\n[remote "origin"]\n\turl = ${url}\n\tfetch = +refs/heads/*:refs/remotes/origin/*`,
   );
   if (!options.has('q')) yield* tell(self, found);
-  keep(repository, found);
+  keep(
+    repository,
+    options.has('single-branch') ? { head: branch, branches: { [branch]: found.branches[branch]! } } : found,
+  );
   const commit = repository.get(`refs/remotes/origin/${branch}`) ?? '';
   repository.set('HEAD', `ref: refs/heads/${branch}`);
-  repository.move(commit);
+  repository.move(commit, `clone: from ${url}`);
   repository.checkOut({}, repository.read(commit).files);
   return 0;
 }
 
 /** `git fetch` and `git pull`. The server's branches never change, so there is nothing to merge. */
-export function* pull(self: Process, argv: readonly string[]): Co<number> {
+export function* pull(self: Process, call: Call): Co<number> {
+  // There is one remote, and it has nothing new.
+  const options = yield* readOptions(self, 'q|quiet', { ...call, inert: 'all p|prune t|tags rebase ff-only' });
   const repository = Repository.of(self);
   const url = /^\s*url = (.*)$/m.exec(repository.get('config') ?? '')?.[1];
   if (url === undefined)
@@ -99,6 +101,6 @@ export function* pull(self: Process, argv: readonly string[]): Co<number> {
       'No remote repository specified.  Please, specify either a URL or a\nremote name from which new revisions should be fetched.',
     );
   keep(repository, yield* fetch(self, url));
-  if (argv[0] === 'pull') yield* self.print('Already up to date.\n');
+  if (call.command === 'git pull' && !options.has('q')) yield* self.print('Already up to date.\n');
   return 0;
 }

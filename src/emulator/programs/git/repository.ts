@@ -1,8 +1,9 @@
 import type { Process } from '../../host/index.ts';
 import { sha256 } from '../../sim/digest.ts';
-import { type Micros } from '../../sim/index.ts';
+import { second, type Micros } from '../../sim/index.ts';
 import { encodeUtf8 } from '../../sim/utf8.ts';
-import { Failure } from '../shared/options.ts';
+import { Failure, NotEmulated } from '../shared/options.ts';
+import { lstat } from '../shared/paths.ts';
 
 /** Files by path, such as `api/Dockerfile`. A path with `@` at its end is a symbolic link; its text is the target. */
 export type Tree = Readonly<Record<string, string>>;
@@ -14,7 +15,12 @@ export interface Commit {
   readonly author: string;
   readonly date: Micros;
   readonly message: string;
+  /** Who made the commit and when, if they differ from the author's. */
+  readonly committer?: string | undefined;
+  readonly committed?: Micros | undefined;
 }
+
+export const subjectOf = ({ message }: Commit): string => message.split('\n\n')[0]!.replaceAll('\n', ' ');
 
 export const fatal = (message: string): never => {
   throw new Failure(`fatal: ${message}`, 128);
@@ -70,9 +76,27 @@ export class Repository {
     return this.branch === undefined ? this.get('HEAD') : this.get(`refs/heads/${this.branch}`);
   }
 
-  /** Moves the branch, or the detached HEAD. */
-  move(id: string): void {
+  /** Moves the branch, or the detached HEAD. @param why the entry for the reflog */
+  move(id: string, why: string): void {
     this.set(this.branch === undefined ? 'HEAD' : `refs/heads/${this.branch}`, id);
+    const { user, space, clock } = this.#self;
+    const who = `${user.name} <${user.name}@${space.hostname}>`;
+    const line = `${this.reflog[0]?.id ?? '0'.repeat(40)} ${id} ${who} ${Math.floor(clock.now / second)} +0000\t${why}\n`;
+    space.files.writeFile(`${this.root}/.git/logs/HEAD`, line, { parents: true, append: true });
+  }
+
+  /** Where HEAD has been, newest first. */
+  get reflog(): { id: string; date: Micros; why: string }[] {
+    return [...(this.get('logs/HEAD') ?? '').matchAll(/^\w+ (\w+) .*> (\d+) \S+\t(.*)/gm)]
+      .map(([, id = '', seconds, why = '']) => ({ id, date: Number(seconds) * second, why }))
+      .reverse();
+  }
+
+  /** A commit and its ancestors, newest first. */
+  ancestry(start: string | undefined): string[] {
+    const ids = new Set<string>();
+    for (let id = start; id && !ids.has(id); id = this.read(id).parent) ids.add(id);
+    return [...ids];
   }
 
   /** The commit for a branch, a tag, `HEAD~2`, or the first digits of an ID. */
@@ -82,6 +106,9 @@ export class Repository {
       name === 'HEAD' || name === '@'
         ? this.head
         : ['heads', 'tags', 'remotes', 'remotes/origin'].map((kind) => this.get(`refs/${kind}/${name}`)).find(Boolean);
+    const [, moves] = /^(?:HEAD)?@\{(\d+)\}$/.exec(name) ?? [];
+    if (moves !== undefined) id = this.reflog[Number(moves)]?.id;
+    else if (/@\{|\^|^ORIG_HEAD$|\.\.\./.test(name)) throw new NotEmulated(`the revision ${word}`);
     if (!id && /^[0-9a-f]{4,40}$/.test(name)) id = this.names('objects').find((known) => known.startsWith(name));
     const steps = [...marks.matchAll(/~(\d*)|\^/g)].reduce((sum, [, n]) => sum + Number(n || 1), 0);
     for (let i = 0; i < steps && id; i++) id = this.read(id).parent;
@@ -128,6 +155,7 @@ export class Repository {
       const text = to[name];
       if (text !== undefined && name.endsWith('@')) {
         files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });
+        if (lstat(this.#self, path)) files.remove(path);
         files.symlink(text, path);
       } else if (text !== undefined)
         files.writeFile(path, text, { parents: true, ...(name.endsWith('.sh') ? { mode: 0o755 } : {}) });

@@ -1,5 +1,8 @@
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
+import { readOptions } from '../shared/options.ts';
+import { within, type Call } from './arguments.ts';
+import { statusLetter } from './diff.ts';
 import { changed, Repository, type Tree } from './repository.ts';
 
 /** How a path has changed, in the words of `git status`. */
@@ -7,19 +10,21 @@ const word = (from: Tree, to: Tree, path: string): string =>
   from[path] === undefined ? 'new file:   ' : to[path] === undefined ? 'deleted:    ' : 'modified:   ';
 
 /** `git status`. */
-export function* status(self: Process, argv: readonly string[]): Co<number> {
+export function* status(self: Process, call: Call): Co<number> {
+  const options = yield* readOptions(self, 's|short|porcelain b|branch', call);
   const repository = Repository.of(self);
-  const { index, work, branch, head } = repository;
-  const last = repository.read(head).files;
+  const { branch, head } = repository;
+  const [index = {}, work = {}, last = {}] = [repository.index, repository.work, repository.read(head).files].map(
+    (tree) => within(self, tree, options.operands),
+  );
   const staged = changed(last, index);
   const unknown = Object.keys(work).filter((path) => index[path] === undefined);
   const touched = changed(index, work).filter((path) => !unknown.includes(path));
-  if (/^(-s|--short|--porcelain)/.test(argv[1] ?? '')) {
-    const letter = (from: Tree, to: Tree, path: string): string =>
-      from[path] === to[path] ? ' ' : word(from, to, path).charAt(0).toUpperCase().replace('N', 'A');
+  if (options.has('s')) {
+    if (options.has('b')) yield* self.print(`## ${branch ?? 'HEAD (no branch)'}\n`);
     for (const path of [...new Set([...staged, ...touched])].sort())
       yield* self.print(
-        `${letter(last, index, path)}${touched.includes(path) ? letter(index, work, path) : ' '} ${path}\n`,
+        `${statusLetter(last, index, path)}${touched.includes(path) ? statusLetter(index, work, path) : ' '} ${path}\n`,
       );
     for (const path of unknown) yield* self.print(`?? ${path}\n`);
     return 0;

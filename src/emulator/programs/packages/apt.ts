@@ -1,14 +1,15 @@
 import type { FileSystem, Process, Program } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { update } from './apt-update.ts';
-import { wrapNames, sizeText } from './apt-words.ts';
 import type { Call } from './apt-call.ts';
 import { listPackages } from './apt-list.ts';
+import { update } from './apt-update.ts';
+import { sizeText, wrapNames } from './apt-words.ts';
 import { withNeeds, type Package } from './catalogue.ts';
 import { debian } from './debian.ts';
 import { dpkgInstall, dpkgRemove, installedOn } from './dpkg-database.ts';
-import { fetchTime, reachesMirror } from './mirror.ts';
 import { LISTS, sourcesOf } from './lists.ts';
+import { withHistory } from './logs.ts';
+import { fetchTime, reachesMirror } from './mirror.ts';
 import { changesOf, isHeld, presentVersion, upgradable, type Changes } from './versions.ts';
 
 /** An error that ends apt: `E: …` and status 100. */
@@ -122,7 +123,9 @@ function* install(call: Call, names: readonly string[]): Co<number> {
   const { files } = call.self.space;
   yield* readLists(call);
   const wanted = find(call.self, names);
-  const has = installedOn(files, debian);
+  const has = new Set(installedOn(files, debian));
+  // Guides that install Debian's package can be followed, but the engine that is there stays.
+  if (has.has('docker-ce')) has.add('docker.io');
   const changes = changesOf(
     files,
     wanted.map((entry, i) => [names[i] ?? '', entry] as const),
@@ -168,7 +171,13 @@ function* change(call: Call, changes: Changes, asks: boolean): Co<number> {
     throw new Refusal('Packages were downgraded and -y was used without --allow-downgrades.');
   if ((asks || held.length > 0 || downgraded.length > 0) && !(yield* confirm(call))) return 1;
   yield* download(call, all);
-  yield* dpkgInstall(self, all, new Map(others.map((each) => [each.name, presentOf(files, each.name)])));
+  const present = new Map(others.map((each) => [each.name, presentOf(files, each.name)]));
+  yield* withHistory(
+    self,
+    { Install: added, Upgrade: upgraded, Downgrade: downgraded },
+    dpkgInstall(self, all, present),
+    present,
+  );
   return 0;
 }
 
@@ -178,10 +187,9 @@ function* remove(call: Call, names: readonly string[]): Co<number> {
   const { self } = call;
   yield* readLists(call);
   const asked = find(self, names);
-  const has = new Set(installedOn(self.space.files, debian));
+  const has = installedOn(self.space.files, debian);
   const isOnHost = self.space === self.host.root;
-  // A host's `docker` is from Docker's own packages. Installation guides begin by removing Debian's.
-  if (isOnHost) has.delete('docker.io');
+
   const gone = asked.filter(({ name }) => has.has(name));
   if (isOnHost && gone.some(({ name }) => name.startsWith('docker-ce')))
     throw new Refusal('Removing Docker is not emulated by Swarmbox.');
@@ -199,7 +207,7 @@ function* remove(call: Call, names: readonly string[]): Co<number> {
   const size = gone.reduce((total, each) => total + each.installed, 0);
   yield* print(call, `After this operation, ${sizeText(size)} disk space will be freed.\n`);
   if (!(yield* confirm(call))) return 1;
-  yield* dpkgRemove(self, gone);
+  yield* withHistory(self, { Remove: gone }, dpkgRemove(self, gone));
   return 0;
 }
 

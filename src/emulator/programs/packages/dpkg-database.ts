@@ -2,7 +2,8 @@ import type { FileSystem, Process } from '../../host/index.ts';
 import { packageList } from '../../host/packages.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
 import type { Catalogue, Package } from './catalogue.ts';
-import { hasProgramOf, programPaths, installPrograms } from './install.ts';
+import { hasProgramOf, installPrograms, programPaths } from './install.ts';
+import { logAction } from './logs.ts';
 
 /* dpkg's part of an installation: its output, and the files in which Debian lists installed packages. */
 
@@ -13,7 +14,8 @@ const NUMBERED = 5;
 /** The names of installed packages and of those that they require. */
 export function installedOn(files: FileSystem, known: Catalogue): ReadonlySet<string> {
   const listed = files.exists(INFO) ? files.list(INFO).map((file) => file.replace(/\.list$/, '')) : [];
-  const came = [...known.values()].filter(({ name }) => hasProgramOf(files, name));
+  // Several packages have a `docker` program. One that came with the system is from Docker's own.
+  const came = [...known.values()].filter(({ name }) => name !== 'docker.io' && hasProgramOf(files, name));
   return new Set([...listed, ...came.flatMap(({ name, needs }) => [name, ...needs])]);
 }
 
@@ -74,6 +76,7 @@ export function* dpkgInstall(
     yield* self.print(
       `Preparing to unpack .../${file} ...\nUnpacking ${name} (${version})${old === undefined ? '' : ` over (${old})`} ...\n`,
     );
+    logAction(self, old === undefined ? 'install' : 'upgrade', packages[n]!, old);
     yield* self.sleep(25 * millisecond);
     // All versions have the same programs.
     if (old !== undefined) continue;
@@ -87,6 +90,7 @@ export function* dpkgInstall(
   );
   for (const each of packages) {
     yield* self.print(`Setting up ${each.name} (${each.version}) ...\n`);
+    logAction(self, 'configure', each);
     yield* self.sleep(15 * millisecond);
     yield* restartOf(self, each);
   }
@@ -104,6 +108,7 @@ export function* dpkgRemove(self: Process, packages: readonly Package[]): Co<voi
     const paths = files.exists(list) ? files.readFile(list).split('\n').filter(Boolean) : programPaths(name);
     for (const path of [...paths, list]) if (files.exists(path)) files.remove(path);
     updateList(files, [each], []);
+    logAction(self, 'remove', each);
     yield* self.sleep(30 * millisecond);
   }
 }

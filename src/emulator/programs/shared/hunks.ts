@@ -32,3 +32,41 @@ export function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
   }
   return hunks;
 }
+
+/** A text's lines, where one without a final newline carries diff's note about that. */
+export function diffLines(text: string): string[] {
+  const all = text.split('\n');
+  const tail = all.pop();
+  return tail ? [...all, `${tail}\n\\ No newline at end of file`] : all;
+}
+
+/**
+ * Prints hunks in the unified format.
+ * @param heading the text after `@@` for a hunk that starts at this index of `a`
+ */
+export function unified(
+  a: readonly string[],
+  b: readonly string[],
+  hunks: readonly Hunk[],
+  context: number,
+  heading?: (start: number) => string,
+): string {
+  const marked = (mark: string, lines: readonly string[]): string => lines.map((line) => `${mark}${line}\n`).join('');
+  const spot = (from: number, to: number): string =>
+    to - from === 1 ? `${from + 1}` : `${to === from ? from : from + 1},${to - from}`;
+  let out = '';
+  for (let i = 0; i < hunks.length;) {
+    const group = [hunks[i]!];
+    for (i++; i < hunks.length && hunks[i]!.a[0] - group.at(-1)!.a[1] <= 2 * context; i++) group.push(hunks[i]!);
+    const [first, last] = [group[0]!, group.at(-1)!];
+    let at = Math.max(0, first.a[0] - context);
+    const end = Math.min(a.length, last.a[1] + context);
+    out += `@@ -${spot(at, end)} +${spot(first.b[0] - first.a[0] + at, last.b[1] + end - last.a[1])} @@${heading?.(at) ?? ''}\n`;
+    for (const hunk of group) {
+      out += marked(' ', a.slice(at, hunk.a[0])) + marked('-', a.slice(...hunk.a)) + marked('+', b.slice(...hunk.b));
+      at = hunk.a[1];
+    }
+    out += marked(' ', a.slice(at, end));
+  }
+  return out;
+}

@@ -22,3 +22,6 @@ export function* forEachBelow(self: Process, path: string, recursive: boolean, a
   if (recursive && isDirectory(self, path))
     for (const entry of self.space.files.list(path)) yield* forEachBelow(self, `${path}/${entry}`, true, act);
 }
+
+/** The path of a name in a directory, which keeps the spelling that the user gave it. */
+export const below = (directory: string, name: string): string => `${directory.replace(/\/$/, '')}/${name}`;

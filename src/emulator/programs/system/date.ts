@@ -1,41 +1,23 @@
-import { day, hour, minute, parseRfc3339, second, type Micros } from '../../sim/index.ts';
+import type { Micros } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { parseDate } from '../shared/date.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 
-const units: Readonly<Record<string, Micros>> = {
-  sec: second,
-  second: second,
-  min: minute,
-  minute,
-  hour,
-  day,
-  week: 7 * day,
-};
+/** The time of day in `--iso-8601` and `--rfc-3339`, by precision. */
+const PRECISIONS = { date: '', hours: 'T%H', minutes: 'T%R', seconds: 'T%T', ns: 'T%T,%N' };
 
-/** Reads an instant like `date -d`: `@seconds`, ISO dates, `now`, `yesterday`, `2 hours ago`, `+1 day`. */
-function parseDate(text: string, now: Micros): Micros | undefined {
-  const trimmed = text.trim();
-  if (/^@-?\d+(\.\d+)?$/.test(trimmed)) return Math.round(Number(trimmed.slice(1)) * second);
-  const named: Readonly<Record<string, Micros>> = { now: 0, today: 0, '': 0, yesterday: -day, tomorrow: day };
-  const offset = named[trimmed];
-  if (offset !== undefined) return now + offset;
-  const relative = /^([+-]?)(\d+)\s*(sec|second|min|minute|hour|day|week)s?(\s+ago)?$/.exec(trimmed);
-  if (relative) {
-    const span = Number(relative[2]) * (units[relative[3] ?? ''] ?? 0);
-    return relative[4] !== undefined || relative[1] === '-' ? now - span : now + span;
-  }
-  // `2026-01-02 +1 day` counts from the given date.
-  const [, start, rest] =
-    /^(\d{4}-\S+(?: \d\d:\d\d\S*)?|now|today|yesterday|tomorrow)\s*([+-]\s*\d.*)$/.exec(trimmed) ?? [];
-  const from = start === undefined ? undefined : parseDate(start, now);
-  if (from !== undefined && rest !== undefined) return parseDate(rest, from);
-  if (/^\d{4}-\d\d-\d\d$/.test(trimmed)) return parseRfc3339(`${trimmed}T00:00:00Z`);
-  return parseRfc3339(/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d$/.test(trimmed) ? `${trimmed}:00` : trimmed.replace(/ UTC$/, ''));
+function isoFormat(precision: string, option: string): string {
+  const time = Object.entries(PRECISIONS).find(([name]) => name.startsWith(precision))?.[1];
+  if (time === undefined) throw new Failure(`invalid argument ‘${precision}’ for ‘${option}’`);
+  return `%F${time}${time && '+00:00'}`;
 }
 
 /** Prints the time. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'ud:RIr:', { utc: 'u', date: 'd', 'rfc-email': 'R', 'iso-8601': 'I' });
+  const options = yield* readOptions(self, 'd|date= R|rfc-email|rfc-2822 I|iso-8601=? rfc-3339= r|reference=', {
+    // The hosts' time zone is UTC.
+    inert: 'u|utc|universal',
+  });
   const wanted = options.value('d');
   const file = options.value('r');
   let at: Micros | undefined = self.clock.now;
@@ -43,8 +25,12 @@ export const main = program(function* (self) {
   if (file !== undefined) at = self.space.files.stat(self.resolve(file)).mtime;
   if (at === undefined) throw new Failure(`invalid date ‘${wanted}’`);
   const [format] = options.operands;
+  if (/^\d{8}/.test(format ?? '')) throw new NotEmulated('setting the clock');
   if (format !== undefined && !format.startsWith('+')) throw new Failure(`invalid date ‘${format}’`);
-  const chosen = options.has('R') ? '%a, %d %b %Y %T %z' : options.has('I') ? '%F' : '%a %b %e %T %Z %Y';
+  const [iso, rfc] = [options.value('I'), options.value('rfc-3339')];
+  let chosen = options.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %T %Z %Y';
+  if (iso !== undefined) chosen = isoFormat(iso, '--iso-8601');
+  if (rfc !== undefined) chosen = isoFormat(rfc, '--rfc-3339').replace('FT', 'F ').replace(',', '.');
   yield* self.print(`${strftime(format?.slice(1) ?? chosen, at)}\n`);
   return 0;
 });

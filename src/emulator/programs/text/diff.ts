@@ -1,8 +1,12 @@
+import type { Process } from '../../host/index.ts';
+import type { Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
-import { readFileOrInput } from '../shared/file-or-input.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { hunksOf, type Hunk } from '../shared/hunks.ts';
-import { getopt, program } from '../shared/options.ts';
+import { readFileOrInput } from '../shared/file-or-input.ts';
+import { diffLines, hunksOf, unified, type Hunk } from '../shared/hunks.ts';
+import { Exit, program, readOptions, type Declared, type Options } from '../shared/options.ts';
+import { below, isDirectory, lstat } from '../shared/paths.ts';
+import { destination } from '../shared/sources-and-target.ts';
 
 const range = ([from, to]: [number, number]): string =>
   to - from > 1 ? `${from + 1},${to}` : `${to === from ? from : from + 1}`;
@@ -22,82 +26,69 @@ function normal(a: readonly string[], b: readonly string[], hunks: readonly Hunk
     .join('');
 }
 
-const CONTEXT = 3;
+const OPTIONS = `u unified=? U= q|brief r|recursive N|new-file s|report-identical-files b|ignore-space-change
+  w|ignore-all-space i|ignore-case`;
+type Given = Options<Declared<typeof OPTIONS>>;
 
-function unified(a: readonly string[], b: readonly string[], hunks: readonly Hunk[], context = CONTEXT): string {
-  let out = '';
-  for (let i = 0; i < hunks.length;) {
-    const group = [hunks[i] as Hunk];
-    for (i++; i < hunks.length && (hunks[i] as Hunk).a[0] - (group.at(-1) as Hunk).a[1] <= 2 * context; i++)
-      group.push(hunks[i] as Hunk);
-    const [first, last] = [group[0] as Hunk, group.at(-1) as Hunk];
-    const start = Math.max(0, first.a[0] - context);
-    const end = Math.min(a.length, last.a[1] + context);
-    const startB = first.b[0] - (first.a[0] - start);
-    const endB = last.b[1] + (end - last.a[1]);
-    const spot = (from: number, to: number): string =>
-      to - from === 1 ? `${from + 1}` : `${to === from ? from : from + 1},${to - from}`;
-    out += `@@ -${spot(start, end)} +${spot(startB, endB)} @@\n`;
-    let at = start;
-    for (const hunk of group) {
-      out += a
-        .slice(at, hunk.a[0])
-        .map((line) => ` ${line}\n`)
-        .join('');
-      out += a
-        .slice(...hunk.a)
-        .map((line) => `-${line}\n`)
-        .join('');
-      out += b
-        .slice(...hunk.b)
-        .map((line) => `+${line}\n`)
-        .join('');
-      at = hunk.a[1];
-    }
-    out += a
-      .slice(at, end)
-      .map((line) => ` ${line}\n`)
-      .join('');
+function* compareDirectories(self: Process, left: string, right: string, options: Given): Co<number> {
+  const [a = [], b = []] = [left, right].map((path) =>
+    isDirectory(self, path) ? self.disk.list(self.resolve(path)) : [],
+  );
+  const command = self.argv.filter((word) => !options.operands.includes(word)).join(' ');
+  let status = 0;
+  for (const name of [...new Set([...a, ...b])].sort()) {
+    const [x, y] = [below(left, name), below(right, name)];
+    if (a.includes(name) !== b.includes(name) && !options.has('N')) {
+      yield* self.print(`Only in ${a.includes(name) ? left : right}: ${name}\n`);
+      status ||= 1;
+    } else if (!isDirectory(self, x) && !isDirectory(self, y))
+      status = Math.max(status, yield* compareFiles(self, x, y, options, `${command} ${x} ${y}\n`));
+    else if (options.has('r')) status = Math.max(status, yield* compareDirectories(self, x, y, options));
+    else yield* self.print(`Common subdirectories: ${x} and ${y}\n`);
   }
-  return out;
+  return status;
 }
 
-const lines = (text: string): string[] => {
-  const all = text.split('\n');
-  const tail = all.pop();
-  return tail ? [...all, `${tail}\n\\ No newline at end of file`] : all;
-};
-
-/** Prints the lines in which two files differ. */
-export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'uqrNbwiU:sa', { unified: 'u', brief: 'q', recursive: 'r' });
-  const [left, right] = options.operands;
-  if (left === undefined || right === undefined) {
-    yield* self.printError(
-      `${name}: missing operand${left === undefined ? '' : ` after '${left}'`}\n${name}: Try '${name} --help' for more information.\n`,
-    );
-    return 2;
-  }
-  const [x, y] = [yield* readFileOrInput(self, left), yield* readFileOrInput(self, right)];
+function* compareFiles(self: Process, left: string, right: string, options: Given, title = ''): Co<number> {
+  const read = function* (path: string): Co<string | undefined> {
+    return options.has('N') && path !== '-' && !lstat(self, path) ? '' : yield* readFileOrInput(self, path);
+  };
+  const [x, y] = [yield* read(left), yield* read(right)];
   if (x === undefined || y === undefined) return 2;
-  if (x === y) return 0;
+  const [a, b] = [diffLines(x), diffLines(y)];
+  const blanks = (line: string): string =>
+    options.has('w') ? line.replace(/\s+/g, '') : options.has('b') ? line.replace(/\s+/g, ' ').trimEnd() : line;
+  const fold = (line: string): string => (options.has('i') ? blanks(line).toLowerCase() : blanks(line));
+  if (a.length === b.length && a.every((line, i) => fold(line) === fold(b[i]!))) {
+    if (options.has('s')) yield* self.print(`Files ${left} and ${right} are identical\n`);
+    return 0;
+  }
   if (options.has('q')) {
     yield* self.print(`Files ${left} and ${right} differ\n`);
     return 1;
   }
-  const [a, b] = [lines(x), lines(y)];
-  const blanks = (line: string): string =>
-    options.has('w') ? line.replace(/\s+/g, '') : options.has('b') ? line.replace(/\s+/g, ' ').trimEnd() : line;
-  const fold = (line: string): string => (options.has('i') ? blanks(line).toLowerCase() : blanks(line));
   const hunks = hunksOf(a.map(fold), b.map(fold));
-  if (hunks.length === 0) return 0;
   const busybox = isBusybox(self);
-  if (!options.has('u') && !options.has('U') && !busybox) yield* self.print(normal(a, b, hunks));
+  if (!options.last('u', 'unified', 'U') && !busybox) yield* self.print(title + normal(a, b, hunks));
   else {
     const stamp = (path: string): string =>
-      strftime('\t%F %T.%N %z', path === '-' ? self.clock.now : self.space.files.stat(self.resolve(path)).mtime);
-    yield* self.print(`--- ${left}${busybox ? '' : stamp(left)}\n+++ ${right}${busybox ? '' : stamp(right)}\n`);
-    yield* self.print(unified(a, b, hunks, Number(options.value('U') ?? CONTEXT)));
+      busybox ? '' : strftime('\t%F %T.%N %z', path === '-' ? self.clock.now : (lstat(self, path)?.mtime ?? 0));
+    yield* self.print(`${title}--- ${left}${stamp(left)}\n+++ ${right}${stamp(right)}\n`);
+    yield* self.print(unified(a, b, hunks, Number(options.value('U') || options.value('unified') || 3)));
   }
   return 1;
+}
+
+/** Prints the lines in which two files differ. */
+export const main = program(function* (self, name) {
+  // All files are compared as text.
+  const options = yield* readOptions(self, OPTIONS, { inert: 'a|text', status: 2 });
+  const [left, right] = options.operands;
+  if (left === undefined || right === undefined)
+    throw new Exit(
+      `${name}: missing operand${left === undefined ? '' : ` after '${left}'`}\n${name}: Try '${name} --help' for more information.\n`,
+      2,
+    );
+  if (isDirectory(self, left) && isDirectory(self, right)) return yield* compareDirectories(self, left, right, options);
+  return yield* compareFiles(self, destination(self, right, left), destination(self, left, right), options);
 });
