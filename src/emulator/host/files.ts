@@ -105,7 +105,7 @@ export class Files implements FileSystem {
     const whole = options.append ? node.content + content : content;
     const room = roomFor(spot.mount, node, whole.length);
     node.content = whole.slice(0, room);
-    node.mtime = this.disk.now;
+    node.mtime = node.ctime = this.disk.now;
     if (room < whole.length) throw new Errno('ENOSPC');
   }
 
@@ -300,19 +300,20 @@ export class Files implements FileSystem {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     if (!spot.directory) throw new Errno('EBUSY');
     spot.directory.entries.set(spot.name, node);
-    spot.directory.mtime = this.disk.now;
+    spot.directory.mtime = spot.directory.ctime = node.ctime = this.disk.now;
   }
 
   #leave(spot: ResolvedPath, directory: Directory): void {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     directory.entries.delete(spot.name);
-    directory.mtime = this.disk.now;
+    directory.mtime = directory.ctime = this.disk.now;
   }
 
   #change(path: string): Inode {
     const { node, mount } = this.spot(path);
     if (!node) throw new Errno('ENOENT');
     if (mount.readOnly) throw new Errno('EROFS');
+    node.ctime = this.disk.now;
     return node;
   }
 }

@@ -9,6 +9,7 @@ export interface Attributes {
   uid: number;
   gid: number;
   mtime: Micros;
+  ctime: Micros;
 }
 
 export type Directory = Attributes & { readonly kind: 'directory'; readonly entries: Map<string, Inode> };
@@ -89,7 +90,8 @@ export class Disk {
   }
 
   make<B extends Body>(body: B, mode = MODES[body.kind], uid = 0, gid = 0): Attributes & B {
-    return { inode: ++this.#last, mode, uid, gid, mtime: this.now, ...body };
+    const { now } = this;
+    return { inode: ++this.#last, mode, uid, gid, mtime: now, ctime: now, ...body };
   }
 
   directory(mode?: number): Directory {
@@ -112,11 +114,11 @@ export function lazyDirectory(disk: Disk, mode: number, fill: () => Map<string, 
 
 export function statOf(node: Inode): Stat {
   const kind: FileKind = node.kind === 'generated' ? 'file' : node.kind;
-  const { mode, uid, gid, mtime, inode } = node;
+  const { mode, uid, gid, mtime, ctime, inode } = node;
   const target = node.kind === 'symlink' ? node.target : undefined;
   const links =
     node.kind === 'directory' ? 2 + [...node.entries.values()].filter((c) => c.kind === 'directory').length : 1;
-  return { kind, mode, uid, gid, size: sizeOf(node), mtime, target, inode, links };
+  return { kind, mode, uid, gid, size: sizeOf(node), mtime, ctime, target, inode, links };
 }
 
 /** The displayed size of a program, which has no bytes here: that of a small binary. */

@@ -27,8 +27,10 @@ export function openPath(self: Opener, path: string, mode: keyof typeof RIGHTS):
   if (there?.kind === 'device') return device(self, there.device);
   const isKept = mode === 'r' || storeOf(spot) !== undefined || (mode === 'w' && files.cleared(absolute));
   const node = isKept ? files.node(absolute) : files.writable(absolute, { uid: user.uid, gid: user.gid });
+  if (!there) node.mode = 0o666 & ~self.umask;
   if (node.kind === 'directory') throw new Errno('EISDIR');
-  if (mode === 'w' && node.kind === 'file') Object.assign(node, { content: '', mtime: self.clock.now });
+  if (mode === 'w' && node.kind === 'file')
+    Object.assign(node, { content: '', mtime: self.clock.now, ctime: self.clock.now });
   return new Handle(new FileStream(node, files.disk, mount, { append: mode === 'a', mayWrite: mode !== 'r' }), self);
 }
 
@@ -94,7 +96,7 @@ class FileStream implements Stream {
     const fitting = data.slice(0, Math.max(0, roomFor(this.#mount, node, at + data.length) - at));
     const before = at === node.content.length ? node.content : node.content.slice(0, at).padEnd(at, '\0');
     node.content = before + fitting + node.content.slice(at + fitting.length);
-    node.mtime = this.#disk.now;
+    node.mtime = node.ctime = this.#disk.now;
     this.#at = at + fitting.length;
     if (fitting.length < data.length) throw new Errno('ENOSPC');
   }

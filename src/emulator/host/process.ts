@@ -28,7 +28,7 @@ import { NetworkOfProcess, type SpaceOfNetwork } from './process-network.ts';
 import { createPipe } from './pipe.ts';
 import { closedFile, openPath } from './open.ts';
 import { defaultAction, signalNumber } from './signals.ts';
-import { filesFor } from './user-files.ts';
+import { filesFor, USUAL_UMASK, withUmask } from './user-files.ts';
 import {
   Errno,
   Interrupted,
@@ -92,6 +92,7 @@ export class LinuxProcess implements Process, Owner {
   readonly env: Map<string, string>;
   cwd: string;
   readonly user: User;
+  umask: number;
   readonly startedAt: Micros;
   readonly terminal: Terminal | undefined;
   readonly opened = new Set<OpenFile>();
@@ -118,6 +119,7 @@ export class LinuxProcess implements Process, Owner {
     this.env = new Map(start.env);
     this.cwd = start.cwd;
     this.user = start.user;
+    this.umask = parent?.umask ?? USUAL_UMASK;
     this.startedAt = this.clock.now;
     this.#network = new NetworkOfProcess(space, (co) => this.thread(co));
     this.#onExit = start.onExit;
@@ -136,7 +138,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   get disk(): FileSystem {
-    return filesFor(this.space.files, this.user, this.space.mayChown);
+    return filesFor(withUmask(this.space.files, this.umask), this.user, this.space.mayChown);
   }
 
   get clock(): Clock {

@@ -137,6 +137,8 @@ export interface Stat {
   /** UTF-8 bytes of a file, characters of a link's target, 4096 for a directory. */
   size: number;
   mtime: Micros;
+  /** When its content, name, mode or owner last changed. */
+  ctime: Micros;
   /** Target of a symlink. */
   target: string | undefined;
   inode: number;
@@ -278,6 +280,8 @@ export interface Process {
   readonly env: Map<string, string>;
   cwd: string;
   readonly user: User;
+  /** The permission bits that its new files don't get. Children inherit it. */
+  umask: number;
   /** The files of the process's space, with its user's rights. */
   readonly disk: FileSystem;
   readonly startedAt: Micros;
@@ -297,7 +301,7 @@ export interface Process {
   /** Writes to stdout: `print('x\n')`. Throws Errno EPIPE, which ends a program that does not catch it as SIGPIPE (141). */
   print: (text: string) => Co<void>;
   printError: (text: string) => Co<void>;
-  /** Opens relative to cwd. `w` truncates, `a` appends; both create with mode 0644. */
+  /** Opens relative to cwd. `w` truncates, `a` appends; both create with mode 0666, less the umask. */
   open: (path: string, mode: 'r' | 'w' | 'a' | 'rw') => Co<OpenFile>;
   /** Reads a file to its end. */
   readAll: (file: OpenFile) => Co<string>;

@@ -88,6 +88,18 @@ export function filesFor(files: FileSystem, user: User, mayChown = true): FileSy
   return overriding(files, guarded);
 }
 
+export const USUAL_UMASK = 0o022;
+
+/** A file system in which the default modes of new files and directories follow a umask. */
+export function withUmask(files: FileSystem, umask: number): FileSystem {
+  if (umask === USUAL_UMASK) return files;
+  return overriding(files, {
+    writeFile: (path, content, options) =>
+      files.writeFile(path, content, files.exists(path) ? options : { mode: 0o666 & ~umask, ...options }),
+    mkdir: (path, options) => files.mkdir(path, { mode: 0o777 & ~umask, ...options }),
+  });
+}
+
 function withoutChown(files: FileSystem): FileSystem {
   return overriding(files, {
     chown(path, uid, gid) {

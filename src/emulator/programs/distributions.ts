@@ -39,7 +39,10 @@ const busyboxAccounts: readonly Account[] = [
 const accountGroups = (accounts: readonly Account[]): string =>
   accounts
     .map(([name, id]) => `${name === 'nobody' && accounts === debianAccounts ? 'nogroup' : name}:x:${id}:\n`)
-    .join('');
+    .join('') +
+  (accounts === debianAccounts
+    ? 'adm:x:4:\nstaff:x:50:\nusers:x:100:\n'
+    : 'wheel:x:10:\nusers:x:100:\nnogroup:x:65533:\n');
 
 /** The files of a container's root file system, without programs. @param folders folders that only some systems have */
 const base = (accounts: readonly Account[], folders: string): TreeSource => ({

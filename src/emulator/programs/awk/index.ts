@@ -1,5 +1,5 @@
 import { unescape } from '../../bash/echo.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 import { assign, evaluate } from './expressions.ts';
 import { Files } from './files.ts';
 import { parseAwk } from './parser.ts';
@@ -11,7 +11,7 @@ import { execute } from './statements.ts';
 
 /** `awk` with the behaviour of mawk, which is Debian's. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'F:v:f:', { 'field-separator': 'F', assign: 'v', file: 'f' }, true);
+  const options = yield* readOptions(self, 'F|field-separator= v|assign= f|file=', { stop: true, status: 2 });
   const operands = [...options.operands];
   const files = options.values('f').map((path) => self.space.files.readFile(self.resolve(path)));
   const source = files.length > 0 ? files.join('\n') : operands.shift();

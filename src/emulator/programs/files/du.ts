@@ -1,31 +1,50 @@
+import type { Co } from '../../sim/index.ts';
 import { human } from '../../text/size.ts';
-import { diskUsage } from '../shared/disk-usage.ts';
-import { getopt, program } from '../shared/options.ts';
+import { byteCount } from '../shared/byte-count.ts';
+import { kilobytesOf } from '../shared/disk-usage.ts';
+import { eachOperand } from '../shared/operands.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
+import { below, matchesAny } from '../shared/paths.ts';
 
 /** Prints the disk space that files take. */
-export const main = program(
-  function* (self) {
-    const options = getopt(self.argv, 'shad:ckm', {
-      summarize: 's',
-      'human-readable': 'h',
-      all: 'a',
-      'max-depth': 'd',
-    });
-    const depth = options.has('s') ? 0 : Number(options.value('d') ?? Infinity);
-    const shown = (kb: number): string => {
-      if (options.has('h')) return kb === 0 ? '0' : human(kb * 1024);
-      return String(options.has('m') ? Math.ceil(kb / 1024) : kb);
-    };
-    for (const path of options.operands.length > 0 ? options.operands : ['.']) {
-      let printed = false;
-      const base = path.split('/').length;
-      const size = yield* diskUsage(self, path, function* (at, kb) {
-        if (at === path) printed = true;
-        if (at.split('/').length - base <= depth) yield* self.print(`${shown(kb)}\t${at}\n`);
-      });
-      if (!printed) yield* self.print(`${shown(size)}\t${path}\n`);
-    }
-    return 0;
-  },
-  (path) => `cannot access '${path}'`,
-);
+export const main = program(function* (self, name) {
+  const options = yield* readOptions(
+    self,
+    `s|summarize d|max-depth= a|all c|total x|one-file-system exclude= t|threshold= h|human-readable k m b|bytes
+    apparent-size inodes`,
+  );
+  const { files } = self.space;
+  const deepest = options.has('s') ? 0 : Number(options.value('d') ?? Infinity);
+  if (Number.isNaN(deepest)) throw new Failure(`invalid maximum depth ‘${options.value('d')}’`);
+  const least = byteCount(options.value('t') ?? '0');
+  if (least === undefined) throw new NotEmulated(`the threshold ${options.value('t')}`);
+  const unit = options.last('h', 'k', 'm', 'b') ?? (options.has('inodes') ? 'b' : 'k');
+  const show = (size: number, path: string): Co<void> =>
+    self.print(`${unit === 'h' ? human(size) : Math.ceil(size / 1024 ** 'bkm'.indexOf(unit))}\t${path}\n`);
+
+  function* measure(path: string, depth: number): Co<number> {
+    const full = self.resolve(path);
+    const stat = files.stat(full, { followLink: path.endsWith('/') });
+    const isFolder = stat.kind === 'directory';
+    if (matchesAny(options.values('exclude'), path)) return 0;
+    if (options.has('x') && isFolder && depth > 0 && files.mountOf(full) !== files.mountOf(self.resolve(`${path}/..`)))
+      return 0;
+    let size = options.has('inodes') ? 1 : options.last('b', 'apparent-size') ? stat.size : kilobytesOf(stat) * 1024;
+    if (isFolder) for (const entry of files.list(full)) size += yield* measure(below(path, entry), depth + 1);
+    if (depth <= deepest && size >= least! && (isFolder || depth === 0 || options.has('a'))) yield* show(size, path);
+    return size;
+  }
+
+  let total = 0;
+  const status = yield* eachOperand(
+    self,
+    name,
+    options.operands.length > 0 ? options.operands : ['.'],
+    (path) => `cannot access '${path}'`,
+    function* (path) {
+      total += yield* measure(path, 0);
+    },
+  );
+  if (options.has('c')) yield* show(total, 'total');
+  return status;
+});

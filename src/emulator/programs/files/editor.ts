@@ -1,4 +1,4 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** The number of the OSC sequence that asks a page to open its editor: `edit;HOST;PATH`. */
 const OSC = 7700;
@@ -7,9 +7,8 @@ const OSC = 7700;
  * Stands for full-screen editors, which are not emulated. On a host's terminal, it asks the page to open the file in
  * the page's editor. Elsewhere, it prints that the editor is not emulated, and names alternatives.
  */
-export const main: Program = function* (self) {
-  const name = self.argv[0]?.split('/').pop() ?? 'editor';
-  const file = self.argv.slice(1).find((word) => !/^[-+]/.test(word));
+export const main = program(function* (self, name) {
+  const file = (yield* readOptions(self, '')).operands.find((word) => !word.startsWith('+'));
   const onHost = self.space === self.host.root;
   if (file !== undefined && onHost && self.terminal) {
     const path = self.resolve(file);
@@ -18,7 +17,7 @@ export const main: Program = function* (self) {
     return 0;
   }
   yield* self.printError(
-    `${name}: not emulated here; write the file with: cat > ${file ?? 'FILE'} (end with Ctrl-D)\n`,
+    `${name}: not emulated by Swarmbox; write the file with: cat > ${file ?? 'FILE'} (end with Ctrl-D)\n`,
   );
   return 1;
-};
+});

@@ -1,8 +1,14 @@
+import { unescape } from '../../bash/echo.ts';
 import { Errno, type Process, type Stat } from '../../host/index.ts';
 import { day, minute, type Co } from '../../sim/index.ts';
 import { wholePattern } from '../../text/pattern.ts';
+import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, program } from '../shared/options.ts';
+import { parseDate } from '../shared/date.ts';
+import { kilobytesOf } from '../shared/disk-usage.ts';
+import { applyMode, modeText } from '../shared/file-mode.ts';
+import { Failure, NotEmulated, program, undeclaredOption } from '../shared/options.ts';
+import { gidOf, groupName, uidOf, userName } from '../shared/owners.ts';
 
 const quoteName = (self: Process, path: string): string => (isBusybox(self) ? path : `‘${path}’`);
 
@@ -10,15 +16,22 @@ interface Found {
   path: string;
   name: string;
   stat: Stat;
+  /** Set by `-prune`. */
+  pruned?: boolean;
 }
+
+/** A word of the expression that begins with a dash, and that we don't know. */
+class UnknownPredicate extends Error {}
 
 type Test = (found: Found) => Co<boolean>;
 
 const letter = (stat: Stat): string =>
-  ({ directory: 'd', symlink: 'l', device: 'c' } as Partial<Record<Stat['kind'], string>>)[stat.kind] ?? 'f';
+  ({ directory: 'd', symlink: 'l', device: 'c', socket: 's' } as Partial<Record<Stat['kind'], string>>)[stat.kind] ??
+  'f';
 
 /** Compares with `+n`, `-n` or `n`. */
-function counted(spec: string): (n: number) => boolean {
+function counted(spec: string, name: string): (n: number) => boolean {
+  if (!/^[-+]?[\d.]+$/.test(spec)) throw new Failure(`invalid argument \`${spec}' to \`${name}'`);
   const n = Number(spec.replace(/^[-+]/, ''));
   if (spec.startsWith('+')) return (x) => x > n;
   return spec.startsWith('-') ? (x) => x < n : (x) => x === n;
@@ -33,6 +46,8 @@ class Expression {
   minDepth = 0;
   acts = false;
   depthFirst = false;
+  oneFileSystem = false;
+  quit = false;
   /** Arguments collected by `-exec … {} +`, whose command runs at the end. */
   readonly batches: { argv: string[]; paths: string[] }[] = [];
 
@@ -133,7 +148,7 @@ class Expression {
       case '-size': {
         const spec = this.#argument(name);
         const unit = { c: 1, k: 1024, M: 1024 * 1024, G: 1024 ** 3 }[spec.slice(-1)] ?? 512;
-        const test = counted(spec.replace(/[ckMGb]$/, ''));
+        const test = counted(spec.replace(/[ckMGb]$/, ''), name);
         return pure((found) => test(Math.ceil(found.stat.size / unit)));
       }
       case '-empty':
@@ -143,10 +158,22 @@ class Expression {
             : found.stat.size === 0,
         );
       case '-mtime':
-      case '-mmin': {
-        const test = counted(this.#argument(name));
-        const unit = name === '-mtime' ? day : minute;
-        return pure((found) => test(Math.floor((self.clock.now - found.stat.mtime) / unit)));
+      case '-ctime':
+      case '-mmin':
+      case '-cmin': {
+        const spec = this.#argument(name);
+        const test = counted(spec, name);
+        return pure(({ stat }) => {
+          const age = self.clock.now - (name.startsWith('-c') ? stat.ctime : stat.mtime);
+          if (name.endsWith('time')) return test(Math.floor(age / day));
+          return test(/^[-+]/.test(spec) ? age / minute : Math.ceil(age / minute));
+        });
+      }
+      case '-newermt': {
+        const text = this.#argument(name);
+        const date = parseDate(text, self.clock.now);
+        if (date === undefined) throw new Failure(`I cannot figure out how to interpret ‘${text}’ as a date or time`);
+        return pure(({ stat }) => stat.mtime > date);
       }
       case '-newer': {
         const other = self.disk.stat(self.resolve(this.#argument(name))).mtime;
@@ -154,7 +181,8 @@ class Expression {
       }
       case '-perm': {
         const spec = this.#argument(name);
-        const bits = parseInt(spec.replace(/^[-/]/, ''), 8);
+        const bits = applyMode(spec.replace(/^[-/]/, ''), 0, false);
+        if (bits === undefined) throw new Failure(`invalid mode ‘${spec}’`);
         return pure(({ stat }) =>
           spec.startsWith('-')
             ? (stat.mode & bits) === bits
@@ -163,11 +191,44 @@ class Expression {
               : (stat.mode & 0o7777) === bits,
         );
       }
-      case '-user': {
-        const user = this.#argument(name);
-        const uid = self.space.users.find((u) => u.name === user)?.uid ?? Number(user);
-        return pure((found) => found.stat.uid === uid);
+      case '-user':
+      case '-group': {
+        const word = this.#argument(name);
+        const id = (name === '-user' ? uidOf : gidOf)(self, word);
+        if (id === undefined)
+          throw new Failure(`‘${word}’ is not the name of ${name === '-user' ? 'a known user' : 'an existing group'}`);
+        return pure(({ stat }) => (name === '-user' ? stat.uid : stat.gid) === id);
       }
+      case '-uid':
+      case '-gid': {
+        const test = counted(this.#argument(name), name);
+        return pure(({ stat }) => test(name === '-uid' ? stat.uid : stat.gid));
+      }
+      case '-nouser':
+        return pure(({ stat }) => userName(self, stat.uid) === undefined);
+      case '-nogroup':
+        return pure(({ stat }) => groupName(self, stat.gid) === undefined);
+      case '-xdev':
+      case '-mount':
+        this.oneFileSystem = true;
+        return always;
+      case '-depth':
+        this.depthFirst = true;
+        return always;
+      case '-prune':
+        return pure((found) => (found.pruned = true));
+      case '-quit':
+        return pure(() => !(this.quit = true));
+      case '-printf': {
+        const format = unescape(this.#argument(name)).text;
+        this.acts = true;
+        return function* (found) {
+          yield* self.print(formatted(self, format, found));
+          return true;
+        };
+      }
+      case '-false':
+        return pure(() => false);
       case '-true':
         return always;
       case '-print':
@@ -186,9 +247,10 @@ class Expression {
       case '-exec':
         return this.#exec();
       default:
-        throw new Failure(
-          name.startsWith('-') ? `unknown predicate \`${name}'` : `paths must precede expression: \`${name}'`,
-        );
+        if (/^-newer..$|^,$|^--help$/.test(name)) throw new NotEmulated(name);
+        throw name.startsWith('-')
+          ? new UnknownPredicate(name)
+          : new Failure(`paths must precede expression: \`${name}'`);
     }
   }
 
@@ -221,6 +283,32 @@ class Expression {
   }
 }
 
+/** Fills in the directives of `-printf`. */
+function formatted(self: Process, format: string, { path, name, stat }: Found): string {
+  const values: Readonly<Record<string, string | number>> = {
+    p: path,
+    f: name,
+    h: path.includes('/') ? path.replace(/\/[^/]*$/, '') : '.',
+    s: stat.size,
+    k: kilobytesOf(stat),
+    m: stat.mode.toString(8),
+    M: modeText(stat),
+    u: userName(self, stat.uid) ?? stat.uid,
+    g: groupName(self, stat.gid) ?? stat.gid,
+    U: stat.uid,
+    G: stat.gid,
+    y: letter(stat),
+    l: stat.target ?? '',
+    '%': '%',
+  };
+  const times: Readonly<Record<string, string>> = { '@': '%s.%N0', '+': '%F+%T.%N0', T: '%T.%N0', S: '%S.%N0' };
+  return format.replace(/%(-?\d*)(T?)(.)/g, (directive, width: string, isTime: string, key: string) => {
+    const value = isTime ? strftime(times[key] ?? `%${key}`, stat.mtime) : values[key];
+    if (value === undefined) throw new NotEmulated(`the directive ${directive}`);
+    return String(value).padStart(Number(width)).padEnd(-Number(width));
+  });
+}
+
 function* always(): Co<boolean> {
   return true;
 }
@@ -236,23 +324,26 @@ function* execute(self: Process, argv: string[]): Co<number> {
 }
 
 function* visit(self: Process, path: string, depth: number, test: Test, expression: Expression): Co<number> {
+  if (expression.quit) return 0;
   const files = self.disk;
   const full = self.resolve(path);
   let stat: Stat;
   try {
-    stat = files.stat(full, { followLink: false });
+    stat = files.stat(full, { followLink: path.endsWith('/') });
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     yield* self.printError(`find: ${quoteName(self, path)}: ${error.message}\n`);
     return 1;
   }
-  const found = { path, name: path.replace(/\/+$/, '').split('/').pop() || path, stat };
+  const found: Found = { path, name: path.replace(/\/+$/, '').split('/').pop() || path, stat };
   const look = function* (): Co<void> {
     if (depth >= expression.minDepth && (yield* test(found)) && !expression.acts) yield* self.print(`${path}\n`);
   };
   if (!expression.depthFirst) yield* look();
   let status = 0;
-  if (stat.kind === 'directory' && depth < expression.maxDepth)
+  const leavesFileSystem = (): boolean =>
+    expression.oneFileSystem && depth > 0 && files.mountOf(full) !== files.mountOf(self.resolve(`${path}/..`));
+  if (stat.kind === 'directory' && depth < expression.maxDepth && !found.pruned && !leavesFileSystem())
     for (const entry of files.list(full))
       status |= yield* visit(self, path.endsWith('/') ? path + entry : `${path}/${entry}`, depth + 1, test, expression);
   if (expression.depthFirst) yield* look();
@@ -265,7 +356,15 @@ export const main = program(function* (self) {
   const first = words.findIndex((word) => /^[-(!]/.test(word));
   const roots = first < 0 ? words : words.slice(0, first);
   const expression = new Expression(self, first < 0 ? [] : words.slice(first));
-  const test = expression.parse();
+  let test: Test = always;
+  try {
+    test = expression.parse();
+  } catch (error) {
+    if (!(error instanceof UnknownPredicate)) throw error;
+    yield* undeclaredOption(self, error.message, [], {
+      invalid: (word) => new Failure(`unknown predicate \`${word}'`),
+    });
+  }
   let status = 0;
   for (const root of roots.length > 0 ? roots : ['.']) status |= yield* visit(self, root, 0, test, expression);
   for (const batch of expression.batches)

@@ -1,20 +1,25 @@
 import { gunzip, gzip, isGzip } from '../../host/gzip.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { copyAttributes, lstat } from '../shared/paths.ts';
 
 /** `gzip`, `gunzip` and `zcat`. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'dckfvnr123456789', { decompress: 'd', stdout: 'c', keep: 'k', force: 'f' });
-  const undo = options.has('d') || name !== 'gzip';
+  const options = yield* readOptions(self, 'd|decompress|uncompress c|stdout|to-stdout k|keep f|force t|test', {
+    // The level only affects speed and size, and no name is stored anyway.
+    inert: '1|fast 2 3 4 5 6 7 8 9|best n|no-name',
+  });
+  const undo = options.has('d') || options.has('t') || name !== 'gzip';
   const files = self.disk;
   const convert = (text: string, path: string): string => {
     if (!undo) return gzip(text);
+    if (!isGzip(text) && options.has('f') && (options.has('c') || name === 'zcat')) return text;
     if (!isGzip(text)) throw new Failure(`${path}: not in gzip format`);
     const whole = gunzip(text);
     if (whole === undefined) throw new Failure(`${path}: unexpected end of file`);
-    return whole;
+    return options.has('t') ? '' : whole;
   };
   if (options.operands.length === 0) {
-    if (!undo && self.stdout.terminal)
+    if (!undo && self.stdout.terminal && !options.has('f'))
       throw new Failure(
         'compressed data not written to a terminal. Use -f to force compression.\nFor help, type: gzip -h',
       );
@@ -24,12 +29,15 @@ export const main = program(function* (self, name) {
   for (const operand of options.operands) {
     const path = self.resolve(operand);
     const text = convert(files.readFile(path), operand);
-    if (options.has('c') || name === 'zcat') {
+    if (options.last('c', 't') || name === 'zcat') {
       yield* self.print(text);
       continue;
     }
     if (undo && !/\.(gz|tgz)$/.test(path)) throw new Failure(`${operand}: unknown suffix -- ignored`, 2);
-    files.writeFile(undo ? path.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${path}.gz`, text);
+    const target = undo ? operand.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${operand}.gz`;
+    if (lstat(self, target) && !options.has('f')) throw new Failure(`${target} already exists;\tnot overwritten`, 2);
+    files.writeFile(self.resolve(target), text);
+    copyAttributes(self, files.stat(path), self.resolve(target));
     if (!options.has('k')) files.remove(path);
   }
   return 0;

@@ -1,15 +1,21 @@
 import { Errno, type Process } from '../../host/index.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the targets of links: `readlink` and `realpath`. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'fenms', {});
+  const options = yield* readOptions(
+    self,
+    'f|canonicalize e|canonicalize-existing m|canonicalize-missing n|no-newline',
+  );
   let status = 0;
   for (const path of options.operands) {
     try {
       const full = self.resolve(path);
-      const canonical = name === 'realpath' || options.has('f') || options.has('e');
-      const target = canonical ? canonicalPath(self, full) : self.space.files.stat(full, { followLink: false }).target;
+      const canonical = name === 'realpath' || options.last('f', 'e', 'm');
+      if (options.has('e')) self.space.files.stat(full);
+      const target = canonical
+        ? canonicalPath(self, full, options.has('m'))
+        : self.space.files.stat(full, { followLink: false }).target;
       if (target === undefined) throw new Errno('EINVAL');
       yield* self.print(target + (options.has('n') ? '' : '\n'));
     } catch (error) {
@@ -21,10 +27,10 @@ export const main = program(function* (self, name) {
   return status;
 });
 
-/** The last component may be missing, as for `readlink -f`. */
-function canonicalPath(self: Process, path: string): string {
+/** The last component may be missing, as for `readlink -f`, and with `anyMissing` so may the others. */
+function canonicalPath(self: Process, path: string, anyMissing: boolean): string {
   const { files } = self.space;
   if (files.exists(path)) return files.realpath(path);
   const [, parent = '', name = ''] = /^(.*)\/([^/]*)$/.exec(path) ?? [];
-  return `${files.realpath(parent || '/').replace(/\/$/, '')}/${name}`;
+  return `${(anyMissing ? canonicalPath(self, parent || '/', true) : files.realpath(parent || '/')).replace(/\/$/, '')}/${name}`;
 }

@@ -1,8 +1,12 @@
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
+import { matchesAny } from '../shared/paths.ts';
 
 /** `tree [-a] [-d] [-L DEPTH] [DIRECTORY …]`. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'adL:CnI:', { noreport: 'n' });
+  const options = yield* readOptions(self, 'a d L= I= noreport', {
+    // The output has no colors.
+    inert: 'n',
+  });
   const { files } = self.space;
   const depth = Number(options.value('L') ?? Infinity);
   const left = (options.value('I') ?? '').split('|');
@@ -11,7 +15,7 @@ export const main = program(function* (self) {
   const walk = (folder: string, lead: string, level: number): void => {
     const names = files
       .list(folder)
-      .filter((name) => (options.has('a') || !name.startsWith('.')) && !left.includes(name))
+      .filter((name) => (options.has('a') || !name.startsWith('.')) && !matchesAny(left, name))
       .map((name) => ({ name, stat: files.stat(`${folder}/${name}`, { followLink: false }) }))
       .filter(({ stat }) => !options.has('d') || stat.kind === 'directory')
       .sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -31,6 +35,6 @@ export const main = program(function* (self) {
   }
   const { directory, file } = counts;
   const found = `${directory} director${directory === 1 ? 'y' : 'ies'}${options.has('d') ? '' : `, ${file} file${file === 1 ? '' : 's'}`}`;
-  yield* self.print(`${lines.join('\n')}\n${options.has('n') ? '' : `\n${found}\n`}`);
+  yield* self.print(`${lines.join('\n')}\n${options.has('noreport') ? '' : `\n${found}\n`}`);
   return 0;
 });

@@ -1,8 +1,9 @@
 import { Errno, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { errorSubject } from '../shared/busybox.ts';
+import { errorSubject, isBusybox } from '../shared/busybox.ts';
 import { linesOf, openInput } from '../shared/input.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { copyAttributes } from '../shared/paths.ts';
 import { parseSed, type Address, type SedCommand } from './parser.ts';
 
 /** Runs a sed script on the lines of a file. */
@@ -28,7 +29,8 @@ class Machine {
 
   *run(self: Process, lines: string[]): Co<void> {
     this.#lines = lines;
-    this.#next = 0;
+    this.#next = this.#number = 0;
+    this.#ranges.clear();
     while (this.#next < lines.length && this.quit === undefined) {
       yield* self.charge(5);
       this.#read();
@@ -224,22 +226,10 @@ function expand(parts: readonly (string | number)[], groups: readonly (string | 
 }
 
 export const main = program(function* (self) {
-  // The text after -i is the suffix of a backup file.
-  let suffix = '';
-  const argv = self.argv.map((word) => {
-    const [, kept] = /^(?:-i|--in-place=)(.+)$/.exec(word) ?? [];
-    if (kept === undefined || /^[nErs]+$/.test(kept)) return word;
-    suffix = kept;
-    return '-i';
-  });
-  const options = getopt(argv, 'nErie:f:s', {
-    quiet: 'n',
-    silent: 'n',
-    'regexp-extended': 'E',
-    'in-place': 'i',
-    expression: 'e',
-    file: 'f',
-  });
+  const options = yield* readOptions(
+    self,
+    'n|quiet|silent E|r|regexp-extended i|in-place=? e|expression= f|file= s|separate',
+  );
   const operands = [...options.operands];
   const scripts = [...options.values('e')];
   for (const path of options.values('f')) scripts.push(self.disk.readFile(self.resolve(path)));
@@ -251,8 +241,9 @@ export const main = program(function* (self) {
     }
     scripts.push(script);
   }
-  const commands = parseSed(scripts.join('\n'), options.has('E') || options.has('r'));
-  if (options.has('i')) return yield* inPlace(self, operands, suffix, () => new Machine(commands, options.has('n')));
+  const commands = parseSed(scripts.join('\n'), options.has('E'));
+  if (options.has('i'))
+    return yield* inPlace(self, operands, options.value('i')!, () => new Machine(commands, options.has('n')));
   const machine = new Machine(commands, options.has('n'));
   let [text, status] = ['', 0];
   for (const path of operands.length > 0 ? operands : ['-']) {
@@ -263,6 +254,9 @@ export const main = program(function* (self) {
     }
     text += yield* self.readAll(file);
     file.close();
+    if (!options.has('s')) continue;
+    yield* machine.run(self, linesOf(text));
+    text = '';
   }
   yield* machine.run(self, linesOf(text));
   // A last line without a newline is printed without one.
@@ -280,8 +274,7 @@ function* inPlace(self: Process, operands: readonly string[], suffix: string, ma
       const text = self.disk.readFile(full);
       const machine = make();
       yield* machine.run(self, linesOf(text));
-      if (suffix !== '') self.disk.writeFile(full + suffix, text);
-      self.disk.writeFile(full, machine.out);
+      replace(self, path, suffix, text.endsWith('\n') ? machine.out : machine.out.replace(/\n$/, ''));
     } catch (error) {
       if (!(error instanceof Errno)) throw error;
       yield* self.printError(`sed: ${errorSubject(self, 'sed', path, `can't read ${path}`)}: ${error.message}\n`);
@@ -289,4 +282,26 @@ function* inPlace(self: Process, operands: readonly string[], suffix: string, ma
     }
   }
   return status;
+}
+
+/** Like the real sed, writes a new file and renames it, so it needs the directory and fails on a mounted file. */
+function replace(self: Process, path: string, suffix: string, text: string): void {
+  const { disk } = self;
+  const [full, busybox] = [self.resolve(path), isBusybox(self)];
+  const random = self.chance.base36('sed', self.space.id, 6);
+  const name = busybox ? path + random : `${/.*\//.exec(path)?.[0] ?? './'}sed${random}`;
+  const temporary = self.resolve(name);
+  let step = busybox ? `can't create temp file '${name}'` : `couldn't open temporary file ${name}`;
+  try {
+    disk.writeFile(temporary, text);
+    copyAttributes(self, { ...disk.stat(full), mtime: self.clock.now }, temporary);
+    step = busybox ? `can't move '${name}' to '${path}'` : `cannot rename ${name}`;
+    if (disk.mounts.some(({ target }) => target === full)) throw new Errno('EBUSY');
+    if (suffix !== '') disk.rename(full, full + suffix);
+    disk.rename(temporary, full);
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    if (disk.exists(temporary)) disk.remove(temporary);
+    throw new Failure(`${step}: ${error.message}`, busybox ? 1 : 4);
+  }
 }

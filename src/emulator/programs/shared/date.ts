@@ -35,7 +35,8 @@ export function parseDate(text: string, now: Micros): Micros | undefined {
   if (take(/\byesterday\b/)) span -= day;
   if (take(/\btomorrow\b/)) span += day;
   const time = take(/t?(\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?\s*([ap]m)?\s*(?:([+-])(\d\d):?(\d\d)?)?/);
-  take(/\b(now|today|utc|gmt|z)\b|,/g);
+  take(/\b(now|today)\b|,/g);
+  if (!time?.[4]) take(/\b(utc|gmt|z)\b/);
 
   const today = civil(now);
   let date = (take(/(\d{4})[-/](\d\d?)[-/](\d\d?)/) ?? take(/\b(\d{4})(\d\d)(\d\d)\b/))?.map(Number);

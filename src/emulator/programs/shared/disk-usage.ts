@@ -1,15 +1,4 @@
-import type { Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import type { Stat } from '../../host/index.ts';
 
-/** The kilobytes that a path takes, in blocks of 4 KiB. `visit` gets the size of each directory. */
-export function* diskUsage(self: Process, path: string, visit: (path: string, size: number) => Co<void>): Co<number> {
-  const { files } = self.space;
-  const full = self.resolve(path);
-  const stat = files.stat(full, { followLink: false });
-  let size = stat.kind === 'symlink' ? 0 : Math.ceil(stat.size / 4096) * 4;
-  if (stat.kind !== 'directory') return size;
-  for (const name of files.list(full))
-    size += yield* diskUsage(self, path === '/' ? `/${name}` : `${path}/${name}`, visit);
-  yield* visit(path, size);
-  return size;
-}
+/** The kilobytes that a file takes, in blocks of 4 KiB. */
+export const kilobytesOf = ({ kind, size }: Stat): number => (kind === 'symlink' ? 0 : Math.ceil(size / 4096) * 4);

@@ -20,3 +20,9 @@ export function* readSecret(self: Process, question: string): Co<string> {
     yield* self.printError('\n');
   }
 }
+
+/** Asks a question of `rm -i` and the like. */
+export function* confirmed(self: Process, question: string): Co<boolean> {
+  yield* self.printError(question);
+  return /^y/i.test(yield* readLine(self));
+}

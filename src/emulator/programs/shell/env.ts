@@ -1,10 +1,10 @@
 import { waitForReplacement } from '../../bash/process.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Prints the environment, or runs a command in a changed one. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'iu:', { 'ignore-environment': 'i', unset: 'u' }, true);
+  const options = yield* readOptions(self, 'i|ignore-environment u|unset=', { stop: true, status: 125 });
   const vars = new Map(options.has('i') ? [] : self.env);
   for (const name of options.values('u')) vars.delete(name);
   const words = [...options.operands];

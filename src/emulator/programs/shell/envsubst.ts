@@ -1,8 +1,8 @@
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Replaces environment variables in its input: all, or only those that its argument names. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'vhV', { variables: 'v' });
+  const options = yield* readOptions(self, 'v|variables');
   const [format] = options.operands;
   const names = [...(format ?? '').matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name);
   if (options.has('v')) {

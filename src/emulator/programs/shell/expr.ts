@@ -1,4 +1,4 @@
-import { Failure, program } from '../shared/options.ts';
+import { Failure, NotEmulated, program } from '../shared/options.ts';
 import { posixRegex } from '../shared/regex.ts';
 
 type Value = string;
@@ -63,6 +63,7 @@ export const main = program(function* (self) {
     const word = words.shift();
     if (word === undefined) throw new Failure(`syntax error: missing argument after ‘${self.argv.at(-1) ?? ''}’`, 2);
     if (word === 'length') return String([...operand()].length);
+    if (/^(substr|index|match|--help|--version)$/.test(word)) throw new NotEmulated(word, undefined, 2);
     if (word !== '(') return word;
     const value = level(0);
     if (words.shift() !== ')') throw new Failure("syntax error: expecting ')'", 2);

@@ -1,10 +1,10 @@
 import { waitForReplacement } from '../../bash/process.ts';
 import { launch } from '../shared/launch.ts';
-import { Failure, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Runs a command that survives the terminal. */
 export const main = program(function* (self, name) {
-  const argv = self.argv.slice(1);
+  const argv = (yield* readOptions(self, '', { stop: true, status: 125 })).operands;
   if (argv.length === 0) throw new Failure("missing operand\nTry 'nohup --help' for more information.", 125);
   self.trap('SIGHUP', 'ignore');
   const files = new Map(self.files);

@@ -1,8 +1,8 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints variables of the environment. */
-export const main: Program = function* (self) {
-  const names = self.argv.slice(1);
+export const main = program(function* (self) {
+  const names = (yield* readOptions(self, '', { status: 2 })).operands;
   if (names.length === 0) yield* self.print([...self.env].map(([name, value]) => `${name}=${value}\n`).join(''));
   for (const name of names) {
     const value = self.env.get(name);
@@ -10,4 +10,4 @@ export const main: Program = function* (self) {
     yield* self.print(`${value}\n`);
   }
   return 0;
-};
+});

@@ -1,14 +1,11 @@
-import { Failure, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Prints a sequence of numbers. */
 export const main = program(function* (self) {
-  const args = self.argv.slice(1);
-  let [separator, wide] = ['\n', false];
-  while (/^-[swf]/.test(args[0] ?? '')) {
-    const option = args.shift() ?? '';
-    if (option === '-w') wide = true;
-    else separator = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
-  }
+  // A negative number ends the options.
+  const words = self.argv.slice(1).map((word) => word.replace(/^-[\d.]/, ' $&'));
+  const options = yield* readOptions(self, 's|separator= w|equal-width', { args: words, stop: true });
+  const [args, separator, wide] = [options.operands, options.value('s') ?? '\n', options.has('w')];
   if (args.length === 0) throw new Failure("missing operand\nTry 'seq --help' for more information.");
   for (const word of args)
     if (Number.isNaN(Number(word)) || word === '')

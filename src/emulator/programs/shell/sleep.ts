@@ -1,10 +1,10 @@
 import { second } from '../../sim/index.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 import { parseDuration } from '../shared/duration.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Waits. */
 export const main = program(function* (self) {
-  const words = getopt(self.argv, '').operands;
+  const words = (yield* readOptions(self, '')).operands;
   if (words.length === 0) throw new Failure("missing operand\nTry 'sleep --help' for more information.");
   let total = 0;
   for (const word of words) {

@@ -1,9 +1,10 @@
 import type { OpenFile } from '../../host/index.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Copies its input to files. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'ai', { append: 'a' });
+  const options = yield* readOptions(self, 'a|append i|ignore-interrupts');
+  if (options.has('i')) self.trap('SIGINT', 'ignore');
   const files: OpenFile[] = [];
   let status = 0;
   for (const path of options.operands) {

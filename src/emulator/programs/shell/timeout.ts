@@ -1,18 +1,18 @@
 import { waitForReplacement } from '../../bash/process.ts';
 import { signalNamed, signalNumber } from '../../host/index.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { launch } from '../shared/launch.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 import { parseDuration } from '../shared/duration.ts';
+import { launch } from '../shared/launch.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Runs a command for a limited time. */
 export const main = program(function* (self, name) {
-  const options = getopt(
-    self.argv,
-    's:k:vf',
-    { signal: 's', 'kill-after': 'k', foreground: 'f', 'preserve-status': 'preserve' },
-    true,
-  );
+  const options = yield* readOptions(self, 's|signal= k|kill-after= preserve-status', {
+    // The command always stays in the foreground.
+    inert: 'foreground',
+    stop: true,
+    status: 125,
+  });
   const [limit, ...argv] = options.operands;
   if (limit === undefined || argv.length === 0)
     throw new Failure("missing operand\nTry 'timeout --help' for more information.", 125);
@@ -43,5 +43,5 @@ export const main = program(function* (self, name) {
   if (!late) return exit.code;
   // BusyBox's timeout returns the program's own status.
   if (isBusybox(self)) return exit.code;
-  return exit.signal === 'SIGKILL' ? 128 + signalNumber('SIGKILL') : options.has('preserve') ? exit.code : 124;
+  return exit.signal === 'SIGKILL' ? 128 + signalNumber('SIGKILL') : options.has('preserve-status') ? exit.code : 124;
 });

@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import { Channel, type Co } from '../../sim/index.ts';
 import { launch } from '../shared/launch.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 function* runAndWait(self: Process, name: string, argv: readonly string[]): Co<number> {
   const child = yield* launch(self, name, argv);
@@ -20,15 +20,14 @@ function splitWords(text: string): string[] {
 
 /** Runs a command with arguments from its input. */
 export const main = program(function* (self, name) {
-  const options = getopt(
-    self.argv,
-    'n:I:i0rL:P:td:p',
-    { null: '0', 'no-run-if-empty': 'r', 'max-args': 'n', 'max-procs': 'P', verbose: 't', delimiter: 'd' },
-    true,
+  const options = yield* readOptions(
+    self,
+    'n|max-args= L= I= i|replace=? 0|null d|delimiter= r|no-run-if-empty P|max-procs= t|verbose',
+    { stop: true },
   );
   const text = yield* self.readAll(self.stdin);
   const command = options.operands.length > 0 ? options.operands : ['echo'];
-  const mark = options.value('I');
+  const mark = options.value('I') ?? (options.has('i') ? options.value('i') || '{}' : undefined);
   const separator = options.has('0') ? '\0' : options.value('d')?.replace('\\n', '\n').replace('\\t', '\t');
   const lines = text
     .split('\n')
@@ -45,6 +44,10 @@ export const main = program(function* (self, name) {
           .split(separator)
           .filter((item) => item !== '');
   const size = Number(options.value('n') ?? options.value('L') ?? Infinity);
+  if (!(size >= 1))
+    throw new Failure(
+      `invalid number "${options.value('n') ?? options.value('L')}" for -${options.last('n', 'L')} option`,
+    );
   const batches: string[][] = [];
   if (mark !== undefined) for (const item of items) batches.push(command.map((word) => word.replaceAll(mark, item)));
   else {
@@ -55,12 +58,25 @@ export const main = program(function* (self, name) {
     if (items.length === 0 && !options.has('r')) batches.push([...command]);
   }
   let status = 0;
-  for (const argv of batches) {
-    if (options.has('t')) yield* self.printError(`${argv.join(' ')}\n`);
-    const code = yield* runAndWait(self, name, argv);
-    if (code === 126 || code === 127) return code;
-    if (code === 255) throw new Failure(`${argv[0]}: exited with status 255; aborting`, 124);
-    if (code !== 0) status = 123;
+  function* work(): Co<void> {
+    for (let argv = batches.shift(); argv && status <= 123; argv = batches.shift()) {
+      if (options.has('t')) yield* self.printError(`${argv.join(' ')}\n`);
+      const code = yield* runAndWait(self, name, argv);
+      if (code === 255) yield* self.printError(`${name}: ${argv[0]}: exited with status 255; aborting\n`);
+      if (code !== 0) status = Math.max(status, code === 126 || code === 127 ? code : code === 255 ? 124 : 123);
+    }
   }
+  const workers = Math.min(batches.length, Number(options.value('P') ?? 1) || Infinity);
+  const done = new Channel<true>();
+  function* helper(): Co<void> {
+    try {
+      yield* work();
+    } finally {
+      done.push(true);
+    }
+  }
+  for (let i = 1; i < workers; i++) self.thread(helper());
+  yield* work();
+  for (let i = 1; i < workers; i++) yield* done.receive();
   return status;
 });

@@ -1,8 +1,9 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Repeats a line without end. */
-export const main: Program = function* (self) {
-  const line = `${self.argv.slice(1).join(' ') || 'y'}\n`;
+export const main = program(function* (self) {
+  const { operands } = yield* readOptions(self, '');
+  const line = `${operands.join(' ') || 'y'}\n`;
   const block = line.repeat(Math.ceil(1_024 / line.length));
   // Write a megabyte a second. The real program is faster, but here its readers would need more real time than virtual
   // time.
@@ -10,4 +11,4 @@ export const main: Program = function* (self) {
     yield* self.charge(block.length);
     yield* self.print(block);
   }
-};
+});

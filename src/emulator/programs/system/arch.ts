@@ -1,7 +1,8 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the machine's architecture. */
-export const main: Program = function* (self) {
+export const main = program(function* (self) {
+  yield* readOptions(self, '');
   yield* self.print('x86_64\n');
   return 0;
-};
+});

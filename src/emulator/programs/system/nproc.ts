@@ -1,7 +1,9 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the number of processors. */
-export const main: Program = function* (self) {
+export const main = program(function* (self) {
+  // Every process may use all processors.
+  yield* readOptions(self, '', { inert: 'all' });
   yield* self.print(`${self.host.cpus}\n`);
   return 0;
-};
+});

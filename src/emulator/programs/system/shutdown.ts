@@ -1,18 +1,22 @@
-import type { Program } from '../../host/index.ts';
 import { hour, second } from '../../sim/index.ts';
+import { NotEmulated, program, readOptions } from '../shared/options.ts';
 
 /** Switches the machine off or restarts it: `shutdown`, `reboot`, `poweroff`, `halt`. */
-export const main: Program = function* (self) {
-  const name = self.argv[0]?.split('/').pop() ?? '';
-  const again = name === 'reboot' || self.argv.includes('-r');
+export const main = program(function* (self, name) {
+  const options = yield* readOptions(self, 'r|reboot h|H|P|p|halt|poweroff f|force');
+  const [time = 'now'] = options.operands;
+  if (name === 'shutdown' && !/^(now|\+?0)$/.test(time))
+    throw new NotEmulated('a scheduled shutdown', 'Use shutdown now.');
+  const again = (options.last('r', 'h') ?? (name === 'reboot' ? 'r' : 'h')) === 'r';
   const { host } = self;
-  self.clock.after(second / 2, () => {
-    for (const service of host.services.values()) service.shutDown?.();
-  });
+  if (!options.has('f'))
+    self.clock.after(second / 2, () => {
+      for (const service of host.services.values()) service.shutDown?.();
+    });
   // The machine takes a second to switch off, and five more to start again.
   self.clock.after(second, () => {
     host.powerOff();
     if (again) self.clock.after(5 * second, () => host.powerOn());
   });
   for (;;) yield* self.sleep(hour);
-};
+});

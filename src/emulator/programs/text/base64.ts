@@ -1,15 +1,15 @@
-import { type Co } from '../../sim/index.ts';
+import type { Co } from '../../sim/index.ts';
 import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
 import { decodeBase64, encodeBase64 } from '../../text/base64.ts';
 import { eachInput, readOperands } from '../shared/input.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Encodes or decodes files. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'dw:i', { decode: 'd', wrap: 'w' });
+  const options = yield* readOptions(self, 'd|decode w|wrap= i|ignore-garbage');
   if (options.has('d')) {
     const { text, status } = yield* readOperands(self, name, options.operands);
-    const bytes = decodeBase64(text);
+    const bytes = decodeBase64(options.has('i') ? text.replace(/[^a-z\d+/=]/gi, '') : text);
     if (!bytes) throw new Failure('invalid input');
     yield* self.print(decodeUtf8(bytes));
     return status;

@@ -1,10 +1,17 @@
 import { eachInput, Lines } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints files one after the other. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'nbAsvETetu', { number: 'n', 'show-all': 'A', 'squeeze-blank': 's' });
-  const plain = !['n', 'b', 'A', 's', 'E', 'T', 'e', 't', 'v'].some((letter) => options.has(letter));
+  const options = yield* readOptions(
+    self,
+    'n|number b|number-nonblank A|show-all s|squeeze-blank v|show-nonprinting E|show-ends T|show-tabs e t',
+    {
+      // The real cat ignores it too.
+      inert: 'u',
+    },
+  );
+  const plain = !options.last('n', 'b', 'A', 's', 'E', 'T', 'e', 't', 'v');
   let count = 0;
   let blank = false;
   return yield* eachInput(self, name, options.operands, function* (file) {

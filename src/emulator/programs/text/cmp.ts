@@ -1,9 +1,9 @@
 import { readFileOrInput } from '../shared/file-or-input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Finds the first byte in which two files differ. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 's');
+  const options = yield* readOptions(self, 's|quiet|silent', { status: 2 });
   const [left = '', right = '-'] = options.operands;
   const [x, y] = [yield* readFileOrInput(self, left), yield* readFileOrInput(self, right)];
   if (x === undefined || y === undefined) return 2;

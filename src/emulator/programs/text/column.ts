@@ -1,9 +1,10 @@
 import { linesOf, readOperands } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { NotEmulated, program, readOptions } from '../shared/options.ts';
 
 /** Aligns the words of a text in columns. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'ts:o:', { table: 't', separator: 's', 'output-separator': 'o' });
+  const options = yield* readOptions(self, 't|table s|separator= o|output-separator=');
+  if (!options.has('t')) throw new NotEmulated('filling columns', 'Use column -t.');
   const { text, status } = yield* readOperands(self, name, options.operands);
   const separator = options.value('s');
   const rows = linesOf(text)

@@ -1,5 +1,5 @@
 import { eachInput, Lines } from '../shared/input.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 
 /** `1,3-5,7-` as a test of positions counted from 1. */
 function ranges(list: string): (n: number) => boolean {
@@ -15,15 +15,10 @@ function ranges(list: string): (n: number) => boolean {
 
 /** Prints parts of each line. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'd:f:c:b:s', {
-    delimiter: 'd',
-    fields: 'f',
-    characters: 'c',
-    bytes: 'b',
-    'only-delimited': 's',
-    complement: 'complement',
-    'output-delimiter': 'output',
-  });
+  const options = yield* readOptions(
+    self,
+    'd|delimiter= f|fields= c|characters= b|bytes= s|only-delimited complement output-delimiter=',
+  );
   const characters = options.value('c') ?? options.value('b');
   const list = characters ?? options.value('f');
   if (list === undefined)
@@ -33,6 +28,8 @@ export const main = program(function* (self, name) {
   const delimiter = options.value('d') ?? '\t';
   if (delimiter.length > 1)
     throw new Failure("the delimiter must be a single character\nTry 'cut --help' for more information.");
+  if (characters !== undefined && options.has('output-delimiter'))
+    throw new NotEmulated('--output-delimiter without -f');
   const test = ranges(list);
   const wanted = (n: number): boolean => test(n) !== options.has('complement');
   return yield* eachInput(self, name, options.operands, function* (file) {
@@ -45,7 +42,7 @@ export const main = program(function* (self, name) {
           `${line
             .split(delimiter)
             .filter((_, i) => wanted(i + 1))
-            .join(delimiter)}\n`,
+            .join(options.value('output-delimiter') ?? delimiter)}\n`,
         );
     }
   });

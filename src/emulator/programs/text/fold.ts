@@ -1,9 +1,9 @@
 import { eachInput } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Wraps long lines. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'w:sb', { width: 'w', spaces: 's' });
+  const options = yield* readOptions(self, 'w|width= s|spaces');
   const width = Number(options.value('w') ?? 80);
   const pattern = new RegExp(
     options.has('s') ? `.{1,${String(width - 1)}}\\s|.{1,${String(width)}}` : `.{1,${String(width)}}`,

@@ -1,13 +1,19 @@
 import { names } from '../../bash/glob.ts';
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { matches } from '../../text/pattern.ts';
 import { TypedRegExp } from '../../text/regex.ts';
 import { Lines, openInput } from '../shared/input.ts';
-import { Failure, getopt, program, type Options } from '../shared/options.ts';
+import { Failure, NotEmulated, oneOf, program, readOptions, type Declared, type Options } from '../shared/options.ts';
+import { below, isDirectory, matchesAny } from '../shared/paths.ts';
 import { posixRegex, posixSource } from '../shared/regex.ts';
 
-function compile(patterns: readonly string[], options: Options, name: string): RegExp {
+const OPTIONS = `e|regexp= f|file= E|extended-regexp F|fixed-strings P|perl-regexp i|ignore-case v|invert-match
+  w|word-regexp x|line-regexp n|line-number c|count l|files-with-matches L|files-without-match q|quiet|silent
+  o|only-matching h|no-filename H|with-filename s|no-messages m|max-count= A|after-context= B|before-context= C|context=
+  r|R|recursive include= exclude= exclude-dir= color|colour=?`;
+type Given = Options<Declared<typeof OPTIONS>>;
+
+function compile(patterns: readonly string[], options: Given, name: string): RegExp {
   const fixed = options.has('F') || name === 'fgrep';
   const extended = options.has('E') || options.has('P') || name === 'egrep';
   const sources = patterns
@@ -16,9 +22,11 @@ function compile(patterns: readonly string[], options: Options, name: string): R
       fixed
         ? pattern.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
         : options.has('P')
-          ? pattern
+          ? pattern.replace(/^(.*)\\K/, '(?<=$1)')
           : (posixRegex(pattern, extended), posixSource(pattern, extended)),
     );
+  if (options.has('P') && sources.some((each) => /\\[AZzhQRK]|\(\?[a-zP>]|\[:|[*+]\+/.test(each)))
+    throw new NotEmulated('this Perl syntax', undefined, 2);
   let source = sources.map((s) => `(?:${s})`).join('|');
   if (options.has('w')) source = `(?<!\\w)(?:${source})(?!\\w)`;
   if (options.has('x')) source = `^(?:${source})$`;
@@ -36,12 +44,12 @@ const paint = (on: boolean, code: string, text: string): string =>
 class Search {
   readonly #self: Process;
   readonly #regex: RegExp;
-  readonly #options: Options;
+  readonly #options: Given;
   readonly #label: string;
   readonly #colour: boolean;
   matched = false;
 
-  constructor(self: Process, regex: RegExp, options: Options, label: string, colour: boolean) {
+  constructor(self: Process, regex: RegExp, options: Given, label: string, colour: boolean) {
     this.#self = self;
     this.#regex = regex;
     this.#options = options;
@@ -64,10 +72,14 @@ class Search {
     const silent = o.has('q') || o.has('c') || o.has('l') || o.has('L');
     let held: [number, string][] = [];
     let [count, number, owed, shown] = [0, 0, 0, 0];
-    for (let line = yield* lines.next(); line !== undefined && count < limit; line = yield* lines.next()) {
+    for (
+      let line = yield* lines.next();
+      line !== undefined && (count < limit || owed > 0);
+      line = yield* lines.next()
+    ) {
       number++;
       this.#regex.lastIndex = 0;
-      const hit = this.#regex.test(line) !== o.has('v');
+      const hit = count < limit && this.#regex.test(line) !== o.has('v');
       if (hit) {
         count++;
         this.matched = true;
@@ -113,55 +125,36 @@ class Search {
 }
 
 /** The files below the operands (`-r`). Devices and pipes are skipped there: some never end. */
-function expand(self: Process, path: string, options: Options): string[] {
+function expand(self: Process, path: string, options: Given): string[] {
   const full = self.resolve(path);
   const { files } = self.space;
   if (!files.exists(full) || files.stat(full).kind !== 'directory') return [path];
   return names(files, full)
     .sort()
+    .filter((entry) => !matchesAny(options.values('exclude-dir'), entry) || !isDirectory(self, below(path, entry)))
     .flatMap((entry) => expand(self, `${path.replace(/\/$/, '')}/${entry}`, options))
     .filter((file) => {
       const at = self.resolve(file);
       return files.exists(at) && !/^(device|socket)$/.test(files.stat(at).kind);
-    })
-    .filter((file) => {
-      const include = options.values('include');
-      return include.length === 0 || include.some((pattern) => matches(pattern, file.split('/').pop() ?? ''));
     });
 }
 
 /** Prints the lines that match a pattern. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'ivnclLqoEFPwxrRhHsm:A:B:C:e:f:a', {
-    'ignore-case': 'i',
-    'invert-match': 'v',
-    'line-number': 'n',
-    count: 'c',
-    'files-with-matches': 'l',
-    quiet: 'q',
-    silent: 'q',
-    'only-matching': 'o',
-    'extended-regexp': 'E',
-    'fixed-strings': 'F',
-    'word-regexp': 'w',
-    'line-regexp': 'x',
-    recursive: 'r',
-    'no-filename': 'h',
-    'with-filename': 'H',
-    'max-count': 'm',
-    'after-context': 'A',
-    'before-context': 'B',
-    context: 'C',
-    regexp: 'e',
-    'no-messages': 's',
-    color: 'color',
-    colour: 'color',
+  const options = yield* readOptions(self, OPTIONS, {
+    // `-3` is short for `-C 3`.
+    args: self.argv
+      .slice(1)
+      .map((word, i) => (/^-[e-]$/.test(self.argv[i]!) ? word : word.replace(/^-(?=\d+$)/, '-C'))),
+    // All files are read as text, and each line is written at once.
+    inert: 'a|text I line-buffered',
+    status: 2,
   });
   const operands = [...options.operands];
   const patterns = [...options.values('e')];
-  const file = options.value('f');
-  if (file !== undefined) patterns.push(self.space.files.readFile(self.resolve(file)).replace(/\n$/, ''));
-  else if (patterns.length === 0) {
+  for (const file of options.values('f'))
+    patterns.push(self.space.files.readFile(self.resolve(file)).replace(/\n$/, ''));
+  if (patterns.length === 0) {
     const pattern = operands.shift();
     if (pattern === undefined) {
       yield* self.printError(`Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n`);
@@ -170,11 +163,20 @@ export const main = program(function* (self, name) {
     patterns.push(pattern);
   }
   const regex = compile(patterns, options, name);
-  const recursive = options.has('r') || options.has('R');
+  const recursive = options.has('r');
   const given = operands.length > 0 ? operands : recursive ? ['.'] : ['-'];
-  const paths = recursive ? given.flatMap((path) => expand(self, path, options)) : given;
+  const paths = (recursive ? given.flatMap((path) => expand(self, path, options)) : given)
+    .filter(
+      (path) =>
+        path === '-' ||
+        (!matchesAny(options.values('exclude'), path) &&
+          (!options.has('include') || matchesAny(options.values('include'), path))),
+    )
+    .map((path) => (operands.length > 0 ? path : path.replace('./', '')));
   const labelled = options.has('H') || ((recursive || paths.length > 1) && !options.has('h'));
-  const colour = options.has('color') && self.stdout.terminal !== undefined;
+  const when = oneOf(options.value('color') ?? 'never', ['', 'always', 'auto', 'never'], '--color=');
+  const colour = when === 'always' || (when !== 'never' && self.stdout.terminal !== undefined);
+  if (options.has('s')) self.setFile(2, yield* self.open('/dev/null', 'w'));
   let [matched, failed] = [false, false];
   for (const path of paths) {
     if (
@@ -196,7 +198,7 @@ export const main = program(function* (self, name) {
       self,
       regex,
       options,
-      labelled ? (path === '-' ? '(standard input)' : path) : options.has('l') || options.has('L') ? '' : '',
+      labelled || options.last('l', 'L') ? (path === '-' ? '(standard input)' : path) : '',
       colour,
     );
     yield* search.run(new Lines(input, self));

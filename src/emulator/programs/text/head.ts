@@ -1,10 +1,12 @@
-import { countOf, showsNames, openError, withCount } from '../shared/head-and-tail.ts';
+import { countOf, openError, showsNames, withCount } from '../shared/head-and-tail.ts';
 import { eachInput, Lines, linesOf } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the first lines of files. */
 export const main = program(function* (self, name) {
-  const options = getopt(withCount(self.argv), 'n:c:qv', { lines: 'n', bytes: 'c', quiet: 'q', verbose: 'v' });
+  const options = yield* readOptions(self, 'n|lines= c|bytes= q|quiet|silent v|verbose', {
+    args: withCount(self.argv.slice(1)),
+  });
   const bytes = options.value('c');
   const spec = bytes ?? options.value('n') ?? '10';
   const count = countOf(spec, bytes === undefined ? 'lines' : 'bytes');

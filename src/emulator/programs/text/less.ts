@@ -1,7 +1,7 @@
 import type { OpenFile, Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { linesOf, readOperands } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { NotEmulated, program, readOptions } from '../shared/options.ts';
 
 /** The number of lines by which each key moves; `page` is a screen. */
 const moves: Readonly<Record<string, (page: number) => number>> = {
@@ -83,13 +83,17 @@ function find(lines: readonly string[], text: string, from: number, by: 1 | -1):
 
 /** Shows a text page by page: `less` and `more`. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'NSRFXiEen', {});
+  const options = yield* readOptions(self, 'N|LINE-NUMBERS F|quit-if-one-screen', {
+    // Long lines are always cut off, and colors always shown.
+    inert: 'S|chop-long-lines R|RAW-CONTROL-CHARS r n',
+  });
+  if (options.operands[0]?.startsWith('+')) throw new NotEmulated(`option ${options.operands[0]}`);
   if (options.operands.length === 0 && self.stdin.terminal) {
     yield* self.printError(`Missing filename ("${name} --help" for help)\n`);
     return 1;
   }
   const { text, status } = yield* readOperands(self, name, options.operands);
-  const lines = linesOf(text);
+  const lines = linesOf(text).map((line, i) => (options.has('N') ? `${String(i + 1).padStart(7)} ${line}` : line));
   const { terminal } = self.stdout;
   const short = lines.length < (terminal?.size.rows ?? 24) && (options.has('F') || name === 'more');
   if (!terminal || short) yield* self.print(text);

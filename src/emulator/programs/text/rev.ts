@@ -1,9 +1,9 @@
 import { eachInput, Lines } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints each line backwards. */
 export const main = program(function* (self, name) {
-  return yield* eachInput(self, name, getopt(self.argv, '').operands, function* (file) {
+  return yield* eachInput(self, name, (yield* readOptions(self, '')).operands, function* (file) {
     const lines = new Lines(file, self);
     for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next())
       yield* self.print(`${[...line].reverse().join('')}\n`);

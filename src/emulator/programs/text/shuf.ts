@@ -1,9 +1,9 @@
 import { linesOf, readOperands } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints lines in a random order. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'i:n:e', { 'input-range': 'i', 'head-count': 'n', echo: 'e' });
+  const options = yield* readOptions(self, 'i|input-range= n|head-count= e|echo');
   const [low = 0, high = -1] = (options.value('i') ?? '').split('-').map(Number);
   const lines = options.has('i')
     ? Array.from({ length: high - low + 1 }, (_, n) => String(low + n))

@@ -1,9 +1,9 @@
 import { linesOf, readOperands } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints lines in reverse order. */
 export const main = program(function* (self, name) {
-  const { operands } = getopt(self.argv, '');
+  const { operands } = yield* readOptions(self, '');
   const { text, status } = yield* readOperands(self, name, operands);
   yield* self.print(
     linesOf(text)

@@ -1,8 +1,8 @@
 import type { OpenFile, Process } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { countOf, showsNames, openError, withCount } from '../shared/head-and-tail.ts';
+import { countOf, openError, showsNames, withCount } from '../shared/head-and-tail.ts';
 import { eachInput } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 function tailOf(text: string, spec: string, bytes: boolean): string {
   const count = countOf(spec, bytes ? 'bytes' : 'lines');
@@ -13,30 +13,40 @@ function tailOf(text: string, spec: string, bytes: boolean): string {
   ).join('');
 }
 
-/** Prints the text that is appended to a file, which it reads once a second. */
-function* follow(self: Process, name: string, path: string, seen: string): Co<never> {
-  let before = seen;
+/**
+ * Prints the text that is appended to files.
+ * @param seen how many characters of each have been read
+ */
+function* follow(self: Process, seen: Map<string, number>, interval: number, named: boolean): Co<never> {
+  let last = [...seen.keys()].at(-1);
   for (;;) {
-    yield* self.sleep(second);
-    const full = self.resolve(path);
-    // A device never grows: `tail -f /dev/null` keeps a container running without doing anything.
-    if (!self.space.files.exists(full) || self.space.files.stat(full).kind !== 'file') continue;
-    const now = self.space.files.readFile(full);
-    if (now.length < before.length) {
-      yield* self.printError(`${name}: ${path}: file truncated\n`);
-      before = '';
+    yield* self.sleep(interval);
+    for (const [path, length] of seen) {
+      const full = self.resolve(path);
+      // A device never grows: `tail -f /dev/null` keeps a container running without doing anything.
+      if (!self.space.files.exists(full) || self.space.files.stat(full).kind !== 'file') continue;
+      const now = self.space.files.readFile(full);
+      seen.set(path, now.length);
+      if (now.length < length) yield* self.printError(`tail: ${path}: file truncated\n`);
+      const added = now.slice(now.length < length ? 0 : length);
+      if (added === '') continue;
+      yield* self.print((named && path !== last ? `\n==> ${path} <==\n` : '') + added);
+      last = path;
     }
-    if (now.length > before.length) yield* self.print(now.slice(before.length));
-    before = now;
   }
 }
 
 /** Prints the last lines of files, and optionally the lines that are appended later. */
 export const main = program(function* (self, name) {
-  const options = getopt(withCount(self.argv), 'n:c:fFqvs:', { lines: 'n', bytes: 'c', follow: 'f', quiet: 'q' });
+  const options = yield* readOptions(self, 'n|lines= c|bytes= f|follow F q|quiet|silent v|verbose s|sleep-interval=', {
+    args: withCount(self.argv.slice(1)),
+  });
   const bytes = options.value('c');
   let first = true;
-  let last: { path: string; text: string } | undefined;
+  const interval = Number(options.value('s') ?? 1) * second;
+  if (!(interval >= 0)) throw new Failure(`invalid number of seconds: ‘${options.value('s')}’`);
+  // -F also waits for files that don't exist yet.
+  const seen = new Map(options.has('F') ? options.operands.map((path) => [path, 0]) : []);
   const status = yield* eachInput(
     self,
     name,
@@ -47,11 +57,11 @@ export const main = program(function* (self, name) {
       first = false;
       const text = yield* self.readAll(file);
       yield* self.print(tailOf(text, bytes ?? options.value('n') ?? '10', bytes !== undefined));
-      last = { path, text };
+      if (path !== '-') seen.set(path, text.length);
     },
     openError,
   );
-  if (last && last.path !== '-' && (options.has('f') || options.has('F')))
-    return yield* follow(self, name, last.path, last.text);
+  if (seen.size > 0 && options.last('f', 'F'))
+    return yield* follow(self, seen, interval, showsNames(options, options.operands));
   return status;
 });

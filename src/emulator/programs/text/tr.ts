@@ -1,5 +1,5 @@
 import { classes } from '../../text/pattern.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 const named: Readonly<Record<string, string>> = {
   n: '\n',
@@ -41,14 +41,14 @@ function expandSet(spec: string): string[] {
 
 /** Replaces or removes characters. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'dscCt', { delete: 'd', 'squeeze-repeats': 's', complement: 'c' });
+  const options = yield* readOptions(self, 'd|delete s|squeeze-repeats c|C|complement', { stop: true });
   const [first, second] = options.operands;
   if (first === undefined) throw new Failure("missing operand\nTry 'tr --help' for more information.");
   if (second === undefined && !options.has('d') && !options.has('s'))
     throw new Failure(
       `missing operand after ‘${first}’\nTwo strings must be given when translating.\nTry 'tr --help' for more information.`,
     );
-  const complement = options.has('c') || options.has('C');
+  const complement = options.has('c');
   const from = expandSet(first);
   const members = new Set(from);
   const to = expandSet(second ?? '');
@@ -61,8 +61,8 @@ export const main = program(function* (self) {
     let out = '';
     for (const c of data) {
       if (options.has('d')) {
-        if (inFirst(c)) continue;
-        out += c;
+        if (inFirst(c) || (options.has('s') && c === last && squeezed.has(c))) continue;
+        out += last = c;
         continue;
       }
       const mapped = second === undefined ? c : translate(c);

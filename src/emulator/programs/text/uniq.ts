@@ -1,20 +1,19 @@
 import { Lines, openInput } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Drops or counts repeated lines. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'cduif:s:', {
-    count: 'c',
-    repeated: 'd',
-    unique: 'u',
-    'ignore-case': 'i',
-    'skip-fields': 'f',
-  });
+  const options = yield* readOptions(
+    self,
+    'c|count d|repeated u|unique i|ignore-case f|skip-fields= s|skip-chars= w|check-chars=',
+  );
   const file = yield* openInput(self, name, options.operands[0] ?? '-');
   if (!file) return 1;
+  if (options.operands[1] !== undefined) self.setFile(1, yield* self.open(options.operands[1], 'w'));
   const skip = Number(options.value('f') ?? 0);
   const keyed = (line: string): string => {
-    const rest = skip > 0 ? line.replace(new RegExp(`^(\\s*\\S+){0,${skip}}`), '') : line;
+    const fields = skip > 0 ? line.replace(new RegExp(`^(\\s*\\S+){0,${skip}}`), '') : line;
+    const rest = fields.slice(Number(options.value('s') ?? 0)).slice(0, Number(options.value('w') ?? Infinity));
     return options.has('i') ? rest.toLowerCase() : rest;
   };
   const lines = new Lines(file, self);

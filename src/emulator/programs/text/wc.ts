@@ -2,7 +2,7 @@ import { utf8Length, type OpenFile } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { eachInput } from '../shared/input.ts';
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Counts while the input arrives, because it may be longer than the memory. */
 function* countAll(file: OpenFile, columns: readonly string[]): Co<Readonly<Record<string, number>>> {
@@ -31,14 +31,8 @@ function* countAll(file: OpenFile, columns: readonly string[]): Co<Readonly<Reco
 
 /** Counts lines, words and bytes. */
 export const main = program(function* (self, name) {
-  const options = getopt(self.argv, 'lwcmL', {
-    lines: 'l',
-    words: 'w',
-    bytes: 'c',
-    chars: 'm',
-    'max-line-length': 'L',
-  });
-  const order = ['l', 'w', 'm', 'c', 'L'];
+  const options = yield* readOptions(self, 'l|lines w|words c|bytes m|chars L|max-line-length');
+  const order = ['l', 'w', 'm', 'c', 'L'] as const;
   const asked = order.filter((letter) => options.has(letter));
   const columns = asked.length > 0 ? asked : ['l', 'w', 'c'];
   const rows: { counts: number[]; label: string }[] = [];

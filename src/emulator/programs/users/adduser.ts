@@ -1,21 +1,15 @@
-import { addUser, joinGroup, hasUser, mustBeRoot } from '../shared/accounts.ts';
+import { addUser, groupId, hasUser, joinGroup, mustBeRoot } from '../shared/accounts.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { newPassword } from '../shared/new-password.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Adds a user and asks for a password, or adds a user to a group. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'DHSs:h:u:G:g:', {
-    'disabled-password': 'D',
-    gecos: 'g',
-    system: 'S',
-    home: 'h',
-    shell: 's',
-    uid: 'u',
-    ingroup: 'G',
-    'no-create-home': 'H',
-    quiet: 'D',
-  });
+  const options = yield* readOptions(
+    self,
+    `D|disabled-password|disabled-login H|no-create-home S|system s|shell= h|home= u|uid= G|ingroup|gid= group
+    g|gecos|comment= q|quiet`,
+  );
   mustBeRoot(self, 'Only root may add a user or group to the system.');
   const { files } = self.space;
   const [name, group] = options.operands;
@@ -23,7 +17,7 @@ export const main = program(function* (self) {
   const busybox = isBusybox(self);
   if (group !== undefined && hasUser(files, name)) {
     joinGroup(files, name, group);
-    if (!busybox) yield* self.print(`Adding user \`${name}' to group \`${group}' ...\nDone.\n`);
+    if (!busybox && !options.has('q')) yield* self.print(`Adding user \`${name}' to group \`${group}' ...\nDone.\n`);
     return 0;
   }
   if (hasUser(files, name))
@@ -35,10 +29,12 @@ export const main = program(function* (self) {
     home,
     shell: options.value('s') ?? (busybox ? '/bin/sh' : '/bin/bash'),
     comment: options.value('g') ?? '',
+    gid: groupId(self, options.value('G')) ?? (options.has('S') && !options.has('group') ? 65_534 : undefined),
+    system: options.has('S') ? 100 : undefined,
     makeHome: !options.has('H'),
     ...(uid === undefined ? {} : { uid: Number(uid) }),
   });
-  if (!busybox)
+  if (!busybox && !options.has('q'))
     yield* self.print(
       `Adding user \`${name}' ...\nAdding new group \`${name}' (${String(id)}) ...\nAdding new user \`${name}' (${String(id)}) with group \`${name} (${String(id)})' ...\nCreating home directory \`${home}' ...\nCopying files from \`/etc/skel' ...\n`,
     );

@@ -1,10 +1,20 @@
-import { Failure, program } from '../shared/options.ts';
+import { rowsOf } from '../shared/accounts.ts';
+import { Failure, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 
-/** Looks up names in the order in which programs do: /etc/hosts first. */
+/** Looks up accounts, or host names in the order in which programs do: /etc/hosts first. */
 export const main = program(function* (self) {
-  const [, database, ...names] = self.argv;
-  if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4')
-    throw new Failure(`Unknown database: ${database ?? ''}`);
+  const [word = '', ...names] = (yield* readOptions(self, '')).operands;
+  const database = oneOf(word, ['hosts', 'ahosts', 'ahostsv4', 'passwd', 'group'], 'the database ', {
+    others: 'ahostsv6 aliases ethers gshadow initgroups netgroup networks protocols rpc services shadow',
+    invalid: new Failure(`Unknown database: ${word}`),
+  });
+  if (database === 'passwd' || database === 'group') {
+    const rows = rowsOf(self.space.files, `/etc/${database}`);
+    const found = names.length > 0 ? names.map((name) => rows.find((row) => row[0] === name || row[2] === name)) : rows;
+    for (const row of found) if (row) yield* self.print(`${row.join(':')}\n`);
+    return found.every(Boolean) ? 0 : 2;
+  }
+  if (names.length === 0) throw new NotEmulated('listing all hosts', 'Read /etc/hosts.');
   for (const name of names) {
     const found = self.space.lookup(name);
     if (!found) return 2;

@@ -1,9 +1,9 @@
 import { addGroup, GROUP, joinGroup, mustBeRoot, rowsOf } from '../shared/accounts.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** `groupadd` and `addgroup`. The latter also adds a user to a group. */
 export const main = program(function* (self, program) {
-  const options = getopt(self.argv, 'g:rfS', { gid: 'g', system: 'r', force: 'f' });
+  const options = yield* readOptions(self, 'g|gid= r|S|system f|force');
   mustBeRoot(self, 'Permission denied.');
   const { files } = self.space;
   const [name = '', group] = options.operands;
@@ -11,6 +11,12 @@ export const main = program(function* (self, program) {
   else if (rowsOf(files, GROUP).some(([each]) => each === name)) {
     if (options.has('f')) return 0;
     throw new Failure(program === 'groupadd' ? `group '${name}' already exists` : `group '${name}' in use`, 9);
-  } else addGroup(files, name, options.has('g') ? Number(options.value('g')) : undefined);
+  } else
+    addGroup(
+      files,
+      name,
+      options.has('g') ? Number(options.value('g')) : undefined,
+      options.has('r') ? (program === 'groupadd' ? 999 : 100) : undefined,
+    );
   return 0;
 });

@@ -1,8 +1,8 @@
-import { Failure, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Prints the groups of a user. */
 export const main = program(function* (self) {
-  const [name = self.user.name] = self.argv.slice(1);
+  const [name = self.user.name] = (yield* readOptions(self, '')).operands;
   const user = self.space.users.find((each) => each.name === name);
   if (!user) throw new Failure(`‘${name}’: no such user`);
   const rows = self.space.files.exists('/etc/group') ? self.space.files.readFile('/etc/group').split('\n') : [];

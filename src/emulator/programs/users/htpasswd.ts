@@ -1,13 +1,13 @@
 import { hashPassword } from '../passwords/index.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 import { readLine, readSecret } from '../shared/prompt.ts';
 
 const SALT = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
 /** Apache's `htpasswd`: writes names and hashed passwords to a file or (`-n`) to standard output. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'cnmBbC:iDv');
-  const [printed, given, bcrypt] = [options.has('n'), options.has('b'), options.has('B')];
+  const options = yield* readOptions(self, 'c n m B b C= i D', { status: 2 });
+  const [printed, given, bcrypt] = [options.has('n'), options.has('b'), options.last('B', 'm') === 'B'];
   const words = [...options.operands];
   const path = printed ? undefined : words.shift();
   const [name, password] = words;

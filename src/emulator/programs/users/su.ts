@@ -1,16 +1,14 @@
 import { Errno } from '../../host/index.ts';
 import { PASSWD, rowsOf } from '../shared/accounts.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 import { readSecret } from '../shared/prompt.ts';
 
 /** `su [-] [USER] [-c COMMAND]`: root needs no password, and no other user has a valid one. */
 export const main = program(function* (self) {
-  const login = self.argv.some((word) => word === '-' || word === '-l' || word === '--login');
-  const options = getopt(
-    self.argv.filter((word) => word !== '-'),
-    'lc:s:mp',
-    { login: 'l', command: 'c', shell: 's' },
-  );
+  const options = yield* readOptions(self, 'l|login c|command= s|shell= m|p|preserve-environment', {
+    args: self.argv.slice(1).map((word) => (word === '-' ? '-l' : word)),
+  });
+  const login = options.has('l');
   const [name = 'root'] = options.operands;
   const user = self.space.users.find((each) => each.name === name);
   if (!user)
@@ -27,7 +25,9 @@ export const main = program(function* (self) {
   }
   const path = options.value('s') ?? shell;
   const command = options.value('c');
-  const env = new Map([...self.env, ['HOME', home], ['USER', name], ['LOGNAME', name], ['SHELL', path]]);
+  const env = options.has('m')
+    ? self.env
+    : new Map([...self.env, ['HOME', home], ['USER', name], ['LOGNAME', name], ['SHELL', path]]);
   const base = path.split('/').pop() ?? 'sh';
   try {
     const child = self.spawn({

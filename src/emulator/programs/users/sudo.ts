@@ -1,10 +1,22 @@
 import { waitForReplacement } from '../../bash/process.ts';
+import { PASSWD, rowsOf } from '../shared/accounts.ts';
 import { launch } from '../shared/launch.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { isDirectory } from '../shared/paths.ts';
 
 /** Runs a command as another user, without a password. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'EHnisu:kv', { user: 'u', login: 'i' }, true);
+  const options = yield* readOptions(
+    self,
+    'u|user= i|login s|shell E|preserve-env H|set-home k|reset-timestamp v|validate',
+    {
+      // It never asks for a password.
+      inert: 'n|non-interactive S|stdin',
+      stop: true,
+    },
+  );
+  const assignments: string[] = [];
+  while (/^\w+=/.test(options.operands[0] ?? '')) assignments.push(options.operands.shift()!);
   const argv = options.operands.length > 0 ? options.operands : options.has('i') || options.has('s') ? ['bash'] : [];
   if (argv.length === 0) {
     if (options.has('v') || options.has('k')) return 0;
@@ -15,6 +27,13 @@ export const main = program(function* (self) {
   if (!user) throw new Failure(`unknown user ${options.value('u')}`);
   if (!argv[0]?.includes('/') && self.which(argv[0] ?? '') === undefined)
     throw new Failure(`${argv[0]}: command not found`);
-  const child = yield* launch(self, 'sudo', argv, { user });
+  // Debian's sudoers has env_reset.
+  const env = new Map([...self.env].filter(([key]) => options.has('E') || /^(PATH|TERM|SHELL|LANG|LC_\w+)$/.test(key)));
+  const home = rowsOf(self.space.files, PASSWD).find(([name]) => name === user.name)?.[5] ?? '/';
+  if (!options.has('E') || options.has('H')) env.set('HOME', home);
+  env.set('USER', user.name).set('LOGNAME', user.name).set('SUDO_USER', self.user.name);
+  for (const [key = '', value = ''] of assignments.map((word) => word.split(/=(.*)/s))) env.set(key, value);
+  const cwd = options.has('i') && isDirectory(self, home) ? home : self.cwd;
+  const child = yield* launch(self, 'sudo', argv, { user, env, cwd });
   return typeof child === 'number' ? child : (yield* waitForReplacement(self, child)).code;
 });

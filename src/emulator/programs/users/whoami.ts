@@ -1,7 +1,8 @@
-import type { Program } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the user's name. */
-export const main: Program = function* (self) {
+export const main = program(function* (self) {
+  yield* readOptions(self, '');
   yield* self.print(`${self.user.name}\n`);
   return 0;
-};
+});

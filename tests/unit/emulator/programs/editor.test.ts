@@ -14,6 +14,6 @@ it('vi and nano ask the page to open its editor', async () => {
 
 it('vi without a terminal names another way', async () => {
   const { stderr, exit } = await runCommand(lab(), 'swarm-manager', 'vi a.yml');
-  expect(stderr).toBe('vi: not emulated here; write the file with: cat > a.yml (end with Ctrl-D)\n');
+  expect(stderr).toBe('vi: not emulated by Swarmbox; write the file with: cat > a.yml (end with Ctrl-D)\n');
   expect(exit).toBe(1);
 });
