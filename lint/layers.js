@@ -35,7 +35,7 @@ export const layers = {
   'emulator/images': { may: emulator('programs bash text host api net sim') },
   'emulator/docker': { may: emulator('api text host sim'), packages: ['yaml'] },
   'emulator/engine': { may: emulator('api swarm text host net sim') },
-  'emulator/programs': { may: emulator('bash text host api sim'), packages: ['unbash'] },
+  'emulator/programs': { may: emulator('bash text host api net sim'), packages: ['unbash'] },
   'emulator/bash': { may: emulator('text host sim'), packages: ['unbash'] },
   'emulator/swarm': { may: emulator('api net sim') },
   'emulator/text': { may: emulator('host api sim') },

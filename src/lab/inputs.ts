@@ -80,6 +80,12 @@ const effects: Effects = {
     on(lab, host, ({ host: machine }) => {
       machine.diskFull = full;
     }),
+  nic: (lab, { host, driver }) =>
+    on(lab, host, ({ host: { plug } }) => {
+      plug.card.driver = driver;
+      plug.card.disabled.clear();
+      plug.announceChange();
+    }),
   clock: (lab, { host, skew }) =>
     on(lab, host, ({ host: machine }) => {
       machine.clockSkew = skew;

@@ -110,6 +110,8 @@ export type Input =
     }
   /** Fills or frees a host's disk. */
   | { type: 'disk'; host: string; full: boolean }
+  /** Replaces a host's network card. Hosts start with `virtio_net`; the checksum offload of `vmxnet3` corrupts VXLAN. */
+  | { type: 'nic'; host: string; driver: 'virtio_net' | 'vmxnet3' }
   /** Puts a host's clock ahead by `skew` microseconds (negative: behind); 0 corrects it. */
   | { type: 'clock'; host: string; skew: Micros }
   /**

@@ -52,6 +52,7 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     oneWay,
   },
   disk: { host: string, full: boolean },
+  nic: { host: string, driver: matching(/^(virtio_net|vmxnet3)$/, 'virtio_net or vmxnet3') },
   clock: { host: string, skew: whole(-decade, decade) },
   skip: { span: whole(0, decade) },
   registry: { reachable: boolean, slowness: number(1, 1_000) },

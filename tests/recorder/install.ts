@@ -12,6 +12,7 @@ import { withRun } from './run.ts';
 
 const machineSuite = 'bookworm';
 const hostPackages = [
+  ...['conntrack', 'ethtool', 'ipvsadm', 'lsof', 'net-tools', 'tcpdump'],
   ...['busybox-static', 'curl', 'docker-registry', 'iproute2', 'iptables', 'iputils-ping', 'jq', 'kmod', 'netbase'],
   ...['openssh-client', 'openssh-server', 'openssl', 'patchelf', 'procps', 'systemd', 'user-mode-linux'],
 ];

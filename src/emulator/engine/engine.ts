@@ -213,6 +213,7 @@ class DockerService implements Service {
     yield* sleep(clock, durationOf(this.#daemon, 'daemon', 400, 600));
     this.active = true;
     this.since = clock.now;
+    this.#daemon.networks.firewall.start(settings['iptables'] !== false);
     this.#folder.restore();
     restartContainers(this.#daemon);
     swarm.member.start();

@@ -263,6 +263,15 @@ export class Files implements FileSystem {
     this.#mounts.push(entry);
   }
 
+  /** The same files, except that one of the mounts has another tree. */
+  withMount(target: string, tree: Tree): Files {
+    const swap = (entry: MountEntry): MountEntry => (entry.target === target ? { ...entry, tree } : entry);
+    const files = new Files(this.disk, this.#mounts[0]!);
+    files.#mounts = this.#mounts.map(swap);
+    files.#covers = new Map([...this.#covers].map(([node, entry]) => [node, swap(entry)]));
+    return files;
+  }
+
   unmount(target: string): void {
     const entry = this.#mounts.findLast((mount) => mount.target === target);
     if (!entry || entry === this.#mounts[0]) throw new Errno('EINVAL');

@@ -5,6 +5,7 @@ export { COSTS } from './costs.ts';
 export { utf8Length } from '../sim/index.ts';
 export { createHost, Processors, type HostOptions } from './machine.ts';
 export { superviseChild } from './docker-init.ts';
+export { frameBytes } from './network-files.ts';
 export { createPipe } from './pipe.ts';
 export { signalNamed, signalNumber, signals } from './signals.ts';
 export { service, ssh, systemctl } from './programs.ts';
@@ -19,6 +20,4 @@ export {
   type Certified,
   type HttpRequest,
   type HttpResponse,
-  type Packet,
-  type Verdict,
 } from '../net/index.ts';

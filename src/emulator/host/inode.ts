@@ -118,7 +118,19 @@ export function statOf(node: Inode): Stat {
   const target = node.kind === 'symlink' ? node.target : undefined;
   const links =
     node.kind === 'directory' ? 2 + [...node.entries.values()].filter((c) => c.kind === 'directory').length : 1;
-  return { kind, mode, uid, gid, size: sizeOf(node), mtime, ctime, target, inode, links };
+  return {
+    kind,
+    mode,
+    uid,
+    gid,
+    size: sizeOf(node),
+    mtime,
+    ctime,
+    target,
+    inode,
+    links,
+    ...('namespace' in node && { namespace: node.namespace }),
+  };
 }
 
 /** The displayed size of a program, which has no bytes here: that of a small binary. */

@@ -91,10 +91,6 @@ export class Machine implements Host {
     mountKernel(this, this.#disk, files);
     this.root = new LinuxSpace({ id: '', hostname: this.name, host: this, files });
     this.sockets = new Sockets(files);
-    const octets = this.address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
-    const gateway = this.address.replace(/\d+$/, '1');
-    const mac = ['52:54', ...octets].join(':');
-    this.root.interfaces.set('eth0', { address: `${this.address}/24`, mac, mtu: 1500, gateway });
     this.services.set('ssh', sshServer(this));
     this.#boot();
     this.#startServices(0);

@@ -8,6 +8,7 @@ import {
   withTls,
   type Certified,
   type Connection,
+  type Echo,
   type Exchange,
   type HttpHandler,
   type HttpRequest,
@@ -28,11 +29,13 @@ export interface SpaceOfNetwork extends Space {
   readonly host: { readonly clock: Clock };
   readonly files: Files;
   /** Serves HTTP on a port. Returns a function that ends this and closes open connections. Throws NetError if the port is taken. */
-  listen: (port: number, handler: HttpHandler) => () => void;
+  listen: (port: number, handler: HttpHandler, owner?: Pick<NetworkOfProcess, 'pid' | 'configure'>) => () => void;
 }
 
 /** The network connections of a process, and the ports that it serves. */
 export class NetworkOfProcess {
+  readonly pid: number;
+  configure: ((connection: Connection) => void) | undefined;
   readonly #space: SpaceOfNetwork;
   /** Runs a coroutine as part of the process, and returns a function that ends it. */
   readonly #thread: (co: Co<void>) => () => void;
@@ -41,8 +44,9 @@ export class NetworkOfProcess {
   /** Idle connections, kept for the next request to the same name and port. */
   readonly #idle = new Map<string, Connection>();
 
-  constructor(space: SpaceOfNetwork, thread: (co: Co<void>) => () => void) {
+  constructor(space: SpaceOfNetwork, pid: number, thread: (co: Co<void>) => () => void) {
     this.#space = space;
+    this.pid = pid;
     this.#thread = thread;
   }
 
@@ -57,8 +61,8 @@ export class NetworkOfProcess {
     return connection;
   }
 
-  *ping(name: string, size?: number): ReturnType<Process['ping']> {
-    return yield* this.#space.plug.ping(this.#addressOf(name), size);
+  *ping(name: string, echo?: Echo): ReturnType<Process['ping']> {
+    return yield* this.#space.plug.ping(this.#addressOf(name), echo);
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
@@ -97,13 +101,13 @@ export class NetworkOfProcess {
           end();
         };
       });
-    cleanups.add(this.#space.listen(port, resettable));
+    cleanups.add(this.#space.listen(port, resettable, this));
   }
 
   /** Connects, and reports a failed attempt, for which there is no exchange. Throws NetError. */
   *#dial(name: string, port: number, address?: string): Co<Connection> {
     try {
-      return yield* this.#space.plug.dial(address ?? this.#addressOf(name), port);
+      return yield* this.#space.plug.dial(address ?? this.#addressOf(name), port, { pid: this.pid });
     } catch (error) {
       if (error instanceof NetError) this.#report(name, port, { fault: error.fault, path: error.path });
       throw error;

@@ -2,6 +2,7 @@ import {
   PortTaken,
   type Certified,
   type Connection,
+  type Echo,
   type HttpHandler,
   type HttpRequest,
   type HttpResponse,
@@ -70,7 +71,10 @@ export interface NewProcess {
 }
 
 /** Arguments for creating a process. */
-export type Fork = Omit<NewProcess, 'space' | 'pid' | 'hostPid' | 'pgid'> & { newGroup: boolean };
+export type Fork = Omit<NewProcess, 'space' | 'pid' | 'hostPid' | 'pgid'> & {
+  newGroup: boolean;
+  isAside?: boolean | undefined;
+};
 
 /** What a process needs of its space. */
 export interface SpaceOfProcess extends SpaceOfNetwork {
@@ -121,7 +125,7 @@ export class LinuxProcess implements Process, Owner {
     this.user = start.user;
     this.umask = parent?.umask ?? USUAL_UMASK;
     this.startedAt = this.clock.now;
-    this.#network = new NetworkOfProcess(space, (co) => this.thread(co));
+    this.#network = new NetworkOfProcess(space, this.hostPid, (co) => this.thread(co));
     this.#onExit = start.onExit;
     for (const [fd, file] of start.files) this.#files.set(fd, adopt(file, this));
     this.terminal = parent?.terminal ?? [...this.#files.values()].find((file) => file.terminal)?.terminal;
@@ -235,7 +239,7 @@ export class LinuxProcess implements Process, Owner {
     const { program, argv } = options.program
       ? { program: options.program, argv: options.argv }
       : findProgram(options.argv, caller);
-    return this.space.fork({
+    return ((options.space ?? this.space) as SpaceOfProcess).fork({
       parent: this,
       argv,
       program,
@@ -266,7 +270,7 @@ export class LinuxProcess implements Process, Owner {
       pid > 0 ? [this.space.processes.get(pid)] : all.filter((p) => p.pgid === (pid === 0 ? this.pgid : -pid));
     const found = targets.filter((target) => target !== undefined);
     if (found.length === 0) throw new Errno('ESRCH');
-    for (const target of found) target.deliver(signal, target.space !== this.space);
+    for (const target of found) target.deliver(signal, target.space.processes !== this.space.processes);
   }
 
   signal(signal: Signal): void {
@@ -319,8 +323,8 @@ export class LinuxProcess implements Process, Owner {
     return this.#network.connect(name, port);
   }
 
-  ping(name: string, size?: number): ReturnType<Process['ping']> {
-    return this.#network.ping(name, size);
+  ping(name: string, echo?: Echo): ReturnType<Process['ping']> {
+    return this.#network.ping(name, echo);
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
@@ -330,6 +334,10 @@ export class LinuxProcess implements Process, Owner {
 
   serve(port: number, handler: HttpHandler, certified?: Certified, plain?: HttpHandler): void {
     this.#network.serve(port, handler, certified, plain);
+  }
+
+  onAccept(configure: (connection: Connection) => void): void {
+    this.#network.configure = configure;
   }
 
   /** Delivers a signal. `outside`: from the host or the engine; only those can kill or stop a pid 1. */
@@ -429,9 +437,9 @@ export class LinuxProcess implements Process, Owner {
     return this.#files.get(fd) ?? closedFile;
   }
 
-  #caller(options: { env?: ReadonlyMap<string, string>; cwd?: string; user?: User } = {}): Caller {
+  #caller(options: Partial<SpawnOptions> = {}): Caller {
     return {
-      files: this.space.files,
+      files: ((options.space ?? this.space) as SpaceOfProcess).files,
       user: options.user ?? this.user,
       path: (options.env ?? this.env).get('PATH'),
       resolve: (path) => this.resolve(path),

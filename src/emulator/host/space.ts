@@ -4,7 +4,8 @@ import { openDevice } from './device.ts';
 import { dockerInit } from './docker-init.ts';
 import { findProgram } from './execute.ts';
 import type { Files } from './files.ts';
-import { rootOf } from './inode.ts';
+import { rootOf, treeOf, type Directory } from './inode.ts';
+import { interfaceFiles, procNet } from './network-files.ts';
 import { LinuxProcess, type Fork, type SpaceOfProcess } from './process.ts';
 import { Sysctls } from './sysctls.ts';
 import type { ExitStatus, Host, Space, User } from './types.ts';
@@ -25,8 +26,8 @@ export class LinuxSpace implements SpaceOfProcess {
   readonly host: Machine;
   readonly files: Files;
   readonly sysctls: Sysctls;
-  readonly interfaces: Space['interfaces'];
-  readonly processes = new Map<number, LinuxProcess>();
+  readonly processes: Map<number, LinuxProcess>;
+  capabilities: Space['capabilities'];
   resolver: Space['resolver'];
   limits: NonNullable<Space['limits']> = {};
   mayChown = true;
@@ -36,6 +37,8 @@ export class LinuxSpace implements SpaceOfProcess {
   /** Whether the network namespace ends with this space. */
   readonly #own: boolean;
   #lastPid = 0;
+  /** The space whose processes and files it shares; usually itself. */
+  readonly #base: LinuxSpace;
 
   constructor(options: {
     id: string;
@@ -43,16 +46,17 @@ export class LinuxSpace implements SpaceOfProcess {
     host: Machine;
     files: Files;
     hostNetwork?: boolean | undefined;
-    network?: Space | undefined;
+    network?: Pick<Space, 'plug' | 'resolver'> | undefined;
+    base?: LinuxSpace;
   }) {
     this.id = options.id;
     this.hostname = options.hostname;
     this.host = options.host;
     this.files = options.files;
-    const { network } = options;
-    const none: Space['interfaces'] = new Map();
-    this.interfaces = network?.interfaces ?? none;
-    this.#plug = options.id === '' || options.hostNetwork ? this.host.plug : network?.plug;
+    const { network, base } = options;
+    this.#base = base ?? this;
+    this.processes = base?.processes ?? new Map<number, LinuxProcess>();
+    this.#plug = network?.plug ?? (options.id === '' || options.hostNetwork ? this.host.plug : undefined);
     this.#own = this.#plug === undefined;
     if (network) this.resolver = (name) => network.resolver?.(name);
     const { host, files } = this;
@@ -61,15 +65,29 @@ export class LinuxSpace implements SpaceOfProcess {
       'kernel.osrelease': host.kernelRelease,
       'kernel.ostype': 'Linux',
     });
-    const owner = options.hostNetwork ? host.root : network instanceof LinuxSpace ? network : undefined;
-    const shared = options.id === '' ? undefined : { host: host.root.sysctls, network: owner?.sysctls };
-    this.sysctls = new Sysctls(files.disk, facts, shared);
-    const proc = files.node('/proc');
-    if (proc.kind === 'directory') proc.entries.set('sys', rootOf(this.sysctls.tree()));
+    const plug = (): Netns => this.plug;
+    this.sysctls = base?.sysctls.inNetwork(this.plug) ?? new Sysctls(files.disk, facts, plug);
+    const { entries } = files.node('/proc') as Directory;
+    entries.set('sys', rootOf(this.sysctls.tree())).set('net', procNet(files.disk, plug));
+    // Unlike /proc, /sys keeps showing the network namespace in which it was mounted.
+    if (!base) (files.node('/sys/class') as Directory).entries.set('net', interfaceFiles(files.disk, plug));
+  }
+
+  inNetwork(plug: Netns): Space {
+    const { id, hostname, host, capabilities, limits, mayChown, memory } = this;
+    const proc = this.files.disk.directory(0o555);
+    for (const [name, node] of (this.files.node('/proc') as Directory).entries) proc.entries.set(name, node);
+    const files = this.files.withMount('/proc', treeOf(proc));
+    const space = new LinuxSpace({ id, hostname, host, files, network: { plug }, base: this.#base });
+    return Object.assign(space, { capabilities, limits, mayChown, memory, resolver: undefined });
+  }
+
+  get interfaces(): Space['interfaces'] {
+    return new Map([...this.plug.devices].filter(([name, { ip }]) => name !== 'lo' && ip !== ''));
   }
 
   get isRoot(): boolean {
-    return this.host.root === this;
+    return this.host.root === this.#base;
   }
 
   get users(): readonly User[] {
@@ -110,13 +128,18 @@ export class LinuxSpace implements SpaceOfProcess {
   }
 
   /** Serves HTTP on a port. Returns a function that ends this and closes open connections. Throws NetError if the port is taken. */
-  listen(port: number, handler: HttpHandler): () => void {
+  listen(port: number, handler: HttpHandler, owner?: Parameters<SpaceOfProcess['listen']>[2]): () => void {
     const serve = serveHttp(this.host.clock, handler);
     let connections: Connection[] = [];
-    const cancel = this.plug.listen(port, (connection) => {
-      connections = [...connections.filter(({ open }) => open), connection];
-      serve(connection);
-    });
+    const cancel = this.plug.listen(
+      port,
+      (connection) => {
+        connections = [...connections.filter(({ open }) => open), connection];
+        owner?.configure?.(connection);
+        serve(connection);
+      },
+      owner?.pid,
+    );
     return () => {
       cancel();
       for (const connection of connections) connection.close();
@@ -146,6 +169,7 @@ export class LinuxSpace implements SpaceOfProcess {
       files,
       user,
       newGroup: true,
+      isAside: options.isAside,
       onExit: options.onExit,
     });
     if (process.terminal) process.terminal.foreground = process.pgid;
@@ -153,9 +177,9 @@ export class LinuxSpace implements SpaceOfProcess {
   }
 
   /** Creates a process. */
-  fork({ newGroup, ...start }: Fork): LinuxProcess {
-    const hostPid = this.host.root.#nextPid();
-    const pid = this.isRoot ? hostPid : this.#nextPid();
+  fork({ newGroup, isAside, ...start }: Fork): LinuxProcess {
+    const hostPid = isAside ? this.host.root.#freePid(FIRST_ASIDE) : this.host.root.#nextPid();
+    const pid = this.isRoot ? hostPid : this.#base.#nextPid();
     const pgid = newGroup ? pid : (start.parent?.pgid ?? pid);
     const process = new LinuxProcess({ ...start, space: this, pid, hostPid, pgid });
     this.processes.set(pid, process);
@@ -182,12 +206,19 @@ export class LinuxSpace implements SpaceOfProcess {
     if (this.processes.size === 0) this.#lastPid = 0;
     // A host's first pids after 1 were used during its boot.
     else if (this.isRoot && this.#lastPid === 1) this.#lastPid = FIRST_AFTER_BOOT - 1;
-    return ++this.#lastPid;
+    return (this.#lastPid = this.#freePid(this.#lastPid + 1));
+  }
+
+  #freePid(first: number): number {
+    let pid = first;
+    while (this.processes.has(pid)) pid++;
+    return pid;
   }
 }
 
 const KILLED: ExitStatus = { code: 137, signal: 'SIGKILL' };
 const FIRST_AFTER_BOOT = 612;
+const FIRST_ASIDE = 90_001;
 
 /** The default environment of a process. */
 const environment = (hostname: string): Map<string, string> =>

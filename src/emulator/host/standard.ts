@@ -2,6 +2,7 @@ import { devices } from './device.ts';
 import type { Files } from './files.ts';
 import { treeOf, type Body, type Disk, type DiskTree } from './inode.ts';
 import { service, ssh, systemctl } from './programs.ts';
+import { namespaceFiles } from './network-files.ts';
 import type { Host } from './types.ts';
 
 const folder = { directory: true } as const;
@@ -82,7 +83,9 @@ export function mountRun(host: Host, disk: Disk, files: Files): void {
   const target = '/run';
   if (files.mounts.some((mount) => mount.target === target)) files.unmount(target);
   const options = `nosuid,nodev,noexec,relatime,size=${Math.floor(host.memory / 10 / 1024)}k,mode=755`;
-  files.mount({ target, source: 'tmpfs', type: 'tmpfs', readOnly: false, options, tree: treeOf(disk.directory()) });
+  const root = disk.directory();
+  root.entries.set('docker', namespaceFiles(disk, host.plug));
+  files.mount({ target, source: 'tmpfs', type: 'tmpfs', readOnly: false, options, tree: treeOf(root) });
 }
 
 /** Containers write their limits and interfaces into it. */

@@ -1,3 +1,4 @@
+import type { Netns } from '../net/index.ts';
 import { lazyDirectory, treeOf, type Directory, type Disk, type Inode } from './inode.ts';
 import { hostNetworkOnly, perContainer, perMachine, perNetwork, type SysctlTable } from './sysctl-defaults.ts';
 import { Errno, type FileSystem, type KernelParameters, type Tree } from './types.ts';
@@ -36,23 +37,30 @@ const namesIn = (table: SysctlTable): string[] =>
 export class Sysctls implements KernelParameters {
   readonly #disk: Disk;
   readonly #facts: () => Readonly<Record<string, string>>;
-  readonly #own: Changes = new Map();
-  readonly #machine: Changes;
-  readonly #network: Changes;
+  readonly #own: Changes;
+  readonly #plug: () => Netns;
 
   /**
    * @param facts parameters that report the state of the system
-   * @param shared for a container: the host's parameters, and those of the space whose network it uses
+   * @param own the changes that belong neither to the machine nor to the network namespace
    */
-  constructor(
-    disk: Disk,
-    facts: () => Readonly<Record<string, string>>,
-    shared?: { host: Sysctls; network: Sysctls | undefined },
-  ) {
+  constructor(disk: Disk, facts: () => Readonly<Record<string, string>>, plug: () => Netns, own: Changes = new Map()) {
     this.#disk = disk;
     this.#facts = facts;
-    this.#machine = shared ? shared.host.#own : this.#own;
-    this.#network = shared?.network ? shared.network.#network : this.#own;
+    this.#plug = plug;
+    this.#own = own;
+  }
+
+  inNetwork(plug: Netns): Sysctls {
+    return new Sysctls(this.#disk, this.#facts, () => plug, this.#own);
+  }
+
+  get #network(): Changes {
+    return this.#plug().sysctls;
+  }
+
+  get #machine(): Changes {
+    return this.#plug().root.sysctls;
   }
 
   get #hasHostNetwork(): boolean {
@@ -102,11 +110,13 @@ export class Sysctls implements KernelParameters {
         .join('\t');
     }
     this.#scopes.find(([table]) => defaultIn(table, name) !== undefined)?.[1].set(name, text);
+    if (text !== before && /ip_forward$|bridge-nf/.test(name)) this.#plug().announceChange();
   }
 
   /** Restores the defaults, then applies the configuration files as systemd-sysctl does at boot. */
   boot(files: FileSystem): void {
     this.#own.clear();
+    this.#machine.clear();
     for (const path of sysctlFiles(files))
       for (const [name, value] of sysctlSettings(files.readFile(path)))
         try {

@@ -1,4 +1,13 @@
-import type { Certified, Connection, HttpHandler, HttpRequest, HttpResponse, Netns } from '../net/index.ts';
+import type {
+  Certified,
+  Connection,
+  Device,
+  Echo,
+  HttpHandler,
+  HttpRequest,
+  HttpResponse,
+  Netns,
+} from '../net/index.ts';
 import type { Chance, Clock, Co, Micros, Part } from '../sim/index.ts';
 import type { Journal } from './journal.ts';
 
@@ -143,6 +152,8 @@ export interface Stat {
   target: string | undefined;
   inode: number;
   links: number;
+  /** The network namespace that the file stands for. */
+  namespace?: Netns;
 }
 
 /**
@@ -172,6 +183,7 @@ export interface Generated {
   readonly clear?: () => void;
   /** Takes what is written to the file, as those in /proc/sys do. Throws Errno. */
   readonly store?: (text: string) => void;
+  readonly namespace?: Netns;
 }
 
 /** The kernel parameters of a space, by their dotted names. */
@@ -261,6 +273,8 @@ export interface SpawnOptions {
   user?: User;
   /** Starts a new process group (job control) instead of joining the parent's. */
   newGroup?: boolean;
+  /** The namespaces to run in, if not the parent's. */
+  space?: Space;
 }
 
 /** A process and its kernel calls. Calls that return Co may wait, and take virtual time. */
@@ -338,7 +352,7 @@ export interface Process {
   /** Connects to a TCP port of a name or address; closed when the process ends. Throws NetError. */
   connect: (name: string, port: number) => Co<Connection>;
   /** Sends one ICMP echo to a name or address: see Netns.ping. Throws NetError. */
-  ping: (name: string, size?: number) => ReturnType<Netns['ping']>;
+  ping: (name: string, echo?: Echo) => ReturnType<Netns['ping']>;
   /**
    * Sends an HTTP request. `endpoint` is `unix:///var/run/docker.sock`, `tcp://HOST:PORT` or `ssh://USER@HOST:PORT`, which
    * means the other host's `/var/run/docker.sock`. Throws Errno ENOENT (no such
@@ -351,6 +365,8 @@ export interface Process {
    * without TLS; when absent, they get Go's message. Throws NetError if the port is taken.
    */
   serve: (port: number, handler: HttpHandler, certified?: Certified, plain?: HttpHandler) => void;
+  /** Sets a function that can set options, such as keepalive, on each connection that `serve` accepts. */
+  onAccept: (configure: (connection: Connection) => void) => void;
 }
 
 /** The namespaces that a group of processes shares: those of the host or of a container. */
@@ -364,12 +380,12 @@ export interface Space {
   /** From /etc/passwd and /etc/group; only root without these files. */
   readonly users: readonly User[];
   readonly groups: readonly { name: string; gid: number }[];
-  /**
-   * Network interfaces by name, in the order of `ifconfig`, without `lo`. `address` has a mask. `gateway`: that of the default
-   * route, if it uses this interface. `index`: the kernel's number of a container's end of a veth pair; the host's end has the
-   * next.
-   */
-  readonly interfaces: Map<string, { address: string; mac: string; mtu: number; gateway?: string; index?: number }>;
+  /** The network interfaces that have an address, by name, without `lo`. */
+  readonly interfaces: ReadonlyMap<string, Device>;
+  /** A container's capabilities, without `CAP_`. On the host, root has all of them. */
+  capabilities?: readonly string[] | undefined;
+  /** The same files and processes in another network namespace. */
+  inNetwork: (plug: Netns) => Space;
   /** Resolves a name like a process here (address, /etc/hosts, resolver); undefined if it does not exist. */
   lookup: (name: string) => string[] | undefined;
   /** The name server; the engine sets that of a container. */
@@ -390,7 +406,12 @@ export interface Space {
    * ENOENT, EACCES, ENOEXEC.
    */
   start: (
-    options: Omit<SpawnOptions, 'newGroup'> & { init?: boolean; onExit?: (status: ExitStatus) => void },
+    options: Omit<SpawnOptions, 'newGroup' | 'space'> & {
+      init?: boolean;
+      /** Takes a PID from a range of its own, so that the PIDs in stored labs stay the same. */
+      isAside?: boolean;
+      onExit?: (status: ExitStatus) => void;
+    },
   ) => Process;
   /** Kills all processes and removes the space. */
   destroy: () => void;

@@ -81,11 +81,6 @@ export const web10 = web('1.0', unlessSick);
 export const web11 = web('1.1', unlessSick);
 export const sick = web('2.0', () => false);
 
-/** `net.ipv4.tcp_keepalive_time` of a container's network: two hours, unless `--sysctl` sets it. */
-function keepAliveOf({ space }: Process): number {
-  return Number(space.sysctls.get('net.ipv4.tcp_keepalive_time')) * second;
-}
-
 /**
  * Keeps one connection to `$SERVER` (`name:port`), as pools of database connections do, and asks something through it every
  * `$EVERY` seconds. Its log has each answer, and each connection that was lost.
@@ -105,7 +100,7 @@ export const pool: Program = function* (self) {
       try {
         if (!connection) {
           connection = yield* self.connect(to, port);
-          connection.keepAlive = keepAliveOf(self);
+          connection.setKeepAlive();
           yield* self.print(`connected to ${to}\n`);
         }
         const response = yield* exchange(self.clock, connection, { method: 'GET', target: '/', headers: {} }, true);

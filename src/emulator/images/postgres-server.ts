@@ -142,6 +142,9 @@ function* serve(self: Process, version: string): Co<number> {
   const words = self.argv.join(' ');
   const rules = /(?:-c ?|--)hba_file=(\S+)/.exec(words)?.[1] ?? hba;
   const port = Number(/(?:^| )(?:-p ?|(?:-c ?|--)port=)(\d+)/.exec(words)?.[1] ?? self.env.get('PGPORT') ?? 5432);
+  // PostgreSQL turns keepalive on for every client. The setting's default, 0, means the kernel's.
+  const [, idle, minutes] = /(?:-c ?|--)tcp[_-]keepalives[_-]idle=(\d+)(min)?/.exec(words) ?? [];
+  self.onAccept((connection) => connection.setKeepAlive(Number(idle) * (minutes ? 60 : 1) * second || undefined));
   const known = (): Record<string, string> => JSON.parse(files.readFile(accounts)) as Record<string, string>;
   let listens = false;
   /** Each connection is served by a process of its own. */

@@ -1,6 +1,7 @@
 import {
   Channel,
   run,
+  second,
   sleep,
   wait,
   type Cancel,
@@ -11,12 +12,16 @@ import {
   type Source,
 } from '../sim/index.ts';
 import type { HttpHandler, HttpRequest, HttpResponse } from './http.ts';
-import { NetError, type Connection, type NetFault } from './types.ts';
+import { NetError, type Connection, type Flow, type NetFault } from './types.ts';
 
 /* Connections between two addresses, and HTTP over them. */
 
 /** Microseconds for which a sender retransmits without an answer before it gives up. */
 const SILENCE = 15_000_000;
+/** A sender retransmits what was not acknowledged after this long, then after twice that, and so on (Linux's TCP_RTO_MIN). */
+export const RETRANSMIT = 200_000;
+/** The default of `net.ipv4.tcp_keepalive_time`, in seconds. */
+const KEEPALIVE = 7200;
 
 /** The present state of one direction of a connection. */
 export interface Direction {
@@ -25,15 +30,20 @@ export interface Direction {
   readonly peer: string;
   /** The open ends in the sender's namespace, including this one while it has anything to send. */
   readonly ends: Set<End>;
+  /** The changed kernel parameters of the sender's namespace. */
+  readonly sysctls: ReadonlyMap<string, string>;
   reaches: () => boolean;
-  /** Whether so many bytes get through: a link may drop large packets, however often they are sent again. */
-  carries: (size: () => number) => boolean;
+  /** Called as a parcel leaves. Returns false if a load balancer has forgotten the connection. */
+  admits: (parcel: Parcel) => boolean;
+  /** Called when a parcel is due, and for each retransmission. Returns whether it arrives. */
+  transmit: (parcel: Parcel) => boolean;
   /** How long the next packet takes, retransmissions included. */
   latency: () => Micros;
 }
 
 /** Events of the network that affect one end of a connection. */
 export interface End {
+  readonly flow: Flow;
   /** A link may have been restored: sends the packets that were held back. */
   flush: () => void;
   /** The machine has lost its power: this end disappears without notifying the other. */
@@ -46,15 +56,7 @@ export interface End {
 }
 
 /** The properties that both ends of a connection share. */
-interface Shared extends Pick<Connection, 'path' | 'server'> {
-  /** It leads over a load balancer. */
-  readonly balanced: boolean;
-  /** When the last packet was sent. */
-  used: Micros;
-}
-
-/** Load balancers (IPVS) forget a connection after this long without a packet, and then reset what still comes. */
-const FORGOTTEN = 900_000_000;
+type Shared = Pick<Connection, 'path' | 'server'> & Pick<End, 'flow'>;
 
 /** Makes a connection; the first end sends over `forth`, the second over `back`. */
 export function connect(clock: Clock, shared: Shared, forth: Direction, back: Direction): [Connection, Connection] {
@@ -65,7 +67,7 @@ export function connect(clock: Clock, shared: Shared, forth: Direction, back: Di
   return [near, far];
 }
 
-type Packet = { message: unknown } | 'close';
+export type Parcel = { message: unknown } | 'close';
 
 /**
  * Packets are always sent. If a link is cut when they should arrive, they are held back until it is restored, so their
@@ -77,12 +79,12 @@ class Endpoint implements Connection, End {
   readonly peerAddress: string;
   readonly path: readonly string[];
   readonly server: string;
+  readonly flow: Flow;
   keepAlive: Micros = Infinity;
   peer!: Endpoint;
   #open = true;
   readonly #clock: Clock;
   readonly #direction: Direction;
-  readonly #shared: Shared;
   #inbox: unknown[] = [];
   #listener: ((message: unknown) => void) | undefined;
   #closer: ((fault: NetFault | undefined) => void) | undefined;
@@ -92,14 +94,14 @@ class Endpoint implements Connection, End {
   #dropped = false;
   /** The end's namespace has been removed, but its last packets still arrive. */
   #detached = false;
-  #held: Packet[] = [];
+  #held: Parcel[] = [];
   #lastArrival: Micros = 0;
   #giveUp: Cancel | undefined;
 
   constructor(clock: Clock, shared: Shared, direction: Direction) {
     const { path, server } = shared;
     this.#clock = clock;
-    this.#shared = shared;
+    this.flow = shared.flow;
     this.#direction = direction;
     this.localAddress = direction.address;
     this.peerAddress = direction.peer;
@@ -110,6 +112,10 @@ class Endpoint implements Connection, End {
 
   get open(): boolean {
     return this.#open;
+  }
+
+  setKeepAlive(idle?: Micros): void {
+    this.keepAlive = idle ?? Number(this.#direction.sysctls.get('net.ipv4.tcp_keepalive_time') ?? KEEPALIVE) * second;
   }
 
   send(message: unknown): void {
@@ -139,7 +145,7 @@ class Endpoint implements Connection, End {
   }
 
   flush(): void {
-    while (this.#held.length > 0 && this.#passes(this.#held[0]!)) this.#deliver(this.#held.shift()!);
+    while (this.#held.length > 0 && this.#direction.transmit(this.#held[0]!)) this.#deliver(this.#held.shift()!);
     if (this.#held.length > 0) return;
     this.#giveUp?.();
     this.#giveUp = undefined;
@@ -157,36 +163,35 @@ class Endpoint implements Connection, End {
     this.#direction.ends.delete(this);
   }
 
-  #post(packet: Packet): void {
+  #post(packet: Parcel): void {
     const travel = this.#direction.latency();
-    if (this.#isForgotten()) {
+    if (!this.#direction.admits(packet)) {
       this.#clock.after(travel, () => this.#lose('connection reset by peer'));
       return;
     }
-    this.#shared.used = this.#clock.now;
     this.#lastArrival = Math.max(this.#clock.now + travel, this.#lastArrival);
     // The packet would be retransmitted so often that the sender gives up before it arrives.
     if (travel > SILENCE) this.#giveUp ??= this.#clock.after(SILENCE, () => this.#lose('connection timed out'));
     this.#clock.at(this.#lastArrival, () => {
       if (this.#dropped) return;
-      if (this.#detached || (this.#held.length === 0 && this.#passes(packet))) this.#deliver(packet);
+      if (this.#detached || (this.#held.length === 0 && this.#direction.transmit(packet))) this.#deliver(packet);
       else {
-        this.#held.push(packet);
+        if (this.#held.push(packet) === 1) this.#retransmit(packet, RETRANSMIT);
         this.#giveUp ??= this.#clock.after(SILENCE, () => this.#lose('connection timed out'));
       }
     });
   }
 
-  #passes(packet: Packet): boolean {
-    return this.#direction.reaches() && this.#direction.carries(() => JSON.stringify(packet).length);
+  #retransmit(packet: Parcel, pause: Micros): void {
+    if (pause > SILENCE / 2) return;
+    this.#clock.after(pause, () => {
+      if (this.#held[0] !== packet) return;
+      this.flush();
+      this.#retransmit(packet, 2 * pause);
+    });
   }
 
-  #isForgotten(): boolean {
-    const { balanced, used } = this.#shared;
-    return balanced && this.#clock.now - used > FORGOTTEN && Math.min(this.keepAlive, this.peer.keepAlive) > FORGOTTEN;
-  }
-
-  #deliver(packet: Packet): void {
+  #deliver(packet: Parcel): void {
     const { peer } = this;
     if (packet === 'close') {
       this.#direction.ends.delete(this);

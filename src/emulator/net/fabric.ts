@@ -1,11 +1,11 @@
 import { Chance, Signal, type Clock, type Micros } from '../sim/index.ts';
-import { serveHttp } from './connection.ts';
+import { RETRANSMIT, serveHttp } from './connection.ts';
 import { Gossip } from './gossip.ts';
 import { Namespace } from './namespace.ts';
 import type { HttpHandler } from './http.ts';
 import { noPage, OUTSIDE } from './outside.ts';
 import { ContainerNetwork } from './segment.ts';
-import type { Exchange, Lane, Link, Netns, Segment } from './types.ts';
+import type { Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
 
 /** Microseconds in one direction: between two hosts, within one, and to the Internet. */
 const LATENCY = { between: 300, loopback: 20, outside: 6_000 };
@@ -18,8 +18,9 @@ function usualLatency({ from, to }: Pick<Lane, 'from' | 'to'>): Micros {
 /** Of Ethernet, which the machines expect. */
 const usualMtu = 1500;
 
-/** A sender retransmits what was not acknowledged after this long, then after twice that, and so on (Linux's TCP_RTO_MIN). */
-const RETRANSMIT = 200_000;
+/** How many flows are remembered besides the open ones. */
+const RECENT_FLOWS = 256;
+
 /** The most retransmissions of one packet: after these, the connection has been given up. */
 const RETRIES = 10;
 
@@ -39,6 +40,8 @@ export class Fabric {
   pages: HttpHandler = function* () {
     return noPage;
   };
+  revision = 0;
+  readonly #recent: Flow[] = [];
   #machines = new Map<string, Namespace>();
   #guests: Namespace[] = [];
   #outside: Netns | undefined;
@@ -89,8 +92,12 @@ export class Fabric {
   /** A container network, created on first use. */
   segment(id: string): Segment {
     let segment = this.#segments.get(id);
-    if (!segment) this.#segments.set(id, (segment = new ContainerNetwork(this.gossip)));
+    if (!segment) this.#segments.set(id, (segment = new ContainerNetwork(this.gossip, this.changed)));
     return segment;
+  }
+
+  get segments(): Iterable<Segment> {
+    return this.#segments.values();
   }
 
   get machines(): Iterable<Namespace> {
@@ -135,6 +142,7 @@ export class Fabric {
 
   /** Changes directions of links; a latency of 0 restores the usual one. */
   impair(lanes: readonly Lane[], { latency, mtu, ...change }: Partial<Link>): void {
+    this.gossip.catchUp();
     for (const lane of lanes) {
       Object.assign(lane, change);
       if (mtu === usualMtu) delete lane.mtu;
@@ -159,20 +167,27 @@ export class Fabric {
   }
 
   /** The time that a packet takes in one direction, including the retransmissions on a lossy link. */
-  travel(from: string, to: string): Micros {
-    const { latency, loss } = this.lane(from, to);
+  travel(lane: Lane): Micros {
     let wait = 0;
-    for (let n = 0; n < RETRIES && this.#loses(from, to, loss); n++) wait += RETRANSMIT * 2 ** n;
-    return latency + wait;
+    for (let n = 0; n < RETRIES && this.loses(lane); n++) wait += RETRANSMIT * 2 ** n;
+    return lane.latency + wait;
   }
 
   /** Whether a packet without retransmission is lost. */
-  loses(from: string, to: string): boolean {
-    return this.#loses(from, to, this.lane(from, to).loss);
+  loses({ from, to, loss }: Lane): boolean {
+    return loss > 0 && this.#chance.fraction('loss', `${from} ${to}`) < loss;
   }
 
-  #loses(from: string, to: string, loss: number): boolean {
-    return loss > 0 && this.#chance.fraction('loss', `${from} ${to}`) < loss;
+  track(flow: Flow): void {
+    if (this.#recent.push(flow) > RECENT_FLOWS) this.#recent.shift();
+  }
+
+  get flows(): readonly Flow[] {
+    return [...new Set([...this.#ends.map(({ flow }) => flow), ...this.#recent])];
+  }
+
+  get #ends(): Namespace['allEnds'] {
+    return [...this.#machines.values(), ...this.#guests].flatMap(({ allEnds }) => allEnds);
   }
 
   /** The machine at an address. */
@@ -195,8 +210,8 @@ export class Fabric {
 
   /** Sends packets that were held back, after a link or a machine has changed. */
   announceChange(): void {
-    for (const machine of [...this.#machines.values(), ...this.#guests])
-      for (const end of machine.allEnds) this.clock.soon(() => end.flush());
+    this.revision++;
+    for (const end of this.#ends) this.clock.soon(() => end.flush());
     this.changed.emit();
   }
 }

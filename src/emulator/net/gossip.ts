@@ -1,18 +1,25 @@
-import { second, Signal, type Cancel, type Clock } from '../sim/index.ts';
-import { verdictBetween } from './filter.ts';
-import type { Netns } from './types.ts';
+import { second, Signal, type Cancel, type Clock, type Micros } from '../sim/index.ts';
+import { single, Trip } from './trip.ts';
+import type { Lane, Netns, Segment } from './types.ts';
 
-/** What gossip depends on: the machines, and the links that are cut between them. */
+/** What gossip depends on: the machines, and the links between them. */
 interface Network {
   readonly clock: Clock;
   readonly changed: Signal<void>;
-  readonly machines: Iterable<Pick<Netns, 'name' | 'address' | 'powered' | 'filter'>>;
-  readonly cuts: readonly (readonly [string, string])[];
+  readonly machines: Iterable<Netns>;
+  readonly segments: Iterable<Segment>;
+  lane: (from: string, to: string) => Lane;
 }
 
 /** Nodes ask each other over UDP, and over TCP where that gets no answer. */
 const GOSSIP_PORT = 7946;
 const protocols = ['udp', 'tcp'] as const;
+/** Each node probes one other node per second. The bytes of a probe and of its answer are from a recording. */
+const [PROBE, ANSWER] = [110, 47];
+/** The source port of probes over TCP. */
+const CLIENT_PORT = 49_152;
+/** The nodes' timers aren't in step. */
+const STAGGER = 381_967;
 
 /**
  * The time between a node's silence and the moment when others count it as failed: memberlist's probe and, in a small
@@ -31,8 +38,10 @@ export class Gossip {
   readonly #network: Network;
   /** Pairs of machines that cannot reach each other: suspected (the value cancels the timer), or failed. */
   readonly #lost = new Map<string, Cancel | 'failed'>();
+  #countedUntil: Micros;
 
   constructor(network: Network) {
+    this.#countedUntil = network.clock.steady;
     this.#network = network;
     network.changed.subscribe(() => this.#update());
   }
@@ -40,6 +49,48 @@ export class Gossip {
   /** Whether a machine still has another one's entries, by their names. */
   knows(machine: string, other: string): boolean {
     return this.#lost.size === 0 || this.#lost.get(`${machine} ${other}`) !== 'failed';
+  }
+
+  /** Sends the probes that were due since the last call. They only matter to counters and captures, so no timer runs. */
+  catchUp(): void {
+    const { clock, machines, segments } = this.#network;
+    const since = this.#countedUntil;
+    this.#countedUntil = clock.steady;
+    if (since === clock.steady) return;
+    const nodes = [...machines].filter(({ listeningUdp }) => listeningUdp.has(GOSSIP_PORT));
+    const overlays = [...segments];
+    for (const [n, node] of nodes.entries()) {
+      const peers = nodes.filter(
+        (other) =>
+          other !== node && overlays.some(({ balancers }) => balancers.has(node.name) && balancers.has(other.name)),
+      );
+      const round = peers.length * second;
+      for (const [turn, peer] of peers.entries()) {
+        const offset = turn * second + (n + 1) * STAGGER;
+        const count = Math.floor((clock.steady + offset) / round) - Math.floor((since + offset) / round);
+        if (count > 0) this.#probe(node, peer, count, clock.now - ((clock.steady + offset) % round));
+      }
+    }
+  }
+
+  #probe(node: Netns, peer: Netns, packets: number, start: Micros): void {
+    let at = start;
+    const arrives = (trip: Trip, flags: string, size: number): boolean => {
+      trip.send({ ...single(flags, size * packets), packets, segment: size }, at);
+      at += trip.delay;
+      return trip.verdict === 'allow';
+    };
+    if (arrives(this.#trip(node, peer, 'udp'), '', PROBE) && arrives(this.#trip(peer, node, 'udp', 'back'), '', ANSWER))
+      return;
+    if (arrives(this.#trip(node, peer, 'tcp'), 'S', 0)) arrives(this.#trip(peer, node, 'tcp', 'back'), 'S.', 0);
+  }
+
+  #trip(from: Netns, to: Netns, protocol: 'udp' | 'tcp', kind: 'first' | 'back' = 'first'): Trip {
+    const client = protocol === 'udp' ? GOSSIP_PORT : CLIENT_PORT;
+    const [sourcePort, port] = kind === 'first' ? [client, GOSSIP_PORT] : [GOSSIP_PORT, client];
+    const { latency, cut } = this.#network.lane(from.name, to.name);
+    const header = { source: from.address, sourcePort, address: to.address, port };
+    return new Trip(protocol, kind, from, header).toMachine(to, latency, !cut);
   }
 
   #update(): void {
@@ -71,16 +122,15 @@ export class Gossip {
   #groups(): Map<string, number> {
     const group = new Map<string, number>();
     const machines = [...this.#network.machines];
-    const admits = (from: (typeof machines)[number], to: (typeof machines)[number]): boolean =>
-      protocols.some((protocol) => verdictBetween(from, to, protocol, GOSSIP_PORT) === 'allow');
-    const cut = new Set(this.#network.cuts.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
+    const admits = (from: Netns, to: Netns): boolean =>
+      protocols.some((protocol) => this.#trip(from, to, protocol).verdict === 'allow');
     for (const [n, first] of machines.entries()) {
       if (group.has(first.name)) continue;
       const reached = [first];
       group.set(first.name, n);
       for (const one of reached)
         for (const other of machines) {
-          if (group.has(other.name) || !one.powered || !other.powered || cut.has(`${one.name} ${other.name}`)) continue;
+          if (group.has(other.name) || !one.powered || !other.powered) continue;
           if (!admits(one, other) || !admits(other, one)) continue;
           group.set(other.name, n);
           reached.push(other);

@@ -6,3 +6,16 @@ export { NO_NEIGHBOUR } from './namespace.ts';
 export { isOutside, noPage, outsideAddress } from './outside.ts';
 export { HELLO, withTls, type Certified } from './tls.ts';
 export { RoundRobin } from './round-robin.ts';
+export { addressNumber, inNetwork, macFrom } from './address.ts';
+export {
+  builtInChains,
+  newChain,
+  newTable,
+  type Chain,
+  type Netfilter,
+  type Table,
+  type TableName,
+} from './netfilter.ts';
+export { payloadOf } from './payload.ts';
+export { Rule, type Condition, type Counter, type Header } from './rule.ts';
+export { headerSizes, overheadOf, reversed } from './trip.ts';

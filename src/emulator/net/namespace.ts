@@ -1,26 +1,32 @@
-import { Signal, sleep, type Cancel, type Clock, type Co, type Micros } from '../sim/index.ts';
+import { Signal, type Cancel, type Clock, type Co } from '../sim/index.ts';
+import { inNetwork, macFrom } from './address.ts';
 import type { End } from './connection.ts';
+import { Conversation } from './flow.ts';
+import { Netfilter } from './netfilter.ts';
 import { isOutside } from './outside.ts';
-import { Path, type Lanes, type PathNode } from './path.ts';
+import type { Lanes, PathNode } from './path.ts';
 import {
-  NetError,
   PortTaken,
+  type Card,
   type Connection,
+  type Device,
+  type DeviceSettings,
   type DialOptions,
+  type Echo,
   type Exchange,
-  type Filter,
+  type Flow,
+  type LoadBalancer,
   type Netns,
   type Route,
   type Segment,
+  type Sighting,
   type Step,
 } from './types.ts';
 
-/** The time for which a dial retries, and its first pause (doubled each time, as between SYNs). */
-const DIAL = { patience: 20_000_000, pause: 1_000_000 };
 /** The result for an unused address in the machine's own network: ARP gives up after this time. */
 export const NO_NEIGHBOUR: Step = { fault: 'no route to host', after: 3_000_000 };
-/** A packet's initial time to live. */
-const TTL = 64;
+/** The source ports of clients (`net.ipv4.ip_local_port_range`). */
+const EPHEMERAL = { first: 32_768, count: 28_232 };
 
 /**
  * A listener on this port gets the connections to all ports without a listener. It is for servers with unknown ports.
@@ -33,6 +39,10 @@ type Forward = (source: string, address: string) => Step;
 /** The network around a namespace. */
 interface Network extends Lanes {
   readonly clock: Clock;
+  revision: number;
+  readonly gossip: { catchUp: () => void };
+  readonly flows: readonly Flow[];
+  track: (flow: Flow) => void;
   readonly exchanged: Signal<Exchange>;
   /** The machine at an address. */
   at: (address: string) => Netns | undefined;
@@ -55,13 +65,24 @@ export class Namespace implements PathNode {
   readonly fabric: Network;
   readonly closing = new Signal<void>();
   closed = false;
+  key: string | undefined;
+  balancer: LoadBalancer | undefined;
+  readonly balancerTimeouts: Netns['balancerTimeouts'] = [900, 120, 300];
+  taps: Netns['taps'] = [];
+  readonly root: Namespace;
+  readonly inner = new Set<Namespace>();
+  readonly card: Card;
+  readonly netfilter = new Netfilter(() => this.fabric.revision++);
+  readonly sysctls = new Map<string, string>();
+  readonly devices = new Map<string, Device>();
+  readonly owners = new Map<number, number | undefined>();
   readonly #listeners = new Map<number, Accept>();
   readonly #forwards = new Map<number, Forward>();
   /** For a container: the namespace of its machine. */
   readonly #outer: Namespace | undefined;
-  readonly #inner = new Set<Namespace>();
   #powered = true;
-  #filter: Filter | undefined;
+  #lastIndex = 1;
+  #lastPort = 0;
 
   constructor(fabric: Network, name: string, address: string, outer?: Namespace) {
     this.fabric = fabric;
@@ -70,6 +91,20 @@ export class Namespace implements PathNode {
     this.address = address;
     this.#outer = outer;
     this.route = outer ? () => ({ fault: 'network is unreachable', after: 0 }) : (to, port) => this.#physical(to, port);
+    this.root = outer ?? this;
+    this.card = outer?.card ?? { driver: 'virtio_net', disabled: new Set() };
+    for (const letter of name) this.#lastPort = (this.#lastPort * 31 + 2 * letter.charCodeAt(0)) % EPHEMERAL.count;
+    this.addDevice({ name: 'lo', kind: 'loopback', address: '127.0.0.1/8', mac: '00:00:00:00:00:00', mtu: 65_536 });
+    if (outer) return;
+    const gateway = address.replace(/\d+$/, '1');
+    this.addDevice({
+      name: 'eth0',
+      kind: 'ether',
+      address: `${address}/24`,
+      mac: macFrom('52:54', address),
+      mtu: 1500,
+      gateway,
+    });
   }
 
   get clock(): Clock {
@@ -86,32 +121,107 @@ export class Namespace implements PathNode {
 
   set powered(on: boolean) {
     if (on === this.#powered) return;
+    this.fabric.gossip.catchUp();
     this.#powered = on;
-    if (!on) this.#dropAll();
+    if (on) this.#boot();
+    else this.#dropAll();
     this.fabric.announceChange();
   }
 
-  get filter(): Filter | undefined {
-    return this.#outer?.filter ?? this.#filter;
+  /** What ethtool and ip have changed doesn't survive a reboot. */
+  #boot(): void {
+    this.card.disabled.clear();
+    for (const device of this.devices.values()) {
+      if (device.kind === 'ether') device.mtu = 1500;
+      for (const counter of [device.received, device.sent]) counter.packets = counter.bytes = 0;
+    }
   }
 
-  set filter(filter: Filter | undefined) {
-    this.#filter = filter;
+  addDevice({ name, kind, address = '', mac, mtu, gateway, master, tunnel }: DeviceSettings): Device {
+    const device: Device = {
+      name,
+      kind,
+      address,
+      mac,
+      mtu,
+      gateway,
+      master,
+      tunnel,
+      owner: this,
+      index: kind === 'loopback' || (kind === 'bridge' && this.#outer) ? this.devices.size + 1 : ++this.root.#lastIndex,
+      ip: address.split('/')[0]!,
+      reaches: inNetwork(address),
+      peer: undefined,
+      uplink: undefined,
+      received: { packets: 0, bytes: 0 },
+      sent: { packets: 0, bytes: 0 },
+    };
+    this.devices.set(name, device);
+    return device;
+  }
+
+  removeDevice(name: string): void {
+    const peer = this.devices.get(name)?.peer;
+    this.devices.delete(name);
+    peer?.owner.removeDevice(peer.name);
+  }
+
+  deviceTo(address: string): Device {
+    let found: Device | undefined;
+    for (const device of this.devices.values())
+      if (device.ip === '') continue;
+      else if (device.reaches(address)) return device;
+      else if (!found || device.gateway) found = device;
+    return found ?? this.root.deviceTo(address);
+  }
+
+  owns(address: string): boolean {
+    for (const { ip } of this.devices.values()) if (ip === address) return true;
+    return isLoopback(address);
+  }
+
+  nextPort(): number {
+    // Linux gives even ports to outgoing connections.
+    return EPHEMERAL.first + (this.#lastPort = (this.#lastPort + 14) % EPHEMERAL.count);
+  }
+
+  catchUp(): void {
+    this.fabric.gossip.catchUp();
+    this.balancer?.services();
+  }
+
+  announceChange(): void {
     this.fabric.announceChange();
+  }
+
+  capture(tap: (sighting: Sighting) => void): Cancel {
+    this.catchUp();
+    this.taps = [...this.taps, tap];
+    this.fabric.revision++;
+    return () => {
+      this.taps = this.taps.filter((other) => other !== tap);
+      this.fabric.revision++;
+    };
+  }
+
+  get flows(): readonly Flow[] {
+    return this.fabric.flows.filter(
+      ({ legs, isUnfiltered }) => !isUnfiltered && legs.some(({ from, to }) => from === this || to === this),
+    );
   }
 
   get listening(): readonly number[] {
-    return [...this.#listeners.keys(), ...this.#forwards.keys()].filter((port) => port !== ANY_PORT);
+    return [...this.owners.keys()].filter((port) => port !== ANY_PORT);
   }
 
   /** The ends of all connections on this machine. */
   get allEnds(): readonly End[] {
-    return [this, ...this.#inner].flatMap(({ ends }) => [...ends]);
+    return [this, ...this.inner].flatMap(({ ends }) => [...ends]);
   }
 
   namespace(name: string): Netns {
     const inner = new Namespace(this.fabric, name, this.address, this);
-    this.#inner.add(inner);
+    this.inner.add(inner);
     return inner;
   }
 
@@ -126,25 +236,30 @@ export class Namespace implements PathNode {
   close(): void {
     if (this.closed || !this.#outer) return;
     for (const end of [...this.ends]) end.detach();
-    this.#outer.#inner.delete(this);
+    this.#outer.inner.delete(this);
     this.closed = true;
+    this.fabric.revision++;
+    for (const { peer } of [...this.devices.values()]) peer?.owner.removeDevice(peer.name);
     this.#dropAll();
     this.closing.emit();
   }
 
-  listen(port: number, accept: Accept): Cancel {
-    return this.#claim(this.#listeners, port, (connection) => accept(connection));
+  listen(port: number, accept: Accept, owner?: number): Cancel {
+    return this.#claim(this.#listeners, port, (connection) => accept(connection), owner);
   }
 
   forward(port: number, next: Forward): Cancel {
     return this.#claim(this.#forwards, port, (source, address) => next(source, address));
   }
 
-  #claim<T>(table: Map<number, T>, port: number, entry: T): Cancel {
-    if (this.#listeners.has(port) || this.#forwards.has(port)) throw new PortTaken(port);
+  #claim<T>(table: Map<number, T>, port: number, entry: T, owner?: number): Cancel {
+    if (this.owners.has(port)) throw new PortTaken(port);
     table.set(port, entry);
+    this.owners.set(port, owner);
     return () => {
-      if (table.get(port) === entry) table.delete(port);
+      if (table.get(port) !== entry) return;
+      table.delete(port);
+      this.owners.delete(port);
     };
   }
 
@@ -161,29 +276,29 @@ export class Namespace implements PathNode {
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
 
-  *dial(address: string, port: number, { unfiltered = false, onPath }: DialOptions = {}): Co<Connection> {
-    const path = new Path(this, address, port, unfiltered ? undefined : { protocol: 'tcp', port });
-    onPath?.(path.names);
-    const deadline = this.clock.now + DIAL.patience;
-    for (let pause = DIAL.pause; ; pause *= 2) {
-      if (yield* path.walk()) return yield* path.connect();
-      yield* sleep(this.clock, Math.min(pause, deadline - this.clock.now));
-      if (this.clock.now >= deadline) throw new NetError('connection timed out', path.names);
+  *dial(address: string, port: number, { unfiltered = false, onPath, pid }: DialOptions = {}): Co<Connection> {
+    const flow = new Conversation(this, 'tcp', address, port, unfiltered);
+    onPath?.(flow.names);
+    if (!unfiltered) this.fabric.track(flow);
+    flow.pid = pid;
+    flow.isDialling = true;
+    try {
+      return yield* flow.dial();
+    } finally {
+      flow.isDialling = false;
     }
   }
 
-  *ping(address: string, size = 0): Co<{ time: Micros; ttl: number } | undefined> {
-    const path = new Path(this, address, 0, { protocol: 'icmp', port: 0 });
-    const start = this.clock.now;
-    if (!(yield* path.walk()) || !path.fits(size)) return undefined;
-    yield* sleep(this.clock, path.latency(-1));
-    return { time: this.clock.now - start, ttl: TTL - path.routers };
+  ping(address: string, echo: Echo = { size: 56, sequence: 1, id: 1 }): ReturnType<Netns['ping']> {
+    const flow = new Conversation(this, 'icmp', address, 0);
+    if (echo.sequence <= 1) this.fabric.track(flow);
+    return flow.ping(echo);
   }
 
-  *refusesUdp(address: string, port: number): Co<boolean> {
-    // Load balancers and translated ports do not carry datagrams here, as they do not carry pings.
-    const path = new Path(this, address, 0, { protocol: 'udp', port });
-    return (yield* path.walk()) ? !path.end.listeningUdp.has(port) : path.wasRejected;
+  refusesUdp(address: string, port: number): Co<boolean> {
+    const flow = new Conversation(this, 'udp', address, port);
+    this.fabric.track(flow);
+    return flow.isRefused();
   }
 
   /**
@@ -205,8 +320,10 @@ export class Namespace implements PathNode {
   #dropAll(): void {
     this.#listeners.clear();
     this.#forwards.clear();
+    this.owners.clear();
+    this.taps = [];
     this.listeningUdp.clear();
-    for (const inner of [...this.#inner]) inner.close();
+    for (const inner of [...this.inner]) inner.close();
     for (const end of [...this.ends]) end.drop();
     this.ends.clear();
   }

@@ -1,32 +1,30 @@
-import { sleep, wait, type Clock, type Co, type Micros } from '../sim/index.ts';
-import { connect, type Direction, type End } from './connection.ts';
-import { answerTo, CLIENT_PORT, verdictBetween } from './filter.ts';
+import { sleep, type Clock, type Co, type Micros } from '../sim/index.ts';
+import type { End } from './connection.ts';
+import type { Header, Protocol } from './rule.ts';
+import { overheadOf, reversed, Trip, tunnelOf } from './trip.ts';
 import {
   NetError,
+  type Burst,
   type Connection,
+  type Device,
   type Hop,
   type Lane,
+  type Leg,
   type Netns,
-  type Packet,
   type Step,
   type Verdict,
 } from './types.ts';
 
-/** Bytes that VXLAN adds to a packet, and what all headers add to a small message. */
-const [VXLAN_HEADERS, HEADERS] = [50, 100];
-/** UDP port of overlay networks. */
-const VXLAN_PORT = 4789;
-
-type Traffic = Pick<Packet, 'protocol' | 'port'>;
-
 /** The links between machines, by host names. */
 export interface Lanes {
+  /** Grows whenever packets might take another way than before. */
+  readonly revision: number;
   /** One direction of a link. */
   lane: (from: string, to: string) => Lane;
   /** How long a packet takes in one direction, with the retransmissions that a lossy link costs. */
-  travel: (from: string, to: string) => Micros;
+  travel: (lane: Lane) => Micros;
   /** Whether a packet that is never retransmitted gets lost. */
-  loses: (from: string, to: string) => boolean;
+  loses: (lane: Lane) => boolean;
 }
 
 /** The interface of a namespace that a path leads through. */
@@ -35,205 +33,260 @@ export interface PathNode extends Netns {
   readonly clock: Clock;
   /** The ends of its open connections. */
   readonly ends: Set<End>;
-  /** The first hop from this namespace: to itself, or according to the routing table. */
+  /** The next hop from this namespace: to itself, or according to the routing table. */
   leave: (address: string, port: number) => Step;
+  /** The source port for a new connection. */
+  nextPort: () => number;
   /** The listener on a port. */
   accepting: (port: number) => ((connection: Connection) => void) | undefined;
-  /** The forwarding of a port; undefined if packets for it stay in this namespace. */
+  /** The proxy on a port. */
   forwarding: (port: number) => ((source: string, address: string) => Step) | undefined;
 }
 
+/** Whether a packet gets lost on a leg, which it takes in the direction of this lane. */
+export type Loss = (leg: Leg, lane: Lane) => boolean;
+
+/** Translations can send a packet in circles, which its time to live ends. */
+export const TTL = 64;
+
+/** The interfaces at both ends of a hop. */
+function devicesOf(from: Netns, { to, address }: Hop): [out: Device, into: Device] {
+  if (from === to || (from === from.root && to === to.root)) {
+    const name = from === to ? 'lo' : 'eth0';
+    return [from.devices.get(name)!, to.devices.get(name)!];
+  }
+  const out = from.deviceTo(address);
+  return [out, (to === to.root ? out.peer?.master : undefined) ?? to.deviceTo(address)];
+}
+
 /**
- * The hops of a connection's packets from namespace to namespace. The backend of a translated port or a virtual address is
- * chosen once, for the first packet that gets there, and kept for all that follow (conntrack, IPVS).
+ * The legs of a connection's packets from namespace to namespace. Addresses are translated and backends are chosen once,
+ * for the first packet that gets there, and kept for all that follow (conntrack, IPVS).
  */
 export class Path {
   /** The names of machines and addresses on the way, in order. */
   readonly names: string[];
-  readonly #from: PathNode;
-  readonly #address: string;
+  readonly legs: Leg[] = [];
+  readonly protocol: Protocol;
+  readonly from: PathNode;
+  readonly address: string;
+  /** How many legs the first packet has completed. */
+  reached = 0;
+  /** The client's port, unless it takes the next free one. */
+  protected sourcePort: number | undefined;
   readonly #port: number;
-  readonly #traffic: Traffic | undefined;
-  readonly #hops: Hop[] = [];
-  #wasRejected = false;
+  readonly isUnfiltered: boolean;
+  #revision = -1;
+  #forth: Trip | undefined;
+  #back: Trip | undefined;
 
-  /** @param traffic what the path carries, for packet filters; undefined if they do not see it */
-  constructor(from: PathNode, address: string, port: number, traffic: Traffic | undefined) {
-    this.#traffic = traffic;
-    this.#from = from;
-    this.#address = address;
+  /** @param isUnfiltered the path stands for a Unix socket, so it passes no interface or firewall */
+  constructor(from: PathNode, protocol: Protocol, address: string, port: number, isUnfiltered = false) {
+    this.from = from;
+    this.protocol = protocol;
+    this.address = address;
     this.#port = port;
+    this.isUnfiltered = isUnfiltered;
     this.names = [from.machine];
   }
 
-  get routers(): number {
-    return this.#hops.filter(({ routed }) => routed).length;
+  /** The leg that ends at the server. Use it after a successful walk. */
+  get last(): Leg {
+    return this.legs.at(-1)!;
   }
 
-  /** The last namespace. Call this after a successful walk. */
-  get end(): Netns {
-    return (this.#hops.at(-1) as Hop).to;
-  }
-
-  /** Sends a first packet. Returns true if it arrived, and its answer came back. Throws NetError. */
-  *walk(): Co<boolean> {
-    const { clock } = this.#from;
-    for (let n = 0; ; n++) {
-      const step = this.#hops[n] ?? this.#next(n);
-      if (step === 'end') break;
-      if (!step) return false;
-      if ('fault' in step) {
-        yield* sleep(clock, step.after);
-        throw new NetError(step.fault, this.names);
+  /** Sends a first packet, and returns what became of it. Throws NetError if there is no route. */
+  *walk(packet: Burst, isLost: Loss): Co<Verdict> {
+    const { clock } = this.from;
+    const start = clock.now;
+    let trip: Trip | undefined;
+    try {
+      for (let n = 0; n < TTL; n++) {
+        const leg = this.legs[n] ?? this.#next(trip?.mark ?? 0);
+        if (leg === 'end') return 'allow';
+        if (!leg) break;
+        if ('fault' in leg) {
+          yield* sleep(clock, leg.after);
+          throw new NetError(leg.fault, this.names);
+        }
+        if (!leg.hop.isInstant) yield* sleep(clock, leg.lane.latency);
+        trip ??= new Trip(this.protocol, 'first', leg.from, leg.before);
+        this.#advance(trip, n, isLost);
+        if (trip.verdict !== 'allow') return trip.verdict;
+        this.reached = n + 1;
       }
-      if (!this.#hops[n]) this.#keep(step);
-      yield* sleep(clock, this.#lane(n).latency);
-      if (!this.#arrives(n)) return false;
+      return 'deny';
+    } finally {
+      trip?.send(packet, start);
     }
-    const verdict = this.#verdict(false, false);
-    if (verdict === 'allow') return this.#passes(true) && this.#hops.every((_, n) => this.#arrives(n, true));
-    this.#wasRejected = verdict !== 'deny';
-    if (verdict === 'deny' || this.#traffic?.protocol !== 'tcp') return false;
-    throw new NetError(verdict === 'reject' ? 'connection refused' : 'no route to host', this.names);
   }
 
-  /** Whether a filter has answered the last walk with an error. */
-  get wasRejected(): boolean {
-    return this.#wasRejected;
+  /** The way of the packets after the first, in one direction. It's reused until the network changes. */
+  trip(back: boolean): Trip {
+    const { revision } = this.from.fabric;
+    if (revision !== this.#revision) this.#forth = this.#back = undefined;
+    this.#revision = revision;
+    return back ? (this.#back ??= this.#follow(true)) : (this.#forth ??= this.#follow(false));
   }
 
-  /** Whether the filters let a packet of an open connection through. */
-  #passes(back: boolean): boolean {
-    return this.#verdict(back, true) === 'allow';
+  /** The way of a packet after the first, which may get lost on a faulty link. */
+  tripWith(back: boolean, isLost: Loss): Trip {
+    const isFaulty = ({ loss, mtu }: Lane): boolean => loss > 0 || mtu !== undefined;
+    return this.legs.some((leg) => isFaulty(back ? leg.backLane : leg.lane))
+      ? this.#follow(back, isLost)
+      : this.trip(back);
   }
 
-  /**
-   * The verdict of the packet filters at both ends. A machine filters only its own traffic, so an end in a container has
-   * none.
-   */
-  #verdict(back: boolean, established: boolean): Verdict {
-    const [from, last] = [this.#from, this.#hops.at(-1) as Hop];
-    if (!this.#traffic || (!from.filter && !last.to.filter)) return 'allow';
-    const { protocol, port: dialled } = this.#traffic;
-    const judge = (at: Netns, chain: Packet['chain'], hop: Hop, peer: Netns): Verdict => {
-      if (at.name !== at.machine || !at.filter) return 'allow';
-      const device = peer === at ? 'lo' : peer.machine === at.machine ? 'docker0' : 'eth0';
-      const ends = { source: hop.source, sourcePort: CLIENT_PORT, destination: hop.address, port: hop.port || dialled };
-      const packet = { chain, protocol, device, established, ...ends } as const;
-      return at.filter(back ? answerTo(packet) : packet);
-    };
-    // The sender's filter sees the destination after the machine has translated it.
-    const first = this.#hops.find(({ to }) => to !== from) ?? last;
-    const verdict = judge(from, 'OUTPUT', first, first.to);
-    return verdict === 'allow' ? judge(last.to, 'INPUT', last, from) : verdict;
+  #follow(back: boolean, isLost?: Loss): Trip {
+    const { legs, last, protocol } = this;
+    const trip = new Trip(protocol, back ? 'back' : 'forth', back ? last.to : this.from, last.after);
+    for (let n = 0; n < legs.length; n++)
+      if (back) this.#retreat(trip, legs.length - 1 - n, isLost);
+      else this.#advance(trip, n, isLost);
+    return trip;
   }
 
-  /** Whether a packet that may not be split gets through, after a walk that succeeded. */
-  fits(size: number): boolean {
-    return this.#hops.every(({ to }, n) => {
-      const { mtu = 1500 } = this.#lane(n);
-      return to.machine === this.#before(n).machine || size + (to.name === to.machine ? 0 : VXLAN_HEADERS) <= mtu;
-    });
-  }
-
-  /** Creates the connection. Call this after a successful walk. Throws NetError if the port has no listener. */
-  *connect(): Co<Connection> {
-    const { clock } = this.#from;
-    const last = this.#hops.at(-1) as Hop;
-    const end = last.to as PathNode;
-    const accept = end.accepting(last.port);
-    const back = this.latency(-1);
-    if (!accept) {
-      yield* sleep(clock, back);
-      const proxied = this.#hops.some((hop) => hop.proxied);
-      throw new NetError(proxied ? 'connection reset by peer' : 'connection refused', this.names);
+  /** Takes a packet over a leg. The first packet to get there determines the leg's translations. */
+  #advance(trip: Trip, n: number, isLost: Loss | undefined): void {
+    const leg = this.legs[n]!;
+    const { hop, out } = leg;
+    const isNew = trip.isFirst && n === this.legs.length - 1;
+    const arrives = this.#isOpen(leg, leg.lane) && !isLost?.(leg, leg.lane);
+    if (this.isUnfiltered) return arrives ? undefined : trip.drop();
+    if (leg.isDiverted && !trip.isFirst) return;
+    this.#enter(trip, n - 1, leg.before);
+    if (leg.sender === 'router') trip.forward(out);
+    else if (leg.sender !== 'diverted' || !trip.isFirst) {
+      trip.into = '';
+      if (leg.sender === 'socket') trip.original = leg.before;
+      trip.isBalanced = leg.sender === 'balancer';
+      if (trip.isBalanced) trip.hops++;
+      trip.hook('OUTPUT', out);
+      if (isNew) leg.isDiverted = trip.header.address !== leg.before.address || trip.header.port !== leg.before.port;
+      if (isNew) leg.after = trip.header;
+      if (leg.isDiverted) return;
     }
-    const balanced = this.#hops.some(({ via }) => via !== undefined);
-    const shared = { path: this.names, server: end.name, balanced, used: clock.now };
-    const [near, far] = connect(
-      clock,
-      shared,
-      this.#direction(false, (this.#hops[0] as Hop).source, this.#address),
-      this.#direction(true, last.address, last.source),
-    );
-    accept(far);
-    return yield* wait<Connection>((resume) => {
-      const cancel = clock.after(back, () => resume.value(near));
-      return () => {
-        cancel();
-        near.close();
-      };
-    });
+    if (hop.backend) trip.count(hop.backend.incoming);
+    trip.hook('POSTROUTING', out);
+    if (isNew) leg.wire = trip.header;
+    trip.header = trip.original = leg.wire;
+    trip.cross(out, leg.into, hop.isInstant ? 0 : leg.lane.latency, arrives);
+    if (isNew) leg.to.balancer?.services();
+    trip.hook('PREROUTING');
+    if (isNew) {
+      const { address } = (leg.after = trip.header);
+      leg.isDelivered = address === leg.wire.address ? !hop.isTransit : leg.to.owns(address);
+    }
+    this.#enter(trip, n, leg.after);
+    if (leg.isDelivered) trip.hook('INPUT');
   }
 
-  /** @param direction 1 towards the end, -1 back */
-  latency(direction: 1 | -1): Micros {
-    return this.#hops.reduce((sum, _, n) => sum + this.#lane(n, direction < 0).latency, 0);
+  /** Takes a reply back over a leg, undoing the leg's translations. */
+  #retreat(trip: Trip, n: number, isLost: Loss | undefined): void {
+    const leg = this.legs[n]!;
+    const { hop, out, into, wire } = leg;
+    // A reply only finds its way back to another machine, or to a load balancer, if that has put in its own address.
+    const needsOwn = leg.sender === 'balancer' || out.kind === 'ether';
+    const isRoutable = !needsOwn || wire.source === out.ip || (hop.to !== hop.to.root && leg.sender === 'socket');
+    const arrives = isRoutable && this.#isOpen(leg, leg.backLane) && !isLost?.(leg, leg.backLane);
+    if (this.isUnfiltered) return arrives ? undefined : trip.drop();
+    if (leg.isDiverted) return;
+    this.#enter(trip, n, reversed(leg.after));
+    if (leg.isDelivered && this.legs[n + 1]?.sender !== 'balancer') {
+      trip.into = '';
+      trip.hook('OUTPUT', into);
+    } else trip.forward(into);
+    trip.hook('POSTROUTING', into);
+    if (wire !== leg.after) trip.header = reversed(wire);
+    trip.cross(into, out, hop.isInstant ? 0 : leg.backLane.latency, arrives);
+    trip.hook('PREROUTING');
+    if (hop.backend) trip.count(hop.backend.outgoing);
+    if (leg.sender === 'router' || leg.sender === 'balancer') return;
+    this.#enter(trip, n - 1, reversed(leg.before));
+    if (leg.sender === 'socket') trip.original = leg.before;
+    trip.hook('INPUT');
   }
 
-  #next(n: number): Step | 'end' {
-    const last = this.#hops[n - 1];
-    if (!last) return this.#from.leave(this.#address, this.#port);
-    const forward = (last.to as PathNode).forwarding(last.port);
-    return forward ? forward(last.source, last.address) : 'end';
+  /** Gives a packet its header, and what connection tracking knows in the namespace at the end of a leg. */
+  #enter(trip: Trip, n: number, header: Header): void {
+    trip.header = header;
+    if (n < 0) return;
+    const { wire, after } = this.legs[n]!;
+    trip.original = wire;
+    trip.isTranslated = wire.address !== after.address || wire.port !== after.port;
   }
 
-  #keep(hop: Hop): void {
+  #isOpen({ from, to }: Leg, { cut }: Lane): boolean {
+    return from.powered && to.powered && !cut;
+  }
+
+  /** Routes the first packet one leg further. */
+  #next(mark: number): Leg | Exclude<Step, Hop> | 'end' {
+    if (this.legs.length === 0) return this.#keep(this.from, 'socket', this.from.leave(this.address, this.#port));
+    const { from, to, wire, after, isDiverted, isDelivered } = this.last;
+    const here = (isDiverted ? from : to) as PathNode;
+    const isTcp = this.protocol === 'tcp';
+    if (isDiverted || !isDelivered) {
+      const step = here.leave(after.address, after.port);
+      // A published port leads nowhere while its container starts or stops.
+      const proxy = step && 'fault' in step && isTcp && wire !== after && here.forwarding(wire.port);
+      if (proxy) return this.#keep(here, 'socket', proxy(wire.source, wire.address));
+      return this.#keep(here, isDiverted ? 'diverted' : 'router', step, after);
+    }
+    if (!isTcp) return 'end';
+    if (mark !== 0 && here.balancer) return this.#keep(here, 'balancer', here.balancer.choose(mark, after), after);
+    const proxy = here.forwarding(after.port);
+    return proxy ? this.#keep(here, 'socket', proxy(after.source, after.address)) : 'end';
+  }
+
+  /** @param passed the header of a packet that is passed on, and so keeps its source */
+  #keep(from: PathNode, sender: Leg['sender'], hop: Step, passed?: Header): Leg | Exclude<Step, Hop> {
+    if (!hop || 'fault' in hop) return hop;
     const { names } = this;
-    const here = this.#before(this.#hops.length).machine;
-    this.#hops.push(hop);
+    const { to, address, port } = hop;
     if (hop.via !== undefined) names.push(hop.via);
-    if (hop.to.machine !== here) names.push(hop.to.machine);
-    if (hop.to.name !== hop.to.machine && hop.to !== this.#from) names.push(hop.address);
-  }
-
-  /** The namespace that the hop starts from. */
-  #before(n: number): PathNode {
-    // Reading an array at -1 is very slow in V8.
-    return n === 0 ? this.#from : ((this.#hops[n - 1] as Hop).to as PathNode);
-  }
-
-  #lane(n: number, back = false): Lane {
-    const here = this.#before(n).machine;
-    const there = (this.#hops[n] as Hop).to.machine;
-    return back ? this.#from.fabric.lane(there, here) : this.#from.fabric.lane(here, there);
-  }
-
-  #open(n: number, back: boolean): boolean {
-    const here = this.#before(n);
-    const there = (this.#hops[n] as Hop).to;
-    if (!here.powered || !there.powered || this.#lane(n, back).cut) return false;
-    // What goes to a container on another machine is wrapped into datagrams for that machine, and so are the answers.
-    if (here.machine === there.machine || there.name === there.machine) return true;
-    const [sender, receiver] = back ? [there, here] : [here, there];
-    return verdictBetween(sender, receiver, 'udp', VXLAN_PORT) === 'allow';
-  }
-
-  /** Machines learn what a link carries. What wraps the packets of containers does not, so large ones get lost (VXLAN). */
-  #carries(n: number, back: boolean, size: () => number): boolean {
-    const { mtu } = this.#lane(n, back);
-    const { to, packet = 1500 } = this.#hops[n] as Hop;
-    return mtu === undefined || to.name === to.machine || Math.min(size() + HEADERS, packet) <= mtu;
-  }
-
-  #arrives(n: number, back = false): boolean {
-    const { from, to } = this.#lane(n, back);
-    return this.#open(n, back) && !this.#from.fabric.loses(from, to);
-  }
-
-  #direction(back: boolean, address: string, peer: string): Direction {
-    const { fabric } = this.#from;
-    return {
+    if (to.machine !== from.machine) names.push(to.machine);
+    if (to !== to.root && to !== this.from && !to.balancer) names.push(address);
+    const header = {
+      source: (passed ?? hop).source,
+      sourcePort: passed?.sourcePort ?? this.sourcePort ?? from.nextPort(),
       address,
-      peer,
-      ends: (back ? ((this.#hops.at(-1) as Hop).to as PathNode) : this.#from).ends,
-      reaches: () => this.#hops.every((_, n) => this.#open(n, back)) && this.#passes(back),
-      carries: (size) => this.#hops.every((_, n) => this.#carries(n, back, size)),
-      latency: () =>
-        this.#hops.reduce((sum, _, n) => {
-          const { from, to } = this.#lane(n, back);
-          return sum + fabric.travel(from, to);
-        }, 0),
+      port,
     };
+    const [out, into] = devicesOf(from, hop);
+    const leg: Leg = {
+      from,
+      to,
+      hop,
+      sender,
+      out,
+      into,
+      lane: from.fabric.lane(from.machine, to.machine),
+      backLane: from.fabric.lane(to.machine, from.machine),
+      before: header,
+      wire: header,
+      after: header,
+      isDiverted: false,
+      isDelivered: true,
+    };
+    this.legs.push(leg);
+    return leg;
   }
+
+  /** How long a reply takes if nothing is lost. */
+  get backLatency(): Micros {
+    return this.legs.reduce((sum, { hop, backLane }) => sum + (hop.isInstant ? 0 : backLane.latency), 0);
+  }
+
+  /** The smallest MTU of the interfaces on the way. */
+  get mtu(): number {
+    return this.legs.reduce((least, { out, into }) => Math.min(least, out.mtu, into.mtu), Infinity);
+  }
+}
+
+/** Whether a link silently drops a packet of this size. A machine fragments what exceeds the MTU of its own card. */
+export function isTooLarge(leg: Leg, lane: Lane, size: number): boolean {
+  if (lane.mtu === undefined) return false;
+  const sender = lane === leg.lane ? leg.from : leg.to;
+  return Math.min(size + overheadOf(tunnelOf(leg)), sender.root.devices.get('eth0')!.mtu) > lane.mtu;
 }

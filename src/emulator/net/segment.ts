@@ -1,6 +1,6 @@
 import { Signal } from '../sim/index.ts';
 import type { Gossip } from './gossip.ts';
-import type { Balanced, Peer, Segment, Station } from './types.ts';
+import type { Balanced, Device, Peer, Segment, Station } from './types.ts';
 
 /**
  * One container network, a bridge on one machine or an overlay over several, with each machine's knowledge of the
@@ -9,6 +9,7 @@ import type { Balanced, Peer, Segment, Station } from './types.ts';
  */
 export class ContainerNetwork implements Segment {
   readonly changed = new Signal<Station | undefined>();
+  readonly balancers = new Map<string, Device>();
   readonly #gossip: Gossip;
   readonly #stations = new Map<string, Station>();
   readonly #peers = new Map<string, Peer>();
@@ -16,9 +17,13 @@ export class ContainerNetwork implements Segment {
    * By machine and service: the virtual address that the machine's load balancer was created with. It is kept while the
    * service has stations, even if later ones have another or none (models libnetwork/service_common.go).
    */
-  readonly #balancers = new Map<string, Map<string, string | undefined>>();
+  readonly #vips = new Map<string, Map<string, string | undefined>>();
 
-  constructor(gossip: Gossip) {
+  revision = 0;
+
+  /** @param fabric emits when a machine is switched on or off, among other things */
+  constructor(gossip: Gossip, fabric: Signal<void>) {
+    for (const signal of [this.changed, fabric]) signal.subscribe(() => this.revision++);
     this.#gossip = gossip;
     gossip.changed.subscribe(() => this.changed.emit(undefined));
   }
@@ -27,12 +32,12 @@ export class ContainerNetwork implements Segment {
     this.#peers.set(peer.machine, peer);
     const vips = new Map<string, string | undefined>();
     for (const station of this.#stations.values()) balance(vips, station);
-    this.#balancers.set(peer.machine, vips);
+    this.#vips.set(peer.machine, vips);
   }
 
   resign(machine: string): void {
     this.#peers.delete(machine);
-    this.#balancers.delete(machine);
+    this.#vips.delete(machine);
   }
 
   peers(machine: string): Peer[] {
@@ -42,7 +47,7 @@ export class ContainerNetwork implements Segment {
   join(station: Station): void {
     const before = this.#stations.get(station.address);
     this.#stations.set(station.address, station);
-    for (const vips of this.#balancers.values()) balance(vips, station);
+    for (const vips of this.#vips.values()) balance(vips, station);
     this.#unbalance(before);
     station.plug.closing.subscribe(() => this.leave(station));
     this.changed.emit(station);
@@ -64,8 +69,13 @@ export class ContainerNetwork implements Segment {
     return [...this.#stations.values()].filter((station) => this.#sees(machine, station));
   }
 
-  behind(machine: string, vip: string): Station[] {
-    return this.seen(machine).filter(({ service }) => service && this.#vipOf(machine, service) === vip);
+  virtual(machine: string): Map<string, Station[]> {
+    const found = new Map<string, Station[]>();
+    for (const station of this.seen(machine)) {
+      const vip = station.service && this.#vipOf(machine, station.service);
+      if (vip && !found.get(vip)?.push(station)) found.set(vip, [station]);
+    }
+    return found;
   }
 
   resolve(machine: string, name: string): string[] {
@@ -87,7 +97,7 @@ export class ContainerNetwork implements Segment {
   }
 
   #vipOf(machine: string, { id, vip }: Balanced): string | undefined {
-    const vips = this.#balancers.get(machine);
+    const vips = this.#vips.get(machine);
     return vips?.has(id) ? vips.get(id) : vip;
   }
 
@@ -95,7 +105,7 @@ export class ContainerNetwork implements Segment {
   #unbalance(gone: Station | undefined): void {
     const id = gone?.service?.id;
     if (id === undefined || [...this.#stations.values()].some(({ service }) => service?.id === id)) return;
-    for (const vips of this.#balancers.values()) vips.delete(id);
+    for (const vips of this.#vips.values()) vips.delete(id);
   }
 
   #sees(machine: string, { plug }: Station): boolean {

@@ -1,4 +1,6 @@
 import type { Cancel, Co, Micros, Signal } from '../sim/index.ts';
+import type { Netfilter } from './netfilter.ts';
+import type { Counter, Header, Protocol } from './rule.ts';
 
 /** Why a connection could not be made, or has ended, in the words that programs print. */
 export type NetFault =
@@ -40,8 +42,10 @@ export interface Connection {
   readonly localAddress: string;
   readonly peerAddress: string;
   readonly open: boolean;
-  /** After how long without a packet this end asks whether the other is there (TCP's keepalive). Never, unless set. */
-  keepAlive: Micros;
+  /** After how long without a packet this end sends a TCP keepalive probe. Infinite unless keepalive is on. */
+  readonly keepAlive: Micros;
+  /** Turns TCP keepalive on. Without an idle time of its own, the socket uses `net.ipv4.tcp_keepalive_time`. */
+  setKeepAlive: (idle?: Micros) => void;
   /** The machines and addresses on the way, from the end that dialled to the one that accepted. */
   readonly path: readonly string[];
   /** The namespace that accepted: a host's name, or a container's ID. */
@@ -60,19 +64,23 @@ export interface Connection {
   close: () => void;
 }
 
-/** A packet's next hop, with its addresses after translation. */
+/** A packet's next hop. */
 export interface Hop {
   /** The namespace that receives the packet. */
   readonly to: Netns;
   /** Destination. */
   readonly address: string;
   readonly port: number;
-  /** Source address. */
+  /** The source address of packets that start here. */
   readonly source: string;
   /** The address of the load balancer that chose the destination. */
   readonly via?: string;
-  /** Bytes of the largest packet that carries it to another machine, where that is not 1,500. */
-  readonly packet?: number;
+  /** That load balancer's counters for the destination. */
+  readonly backend?: BackendUsage;
+  /** The receiver is only a gateway to the destination. */
+  readonly isTransit?: boolean;
+  /** The hop takes no time of its own, because the kernel passes the packet straight on. */
+  readonly isInstant?: boolean;
   /** The packet went through a router, which lowers its TTL. */
   readonly routed?: boolean;
   /** The packet went through a proxy, which accepts before it connects: a refusal behind it becomes a reset. */
@@ -94,7 +102,7 @@ export interface Plug {
   /** While this is false, nothing is sent or received (peers see silence, not refusals). */
   powered: boolean;
   /** Accepts connections on a port of this machine's address. Throws NetError when the port is taken. */
-  listen: (port: number, accept: (connection: Connection) => void) => Cancel;
+  listen: (port: number, accept: (connection: Connection) => void, pid?: number) => Cancel;
   /**
    * Connects; throws NetError (refused at once by a live host, timed out after 20 s by silence). 127.0.0.1 and
    * localhost are this namespace.
@@ -105,28 +113,171 @@ export interface Plug {
 export interface DialOptions {
   /** The connection stands for a Unix socket, which no packet filter sees. */
   readonly unfiltered?: boolean;
+  /** The host's PID of the process that connects. */
+  readonly pid?: number;
   /** Gets the list that becomes `Connection.path`, and grows as packets travel. It's for callers that may give up early. */
   readonly onPath?: (path: readonly string[]) => void;
 }
 
-/** A packet that a machine itself sends (`OUTPUT`) or receives (`INPUT`), as its filter sees it. */
-export interface Packet {
-  readonly chain: 'INPUT' | 'OUTPUT';
-  readonly protocol: 'tcp' | 'udp' | 'icmp';
-  readonly source: string;
-  readonly sourcePort: number;
-  readonly destination: string;
-  readonly port: number;
-  /** `docker0` stands for the bridge of any container on the machine. */
-  readonly device: 'lo' | 'eth0' | 'docker0';
-  /** It answers another packet, or belongs to an open connection. */
-  readonly established: boolean;
+/** The settings of a VXLAN interface. */
+export interface Tunnel {
+  readonly vni: number;
+  readonly isEncrypted: boolean;
+  /** The interfaces on other machines that the kernel has been told about. */
+  readonly remotes: () => readonly Device[];
+}
+
+export interface DeviceSettings {
+  readonly name: string;
+  readonly kind: 'loopback' | 'ether' | 'bridge' | 'veth' | 'vxlan';
+  /** With its prefix length. A bridge's ports have none. */
+  readonly address?: string;
+  readonly mac: string;
+  mtu: number;
+  /** The gateway of the default route, if that uses this interface. */
+  gateway?: string | undefined;
+  /** The bridge that it's a port of. */
+  readonly master?: Device | undefined;
+  readonly tunnel?: Tunnel | undefined;
+}
+
+/** A network interface. Its counters leave out the Ethernet headers. */
+export interface Device extends DeviceSettings {
+  readonly owner: Netns;
+  readonly index: number;
+  /** With and without the prefix length; empty if it has none. */
+  readonly address: string;
+  readonly ip: string;
+  /** Whether an address is in its subnet. */
+  readonly reaches: (address: string) => boolean;
+  /** The other end of a veth pair. */
+  peer: Device | undefined;
+  /** A bridge's VXLAN port. */
+  uplink: Device | undefined;
+  readonly received: Counter;
+  readonly sent: Counter;
+}
+
+/** A machine's network card. With checksum offload, vmxnet3 corrupts the VXLAN packets that it sends. */
+export interface Card {
+  driver: 'virtio_net' | 'vmxnet3';
+  /** The offloads that were turned off since the last boot, by their names in `ethtool -k`. */
+  readonly disabled: Set<string>;
+}
+
+export interface BackendUsage {
+  connections: number;
+  readonly incoming: Counter;
+  readonly outgoing: Counter;
+}
+
+export interface VirtualService {
+  /** The firewall mark that selects it. */
+  readonly mark: number;
+  readonly vip: string;
+  /** By address. */
+  readonly backends: ReadonlyMap<string, BackendUsage>;
+}
+
+/** The kernel's load balancer (IPVS) in a namespace. */
+export interface LoadBalancer {
+  /** Also brings the rules that mark their packets up to date. */
+  services: () => readonly VirtualService[];
+  /** Chooses the backend for a new connection. */
+  choose: (mark: number, header: Header) => Step;
+}
+
+/** A part of a connection's path, from one namespace to the next. */
+export interface Leg {
+  readonly from: Netns;
+  readonly to: Netns;
+  readonly out: Device;
+  readonly into: Device;
+  readonly hop: Hop;
+  readonly lane: Lane;
+  readonly backLane: Lane;
+  /** What sends the packets. `diverted` is the socket of the leg before. */
+  readonly sender: 'socket' | 'diverted' | 'router' | 'balancer';
+  /** The header before the sender translates the source, in between, and after the receiver translates the destination. */
+  readonly before: Header;
+  wire: Header;
+  after: Header;
+  /** The sender's own NAT rules changed the destination, so packets take the next leg instead. */
+  isDiverted: boolean;
+  /** The packets are for the receiver itself. */
+  isDelivered: boolean;
+}
+
+/** A connection, ping or datagram, as the kernels on its way track it. */
+export interface Flow {
+  readonly protocol: Protocol;
+  readonly legs: readonly Leg[];
+  /** It stands for a Unix socket. */
+  readonly isUnfiltered: boolean;
+  /** How many legs its first packet has completed. */
+  readonly reached: number;
+  /** `SYN_SENT` until there is a reply. */
+  readonly state: 'SYN_SENT' | 'ESTABLISHED' | 'TIME_WAIT' | 'CLOSE';
+  /** Whether the client is still waiting for that reply. */
+  readonly isDialling: boolean;
+  /** The host's PID of the client, if it's known. */
+  readonly pid: number | undefined;
+  /** The client's end and the server's, once it's established, and the index of the one that closed it. */
+  readonly ends: readonly Connection[];
+  readonly closer: number;
+  /** The lab's time of its last packet. */
+  readonly used: Micros;
+  /** The time left until its load balancer forgets it; negative once that has happened. */
+  readonly expiry: Micros;
+}
+
+/** Packets that are sent together. */
+export interface Burst {
+  /** TCP's flags in tcpdump's notation, or the kind of an ICMP echo. */
+  readonly flags: string;
+  readonly packets: number;
+  /** The bytes of data in all of them, and the most in one. */
+  readonly size: number;
+  readonly segment: number;
+  /** Counted from the start of the connection. */
+  readonly sequence: number;
+  readonly acknowledged: number;
+  readonly message: unknown;
+}
+
+export interface Frame {
+  readonly protocol: Protocol;
+  readonly header: Header;
+  /** The interfaces whose MAC addresses it has. */
+  readonly from: Device;
+  readonly to: Device;
+  /** The number of routers that it has passed. */
+  readonly hops: number;
+}
+
+/** Packets at an interface, as a capture sees them. */
+export interface Sighting extends Frame {
+  /** The lab's time, which can be a round trip earlier or later than the report. */
+  readonly at: Micros;
+  readonly device: Device;
+  /** `P`: it's passing through on its way to another interface. */
+  readonly direction: 'In' | 'Out' | 'P';
+  readonly burst: Burst;
+  /** The MTU of the interface where they started. */
+  readonly mtu: number;
+  /** The frame inside a tunnel's packet. */
+  readonly inner: (Frame & { readonly tunnel: Tunnel; readonly isCorrupt: boolean }) | undefined;
+}
+
+/** An ICMP echo request, with the bytes of its data. */
+export interface Echo {
+  readonly size: number;
+  readonly sequence: number;
+  readonly id: number;
 }
 
 /** `deny` drops a packet silently. After `reject` a client finds the port closed, after `prohibit` the host unreachable. */
 export type Verdict = 'allow' | 'deny' | 'reject' | 'prohibit';
-
-export type Filter = (packet: Packet) => Verdict;
 
 /** A network namespace: a machine's own, or that of a container on it. */
 export interface Netns extends Plug {
@@ -136,8 +287,37 @@ export interface Netns extends Plug {
   /** Whether its container has been removed, and listeners for that moment. */
   readonly closed: boolean;
   readonly closing: Signal<void>;
-  /** A machine's packet filter: it judges what the machine itself sends and receives. Setting it takes effect at once. */
-  filter: Filter | undefined;
+  /** The machine's own namespace, and the others on it. */
+  readonly root: Netns;
+  readonly inner: ReadonlySet<Netns>;
+  /** Its file name in /run/docker/netns. */
+  key: string | undefined;
+  readonly card: Card;
+  readonly netfilter: Netfilter;
+  balancer: LoadBalancer | undefined;
+  /** Seconds for which IPVS remembers an idle TCP connection, a half-closed one, and UDP. */
+  readonly balancerTimeouts: [number, number, number];
+  /** The kernel parameters that were changed in it. */
+  readonly sysctls: Map<string, string>;
+  readonly devices: ReadonlyMap<string, Device>;
+  addDevice: (settings: DeviceSettings) => Device;
+  /** Removes an interface, with the other end of its pair. */
+  removeDevice: (name: string) => void;
+  /** The interface through which packets to an address leave. */
+  deviceTo: (address: string) => Device;
+  /** Whether an address belongs to one of its interfaces. */
+  owns: (address: string) => boolean;
+  /** Brings counters and rules up to date. Tools call this before they read or change any. */
+  catchUp: () => void;
+  /** Applies changes of its rules, interfaces or parameters, to open connections too. */
+  announceChange: () => void;
+  /** Reports the packets at its interfaces. */
+  capture: (tap: (sighting: Sighting) => void) => Cancel;
+  readonly taps: readonly ((sighting: Sighting) => void)[];
+  /** The open and the most recent flows that pass through it. */
+  readonly flows: readonly Flow[];
+  /** By port: the host's PID of the process that listens, if it's known. */
+  readonly owners: ReadonlyMap<number, number | undefined>;
   /** Ports with a listener. */
   readonly listening: readonly number[];
   /** UDP ports with a listener. */
@@ -145,15 +325,15 @@ export interface Netns extends Plug {
   /** The routing table. That of a machine first contains the other machines; creating networks extends it. */
   route: Route;
   /**
-   * Forwards connections to a port. `next` is called once for each, with its source and the address dialled. Throws NetError
+   * Listens on a port as a proxy. `next` is called once for each, with its source and the address dialled. Throws NetError
    * when the port is taken.
    */
   forward: (port: number, next: (source: string, address: string) => Step) => Cancel;
   /**
    * One ICMP echo: its round-trip time (µs) and TTL; undefined, at once, when it was lost. Throws NetError for errors that
-   * the kernel finds itself. `size`: bytes of a packet that may not be split.
+   * the kernel finds itself.
    */
-  ping: (address: string, size?: number) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
+  ping: (address: string, echo?: Echo) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
   /**
    * Sends a datagram. Returns true if the answer says that the port has no listener. A port that accepts the datagram
    * is as silent as a cut link.
@@ -203,6 +383,10 @@ export interface Peer {
 export interface Segment {
   /** A station joined or left; undefined: machines lost or regained sight of others. */
   readonly changed: Signal<Station | undefined>;
+  /** Grows whenever an answer below might change. */
+  readonly revision: number;
+  /** The interfaces of the machines' load balancers, by machine. */
+  readonly balancers: Map<string, Device>;
   /** A machine begins to use the network. */
   enlist: (peer: Peer) => void;
   /** It uses it no longer. */
@@ -217,8 +401,8 @@ export interface Segment {
   at: (machine: string, address: string) => Station | undefined;
   /** All stations that a machine sees. */
   seen: (machine: string) => Station[];
-  /** The backends of a virtual address. */
-  behind: (machine: string, vip: string) => Station[];
+  /** The backends of each virtual address. */
+  virtual: (machine: string) => Map<string, Station[]>;
   /** The addresses of a name: a service or its alias, `tasks.NAME`, a single station. */
   resolve: (machine: string, name: string) => string[];
 }

@@ -12,6 +12,7 @@ const wordsOf = (...lists: readonly string[]): string[] => lists.flatMap((list) 
 const sbin = new Set(
   wordsOf(
     'apk reboot poweroff shutdown halt ifconfig ip route arp brctl iptables ipvsadm sysctl ufw',
+    'bridge conntrack ethtool iptables-restore iptables-save',
     'adduser deluser addgroup useradd userdel usermod groupadd chpasswd service crond',
   ),
 );

@@ -6,10 +6,7 @@ const instead: Readonly<Record<string, string>> = {
   'docker-compose': 'Use docker stack deploy.',
   'docker-machine': 'It is retired; the hosts of the lab are ready to use.',
   htop: 'Use top.',
-  ipvsadm: 'Each name `tasks.SERVICE` resolves to the tasks that the balancer chooses from.',
   last: 'Use uptime to see how long ago the host started.',
-  nsenter: 'Use docker exec.',
-  tcpdump: 'The map beside the terminal shows every request and its way.',
 };
 
 /** Says in one line that a program is not emulated. */

@@ -98,13 +98,11 @@ describe('iptables', () => {
 
   it('says which rules it does not emulate', async () => {
     for (const rule of [
-      '-I DOCKER-USER -j DROP',
-      '-P FORWARD ACCEPT',
-      '-t nat -A OUTPUT -j ACCEPT',
-      '-A INPUT -j LOG',
+      '-t security -L',
+      '-A INPUT -j NFQUEUE',
       '-A INPUT -m limit --limit 1/s -j ACCEPT',
-      '-A INPUT -p tcp --syn -j DROP',
-      '-N mine',
+      '-A INPUT -p tcp --tcp-flags ALL NONE -j DROP',
+      '-A INPUT -f',
     ])
       expect(await typed(`iptables ${rule} 2>&1; echo $?`)).toMatch(
         /^iptables: .* is not emulated by Swarmbox\.\n1\n$/,

@@ -137,7 +137,7 @@ describe('listening sockets and packet rules', () => {
     expect((await typed('iptables -t nat -L DOCKER-INGRESS')).text).toBe(
       'Chain DOCKER-INGRESS (2 references)\n' +
         'target     prot opt source               destination         \n' +
-        'DNAT       tcp  --  anywhere             anywhere             tcp dpt:8080 to:172.18.0.2:8080\n' +
+        'DNAT       tcp  --  anywhere             anywhere             tcp dpt:http-alt to:172.18.0.2:8080\n' +
         'RETURN     all  --  anywhere             anywhere            \n',
     );
   });

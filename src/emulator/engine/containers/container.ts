@@ -221,3 +221,6 @@ export class Container {
     return { ...this.config.Labels, image: this.config.Image, name: this.name, ...extra };
   }
 }
+
+/** The ID of a container's network namespace. */
+export const sandboxId = ({ id }: Container): string => [...id].reverse().join('');

@@ -9,7 +9,7 @@ const limits: Readonly<Record<string, (config: HostConfig) => string | number>> 
 };
 
 /**
- * Writes a container's capabilities, limits and interfaces to where its processes read them. This
+ * Writes a container's capabilities and limits to where its processes read them. This
  * precedes the mounts that were asked for: below one of the host's /sys or /proc, the files are the host's.
  */
 export function setKernel(space: Space, hostConfig: HostConfig): void {
@@ -17,6 +17,7 @@ export function setKernel(space: Space, hostConfig: HostConfig): void {
   const none = '0'.repeat(16);
   const capabilities = capabilitiesOf(hostConfig);
   space.mayChown = capabilities.includes('CHOWN');
+  space.capabilities = capabilities;
   const mask = maskOf(capabilities);
   const status = (): string => {
     const own = space.processes.get(1)?.user.uid === 0 ? mask : none;
@@ -27,11 +28,6 @@ export function setKernel(space: Space, hostConfig: HostConfig): void {
     space.files.writeGenerated(`/sys/${path}`, () => `${content()}\n`, 0o444);
   for (const [file, limit] of Object.entries(limits)) show(`fs/cgroup/${file}`, () => limit(hostConfig));
   show('fs/cgroup/pids.current', () => space.processes.size);
-  for (const [name, { mac, mtu }] of space.interfaces) {
-    show(`class/net/${name}/address`, () => mac);
-    show(`class/net/${name}/mtu`, () => mtu);
-    show(`class/net/${name}/operstate`, () => 'up');
-  }
   if (Ulimits) space.limits = Object.fromEntries(Ulimits.map(({ Name, Soft, Hard }) => [Name, [Soft, Hard]]));
 }
 

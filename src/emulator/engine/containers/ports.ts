@@ -1,7 +1,8 @@
 import { ApiError } from '../../api/index.ts';
 import type { Host } from '../../host/index.ts';
 import { NetError } from '../../net/index.ts';
-import type { Cancel } from '../../sim/index.ts';
+import { wait, type Cancel } from '../../sim/index.ts';
+import { bridgeName } from '../networks/network.ts';
 import type { NetworkStore } from '../networks/store.ts';
 import type { Container } from './container.ts';
 
@@ -81,9 +82,10 @@ export class PortTable {
     const listeners: Cancel[] = [];
     this.#listeners.set(container.id, listeners);
     for (const binding of mine) {
-      if (binding.protocol !== 'tcp') continue;
       try {
-        listeners.push(this.#forward(container, binding));
+        const close = binding.protocol === 'tcp' ? this.#forward(container, binding) : () => undefined;
+        listeners.push(close);
+        listeners.push(...this.#publish(container, binding, close));
       } catch (error) {
         this.release(container);
         if (error instanceof NetError)
@@ -134,23 +136,60 @@ export class PortTable {
    * The container's address on one of the host's bridges, to which published ports are forwarded, and the bridge's own
    * address.
    */
-  #place(container: Container): { address: string; gateway: string } | undefined {
+  #place(container: Container): { address: string; gateway: string; bridge: string } | undefined {
     for (const network of this.#networks.all) {
       const here = network.driver === 'bridge' ? network.endpoints.get(container.id) : undefined;
-      if (here) return { address: here.endpoint.address, gateway: network.gateway };
+      if (here) return { address: here.endpoint.address, gateway: network.gateway, bridge: bridgeName(network) };
     }
     return undefined;
   }
 
-  /** Forwards connections to the host's port to the container's (DNAT; from 127.0.0.1, docker-proxy). */
+  /**
+   * Adds a port's firewall rules and starts its docker-proxy processes, as recorded. Returns the functions that undo this.
+   *
+   * @param close stops listening, for when somebody kills the proxy
+   */
+  #publish(container: Container, { hostIp, hostPort, containerPort, protocol }: Binding, close: Cancel): Cancel[] {
+    const place = this.#place(container);
+    if (!place) return [];
+    const { address, bridge } = place;
+    const { firewall } = this.#networks;
+    const target = `--dport ${hostPort} -j DNAT --to-destination ${address}:${containerPort}`;
+    const isEverywhere = hostIp === everywhere;
+    const problem = firewall.problem({
+      DNAT: `nat -A DOCKER -p ${protocol} -d ${isEverywhere ? '0/0' : hostIp} ${target} ! -i ${bridge}`,
+      'OPEN PORT': `filter -I DOCKER ! -i ${bridge} -o ${bridge} -p ${protocol} -d ${address} --dport ${containerPort} -j ACCEPT`,
+    });
+    if (problem) throw this.#unconnected(container, problem);
+    const match = `-p ${protocol} -m ${protocol}`;
+    const rules = [
+      `nat -A DOCKER ${isEverywhere ? '' : `-d ${hostIp}/32 `}! -i ${bridge} ${match} ${target}`,
+      `filter -I DOCKER -d ${address}/32 ! -i ${bridge} -o ${bridge} ${match} --dport ${containerPort} -j ACCEPT`,
+      ...(hostIp.startsWith('127.')
+        ? [`raw -A PREROUTING -d ${hostIp}/32 ! -i lo ${match} --dport ${hostPort} -j DROP`]
+        : []),
+    ];
+    const proxies = (isEverywhere ? [hostIp, '::'] : [hostIp]).map((ip) =>
+      this.#host.root.start({
+        argv: `/usr/bin/docker-proxy -proto ${protocol} -host-ip ${ip} -host-port ${hostPort} -container-ip ${address} -container-port ${containerPort} -use-listen-fd`.split(
+          ' ',
+        ),
+        program: () => wait<number>(() => undefined),
+        isAside: true,
+        ...(ip === hostIp && { onExit: close }),
+      }),
+    );
+    return [firewall.add(hostIp.includes(':') ? [] : rules), ...proxies.map((proxy) => () => proxy.signal('SIGKILL'))];
+  }
+
+  /** Listens as docker-proxy does. It gets the connections that no NAT rule has taken, such as those to 127.0.0.1. */
   #forward(container: Container, binding: Binding): Cancel {
     const { hostPort } = binding;
     const listener = this.#listeningPorts.get(hostPort) ?? this.#open(hostPort);
     this.#listeningPorts.set(hostPort, listener);
     listener.containers.set(binding, container);
     return () => {
-      listener.containers.delete(binding);
-      if (listener.containers.size > 0) return;
+      if (!listener.containers.delete(binding) || listener.containers.size > 0) return;
       listener.close();
       this.#listeningPorts.delete(hostPort);
     };
@@ -158,17 +197,13 @@ export class PortTable {
 
   #open(port: number): ListeningPort {
     const containers: ListeningPort['containers'] = new Map();
-    const close = this.#host.plug.forward(port, (from, address) => {
+    const close = this.#host.plug.forward(port, (_, address) => {
       const [binding, container] =
         [...containers].find(([{ hostIp }]) => hostIp === everywhere || hostIp === address) ?? [];
       const to = container?.space?.plug;
       const here = container && this.#place(container);
       if (!binding || !to || !here) return { fault: 'connection refused', after: 0 };
-      const { containerPort } = binding;
-      const proxied = address.startsWith('127.');
-      // The host's own connections come from the bridge's address; others keep their source address.
-      const source = proxied || from === this.#host.address ? here.gateway : from;
-      return { to, address: here.address, port: containerPort, source, proxied };
+      return { to, address: here.address, port: binding.containerPort, source: here.gateway, proxied: true };
     });
     return { close, containers };
   }

@@ -5,7 +5,7 @@ import { networkMode } from '../networks/attach.ts';
 import { ownNames } from '../networks/names.ts';
 import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
-import type { Container } from './container.ts';
+import { sandboxId, type Container } from './container.ts';
 import { humanDuration } from './duration.ts';
 import { defaultShmSize } from './mounts.ts';
 import { portList, portMap } from './port-lists.ts';
@@ -101,7 +101,7 @@ export function inspect(daemon: Daemon, container: Container, size = false): Rec
   const { id } = container;
   const path = (name: string): string => (container.startedAt === undefined ? '' : `${container.folder}/${name}`);
   const [Path = '', ...Args] = container.argv;
-  const sandbox = container.running ? daemonSandbox(container) : '';
+  const sandbox = container.running ? sandboxId(container) : '';
   const bridge = container.endpoints.get('bridge');
   return {
     Id: id,
@@ -181,9 +181,6 @@ export function inspect(daemon: Daemon, container: Container, size = false): Rec
     },
   };
 }
-
-/** Sandboxes are not emulated; only their IDs are shown. */
-const daemonSandbox = (container: Container): string => [...container.id].reverse().join('');
 
 function runningExecs(container: Container): string[] | null {
   const ids = [...container.execs.values()].filter((exec) => exec.running).map((exec) => exec.id);

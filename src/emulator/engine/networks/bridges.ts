@@ -13,6 +13,14 @@ export function withBridges(plug: Netns, physical: Route, networks: () => readon
     const { gateway } = bridge;
     if (address === gateway) return { to: plug, address, port, source: gateway };
     const station = plug.segment(bridge.id).at(plug.machine, address);
-    return station ? { to: station.plug, address, port, source: gateway } : NO_NEIGHBOUR;
+    return station
+      ? {
+          to: station.plug,
+          address,
+          port,
+          source: gateway,
+          isInstant: port !== 0 && station.plug.balancer !== undefined,
+        }
+      : NO_NEIGHBOUR;
   };
 }

@@ -6,7 +6,7 @@ import type { Daemon } from '../daemon.ts';
 import { searchPlugin } from '../plugins.ts';
 import { texts } from '../swarm/membership.ts';
 import { validateIpam } from './ipam.ts';
-import { predefined } from './network.ts';
+import { bridgeName, predefined } from './network.ts';
 
 const onWorker =
   'Cannot create a multi-host network from a worker node. Please create the network from a manager node.';
@@ -47,6 +47,7 @@ function checkOptions(daemon: Daemon, driver: string, { IPAM, Options }: Network
       throw new ApiError(403, "bridge driver doesn't support multiple subnets");
     for (const [name, value] of Object.entries(Options ?? {})) {
       if (flags.test(name) && !/^([01tf]|true|false)$/i.test(value)) throw unparsed(name, value, 'strconv.ParseBool');
+      if (name === 'com.docker.network.bridge.name') checkBridgeName(daemon, value);
       if (name !== 'com.docker.network.driver.mtu') continue;
       if (!/^[+-]?\d+$/.test(value)) throw unparsed(name, value, 'strconv.Atoi');
       if (Number(value) < 0) throw new ApiError(400, `invalid MTU number: ${value}`);
@@ -62,6 +63,19 @@ function checkOptions(daemon: Daemon, driver: string, { IPAM, Options }: Network
     );
   if (parent && !/^\w+\.\d+$/.test(parent) && parent !== 'eth0' && !daemon.host.root.interfaces.has(parent))
     throw new ApiError(500, `invalid subinterface vlan name ${parent}, example formatting is eth0.10`);
+}
+
+/** Models moby libnetwork/drivers/bridge, which passes the kernel's errors on. */
+function checkBridgeName({ host, networks, chance }: Daemon, name: string): void {
+  const other = networks.all.find((network) => bridgeName(network) === name);
+  if (other)
+    throw new ApiError(
+      403,
+      `cannot create network ${chance.hex('refused-network', name)} (${name}): conflicts with network ${other.id} (${name}): networks have same bridge name`,
+    );
+  if (host.plug.devices.has(name)) throw new ApiError(500, `existing interface ${name} is not a bridge`);
+  if (name.length > 15) throw new ApiError(500, 'numerical result out of range');
+  if (/[\s/:"]/.test(name)) throw new ApiError(500, 'invalid argument');
 }
 
 /** POST /networks/create (models moby daemon/network.go createNetwork and libnetwork's NewNetwork, in their order). */
@@ -105,6 +119,15 @@ export function* createNetwork(daemon: Daemon, call: Call): Co<Answer> {
     throw new ApiError(403, `only one instance of "${driver}" network is allowed`);
   if (!body.ConfigOnly) checkOptions(daemon, driver, complete);
   const network = networks.createLocal(complete);
+  const bridge = bridgeName(network);
+  const problem = networks.firewall.problem({
+    'SKIP DNAT': `nat -I DOCKER -i ${bridge} -j RETURN`,
+    'ACCEPT OUTGOING': `filter -A DOCKER-FORWARD -i ${bridge} -j ACCEPT`,
+  });
+  if (problem && driver === 'bridge') {
+    networks.delete(network);
+    throw new ApiError(500, `Failed to Setup IP tables: ${problem}`);
+  }
   daemon.events.emit('network', 'create', network.id, { name, type: driver });
   return { status: 201, body: { Id: network.id, Warning: '' } };
 }

@@ -22,6 +22,7 @@ export function openGossip({ plug, clock }: Host): Cancel {
     const cancel = clock.after(PATIENCE, () => connection.close());
     connection.onClose(cancel);
   };
+  plug.catchUp();
   for (const port of [GOSSIP, VXLAN]) plug.listeningUdp.add(port);
   let stop: Cancel | undefined;
   try {
@@ -32,6 +33,7 @@ export function openGossip({ plug, clock }: Host): Cancel {
   }
   return () => {
     stop?.();
+    plug.catchUp();
     for (const port of [GOSSIP, VXLAN]) plug.listeningUdp.delete(port);
   };
 }

@@ -1,3 +1,4 @@
+import { macFrom } from '../../net/index.ts';
 import { freeSubnet, parseSubnet, type Subnet } from '../../swarm/allocator/subnet.ts';
 
 /** The random MAC address of a bridge or an interface on one, made from its random ID: locally administered, unicast. */
@@ -7,10 +8,7 @@ export function randomMac(id: string): string {
 }
 
 /** The MAC address of an interface on an overlay network: 02:42, then the bytes of the IP address. */
-export function macOf(address: string): string {
-  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
-  return ['02', '42', ...bytes].join(':');
-}
+export const macOf = (address: string): string => macFrom('02:42', address);
 
 /** Local address pools in the order of use (moby libnetwork/ipamutils: PredefinedLocalScopeDefaultNetworks). */
 const pools: readonly (readonly [pool: string, prefix: number])[] = [

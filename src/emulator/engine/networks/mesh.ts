@@ -1,8 +1,13 @@
 import type { Host } from '../../host/index.ts';
-import { NetError, type Segment, type Station, type Step } from '../../net/index.ts';
+import { NetError, type Segment } from '../../net/index.ts';
 import { millisecond, run, Signal, wait, type Cancel, type Co, type Routine } from '../../sim/index.ts';
 import { openGossip } from './gossip-ports.ts';
+import { bridgeName, planEndpoint } from './network.ts';
 import type { NetworkStore } from './store.ts';
+import { addVeth } from './veth.ts';
+
+/** The ID of the routing mesh's own network namespace. */
+const SANDBOX = 'ingress-sbox';
 
 /** How long news takes to reach every node: half the interval between two rounds of gossip. */
 const GOSSIP = 100 * millisecond;
@@ -49,12 +54,32 @@ export class Mesh {
    */
   follow(ingress: string | undefined): void {
     this.#closeGossip ??= openGossip(this.#host);
+    if (ingress !== undefined) this.#connectSandbox(ingress);
     if (ingress === this.#ingress) return;
     this.#leave();
     if (ingress === undefined) return;
     this.#ingress = ingress;
     this.#unwatch = this.#segment(ingress).changed.subscribe(() => this.#balanceSoon());
     this.#balance();
+  }
+
+  /** The sandbox is on the gateway bridge like a container, and published ports lead to it. */
+  #connectSandbox(ingress: string): void {
+    const networks = this.#networks;
+    const bridge = networks.ensureGatewayBridge();
+    if (!bridge.endpoints.has(SANDBOX)) networks.allocate(bridge, SANDBOX, `gateway_${SANDBOX}`, planEndpoint(bridge));
+    const network = networks.byId(ingress);
+    const plug = network?.subnet && bridge.subnet && networks.overlayOf(network).sandbox;
+    if (!plug || plug.devices.has('eth1')) return;
+    const { id, address, prefix, mac } = bridge.endpoints.get(SANDBOX)!.endpoint;
+    addVeth(plug, networks.bridgeOf(bridge), id, { address: `${address}/${prefix}`, mac, gateway: bridge.gateway });
+    plug.segment(bridge.id).join({ id, plug, address, names: [], service: undefined });
+  }
+
+  /** Frees the sandbox's address on the gateway bridge. */
+  releaseSandbox(): void {
+    const here = this.#networks.named('docker_gwbridge')?.endpoints.get(SANDBOX);
+    if (here) this.#networks.release(SANDBOX, here.endpoint);
   }
 
   /** Leaves the mesh and stops the gossip with other nodes. */
@@ -99,26 +124,18 @@ export class Mesh {
    */
   #open(port: number): void {
     try {
-      this.#ports.set(
-        port,
-        this.#host.plug.forward(port, (source) => this.#next(port, source)),
-      );
+      // The engine only listens to reserve the port. Without its NAT rule, clients connect but never get an answer.
+      const stop = this.#host.plug.listen(port, () => undefined);
+      const bridge = this.#networks.ensureGatewayBridge();
+      const address = bridge.endpoints.get(SANDBOX)?.endpoint.address ?? '';
+      const unpublish = this.#networks.firewall.publish(port, address, bridgeName(bridge));
+      this.#ports.set(port, () => {
+        stop();
+        unpublish();
+      });
     } catch (error) {
       if (!(error instanceof NetError)) throw error;
       this.#balanceSoon();
     }
-  }
-
-  #next(port: number, from: string): Step {
-    const ingress = this.#ingress ?? '';
-    const behind = this.#segment(ingress)
-      .seen(this.#host.name)
-      .filter(({ service }) => service?.published.has(port));
-    const chosen: Station | undefined = this.#networks.turns.next(`${ingress} ${String(port)}`, behind);
-    if (!chosen) return { fault: 'connection refused', after: 0 };
-    // The task sees the address of the load balancer on the node that received the connection.
-    const source = this.#networks.byId(ingress)?.balancer?.address.split('/')[0] ?? from;
-    const target = chosen.service?.published.get(port) ?? 0;
-    return { to: chosen.plug, address: chosen.address, port: target, source, via: source };
   }
 }

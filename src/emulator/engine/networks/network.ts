@@ -1,4 +1,5 @@
 import type { NetworkCreate } from '../../api/index.ts';
+import { overheadOf } from '../../net/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { Subnet } from '../../swarm/allocator/subnet.ts';
 import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
@@ -49,6 +50,19 @@ export interface NodeNetwork {
   readonly endpoints: Map<string, { readonly name: string; readonly endpoint: Endpoint }>;
   swarm: SwarmNetwork | undefined;
   balancer: Balancer | undefined;
+}
+
+/** The name of a bridge network's interface on the host. */
+export const bridgeName = ({ id, options }: NodeNetwork): string =>
+  options['com.docker.network.bridge.name'] || `br-${id.slice(0, 12)}`;
+
+export const isEncrypted = ({ spec }: NodeNetwork): boolean => 'encrypted' in (spec.Options ?? {});
+
+export function mtuOf(network: NodeNetwork): number {
+  const whole = Number(network.spec.Options?.['com.docker.network.driver.mtu'] ?? 0) || 1500;
+  if (network.driver !== 'overlay') return whole;
+  const left = whole - overheadOf({ isEncrypted: isEncrypted(network) });
+  return isEncrypted(network) ? left - (left % 4) : left;
 }
 
 export const predefined: readonly string[] = ['bridge', 'host', 'none'];

@@ -1,28 +1,12 @@
 import type { Space } from '../../host/index.ts';
 import { NO_NEIGHBOUR, type Netns, type Route, type Station, type Step } from '../../net/index.ts';
 import { contains, parseIp, type Subnet } from '../../swarm/allocator/subnet.ts';
-import type { Container } from '../containers/container.ts';
+import { sandboxId, type Container } from '../containers/container.ts';
 import type { Daemon } from '../daemon.ts';
 import { balancedOn, namesOn, resolverOf } from './names.ts';
 import type { Endpoint, NodeNetwork } from './network.ts';
 import { isShared } from './shared.ts';
-
-/** How many bytes VXLAN and its encryption need in each packet (moby libnetwork/drivers/overlay maxMTU). */
-const VXLAN = 50;
-const ENCRYPTION = 26;
-
-function mtuOf({ driver, spec }: NodeNetwork): number {
-  const options = spec.Options ?? {};
-  const whole = Number(options['com.docker.network.driver.mtu'] ?? 0) || 1500;
-  if (driver !== 'overlay') return whole;
-  if (!('encrypted' in options)) return whole - VXLAN;
-  const left = whole - VXLAN - ENCRYPTION;
-  return left - (left % 4);
-}
-
-/** The largest packet between machines, where the network was created for smaller ones. */
-const wrapped = (network: NodeNetwork): { packet?: number } =>
-  network.spec.Options?.['com.docker.network.driver.mtu'] === undefined ? {} : { packet: mtuOf(network) + VXLAN };
+import { addVeth } from './veth.ts';
 
 /** An interface of a container, with its network. */
 interface Port {
@@ -40,37 +24,23 @@ interface Port {
  * the container's networks.
  */
 export function plugIn(daemon: Daemon, container: Container, space: Space): void {
-  if (isShared(container)) return;
-  if (container.endpoints.has('host')) {
-    for (const [name, entry] of daemon.host.root.interfaces) space.interfaces.set(name, entry);
-    return;
-  }
+  if (isShared(container) || container.endpoints.has('host')) return;
+  const { plug } = space;
   const { networks } = daemon;
   const places = placesOf(daemon, container);
   const way = places.find(({ network }) => network.driver === 'bridge' && !network.spec.Internal);
-  const before = new Map([...space.interfaces].map(([name, known]) => [known.address, { name, index: known.index }]));
-  space.interfaces.clear();
-  const ports = places.map((place) => ({ ...place, known: before.get(`${place.address}/${place.subnet.prefix}`) }));
-  const taken = ports.flatMap(({ known }) => known?.name ?? []);
-  for (const { network, address, mac, subnet, known } of ports)
-    space.interfaces.set(known?.name ?? freeName(taken), {
-      address: `${address}/${subnet.prefix}`,
-      mac,
-      mtu: mtuOf(network),
-      index: known?.index ?? networks.nextPair(),
-      ...(network === way?.network ? { gateway: network.gateway } : {}),
-    });
-  space.plug.route = routeOf(daemon, space.plug, places, way);
+  plug.key ??= sandboxId(container).slice(0, 12);
+  for (const { name, kind, ip } of plug.devices.values())
+    if (kind === 'veth' && !places.some(({ address }) => address === ip)) plug.removeDevice(name);
+  for (const { network, id, address, mac, subnet } of places) {
+    const device =
+      [...plug.devices.values()].find(({ ip }) => ip === address) ??
+      addVeth(plug, networks.bridgeOf(network), id, { address: `${address}/${subnet.prefix}`, mac });
+    device.gateway = network === way?.network ? network.gateway : undefined;
+  }
+  plug.route = routeOf(daemon, plug, places, way);
   space.resolver = resolverOf(daemon, container);
-  occupy(container, space.plug, places);
-}
-
-/** The lowest free interface name (models libnetwork/osl generateIfaceName). */
-function freeName(taken: string[]): string {
-  let n = 0;
-  while (taken.includes(`eth${n}`)) n++;
-  taken.push(`eth${n}`);
-  return `eth${n}`;
+  occupy(container, plug, places);
 }
 
 function placesOf(daemon: Daemon, container: Container): Port[] {
@@ -104,6 +74,11 @@ function occupy(container: Container, plug: Netns, places: readonly Port[]): voi
       names: namesOn(network, container),
       service: balancedOn(network, container),
     };
+    // The routing mesh keeps the published port all the way to the task.
+    for (const [published, target] of station.service?.published ?? [])
+      plug.netfilter.add(
+        `nat -A PREROUTING -d ${address}/32 -p tcp -m tcp --dport ${published} -j REDIRECT --to-ports ${target}`,
+      );
     plug.segment(network.id).join(station);
     container.stations.set(network.id, station);
     if (before.get(network.id)?.address === address) before.delete(network.id);
@@ -118,7 +93,9 @@ function routeOf(daemon: Daemon, plug: Netns, places: readonly Port[], way: Port
     if (places.some((place) => place.address === address)) return { to: plug, address, port, source: address };
     const place = places.find(({ subnet }) => contains(subnet, ip));
     if (place) return neighbour(daemon, plug, place, address, port);
-    return way ? outside(daemon, way, address, port) : { fault: 'network is unreachable', after: 0 };
+    if (!way) return { fault: 'network is unreachable', after: 0 };
+    const isTransit = !plug.root.owns(address);
+    return { to: plug.root, address, port, source: way.address, isTransit, isInstant: isTransit };
   };
 }
 
@@ -133,38 +110,10 @@ function neighbour(
   address: string,
   port: number,
 ): Step {
-  const segment = plug.segment(network.id);
-  if (network.driver === 'bridge' && address === network.gateway)
-    return { to: daemon.host.plug, address, port, source };
-  const behind = segment.behind(plug.machine, address);
-  if (behind.length > 0) {
-    // The load balancer itself answers pings.
-    if (port === 0) return { to: plug, address, port, source };
-    const chosen = daemon.networks.turns.next(`${network.id} ${address}`, behind);
-    return chosen && { to: chosen.plug, address: chosen.address, port, source, via: address, ...wrapped(network) };
-  }
-  const station = segment.at(plug.machine, address);
-  if (!station) return NO_NEIGHBOUR;
-  if (network.options['com.docker.network.bridge.enable_icc'] === 'false') return undefined;
-  return { to: station.plug, address, port, source, ...wrapped(network) };
+  if (network.driver !== 'bridge') return daemon.networks.overlayOf(network).neighbour(address, port, source);
+  const to = address === network.gateway ? plug.root : plug.segment(network.id).at(plug.machine, address)?.plug;
+  return to ? { to, address, port, source } : NO_NEIGHBOUR;
 }
-
-/**
- * The next hop to the outside: through the bridge, with the host as source (MASQUERADE). Other bridges cannot be
- * reached.
- */
-function outside({ host, networks }: Daemon, { address: source }: Port, address: string, port: number): Step {
-  if (
-    networks.all.some(({ subnet, driver }) => driver === 'bridge' && subnet && contains(subnet, parseIp(address) ?? 0))
-  )
-    return isGateway(networks.all, address) ? { to: host.plug, address, port, source } : undefined;
-  const step = host.plug.route(address, port);
-  if (!step || 'fault' in step) return step;
-  return { ...step, source: step.to === host.plug ? source : step.source, routed: step.to !== host.plug };
-}
-
-const isGateway = (networks: readonly NodeNetwork[], address: string): boolean =>
-  networks.some(({ driver, gateway }) => driver === 'bridge' && gateway === address);
 
 /** Makes a task's container a backend of its service, or removes it from the backends. */
 export function serve(daemon: Daemon, container: Container, on: boolean): void {

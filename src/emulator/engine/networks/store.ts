@@ -1,12 +1,14 @@
 import { ApiError, type NetworkCreate } from '../../api/index.ts';
 import type { Host } from '../../host/index.ts';
-import { RoundRobin, type Station } from '../../net/index.ts';
+import { RoundRobin, type Device, type Station } from '../../net/index.ts';
 import type { Cancel } from '../../sim/index.ts';
 import { formatIp, formatSubnet, overlaps, parseSubnet, sizeOf, type Subnet } from '../../swarm/allocator/subnet.ts';
 import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
 import { withBridges } from './bridges.ts';
+import { bridgeRules, DockerFirewall } from './firewall.ts';
 import { freePool, macOf, randomMac } from './ip.ts';
-import type { Endpoint, NodeNetwork } from './network.ts';
+import { bridgeName, mtuOf, type Endpoint, type NodeNetwork } from './network.ts';
+import { Overlay } from './overlay.ts';
 
 /** The first of the kernel marks that identify a node's load balancers (libnetwork fwMarkCtr). */
 const FIRST_MARK = 256;
@@ -15,6 +17,7 @@ const FIRST_MARK = 256;
 export class NetworkStore {
   /** Chooses the next backend for each virtual address and published port of this node. */
   readonly turns = new RoundRobin();
+  readonly firewall: DockerFirewall;
   readonly #host: Host;
   /** This node's name in the gossip on the networks that it shares with other nodes. */
   readonly #gossipName: string;
@@ -22,13 +25,15 @@ export class NetworkStore {
   /** Functions that end the subscription to a network's gossip, by network ID. */
   readonly #watches = new Map<string, Cancel>();
   readonly #marks = new Map<string, number>();
-  /** The number of the last interface. lo, eth0 and docker0 have the first numbers. */
-  #links = 2;
+  readonly #overlays = new Map<string, Overlay>();
+  /** Functions that remove the firewall rules of a bridge or of an endpoint on one, by its ID. */
+  readonly #rules = new Map<string, Cancel>();
   /** This node's load-balancer addresses with prefix length, as the managers assigned them, by network ID. */
   #balancers: Readonly<Record<string, string>> = {};
 
   constructor(host: Host) {
     this.#host = host;
+    this.firewall = new DockerFirewall(host.plug);
     this.#gossipName = host.chance.hex('gossip', host.name, 12);
     host.plug.route = withBridges(host.plug, host.plug.route, () => this.all);
     this.createLocal({ Name: 'none', Driver: 'null' });
@@ -47,10 +52,17 @@ export class NetworkStore {
     });
   }
 
-  /** The interface number for one end of a new veth pair. The other end gets the next number. */
-  nextPair(): number {
-    this.#links += 2;
-    return this.#links;
+  /** The namespaces of a swarm's network on this node. They're created on first use, and again after a reboot. */
+  overlayOf(network: NodeNetwork): Overlay {
+    let overlay = this.#overlays.get(network.id);
+    if (!overlay || overlay.sandbox.closed)
+      this.#overlays.set(network.id, (overlay = new Overlay(this.#host.plug, network, this)));
+    return overlay;
+  }
+
+  /** The bridge that a network's containers are connected to. */
+  bridgeOf(network: NodeNetwork): Device {
+    return this.#host.plug.devices.get(bridgeName(network)) ?? this.overlayOf(network).bridge;
   }
 
   get all(): readonly NodeNetwork[] {
@@ -89,14 +101,7 @@ export class NetworkStore {
     }
     const gateway = config?.Gateway ?? (subnet ? formatIp(subnet.base + 1) : '');
     const id = this.#host.chance.hex('network', spec.Name);
-    const bridge = spec.Options?.['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
-    if (driver === 'bridge' && subnet)
-      this.#host.root.interfaces.set(bridge, {
-        address: `${gateway}/${subnet.prefix}`,
-        mac: randomMac(id),
-        mtu: 1500,
-      });
-    return this.#add({
+    const network = this.#add({
       id,
       name: spec.Name,
       created: this.#host.clock.now,
@@ -110,6 +115,18 @@ export class NetworkStore {
       swarm: undefined,
       balancer: undefined,
     });
+    if (driver === 'bridge' && subnet) {
+      const address = `${gateway}/${subnet.prefix}`;
+      this.#host.plug.addDevice({
+        name: bridgeName(network),
+        kind: 'bridge',
+        address,
+        mac: randomMac(id),
+        mtu: mtuOf(network),
+      });
+      this.#rules.set(id, this.firewall.add(bridgeRules(network)));
+    }
+    return network;
   }
 
   /** The bridge through which containers of tasks reach other networks. It is created when the host joins a swarm. */
@@ -155,6 +172,7 @@ export class NetworkStore {
       endpointId: this.#host.chance.hex('endpoint', network.id),
       address,
     };
+    this.#overlays.get(network.id)?.readdress();
   }
 
   #fromSwarm(network: SwarmNetwork): NodeNetwork {
@@ -192,9 +210,15 @@ export class NetworkStore {
     this.#watches.get(network.id)?.();
     this.#watches.delete(network.id);
     if (network.scope === 'swarm') this.#host.plug.segment(network.id).resign(this.#host.name);
-    this.#host.root.interfaces.delete(
-      network.options['com.docker.network.bridge.name'] ?? `br-${network.id.slice(0, 12)}`,
-    );
+    this.#host.plug.removeDevice(bridgeName(network));
+    this.#overlays.get(network.id)?.close();
+    this.#overlays.delete(network.id);
+    this.#removeRules(network.id);
+  }
+
+  #removeRules(id: string): void {
+    this.#rules.get(id)?.();
+    this.#rules.delete(id);
   }
 
   /**
@@ -234,6 +258,11 @@ export class NetworkStore {
     endpoint.gateway = network.scope === 'local' && network.name !== 'docker_gwbridge' ? network.gateway : '';
     endpoint.mac =
       endpoint.requestedMac ?? (network.driver === 'overlay' ? macOf(endpoint.address) : randomMac(endpoint.id));
+    if (network.driver === 'bridge' && !network.spec.Internal)
+      this.#rules.set(
+        endpoint.id,
+        this.firewall.add([`raw -A PREROUTING -d ${endpoint.address}/32 ! -i ${bridgeName(network)} -j DROP`]),
+      );
   }
 
   /** The addresses of a network that are in use or reserved, without those of one container. */
@@ -259,6 +288,7 @@ export class NetworkStore {
   release(containerId: string, endpoint: Endpoint): void {
     const network = this.#networks.get(endpoint.networkId);
     network?.endpoints.delete(containerId);
+    this.#removeRules(endpoint.id);
     Object.assign(endpoint, { id: '', address: '', prefix: 0, gateway: '', mac: '' });
     this.abandon(endpoint.networkId);
   }

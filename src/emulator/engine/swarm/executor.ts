@@ -4,7 +4,6 @@ import { Channel, lazy, run, type Co, type Source } from '../../sim/index.ts';
 import type { Dependencies, Executor, LogQuery, TaskLogLine } from '../../swarm/executor.ts';
 import type { Network, Node, Task } from '../../swarm/objects.ts';
 import { work, type Daemon } from '../daemon.ts';
-import { planEndpoint } from '../networks/network.ts';
 import { parts } from '../parts.ts';
 import { engineLabels } from '../settings.ts';
 
@@ -18,9 +17,6 @@ export const plugins = {
   Network: ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'],
   Volume: ['local'],
 } as const;
-
-/** The name of the routing mesh's own network namespace. */
-const SANDBOX = 'ingress-sbox';
 
 /**
  * Runs tasks as containers of one engine (models moby daemon/cluster/executor/container).
@@ -64,7 +60,7 @@ function describe({ host, version, settings }: Daemon): NodeDescription {
  * here.
  */
 function configure(daemon: Daemon, node: Node, networks: readonly Network[]): void {
-  const bridge = daemon.networks.ensureGatewayBridge();
+  daemon.networks.ensureGatewayBridge();
   // The routing mesh's network may have been removed, or replaced by another.
   const given = new Set(networks.map(({ id }) => id));
   for (const here of daemon.networks.all) if (here.spec.Ingress && !given.has(here.id)) daemon.networks.delete(here);
@@ -72,11 +68,8 @@ function configure(daemon: Daemon, node: Node, networks: readonly Network[]): vo
   if (ingress && !daemon.networks.byId(ingress)) announceIngress(daemon, ingress);
   for (const network of networks)
     if (network.spec.Ingress || daemon.networks.byId(network.id)) daemon.networks.adopt(network);
-  daemon.mesh.follow(ingress);
-  // The mesh's sandbox is on the bridge like a container: published ports lead to it.
-  if (ingress && !bridge.endpoints.has(SANDBOX))
-    daemon.networks.allocate(bridge, SANDBOX, `gateway_${SANDBOX}`, planEndpoint(bridge));
   daemon.networks.balance(node.attachments);
+  daemon.mesh.follow(ingress);
 }
 
 /**
@@ -123,7 +116,7 @@ export function dropIdleNetworks({ networks }: Daemon): void {
 /** Kills and removes all task containers, and removes the swarm's networks; docker_gwbridge stays. */
 function* leaveSwarm(daemon: Daemon): Co<void> {
   daemon.mesh.close();
-  daemon.networks.named('docker_gwbridge')?.endpoints.delete(SANDBOX);
+  daemon.mesh.releaseSandbox();
   for (const container of daemon.containers.all.filter(({ task }) => task)) {
     if (container.running) yield* killAndWait(daemon, container);
     yield* removeContainer(daemon, container, { force: true, volumes: true });

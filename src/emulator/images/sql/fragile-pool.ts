@@ -1,6 +1,6 @@
 import { NetError, type Process } from '../../host/index.ts';
 import { exchange, type Connection } from '../../net/index.ts';
-import { second, type Co } from '../../sim/index.ts';
+import type { Co } from '../../sim/index.ts';
 import type { SqlAnswer, SqlRequest } from './server.ts';
 
 /**
@@ -23,7 +23,7 @@ export class FragilePool {
     this.#idle = this.#idle.filter(({ open }) => open);
     const reused = this.#idle.pop();
     const connection = reused ?? (yield* self.connect(host, port));
-    connection.keepAlive = Number(self.space.sysctls.get('net.ipv4.tcp_keepalive_time')) * second;
+    connection.setKeepAlive();
     try {
       const response = yield* exchange(self.clock, connection, { method: 'SQL', target: '/', headers: {}, body }, true);
       this.#idle.push(connection);

@@ -1,20 +1,24 @@
-export const VERSION = 'iptables v1.8.9 (nf_tables)';
+import { Exit } from '../shared/options.ts';
 
-/** An error of iptables. Its message is printed as it is, because iptables has several kinds of prefix. */
-export class IptablesError extends Error {
-  readonly status: number;
+export const VERSION = 'v1.8.9 (nf_tables)';
 
-  constructor(message: string, status = 1) {
-    super(message);
-    this.status = status;
+/** An error of iptables. Its status says which kind it is: 1 from the rule set, 2 of usage, 3 and 4 from the kernel. */
+export class IptablesError extends Exit {
+  readonly reason: string;
+
+  constructor(reason: string, status = 1, prefix = status === 1 ? 'iptables: ' : `iptables ${VERSION}: `) {
+    super(`${prefix}${reason}\n${status === 2 ? tryHelp('iptables') : ''}`, status);
+    this.reason = reason;
   }
 }
 
-/** Throws the error for an invalid command line. */
-export function misuse(message: string, prefix = `${VERSION}: `): never {
-  throw new IptablesError(`${prefix}${message}\nTry \`iptables -h' or 'iptables --help' for more information.`, 2);
+export const tryHelp = (name: string): string => `Try \`${name} -h' or '${name} --help' for more information.\n`;
+
+export function fail(reason: string, status?: number): never {
+  throw new IptablesError(reason, status);
 }
 
-export function notEmulated(what: string): never {
-  throw new IptablesError(`iptables: ${what} is not emulated by Swarmbox.`);
+/** Throws the error for an invalid command line. */
+export function misuse(reason: string, prefix?: string): never {
+  throw new IptablesError(reason, 2, prefix);
 }

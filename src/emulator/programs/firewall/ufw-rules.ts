@@ -1,5 +1,6 @@
 import type { Process } from '../../host/index.ts';
-import { apply, firewallOf, type Condition, type Rule } from './rules.ts';
+import type { Rule } from '../../net/index.ts';
+import { parseRule } from './parse-rule.ts';
 
 /* The settings of ufw, and the rules of the packet filter that follow from them. */
 
@@ -14,6 +15,11 @@ export interface UfwRule {
   /** Addresses or networks; '' for anywhere. */
   readonly from: string;
   readonly destination: string;
+  /** An interface; '' for all. */
+  readonly device: string;
+  /** The destination as `ufw status` prints it. */
+  readonly label: string;
+  readonly comment: string;
 }
 
 export interface Ufw {
@@ -42,30 +48,35 @@ export function ufwOf({ host }: Process): Ufw {
 
 const targets = { allow: 'ACCEPT', deny: 'DROP', reject: 'REJECT' } as const;
 
-const ruleOf = (action: Action, ...conditions: Condition[]): Rule => ({
-  conditions: conditions.filter(({ value }) => value !== ''),
-  target: targets[action],
-  ...(action === 'reject' && { rejectWith: 'icmp-port-unreachable' }),
-});
+/** @param options those of iptables; the empty ones are left out */
+const ruleOf = (action: Action, options: Readonly<Record<string, string>> = {}): Rule =>
+  parseRule('', [
+    ...Object.entries(options)
+      .filter(([, value]) => value !== '')
+      .flat(),
+    '-j',
+    targets[action],
+  ]);
 
-/** A port without a protocol takes one rule for TCP and one for UDP. */
-const translate = ({ verdict, ports, protocol, from, destination }: UfwRule): Rule[] =>
+/** A port without a protocol takes one rule for TCP and one for UDP. Throws IptablesError. */
+export const translate = ({ verdict, ports, protocol, from, destination, device, outgoing }: UfwRule): Rule[] =>
   (protocol === '' && ports !== '' ? ['tcp', 'udp'] : [protocol]).map((each) =>
-    ruleOf(
-      verdict,
-      { field: 'source', value: from },
-      { field: 'destination', value: destination },
-      { field: 'protocol', value: each },
-      { field: 'port', value: ports, module: ports.includes(',') ? 'multiport' : each },
-    ),
+    ruleOf(verdict, {
+      '-s': from,
+      '-d': destination,
+      [outgoing ? '-o' : '-i']: device,
+      '-p': each,
+      '-m': ports.includes(',') ? 'multiport' : '',
+      '--dport': ports,
+    }),
   );
 
 /** Before the user's rules, ufw accepts the machine's own packets, open connections and incoming pings. */
 function chainOf(ufw: Ufw, outgoing: boolean): Rule[] {
   return [
-    ruleOf('allow', { field: 'device', value: 'lo' }),
-    ruleOf('allow', { field: 'state', value: 'RELATED,ESTABLISHED', module: 'conntrack' }),
-    ...(outgoing ? [] : [ruleOf('allow', { field: 'protocol', value: 'icmp' })]),
+    ruleOf('allow', { [outgoing ? '-o' : '-i']: 'lo' }),
+    ruleOf('allow', { '-m': 'conntrack', '--ctstate': 'RELATED,ESTABLISHED' }),
+    ...(outgoing ? [] : [ruleOf('allow', { '-p': 'icmp' })]),
     ...ufw.rules.filter((rule) => rule.outgoing === outgoing).flatMap(translate),
     ...((outgoing ? ufw.outgoing : ufw.incoming) === 'reject' ? [ruleOf('reject')] : []),
   ];
@@ -75,15 +86,18 @@ function chainOf(ufw: Ufw, outgoing: boolean): Rule[] {
 export function install(self: Process): void {
   const ufw = ufwOf(self);
   if (!ufw.active && ufw.installed.length === 0) return;
-  const old = new Set(ufw.installed);
-  ufw.installed = Object.entries(firewallOf(self)).flatMap(([name, chain]) => {
+  const old = new Set(ufw.installed.map(({ text }) => text));
+  const { plug } = self.host;
+  plug.catchUp();
+  ufw.installed = ['INPUT', 'OUTPUT'].flatMap((name) => {
+    const chain = plug.netfilter.table('filter').get(name)!;
     const outgoing = name === 'OUTPUT';
     const rules = ufw.active ? chainOf(ufw, outgoing) : [];
-    const place = chain.rules.findIndex((rule) => old.has(rule));
-    chain.rules = chain.rules.filter((rule) => !old.has(rule));
+    const place = chain.rules.findIndex((rule) => old.has(rule.text));
+    chain.rules = chain.rules.filter((rule) => !old.has(rule.text));
     chain.rules.splice(place < 0 ? chain.rules.length : place, 0, ...rules);
     chain.policy = ufw.active && (outgoing ? ufw.outgoing : ufw.incoming) !== 'allow' ? 'DROP' : 'ACCEPT';
     return rules;
   });
-  apply(self);
+  plug.announceChange();
 }

@@ -1,21 +1,26 @@
-import { program } from '../shared/options.ts';
+import { isBusybox } from '../shared/busybox.ts';
+import { program, readOptions } from '../shared/options.ts';
+import { neighbours } from './links.ts';
+import { hostName } from './names.ts';
 
-/** Prints the hardware addresses of neighbours. Only that of the gateway is known. */
+/** Prints the hardware addresses of neighbours. */
 export const main = program(function* (self) {
-  const entries = [...self.space.interfaces].map(([name, { address, gateway }]) => ({
-    name,
-    address: address.replace(/\/.*/, ''),
-    gateway,
-  }));
-  // A container's gateway is a bridge of its host.
-  const bridges = [...self.host.root.interfaces.values()];
-  const macOf = (ip: string): string =>
-    bridges.find(({ address }) => address.startsWith(`${ip}/`))?.mac ??
-    ['52:54', ...ip.split('.').map((octet) => Number(octet).toString(16).padStart(2, '0'))].join(':');
-  const known = entries.flatMap(({ name, gateway }) => (gateway ? [{ name, ip: gateway }] : []));
-  if (known.length > 0)
-    yield* self.print('Address                  HWtype  HWaddress           Flags Mask            Iface\n');
-  for (const { name, ip } of known)
-    yield* self.print(`${ip.padEnd(24)} ether   ${macOf(ip)}   C                     ${name}\n`);
+  const options = yield* readOptions(self, 'a|all e n|numeric i|device=');
+  const [wanted] = options.operands;
+  const isBsd = isBusybox(self) || options.last('a', 'e') === 'a';
+  const rows = neighbours(self)
+    .filter(
+      ({ ip, link }) =>
+        (options.value('i') ?? link.name) === link.name && (!wanted || self.space.lookup(wanted)?.includes(ip)),
+    )
+    .map(({ ip, mac, link, isPermanent }) => {
+      const name = options.has('n') ? ip : hostName(self, ip);
+      return isBsd
+        ? `${name === ip ? '?' : name} (${ip}) at ${mac} [ether] ${isPermanent ? 'PERM ' : ''}on ${link.name}\n`
+        : `${name.padEnd(24)} ether   ${mac}   ${(isPermanent ? 'CM' : 'C').padEnd(22)}${link.name}\n`;
+    });
+  if (rows.length > 0 && !isBsd)
+    rows.unshift('Address                  HWtype  HWaddress           Flags Mask            Iface\n');
+  yield* self.print(rows.join(''));
   return 0;
 });

@@ -1,206 +1,137 @@
 import type { Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
-import { broadcast, links, LOOPBACK, network, octets, type Link } from './links.ts';
-import { bridges } from '../shared/engine-api.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { program } from '../shared/options.ts';
+import { Exit, NotEmulated, program, undeclaredOption } from '../shared/options.ts';
+import { linkNamed, selectors, setLink, showLinks, type Flag } from './ip-link.ts';
+import { isIdle, neighbours, network, prefixOf, routed } from './links.ts';
+import { isAddress } from './names.ts';
+import { namespaceAt, runIn } from './nsenter.ts';
 
-/** @param mode text that `ip link` prints, but `ip address` does not */
-function head(link: Link, busybox: boolean, mode = ''): string {
-  const lo = link.name === 'lo';
-  const other = link.peer === undefined ? '' : `@if${String(link.peer)}`;
-  const flags = lo
-    ? 'LOOPBACK,UP,LOWER_UP'
-    : link.idle
-      ? 'NO-CARRIER,BROADCAST,MULTICAST,UP'
-      : `BROADCAST,MULTICAST,UP,LOWER_UP${busybox && link.peer !== undefined ? ',M-DOWN' : ''}`;
-  const master = link.master === undefined ? '' : `master ${link.master} `;
-  const more = `${lo ? 'UNKNOWN' : link.idle ? 'DOWN' : 'UP'}${mode} group default ${lo ? 'qlen 1000' : ''}`;
-  const tail = busybox ? (lo ? 'qlen 1000' : '') : `${master}state ${more}`;
-  const kind = lo ? 'loopback' : 'ether';
-  const brd = lo ? LOOPBACK.mac : 'ff:ff:ff:ff:ff:ff';
-  const netns = link.peer === undefined || busybox ? '' : ' link-netnsid 0';
-  return `${String(link.index)}: ${link.name}${other}: <${flags}> mtu ${String(link.mtu)} qdisc noqueue ${tail}\n    link/${kind} ${link.mac} brd ${brd}${netns}\n`;
-}
+/* Words can be abbreviated, and mean the first in their list that begins so. */
+const options =
+  'loops family 4 6 0 M B human-readable iec stats statistics details resolve oneline timestamp tshort Version force batch brief json pretty rcvbuf color help netns Numeric all echo';
+const objects =
+  'address addrlabel maddress route rule neighbor neighbour ntable ntbl link l2tp fou ila macsec tunnel tunl tuntap tap token tcpmetrics tcp_metrics monitor xfrm mroute mrule netns netconf vrf sr nexthop mptcp ioam help stats';
+const verbs =
+  'add change replace delete list show lst get set flush save restore append prepend showdump exec identify pids monitor attach list-id xstats afstats property help';
 
-interface Address {
-  readonly family: 'inet' | 'inet6';
-  readonly cidr: string;
-  readonly details: string;
-}
+const implemented: readonly Flag[] = ['4', '6', 'brief', 'details', 'oneline', 'stats'];
 
-/** An interface's addresses, limited to one family by `-4` or `-6`. Only the loopback interface has an IPv6 address. */
-function addresses(link: Link, flags: ReadonlySet<string>): Address[] {
-  const lo = link.name === 'lo';
-  const details = lo ? 'scope host lo' : `brd ${broadcast(link)} scope global ${link.name}`;
-  const found: Address[] = [];
-  if (link.address !== '' && !flags.has('-6'))
-    found.push({ family: 'inet', cidr: `${link.address}/${String(link.prefix)}`, details });
-  if (lo && !flags.has('-4')) found.push({ family: 'inet6', cidr: '::1/128', details: 'scope host ' });
-  return found;
-}
+const complete = (word: string, list: string): string | undefined =>
+  list.split(' ').find((each) => word !== '' && each.startsWith(word));
 
-const addressEntry = ({ family, cidr, details }: Address): string =>
-  `    ${family} ${cidr} ${details}\n       valid_lft forever preferred_lft forever\n`;
-
-function routes(self: Process): string {
-  const all = links(self);
-  const sorted = [...all].sort((a, b) => {
-    const at = octets(a.address).findIndex((octet, n) => octet !== octets(b.address)[n]);
-    return at < 0 ? 0 : (octets(a.address)[at] ?? 0) - (octets(b.address)[at] ?? 0);
-  });
-  const first = all
-    .filter(({ gateway }) => gateway)
-    .map(({ gateway, name }) => `default via ${gateway ?? ''} dev ${name} \n`);
-  const how = isBusybox(self) ? 'scope link  src' : 'proto kernel scope link src';
-  const rest = sorted.map(
-    (link) => `${network(link)}/${String(link.prefix)} dev ${link.name} ${how} ${link.address} \n`,
-  );
-  return [...first, ...rest].join('');
-}
-
-/** `-br`: a line for each interface. */
-function brief(link: Link, object: 'address' | 'link', shown: readonly Address[]): string {
-  const lo = link.name === 'lo';
-  const name = link.name + (link.peer === undefined ? '' : `@if${String(link.peer)}`);
-  const flags = lo ? 'LOOPBACK,UP,LOWER_UP' : 'BROADCAST,MULTICAST,UP,LOWER_UP';
-  const more = object === 'link' ? `${link.mac} <${flags}>` : shown.map(({ cidr }) => cidr).join(' ');
-  return `${name.padEnd(16)} ${(lo ? 'UNKNOWN' : 'UP').padEnd(14)} ${more} \n`;
-}
-
-/** `-o`: one line for each entry, with backslashes in place of its line breaks. */
-function inOneLine(link: Link, object: 'address' | 'link', text: string): string {
-  const joined = text.replace(/\n(?!$)/g, '\\');
-  return object === 'link' ? joined : `${String(link.index)}: ${link.name}${joined}`;
-}
-
-interface Call {
-  readonly self: Process;
-  readonly busybox: boolean;
-  /** Flags such as `-o`, `-br`, `-4`. */
-  readonly flags: ReadonlySet<string>;
-  readonly words: readonly string[];
-}
-
-/** A machine's interfaces, with those attached to its bridges. */
-function* plugged(self: Process, own: readonly Link[]): Co<readonly Link[]> {
-  if (self.space !== self.host.root) return own;
-  const found = yield* bridges(self);
-  const ends = found.flatMap(({ device, Containers = {} }) =>
-    Object.values(Containers).map((end) => ({ device, end })),
-  );
-  const last = Math.max(...own.map(({ index }) => index));
-  return [
-    ...own.map((link) => ({
-      ...link,
-      idle: found.some(({ device }) => device === link.name) && !ends.some(({ device }) => device === link.name),
-    })),
-    ...ends.map(({ device, end: { EndpointID: id } }, n) => ({
-      name: `veth${id.slice(0, 7)}`,
-      index: last + 2 * n + 2,
-      peer: last + 2 * n + 1,
-      mac: `${id.slice(0, 1)}2:${id.slice(1, 11).replace(/(..)(?!$)/g, '$1:')}`,
-      mtu: 1500,
-      address: '',
-      prefix: 0,
-      gateway: undefined,
-      master: device,
-    })),
-  ];
-}
-
-function* show({ self, busybox, flags, words }: Call, object: 'address' | 'link'): Co<number> {
-  const verb = words.find((word) => /^(add|del|delete|set|change|replace|flush)$/.test(word));
-  if (verb !== undefined) {
-    yield* self.printError(`ip ${object} ${verb} is not emulated by Swarmbox.\n`);
-    return 2;
-  }
-  const names = words.filter((word) => !/^(s|sh|show|list|ls|l|dev|up)$/.test(word));
-  const type = names[0] === 'type' ? names.splice(0, 2)[1] : undefined;
-  const [name] = names;
-  const isBridge = /^(docker|br-)/;
-  const all = [LOOPBACK, ...(yield* plugged(self, links(self)))].filter(
-    (link) => type === undefined || (type === 'bridge' && isBridge.test(link.name)),
-  );
-  const found = name === undefined ? all : all.filter((link) => link.name === name);
-  if (found.length === 0 && name !== undefined) {
-    yield* self.printError(busybox ? `ip: can't find device '${name}'\n` : `Device "${name}" does not exist.\n`);
-    return 1;
-  }
-  for (const link of found) {
-    const top = head(link, busybox, object === 'link' ? ' mode DEFAULT' : '');
-    const shown = object === 'address' ? addresses(link, flags) : [];
-    if (object === 'address' && shown.length === 0 && (flags.has('-4') || flags.has('-6'))) continue;
-    const entries = shown.map(addressEntry);
-    if (flags.has('-br') || flags.has('-brief')) yield* self.print(brief(link, object, shown));
-    else if (flags.has('-o') || flags.has('-oneline'))
-      yield* self.print((object === 'link' ? [top] : entries).map((text) => inOneLine(link, object, text)).join(''));
-    else yield* self.print(top + entries.join(''));
-  }
-  return 0;
-}
-
-function* route({ self, words }: Call): Co<number> {
-  const target = words[0] === 'get' ? words[1] : undefined;
-  if (target === undefined) {
-    const only = words.find((word) => !/^(s|sh|show|list|ls|l)$/.test(word));
-    const rows = routes(self).split('\n');
-    yield* self.print(
-      rows
-        .filter((row) => row !== '' && (only === undefined || row.startsWith(`${only} `)))
-        .map((row) => `${row}\n`)
-        .join(''),
-    );
-    return 0;
-  }
-  const all = links(self);
-  const inside = all.find((link) => network({ ...link, address: target }) === network(link));
-  const way = inside ?? all.find(({ gateway }) => gateway);
-  if (!/^\d+(\.\d+){3}$/.test(target)) {
-    yield* self.printError(`Error: any valid prefix is expected rather than "${target}".\n`);
-    return 1;
-  }
-  if (!way) {
-    yield* self.printError('RTNETLINK answers: Network is unreachable\n');
-    return 2;
-  }
-  const via = inside ? '' : `via ${way.gateway ?? ''} `;
-  yield* self.print(`${target} ${via}dev ${way.name} src ${way.address} uid ${String(self.user.uid)} \n    cache \n`);
-  return 0;
-}
-
-const objects: Readonly<Record<string, (call: Call) => Co<number>>> = {
-  address: (call) => show(call, 'address'),
-  link: (call) => show(call, 'link'),
-  route,
-  *neighbour({ self }) {
-    for (const { gateway, name } of links(self)) if (gateway) yield* self.print(`${gateway} dev ${name} REACHABLE\n`);
-    return 0;
-  },
-  // Docker keeps its network namespaces in another folder.
-  *netns() {
-    return 0;
-  },
-};
-
-/** The full name of an abbreviated object or command. */
-const fullName = (word: string): string | undefined =>
-  word === 'neigh' ? 'neighbour' : Object.keys(objects).find((each) => word !== '' && each.startsWith(word));
-
-/** Prints addresses, links, routes and neighbours, like BusyBox or iproute2. */
-export const main = program(function* (self) {
-  const flags = new Set(self.argv.slice(1).filter((word) => word.startsWith('-')));
-  const words = self.argv.slice(1).filter((word) => !word.startsWith('-'));
+function routes(self: Process, words: readonly string[]): string {
+  const {
+    to,
+    dev,
+    table = 'main',
+  } = selectors(words, ['to', 'dev', 'table'], 'root match exact vrf proto type scope via src cache cached all');
+  if (table !== 'main') throw new NotEmulated(`the table ${table}`);
+  const all = routed(self).filter((link) => !dev || link === linkNamed(self, dev));
+  const device = (name: string): string => (dev ? '' : `dev ${name} `);
   const busybox = isBusybox(self);
-  const [word] = words;
-  const object = objects[fullName(word ?? '') ?? ''];
-  if (object) return yield* object({ self, busybox, flags, words: words.slice(1) });
-  yield* self.printError(
-    word === undefined
-      ? 'Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }\n'
-      : busybox
-        ? `ip: invalid argument '${word}' to 'ip'\n`
-        : `Object "${word}" is unknown, try "ip help".\n`,
-  );
-  return 1;
+  const how = busybox ? 'scope link  src' : 'proto kernel scope link src';
+  return [
+    ...all.flatMap(({ gateway, name }) => (gateway ? `default via ${gateway} ${device(name)}\n` : [])),
+    ...all.map(
+      (link) =>
+        `${network(link)}/${prefixOf(link)} ${device(link.name)}${how} ${link.ip} ${isIdle(link) && !busybox ? 'linkdown ' : ''}\n`,
+    ),
+  ]
+    .filter((row) => !to || row.startsWith(`${to.replace(/^[0.]+\/0$/, 'default')} `))
+    .join('');
+}
+
+function routeTo({ space: { plug }, user }: Process, words: readonly string[]): string {
+  const { to = '' } = selectors(words, ['to'], 'from iif oif');
+  const target = /^\d+(\.\d+){0,2}$/.test(to) ? `${to}.0.0.0`.split('.', 4).join('.') : to;
+  if (!isAddress(target)) throw new Exit(`Error: any valid prefix is expected rather than "${to}".\n`);
+  if (plug.owns(target)) return `local ${target} dev lo src ${target} uid ${user.uid} \n    cache <local> \n`;
+  const { reaches, gateway, name, ip } = plug.deviceTo(target);
+  if (!reaches(target) && !gateway) throw new Exit('RTNETLINK answers: Network is unreachable\n', 2);
+  return `${target} ${reaches(target) ? '' : `via ${gateway} `}dev ${name} src ${ip} uid ${user.uid} \n    cache \n`;
+}
+
+function showNeighbours(self: Process, words: readonly string[]): string {
+  const { to, dev } = selectors(words, ['to', 'dev'], 'nud proxy unused vrf nomaster');
+  const wanted = dev && linkNamed(self, dev);
+  return neighbours(self)
+    .filter(({ ip, link }) => (!to || ip === to) && (!wanted || link === wanted))
+    .map(
+      ({ ip, link, mac, isPermanent }) =>
+        `${ip} ${dev ? '' : `dev ${link.name} `}lladdr ${mac} ${isPermanent ? 'PERMANENT' : 'REACHABLE'} \n`,
+    )
+    .join('');
+}
+
+function answer(
+  self: Process,
+  flags: ReadonlySet<Flag>,
+  [first, second = 'show', ...words]: readonly string[],
+): string {
+  if (first === undefined) throw new Exit('Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }\n');
+  const unknown = (word: string, text: string, status?: number): Exit =>
+    isBusybox(self) ? new Exit(`ip: invalid argument '${word}' to 'ip'\n`) : new Exit(text, status);
+  const object = complete(first, objects)?.replace('bour', 'bor');
+  if (!object) throw unknown(first, `Object "${first}" is unknown, try "ip help".\n`);
+  if (!/^(address|link|route|neighbor|netns)$/.test(object)) throw new NotEmulated(`ip ${object}`);
+  const verb = complete(second, object === 'link' ? `set ${verbs}` : verbs)?.replace(/^li?st$/, 'show');
+  if (!verb) throw unknown(second, `Command "${second}" is unknown, try "ip ${object} help".\n`, 255);
+  const command = `${object} ${verb}`;
+  if (/^(link|address) show/.test(command)) return showLinks(self, flags, words, object === 'link');
+  for (const flag of ['details', 'stats'] as const) if (flags.has(flag)) throw new NotEmulated(`ip -${flag} ${object}`);
+  switch (command) {
+    case 'link set':
+      setLink(self, words);
+      return '';
+    case 'route show':
+      return flags.has('6') ? '' : routes(self, words);
+    case 'route get':
+      return routeTo(self, words).replace('\n', flags.has('oneline') ? '\\' : '\n');
+    case 'neighbor show':
+      return flags.has('6') ? '' : showNeighbours(self, words);
+    // Docker keeps its namespaces in another folder, unless somebody links the two.
+    case 'netns show':
+      return self.disk.exists(NAMESPACES)
+        ? self.disk
+            .list(NAMESPACES)
+            .map((name) => `${name}\n`)
+            .join('')
+        : '';
+    default:
+      throw new Exit(`ip ${command} is not emulated by Swarmbox.\n`, 2);
+  }
+}
+
+const NAMESPACES = '/var/run/netns';
+
+/** Shows addresses, links, routes and neighbours like BusyBox or iproute2, and changes MTUs. */
+export const main = program(function* (self) {
+  const words = self.argv.slice(1);
+  const flags = new Set<Flag>();
+  while (words[0]?.startsWith('-')) {
+    const word = words.shift()!;
+    let name = complete(word.replace(/^--?|=.*/g, ''), options)?.replace('statistics', 'stats');
+    if (name === 'family') name = { inet: '4', inet6: '6' }[words.shift() ?? ''] ?? name;
+    const flag = implemented.find((each) => each === name);
+    const invalid = (): Error =>
+      name ? new NotEmulated(`option ${word}`) : new Exit(`Option "${word}" is unknown, try "ip -help".\n`, 255);
+    if (flag) flags.add(flag);
+    else
+      yield* undeclaredOption(
+        self,
+        name === 'help' ? '--help' : word,
+        implemented.map((each) => `-${each}`),
+        { invalid },
+      );
+  }
+  const [object = '', verb = '', name = '', ...argv] = words;
+  if (complete(object, objects) === 'netns' && complete(verb, verbs) === 'exec') {
+    const path = `${NAMESPACES}/${name}`;
+    if (argv.length === 0) throw new Exit('No command specified\n', 255);
+    if (!self.disk.exists(path))
+      throw new Exit(`Cannot open network namespace "${name}": No such file or directory\n`, 255);
+    return yield* runIn(self, self.space.inNetwork(namespaceAt(self, path)), argv);
+  }
+  yield* self.print(answer(self, flags, words));
+  return 0;
 });

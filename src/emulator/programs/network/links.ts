@@ -1,62 +1,65 @@
 import type { Process } from '../../host/index.ts';
+import { addressNumber, macFrom, type Device } from '../../net/index.ts';
+import { networkOf } from './names.ts';
 
-/** A network interface, with its kernel properties. */
-export interface Link {
-  readonly name: string;
-  readonly index: number;
-  /** The number of the other end, in another namespace. */
-  readonly peer: number | undefined;
+/** The interfaces of a process's network namespace in the kernel's order, with their counters up to date. */
+export function links({ space: { plug } }: Process): Device[] {
+  plug.catchUp();
+  return [...plug.devices.values()].sort((a, b) => a.index - b.index);
+}
+
+export const prefixOf = ({ address }: Device): number => Number(address.split('/')[1]);
+export const netmask = (link: Device): string => networkOf('255.255.255.255', prefixOf(link));
+export const network = (link: Device): string => networkOf(link.ip, prefixOf(link));
+
+export function broadcast(link: Device): string {
+  const mask = netmask(link).split('.');
+  return link.ip
+    .split('.')
+    .map((octet, n) => Number(octet) | (255 - Number(mask[n])))
+    .join('.');
+}
+
+export const portsOf = (bridge: Device): Device[] =>
+  [...bridge.owner.devices.values()].filter(({ master }) => master === bridge);
+
+/** A bridge has no carrier until something is connected to it. */
+export const isIdle = (link: Device): boolean => link.kind === 'bridge' && portsOf(link).length === 0;
+
+export const flagsOf = (link: Device): string =>
+  link.kind === 'loopback'
+    ? 'LOOPBACK,UP,LOWER_UP'
+    : isIdle(link)
+      ? 'NO-CARRIER,BROADCAST,MULTICAST,UP'
+      : 'BROADCAST,MULTICAST,UP,LOWER_UP';
+
+/** The interfaces that have a route to their subnet, in the order of the routing table. */
+export const routed = ({ space }: Process): Device[] =>
+  [...space.interfaces.values()].sort((a, b) => addressNumber(a.ip) - addressNumber(b.ip));
+
+interface Neighbour {
+  readonly ip: string;
   readonly mac: string;
-  readonly mtu: number;
-  readonly address: string;
-  readonly prefix: number;
-  readonly gateway: string | undefined;
-  /** The bridge to which the interface is attached. */
-  readonly master?: string;
-  /** Whether it is a bridge without interfaces. */
-  readonly idle?: boolean;
+  readonly link: Device;
+  readonly isPermanent?: boolean;
 }
 
-export const LOOPBACK: Link = {
-  name: 'lo',
-  index: 1,
-  peer: undefined,
-  mac: '00:00:00:00:00:00',
-  mtu: 65_536,
-  address: '127.0.0.1',
-  prefix: 8,
-  gateway: undefined,
-};
-
-/** All interfaces except the loopback. Those of a container are ends of pairs, and the kernel numbers both ends. */
-export function links({ space }: Process): Link[] {
-  return [...space.interfaces].map(([name, entry], n): Link => {
-    const [address = '', prefix = ''] = entry.address.split('/');
-    const index = entry.index ?? n + 2;
-    const peer = entry.index === undefined ? undefined : index + 1;
-    return {
-      name,
-      index,
-      peer,
-      mac: entry.mac,
-      mtu: entry.mtu,
-      address,
-      prefix: Number(prefix),
-      gateway: entry.gateway,
-    };
-  });
+/** The ARP table: the gateway, recent peers, and what the engine has entered for an overlay network. */
+export function neighbours(self: Process): Neighbour[] {
+  const { plug } = self.space;
+  const known = links(self).flatMap((link): Neighbour[] => [
+    ...(link.gateway
+      ? [{ ip: link.gateway, mac: link.peer?.master?.mac ?? macFrom('52:54', link.gateway), link }]
+      : []),
+    ...(link.tunnel?.remotes() ?? []).map(({ ip, mac }) => ({ ip, mac, link, isPermanent: true })),
+  ]);
+  for (const { legs, reached } of plug.flows)
+    for (const { out, into, wire } of legs.slice(0, reached))
+      for (const [link, { mac }, ip] of [
+        [out, into, wire.address],
+        [into, out, wire.source],
+      ] as const)
+        if (link.owner === plug && link.reaches(ip) && !plug.owns(ip) && !known.some((each) => each.ip === ip))
+          known.push({ ip, mac, link });
+  return known;
 }
-
-export const octets = (address: string): number[] => address.split('.').map(Number);
-/** The bits of a network mask in each of the four octets. */
-const mask = (prefix: number): number[] =>
-  [0, 8, 16, 24].map((from) => 256 - 2 ** (8 - Math.min(8, Math.max(0, prefix - from))));
-export const netmask = ({ prefix }: Link): string => mask(prefix).join('.');
-export const broadcast = ({ address, prefix }: Link): string =>
-  octets(address)
-    .map((octet, n) => octet | (255 - (mask(prefix)[n] ?? 0)))
-    .join('.');
-export const network = ({ address, prefix }: Link): string =>
-  octets(address)
-    .map((octet, n) => octet & (mask(prefix)[n] ?? 0))
-    .join('.');

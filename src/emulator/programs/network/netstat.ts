@@ -1,35 +1,50 @@
-import { ANY_V6, selectedListeners } from './listeners.ts';
+import type { Process } from '../../host/index.ts';
+import { second } from '../../sim/index.ts';
+import { Exit, program, readOptions } from '../shared/options.ts';
+import { isIdle, links } from './links.ts';
+import { hostName, portName } from './names.ts';
 import { routingTable } from './routing-table.ts';
-import { getopt, program } from '../shared/options.ts';
+import { isListening, isSelected, sockets } from './sockets.ts';
 
-/** Prints the ports that processes listen on. */
-export const main = program(function* (self) {
-  const options = getopt(self.argv, 'tulnaprWec46', {
-    tcp: 't',
-    udp: 'u',
-    listening: 'l',
-    numeric: 'n',
-    all: 'a',
-    programs: 'p',
-    route: 'r',
+function interfaceTable(self: Process): string {
+  const rows = links(self).map((link) => {
+    const [received, sent] = [link.received, link.sent].map(({ packets }) => String(packets).padStart(8));
+    const flags = link.kind === 'loopback' ? 'LRU' : isIdle(link) ? 'BMU' : 'BMRU';
+    return `${link.name.padEnd(15)} ${String(link.mtu).padStart(5)} ${received}      0      0 0      ${sent}      0      0      0 ${flags}\n`;
   });
-  if (options.has('r')) {
-    yield* self.print(routingTable(self, 'Flags   MSS Window  irtt', '  0 0          0'));
-    return 0;
-  }
-  const kind = options.has('a') ? 'servers and established' : options.has('l') ? 'only servers' : 'w/o servers';
-  const owner = options.has('p');
-  yield* self.print(
-    `Active Internet connections (${kind})\nProto Recv-Q Send-Q Local Address           Foreign Address         State      ${owner ? ' PID/Program name    ' : ' '}\n`,
+  return `Kernel Interface table\nIface             MTU    RX-OK RX-ERR RX-DRP RX-OVR    TX-OK TX-ERR TX-DRP TX-OVR Flg\n${rows.sort().join('')}`;
+}
+
+/** Lists TCP and UDP sockets, routes or interfaces, as recorded with net-tools 2.10. */
+export const main = program(function* (self) {
+  const options = yield* readOptions(
+    self,
+    't|tcp u|udp l|listening a|all n|numeric p|program|programs o|timers r|route i|interfaces 4|inet 6|inet6',
+    {
+      // Addresses are never cut short.
+      inert: 'W|wide',
+      notInBusybox: 'o i 4 6',
+    },
   );
-  if (!options.has('a') && !options.has('l')) return 0;
-  for (const { protocol, address, port, process } of selectedListeners(self, options)) {
-    const version = address === ANY_V6 ? '6' : '';
-    const peer = address === ANY_V6 ? ':::*' : '0.0.0.0:*';
-    const who = process ? `${String(process.pid)}/${process.name}` : '-';
-    yield* self.print(
-      `${(protocol + version).padEnd(5)}      0      0 ${`${address}:${String(port)}`.padEnd(23)} ${peer.padEnd(23)} ${(protocol === 'tcp' ? 'LISTEN' : '').padEnd(11)}${owner ? ` ${who.padEnd(20)}` : ''}\n`,
-    );
-  }
+  const { has } = options;
+  if (has('r')) throw new Exit(routingTable(self, has('n'), true), 0);
+  if (has('i')) throw new Exit(interfaceTable(self), 0);
+  const rows = sockets(self)
+    .filter((socket) => isSelected(socket, options) && (has('a') || isListening(socket) === has('l')))
+    .sort((a, b) => Number(a.protocol === 'udp') - Number(b.protocol === 'udp'))
+    .map(({ protocol, state, family, header, owner, timer: [timer, left] = ['off', 0] }) => {
+      const any = family === 'ipv4' ? '0.0.0.0' : has('n') ? '::' : '[::]';
+      const end = (address: string, port: number): string =>
+        `${address ? (has('n') ? address : hostName(self, address)) : any}:${port === 0 ? '*' : has('n') ? port : portName(port)}`.padEnd(
+          23,
+        );
+      const who = has('p') ? ` ${(owner ? `${owner.pid}/${owner.name}` : '-').padEnd(20)}` : '';
+      const timing = has('o') ? ` ${timer} (${(left / second).toFixed(2)}/0/0)` : '';
+      return `${protocol}${family === 'ipv4' ? ' ' : '6'}       0      0 ${end(header.source, header.sourcePort)} ${end(header.address, header.port)} ${state.replace('UNCONN', '').padEnd(11)}${who}${timing}\n`;
+    });
+  const kind = has('a') ? 'servers and established' : has('l') ? 'only servers' : 'w/o servers';
+  yield* self.print(
+    `Active Internet connections (${kind})\nProto Recv-Q Send-Q Local Address           Foreign Address         State      ${has('p') ? ' PID/Program name    ' : ''}${has('o') ? ' Timer' : ''}\n${rows.join('')}`,
+  );
   return 0;
 });

@@ -1,14 +1,18 @@
 import { isOutside, NetError, type Process } from '../../host/index.ts';
+import { headerSizes, type Echo } from '../../net/index.ts';
 import { millisecond, second, type Co, type Micros } from '../../sim/index.ts';
 import { reverseName } from './name-server.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program, type Options } from '../shared/options.ts';
+import { Failure, oneOf, program, readOptions } from '../shared/options.ts';
 
 interface Tally {
   sent: number;
   errors: number;
   readonly times: Micros[];
 }
+
+/** The most data that fits into an IP packet. */
+const LARGEST = 65_507;
 
 const ms = (time: Micros): string => (time / millisecond).toFixed(3);
 
@@ -88,24 +92,27 @@ function nameOf({ space }: Process, name: string, address: string): string {
 const withJitter = (self: Process, time: Micros): Micros =>
   time + self.chance.integer('ping', self.host.name, 1 + time / 4);
 
-function read(self: Process): { options: Options; name: string } {
-  const options = getopt(self.argv, isBusybox(self) ? 'c:i:W:w:s:qnb4t:I:' : 'c:i:W:w:s:qnb4t:I:M:');
-  const [name] = options.operands;
-  if (name === undefined) throw new Failure('usage error: Destination address required');
-  return { options, name };
-}
-
 /** Measures the time to a host, with the output of BusyBox or iputils. */
 export const main = program(function* (self) {
-  const { options, name } = read(self);
+  // There is only IPv4.
+  const options = yield* readOptions(self, 'c= i= W= w= s= M= q n', { inert: '4', notInBusybox: 'M', status: 2 });
+  const [name] = options.operands;
+  if (name === undefined) throw new Failure('usage error: Destination address required');
   const words = isBusybox(self) ? busybox : iputils;
-  const number = (letter: string, usual: number): number => Number(options.value(letter) ?? usual);
+  const number = (letter: 'c' | 'i' | 'W' | 'w' | 's', usual: number): number => Number(options.value(letter) ?? usual);
+  for (const letter of ['c', 'i', 'W', 'w', 's'] as const)
+    if (
+      !(number(letter, 0) >= 0) ||
+      (letter === 's' && !(Number.isInteger(number('s', 0)) && number('s', 0) <= LARGEST))
+    )
+      throw new Failure(`invalid ${isBusybox(self) ? 'number' : 'argument:'} '${options.value(letter)}'`);
+  const strategy = oneOf(options.value('M') ?? 'want', ['do', 'want', 'dont'], '-M ');
   const [address] = self.space.lookup(name) ?? [];
   if (address === undefined) {
     yield* self.printError(words.unknown(name));
     return words.failed.unknown;
   }
-  const who = nameOf(self, name, address);
+  const who = options.has('n') ? address : nameOf(self, name, address);
   const size = number('s', 56);
   const tally: Tally = { sent: 0, errors: 0, times: [] };
   const start = self.clock.now;
@@ -122,21 +129,18 @@ export const main = program(function* (self) {
   });
   const limit = number('c', Infinity);
   const deadline = start + number('w', Infinity) * second;
-  const [first] = self.space.interfaces.values();
-  const own = first?.address.replace(/\/.*/, '') ?? '127.0.0.1';
-  const mtu = first?.mtu ?? 1500;
-  /** Bytes of a packet that may not be split (`-M do`), with its headers. */
-  const whole = options.value('M') === 'do' ? size + 28 : undefined;
+  const { plug } = self.space;
+  const { ip: own, mtu } = plug.deviceTo(plug.owns(address) ? '127.0.0.1' : address);
   for (let n = 0; n < limit && !stop && self.clock.now < deadline; n++) {
     const begun = (last = self.clock.now);
-    if (whole !== undefined && whole > mtu) {
+    if (strategy === 'do' && size + headerSizes.icmp > mtu) {
       tally.sent++;
       tally.errors++;
       yield* self.printError(`ping: local error: message too long, mtu=${mtu}\n`);
       yield* self.sleep(number('i', 1) * second);
       continue;
     }
-    const answer = yield* once(self, address, whole);
+    const answer = yield* once(self, address, { size, sequence: words === busybox ? n : n + 1, id: self.pid });
     tally.sent++;
     if (typeof answer === 'string') {
       const { text, error, fatal } = words.fault(answer, own, n);
@@ -158,13 +162,9 @@ export const main = program(function* (self) {
   return yield* end();
 });
 
-function* once(
-  self: Process,
-  address: string,
-  size: number | undefined,
-): Co<{ time: Micros; ttl: number } | string | undefined> {
+function* once(self: Process, address: string, echo: Echo): Co<{ time: Micros; ttl: number } | string | undefined> {
   try {
-    return yield* self.ping(address, size);
+    return yield* self.ping(address, echo);
   } catch (error) {
     if (error instanceof NetError) return error.fault;
     throw error;

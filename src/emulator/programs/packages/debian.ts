@@ -185,6 +185,7 @@ bash-completion 1:2.11-6 234 1463
 bc 1.07.1-3+b1 110 241
 build-essential 12.9 8 20
 cron 3.0pl1-162 73 217
+conntrack 1:1.4.7-1+b2 35 117 libmnl0 libnfnetlink0 libnetfilter-conntrack3
 ethtool 1:6.1-1 197 668
 file 1:5.44-3 42 79
 gcc 4:12.2.0-3 5 47

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { IptablesError } from '../../../../src/emulator/programs/firewall/errors.ts';
-import { rowOf, ruleText } from '../../../../src/emulator/programs/firewall/listing.ts';
+import { matchText, ruleText } from '../../../../src/emulator/programs/firewall/listing.ts';
 import { parseRule } from '../../../../src/emulator/programs/firewall/parse-rule.ts';
+import { NotEmulated } from '../../../../src/emulator/programs/shared/options.ts';
 
 const parse = (line: string) => parseRule('INPUT', line.split(' ').filter(Boolean));
 
@@ -23,7 +24,7 @@ it.each([
   ['-p tcp ! --dport 22 -j DROP', '-p tcp -m tcp ! --dport 22 -j DROP', 'tcp dpt:!22'],
 ])('lists the rule %s', (line, text, match) => {
   expect(ruleText('INPUT', parse(line))).toBe(`-A INPUT ${text}`);
-  expect(rowOf('INPUT', parse(line)).match).toBe(match);
+  expect(matchText(parse(line), true)).toBe(match);
 });
 
 it.each([
@@ -41,7 +42,7 @@ it.each([
 
 it('either refuses a rule, or reads its listing as the same rule', () => {
   const parts = fc.constantFrom(
-    ...'!|-p tcp|-p 17|-p all|-s 10.9.8.7/12|-d 0/0|-i eth+|--dport 80|--sport :9|-m tcp|-m multiport --dports 1,2:3|-m state --state new|-j DROP|-j REJECT|--reject-with tcp-reset|-m|constructor'.split(
+    ...'!|-p tcp|-p 17|-p all|-s 10.9.8.7/12|-d 0/0|-i eth+|--dport 80|--sport :9|-m tcp|-m multiport --dports 1,2:3|-m state --state new|-j DROP|-j REJECT|--reject-with tcp-reset|--syn|-m conntrack --ctorigdstport 80|-j LOG|--log-level info|-j MARK --set-mark 7|-g mine|-m ipvs --ipvs|-m|constructor'.split(
       '|',
     ),
   );
@@ -52,7 +53,7 @@ it('either refuses a rule, or reads its listing as the same rule', () => {
       try {
         text = listed(words.join(' '));
       } catch (error) {
-        return error instanceof IptablesError;
+        return error instanceof IptablesError || error instanceof NotEmulated;
       }
       return listed(text) === text;
     }),

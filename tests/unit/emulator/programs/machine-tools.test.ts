@@ -66,8 +66,8 @@ describe('top', () => {
 
 describe('a program that is not emulated', () => {
   it('says so in one line', async () => {
-    const { err, status } = await bash('nsenter -t 1 -n');
-    expect(err).toMatch(/^nsenter is not emulated by Swarmbox\..*\n$/);
+    const { err, status } = await bash('docker-machine ls');
+    expect(err).toMatch(/^docker-machine is not emulated by Swarmbox\..*\n$/);
     expect(status).toBe(1);
   });
 });
