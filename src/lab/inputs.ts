@@ -71,7 +71,7 @@ const effects: Effects = {
       // The socket would start the engine again at the next request. Stopping it stops both.
       const service = machine.services.get(running ? 'docker' : 'docker.socket');
       if (!service || !machine.powered) return;
-      run(lab.cluster.clock, running ? service.start() : service.stop(), () => undefined);
+      run(lab.cluster.clock, machine.detached(running ? service.start() : service.stop()), () => undefined);
     }),
   link: (lab, { between, cut, oneWay }) => impair(lab, between, oneWay, { cut }),
   'link.quality': (lab, { between, latency, loss, mtu, oneWay }) =>
@@ -223,6 +223,7 @@ export class Terminals {
   /** Starts a shell, and another one when it ends, as getty does on a console. */
   #login(session: Session): void {
     const { slave } = session.master;
+    const logOut = session.host.journal.logIn('root', session.host.address.replace(/\d+$/, '1'));
     const shell: Process = session.host.root.start({
       argv: ['-bash'],
       ...this.#program(session.host),
@@ -232,6 +233,7 @@ export class Terminals {
         [2, slave],
       ]),
       onExit: () => {
+        logOut();
         if (session.shell === shell && session.host.powered) this.#login(session);
       },
     });

@@ -90,9 +90,9 @@ function keyed<O extends StoreObject, V>(objects: readonly O[], view: (object: O
   return Object.fromEntries(objects.map((object) => [object.id, view(object)]));
 }
 
-const nodeView = cached<Node, NodeView>(({ id, meta, spec, description, status, role, managerStatus }) => ({
+const nodeView = cached<Node, NodeView>(({ id, meta, spec, description, machine, status, role, managerStatus }) => ({
   id,
-  hostname: description?.Hostname ?? '',
+  hostname: machine ?? description?.Hostname ?? '',
   state: status.state,
   availability: spec.Availability,
   role,

@@ -24,10 +24,10 @@ export interface Verdict {
 
 /**
  * Compares the commands and waits of a recording with the emulator's answers. Durations are ignored in a `mesh`
- * recording, which is made in User-mode Linux, where programs start about ten times slower.
+ * recording, which is made in User-mode Linux, where programs start about ten times slower, and if `durations` is false.
  */
 export function compareTranscript(
-  recorded: { steps: readonly AnsweredStep[]; mesh?: boolean },
+  recorded: { steps: readonly AnsweredStep[]; mesh?: boolean; durations?: boolean },
   answers: readonly Replayed[],
 ): Verdict[] {
   const ours = new Map(answers.map((answer) => [answer.i, answer]));
@@ -44,7 +44,7 @@ export function compareTranscript(
     const read = (side: 0 | 1, text = ''): Answer =>
       readAnswer(text, { ...base, mask: (part, isId) => mask(part, names[side], isId) });
     const pairs = (['stdout', 'stderr'] as const).map((key) => [read(0, step[key]), read(1, answer?.[key])] as const);
-    const outcome = outcomeDifferences(step, answer, recorded.mesh !== true);
+    const outcome = outcomeDifferences(step, answer, recorded.durations ?? recorded.mesh !== true);
     const sameOutcome = outcome.length === 0;
     const exact = sameOutcome && pairs.every(([theirs, own]) => sameLines(theirs.lines, own.lines));
     const loose = exact || (sameOutcome && pairs.every(([theirs, own]) => sameBlocks(theirs.blocks, own.blocks)));

@@ -52,6 +52,18 @@ export const knownDifferences: readonly KnownDifference[] = [
       'The recorded hosts already forward packets when Docker starts, so it leaves the policy of the `FORWARD` chain alone.',
   },
   {
+    cause: 'installation',
+    steps: { '135': [8, 11, 12] },
+    reason:
+      "On the busy recording machine, each failed start of the engine took about five seconds, so systemd was still retrying when it has given up in Swarmbox. The recorder's unit is also `static` rather than `enabled`.",
+  },
+  {
+    cause: 'not emulated',
+    steps: { '132': [20] },
+    reason:
+      "A manager with a damaged Raft log was marked `Down` 14 seconds after it left the swarm. In Swarmbox, it's already `Down`, because its failed starts never reach the leader.",
+  },
+  {
     cause: 'chance',
     steps: { '01': [66, 69] },
     reason:

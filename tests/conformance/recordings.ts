@@ -22,7 +22,7 @@ export const readRecordings = (folder = ownRecordings, part = ''): Recording[] =
     .sort()
     .map((file) => ({
       ...(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Recording),
-      number: file.slice(0, 2),
+      number: file.split('-')[0]!,
     }));
 
 /** How many percent of the verdicts are exact or loose, `97.0`. */

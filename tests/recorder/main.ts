@@ -17,6 +17,7 @@ Records scenarios on a real Docker Swarm, replays them in the emulator, and show
 
   -o, --out FOLDER  where to write the transcripts (default: beside each scenario)
   --seeds N         how many seeds to replay with (default: 5; 0 only records)
+  --no-durations    don't compare how long steps take, now or when the transcript is replayed
   --install         download and unpack the engine first
   --clean           remove what killed runs have left behind, without recording
 
@@ -27,6 +28,7 @@ const { values, positionals: files } = readOptions(usage, {
   options: {
     out: { type: 'string', short: 'o' },
     seeds: { type: 'string', default: '5' },
+    'no-durations': { type: 'boolean' },
     install: { type: 'boolean' },
     clean: { type: 'boolean' },
   },
@@ -69,7 +71,7 @@ function report(error: unknown): number {
 async function recordAndCompare(scenario: Scenario): Promise<number> {
   const file = join(values.out ?? dirname(scenario.file), `${scenario.name}.json`);
   mkdirSync(dirname(file), { recursive: true });
-  const transcript = await record(scenario, folders);
+  const transcript = { ...(values['no-durations'] && { durations: false }), ...(await record(scenario, folders)) };
   writeFileSync(file, `${JSON.stringify(transcript, null, 1)}\n`);
   console.log([`Wrote ${file}`, ...warningsAbout(transcript.steps)].join('\n'));
   return seeds === 0 ? 0 : compare(transcript);

@@ -18,6 +18,8 @@ export interface RecordedTranscript {
   engine: string;
   cli: string;
   mesh?: true;
+  /** False if it was recorded on a busy machine. */
+  durations?: boolean;
   images?: 'real';
   nodes: HostAddress[];
   steps: RecordedStep[];

@@ -1,5 +1,6 @@
 import type { Host } from '../host/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
+import type { Logger } from '../swarm/logger.ts';
 import type { PortTable } from './containers/ports.ts';
 import type { ContainerStore } from './containers/store.ts';
 import type { Events } from './events.ts';
@@ -28,6 +29,9 @@ export interface Daemon {
   readonly ports: PortTable;
   readonly mesh: Mesh;
   readonly swarm: SwarmMembership;
+  readonly log: Logger;
+  /** That of the latest dockerd process. */
+  pid: number;
   settings: Settings;
   /** The version of its package. */
   version: string;

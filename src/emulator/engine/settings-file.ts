@@ -1,12 +1,9 @@
-import { ApiError } from '../api/index.ts';
-import { logConfigOf } from './containers/log-options.ts';
 import type { Settings } from './settings.ts';
-import { texts } from './swarm/membership.ts';
 
-/* Reads the daemon's settings file (models moby daemon/config). This code is fetched only if there is such a file. */
+/* Reads the daemon's settings file (models moby daemon/config). */
 
 /** Every option that dockerd accepts in the file. */
-const known = new Set(
+export const known = new Set(
   (
     'allow-direct-routing allow-nondistributable-artifacts api-cors-header authorization-plugins bip bip6 bridge bridge-accept-fwmark ' +
     'builder cdi-spec-dirs cgroup-parent cluster-advertise cluster-store config-file containerd containerd-namespace ' +
@@ -23,13 +20,16 @@ const known = new Set(
   ).split(' '),
 );
 
-/** The flags with which the unit file starts dockerd. */
-const unitFlags: Readonly<Record<string, string>> = {
-  hosts: '[fd://]',
-  containerd: '/run/containerd/containerd.sock',
-};
-
-const goText = (value: unknown): string => (Array.isArray(value) ? `[${value.join(' ')}]` : String(value));
+function goText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.join(' ')}]`;
+  return typeof value === 'object' && value
+    ? `map${goText(
+        Object.entries(value)
+          .map((pair) => pair.join(':'))
+          .sort(),
+      )}`
+    : String(value);
+}
 
 /**
  * The error of Go's decoder for a text that is not JSON: it names the first unexpected character and what should stand
@@ -77,23 +77,8 @@ function complaint(text: string): string {
   }
 }
 
-/** The settings in a file, or the reason why the daemon cannot start with them. */
-export function usable(path: string, text: string, inSwarm: boolean): Settings | string {
-  const settings = readSettings(text, unitFlags);
-  if (typeof settings === 'string') return `unable to configure the Docker daemon with file ${path}: ${settings}`;
-  try {
-    logConfigOf(settings, undefined);
-  } catch (error) {
-    if (error instanceof ApiError) return `failed to start daemon: failed to set log opts: ${error.message}`;
-    throw error;
-  }
-  return settings['live-restore'] === true && inSwarm
-    ? `failed to start cluster component: ${texts.liveRestore}`
-    : settings;
-}
-
 /** Reads the settings, or returns what is wrong with the text. @param flags those of dockerd's command line */
-export function readSettings(text: string, flags: Readonly<Record<string, string>>): Settings | string {
+export function readSettings(text: string, flags: Settings): Settings | string {
   if (text.trim() === '') return {};
   let value: unknown;
   try {
@@ -114,7 +99,7 @@ export function readSettings(text: string, flags: Readonly<Record<string, string
   const twice = Object.entries(value).filter(([name]) => Object.hasOwn(flags, name));
   if (twice.length > 0)
     return `the following directives are specified both as a flag and in the configuration file: ${twice
-      .map(([name, own]) => `${name}: (from flag: ${flags[name] ?? ''}, from file: ${goText(own)})`)
+      .map(([name, own]) => `${name}: (from flag: ${goText(flags[name])}, from file: ${goText(own)})`)
       .join(', ')}`;
   const [odd] = Object.entries(value).flatMap(([name, setting]) => typeProblems(name, setting, goTypeOf(name)));
   return odd === undefined ? (value as Settings) : `invalid JSON: json: cannot unmarshal ${odd}`;
@@ -125,13 +110,15 @@ const kindOf = (value: unknown): string =>
 
 /** The options whose values are checked, by their type in Go. */
 const optionsByType: Readonly<Record<string, string>> = {
-  bool: 'debug experimental icc init ip-forward ip-masq ip6tables iptables ipv6 live-restore userland-proxy',
+  bool:
+    'debug experimental icc init ip-forward ip-masq ip6tables iptables ipv6 live-restore userland-proxy ' +
+    'allow-direct-routing ip-forward-no-drop no-new-privileges raw-logs rootless selinux-enabled tls tlsverify validate',
   string: 'bip data-root log-driver log-level metrics-addr storage-driver',
-  '[]string': 'dns-opts dns-search exec-opts insecure-registries labels node-generic-resources registry-mirrors',
+  '[]string': 'dns-opts dns-search exec-opts hosts insecure-registries labels node-generic-resources registry-mirrors',
   'map[string]string': 'log-opts',
 };
 
-const goTypeOf = (name: string): string | undefined =>
+export const goTypeOf = (name: string): string | undefined =>
   Object.keys(optionsByType).find((type) => optionsByType[type]?.split(' ').includes(name));
 
 /** How a value does not fit its type, in the words of Go's decoder. Numbers in `log-opts` must be strings too. */

@@ -1,52 +1,41 @@
 import type { Host, Service } from '../host/index.ts';
 import { NetError, type HttpHandler } from '../net/index.ts';
-import type { Co, Micros } from '../sim/index.ts';
+import type { Co } from '../sim/index.ts';
+import { socketUnit } from './unit-files.ts';
 
 const path = '/var/run/docker.sock';
 
-/**
- * docker.socket: systemd keeps the daemon's socket open, and starts the daemon at the first request. The daemon's unit
- * requires this one, so stopping it stops both.
- */
+/** docker.socket: systemd keeps the daemon's socket open, and starts the daemon at the first request. */
 export class DockerSocket implements Service {
   readonly name = 'docker.socket';
-  readonly description = 'Docker Socket for the API';
+  readonly unitFile = socketUnit;
   active = false;
-  since: Micros | undefined;
   readonly #host: Host;
-  readonly #service: Service;
   readonly #handler: HttpHandler;
 
-  /** @param api answers requests while the service is active */
-  constructor(host: Host, service: Service, api: HttpHandler) {
+  /** @param api answers requests while `answers` returns true */
+  constructor(host: Host, answers: () => boolean, api: HttpHandler) {
     this.#host = host;
-    this.#service = service;
     this.#handler = function* (request, from) {
-      if (!service.active) yield* host.detached(service.start());
-      if (!service.active) throw new NetError('connection refused');
+      const unit = host.services.get('docker');
+      if (unit && !unit.active) yield* host.detached(unit.start());
+      if (!answers()) throw new NetError('connection refused');
       return yield* api(request, from);
     };
   }
 
-  *start(): Co<void> {
-    if (!this.active) this.#turn(true);
+  *start(): Co<number> {
+    this.active = true;
+    this.#host.sockets.set(path, this.#handler);
+    return 0;
   }
 
   *stop(): Co<void> {
-    yield* this.#service.stop();
-    if (this.active) this.#turn(false);
+    this.active = false;
+    this.#host.sockets.delete(path);
   }
 
   powerLost(): void {
     this.active = false;
-    this.since = undefined;
-  }
-
-  #turn(on: boolean): void {
-    const { clock, sockets } = this.#host;
-    this.active = on;
-    this.since = clock.now;
-    if (on) sockets.set(path, this.#handler);
-    else sockets.delete(path);
   }
 }

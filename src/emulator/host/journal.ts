@@ -11,6 +11,8 @@ export interface Sender {
   readonly pid?: number;
   /** The unit that the program belongs to, or that systemd writes about: `docker.service`. */
   readonly unit?: string;
+  /** More fields that entries can be searched by. */
+  readonly fields?: Readonly<Record<string, string>>;
 }
 
 export interface Boot {

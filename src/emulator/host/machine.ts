@@ -14,12 +14,14 @@ import {
 import { createTree, Files } from './files.ts';
 import { Disk, treeOf } from './inode.ts';
 import { Journal } from './journal.ts';
+import { logBoot } from './kernel-log.ts';
 import { LinuxSpace } from './space.ts';
 import { Sockets } from './sockets.ts';
 import { sshServer } from './ssh-server.ts';
 import { mountKernel, mountRun, standardTree } from './standard.ts';
 import { PseudoTerminal } from './terminal.ts';
-import type { Host, Service, Space, TerminalMaster, Tree } from './types.ts';
+import type { Host, Space, TerminalMaster, Tree, Unit } from './types.ts';
+import { installService } from './unit.ts';
 
 export interface HostOptions {
   name: string;
@@ -40,6 +42,7 @@ export interface HostOptions {
   onPower?: (isOn: boolean) => void;
 }
 
+const HOSTNAME = '/etc/hostname';
 const GIBIBYTE = 1_073_741_824;
 /** The time between power on and the start of the first service. */
 const BOOT = 1_000_000;
@@ -63,7 +66,7 @@ export class Machine implements Host {
   readonly root: LinuxSpace;
   bootedAt: Micros;
   readonly journal: Journal;
-  readonly services = new Map<string, Service>();
+  readonly services = new Map<string, Unit>();
   readonly sockets: Map<string, HttpHandler>;
   readonly reportCommand: Host['reportCommand'];
   readonly #disk: Disk;
@@ -91,7 +94,7 @@ export class Machine implements Host {
     mountKernel(this, this.#disk, files);
     this.root = new LinuxSpace({ id: '', hostname: this.name, host: this, files });
     this.sockets = new Sockets(files);
-    this.services.set('ssh', sshServer(this));
+    installService(this, sshServer(this));
     this.#boot();
     this.#startServices(0);
   }
@@ -168,7 +171,7 @@ export class Machine implements Host {
     for (const process of this.root.processes.values()) process.discard();
     this.root.processes.clear();
     for (const terminal of this.#terminals) terminal.reset();
-    for (const service of this.services.values()) service.powerLost?.();
+    for (const unit of this.services.values()) unit.powerLost();
     this.sockets.clear();
     this.#onPower?.(false);
   }
@@ -202,9 +205,14 @@ export class Machine implements Host {
 
   #boot(): void {
     this.bootedAt = this.clock.now;
+    const { files } = this.root;
+    if (files.exists(HOSTNAME) && files.stat(HOSTNAME).kind === 'file')
+      this.root.hostname = /^[\w.-]+/m.exec(files.readFile(HOSTNAME))?.[0] ?? this.name;
     this.journal.beginBoot();
+    logBoot(this);
     mountRun(this, this.#disk, this.root.files);
     this.root.sysctls.boot(this.root.files);
+    for (const unit of this.services.values()) unit.load();
     this.root.start({ argv: ['/sbin/init'], program: init });
   }
 
@@ -212,7 +220,7 @@ export class Machine implements Host {
     const { clock, services } = this;
     function* up(): Co<void> {
       if (delay > 0) yield* sleep(clock, delay);
-      for (const service of services.values()) if (service.enabled !== false && !service.active) yield* service.start();
+      for (const unit of services.values()) if (unit.enabled && !unit.active) yield* unit.start();
     }
     this.#background(up(), () => undefined);
   }

@@ -44,6 +44,7 @@ import {
   type Terminal,
   type User,
 } from './types.ts';
+import { logOutOfMemory } from './kernel-log.ts';
 
 type Disposition = Parameters<Process['trap']>[1];
 
@@ -407,6 +408,7 @@ export class LinuxProcess implements Process, Owner {
 
   /** Kills the process like the kernel when it needs more memory than there is. */
   *#starve(): Co<never> {
+    logOutOfMemory(this);
     this.space.onOutOfMemory?.();
     this.#killed('SIGKILL');
     return yield* wait<never>(() => undefined);

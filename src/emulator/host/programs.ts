@@ -3,5 +3,3 @@ import { lazy } from '../sim/index.ts';
 /* The programs that every machine has without installing any. */
 
 export const ssh = lazy(() => import('./ssh.ts'), 'ssh');
-export const systemctl = lazy(() => import('./services.ts'), 'systemctl');
-export const service = lazy(() => import('./services.ts'), 'service');

@@ -22,3 +22,6 @@ export type ToCaller = { listens: boolean };
 export type FromShell = { stream: 'stdout' | 'stderr'; data: string } | { exit: number };
 
 export const SSH_PORT = 22;
+
+/** The server as the journal names it. */
+export const SSHD = { tag: 'sshd', unit: 'ssh.service' };

@@ -1,7 +1,7 @@
 import { serveHttp, type Connection } from '../net/index.ts';
 import { run, sleep, type Co } from '../sim/index.ts';
 import { createPipe } from './pipe.ts';
-import type { FromShell, ShellRequest, ToCaller, ToShell } from './ssh-protocol.ts';
+import { SSHD, type FromShell, type ShellRequest, type ToCaller, type ToShell } from './ssh-protocol.ts';
 import type { Host, OpenFile, Process } from './types.ts';
 
 /* A remote shell over typed messages, without keys or passwords: all hosts of a lab trust each other. */
@@ -46,10 +46,15 @@ export function serveClient(host: Host, connection: Connection, clients: Set<Con
 
   function open(request: ShellRequest): Session | undefined {
     clients.add(connection);
+    const port = host.chance.between('ssh port', host.name, 32_768, 60_999);
+    host.journal.write(SSHD, `Accepted publickey for root from ${connection.peerAddress} port ${port} ssh2`);
+    const logOut = request.terminal ? host.journal.logIn('root', connection.peerAddress) : undefined;
     const argv = request.command === undefined ? ['-bash'] : ['bash', '-c', request.command];
     const program = host.root.files.exists('/bin/bash') ? host.root.files.program('/bin/bash') : undefined;
     const finish = (exit: number): void => {
       clients.delete(connection);
+      logOut?.();
+      host.journal.write(SSHD, `Disconnected from user root ${connection.peerAddress} port ${port}`);
       send({ exit });
       connection.close();
     };

@@ -1,33 +1,23 @@
-import type { Clock, Co, Micros } from '../sim/index.ts';
 import type { Service } from './types.ts';
 
-/**
- * A systemd unit that only has a state and does nothing.
- * @param name with its suffix unless that is `.service`
- */
-export function standIn(clock: Clock, name: string, description: string, docs?: string): Service {
-  let since: Micros | undefined;
+/** A service that only has a state and does nothing. */
+export function standIn(name: string, unitFile: string): Service {
   let active = false;
-  const turn = (on: boolean) =>
-    function* (): Co<void> {
-      if (on !== active) since = clock.now;
-      active = on;
-    };
   return {
     name,
-    description,
-    ...(docs === undefined ? {} : { docs }),
+    unitFile,
     get active() {
       return active;
     },
-    get since() {
-      return since;
+    *start() {
+      active = true;
+      return 0;
     },
-    start: turn(true),
-    stop: turn(false),
+    *stop() {
+      active = false;
+    },
     powerLost: () => {
       active = false;
-      since = undefined;
     },
   };
 }

@@ -1,7 +1,7 @@
 import { devices } from './device.ts';
 import type { Files } from './files.ts';
 import { treeOf, type Body, type Disk, type DiskTree } from './inode.ts';
-import { service, ssh, systemctl } from './programs.ts';
+import { ssh } from './programs.ts';
 import { namespaceFiles } from './network-files.ts';
 import type { Host } from './types.ts';
 
@@ -22,6 +22,7 @@ export function standardTree(
     '/etc/machine-id': `${host.chance.hex('machine-id', host.name, 32)}\n`,
     '/etc/sysctl.conf': '# Kernel parameters to set at boot. See also /etc/sysctl.d/.\n',
     '/etc/sysctl.d': folder,
+    '/etc/systemd/system': folder,
     '/etc/timezone': 'Etc/UTC\n',
     '/etc/hostname': `${host.name}\n`,
     '/etc/hosts': `127.0.0.1\tlocalhost\n${host.address}\t${host.name}\n${names}`,
@@ -36,11 +37,10 @@ export function standardTree(
     '/srv': folder,
     '/tmp': { directory: true, mode: 0o1777 },
     '/usr/bin/ssh': ssh,
-    '/usr/bin/systemctl': systemctl,
     '/usr/lib/modules': folder,
     '/usr/local/bin': folder,
     '/usr/local/sbin': folder,
-    '/usr/sbin/service': service,
+    '/usr/sbin': folder,
     '/usr/share/zoneinfo/Etc/UTC': 'TZif2\n',
     '/var/lib': folder,
     '/var/log': folder,

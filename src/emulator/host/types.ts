@@ -8,8 +8,8 @@ import type {
   HttpResponse,
   Netns,
 } from '../net/index.ts';
-import type { Chance, Clock, Co, Micros, Part } from '../sim/index.ts';
-import type { Journal } from './journal.ts';
+import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
+import type { Journal, Priority } from './journal.ts';
 
 export type Signal =
   | `SIG${'HUP' | 'INT' | 'QUIT' | 'ILL' | 'TRAP' | 'ABRT' | 'BUS' | 'FPE' | 'KILL' | 'USR1' | 'SEGV' | 'USR2' | 'PIPE'}`
@@ -417,27 +417,70 @@ export interface Space {
   destroy: () => void;
 }
 
-/** A systemd unit of a host. */
-export interface Service {
-  readonly name: string;
-  readonly description: string;
-  /** Its documentation for `systemctl status`. */
-  readonly docs?: string;
+export interface UnitFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** How systemd runs a service: the command line and environment from its unit files. */
+export interface Launch {
+  readonly argv: readonly string[];
+  readonly env: ReadonlyMap<string, string>;
+  /** To be called if the service's process ends by itself, or is killed. */
+  readonly onExit: (status: ExitStatus) => void;
+}
+
+/** A service as systemd manages it. */
+export interface Unit {
+  /** The full name: `docker.service`. */
+  readonly id: string;
+  /** The name with the description. */
+  readonly title: string;
+  readonly service: Service;
   readonly active: boolean;
-  /** Whether it starts at boot (`systemctl enable`); true when absent. */
-  enabled?: boolean;
+  /** Whether it starts at boot. */
+  enabled: boolean;
+  /** Its file and drop-ins, as they were when they were loaded. */
+  readonly files: readonly UnitFile[];
+  readonly loadState: 'loaded' | 'not-found' | 'masked' | 'bad-setting';
+  /** The change of state in progress. */
+  readonly phase: 'start' | 'stop-sigterm' | 'auto-restart' | undefined;
+  result: 'success' | 'exit-code' | 'signal' | 'resources' | 'start-limit-hit' | 'service-start-limit-hit';
   /** When its state last changed. */
-  readonly since?: Micros | undefined;
-  /** The error message of a failed start. */
-  readonly failure?: string | undefined;
-  /** Its unit file, which is fetched when it is shown. */
-  readonly unit?: Part<{ readonly text: string }>;
-  /** The socket unit that activates it. */
-  readonly triggeredBy?: string;
+  readonly since: Micros | undefined;
+  readonly exit: ExitStatus | undefined;
+  /** The number of automatic restarts. */
+  restarts: number;
+  readonly restartDelay: Micros;
+  /** The socket that activates a service, and the service that a socket activates. */
+  readonly socket: Unit | undefined;
+  readonly triggers: Unit | undefined;
+  /** The values that are assigned to a key after its last empty assignment. */
+  values: (key: string) => string[];
+  /** Reads its files again. */
+  load: () => void;
+  log: (message: string, priority?: Priority) => void;
   start: () => Co<void>;
   stop: () => Co<void>;
-  /** Checks the content of its configuration file without starting. Returns the error message, if there is one. */
-  checkConfiguration?: (text: string) => Co<string | undefined>;
+  fail: (result: Unit['result']) => void;
+  powerLost: () => void;
+}
+
+/** A daemon or socket that systemd can run. */
+export interface Service {
+  /** With its suffix, unless that is `.service`. */
+  readonly name: string;
+  /** The unit file of its package. */
+  readonly unitFile: string;
+  readonly active: boolean;
+  /** That of its latest process. Only a service with a process follows its `Launch`. */
+  readonly pid?: number;
+  /** Returns 0, or the exit status of a failed start. */
+  start: (launch: Launch) => Co<number>;
+  stop: () => Co<void>;
+  reload?: () => void;
+  /** Checks its arguments and configuration file without starting. Returns the error message, if there is one. */
+  checkConfiguration?: (files: FileSystem, args: string[], resolve: (name: string) => string) => Co<string | undefined>;
   /** Called at a power loss: drops, at once, everything that was only in memory. */
   powerLost?: () => void;
   /** Called shortly before an orderly shutdown turns the power off, while the network still works. */
@@ -467,7 +510,7 @@ export interface Host {
   readonly processors: { work: (span: Micros) => Co<void> };
   readonly kernelRelease: string;
   readonly journal: Journal;
-  readonly services: Map<string, Service>;
+  readonly services: Map<string, Unit>;
   /** Servers of Unix sockets, by path. */
   readonly sockets: Map<string, HttpHandler>;
   /** Tells whoever watches the machine what runs at a prompt. It takes no time and has no effect on the machine. */

@@ -82,6 +82,7 @@ class Endpoint implements Connection, End {
   readonly flow: Flow;
   keepAlive: Micros = Infinity;
   peer!: Endpoint;
+  closeReason: string | undefined;
   #open = true;
   readonly #clock: Clock;
   readonly #direction: Direction;
@@ -137,8 +138,9 @@ class Endpoint implements Connection, End {
     this.#onPowerLoss = listener;
   }
 
-  close(): void {
+  close(reason?: string): void {
     if (!this.#open) return;
+    this.peer.closeReason = reason;
     this.#open = false;
     this.#listener = this.#closer = undefined;
     this.#post('close');

@@ -10,6 +10,7 @@ import type { Balanced, Device, Peer, Segment, Station } from './types.ts';
 export class ContainerNetwork implements Segment {
   readonly changed = new Signal<Station | undefined>();
   readonly balancers = new Map<string, Device>();
+  readonly peersChanged = new Signal<void>();
   readonly #gossip: Gossip;
   readonly #stations = new Map<string, Station>();
   readonly #peers = new Map<string, Peer>();
@@ -25,11 +26,13 @@ export class ContainerNetwork implements Segment {
   constructor(gossip: Gossip, fabric: Signal<void>) {
     for (const signal of [this.changed, fabric]) signal.subscribe(() => this.revision++);
     this.#gossip = gossip;
+    gossip.changed.subscribe(() => this.peersChanged.emit());
     gossip.changed.subscribe(() => this.changed.emit(undefined));
   }
 
   enlist(peer: Peer): void {
     this.#peers.set(peer.machine, peer);
+    this.peersChanged.emit();
     const vips = new Map<string, string | undefined>();
     for (const station of this.#stations.values()) balance(vips, station);
     this.#vips.set(peer.machine, vips);
@@ -38,6 +41,7 @@ export class ContainerNetwork implements Segment {
   resign(machine: string): void {
     this.#peers.delete(machine);
     this.#vips.delete(machine);
+    this.peersChanged.emit();
   }
 
   peers(machine: string): Peer[] {

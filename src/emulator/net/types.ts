@@ -61,7 +61,10 @@ export interface Connection {
   onClose: (listener: (fault: NetFault | undefined) => void) => void;
   /** Called when this end's own machine loses its power: programs that serve the connection must end then. */
   onPowerLoss?: (listener: () => void) => void;
-  close: () => void;
+  /** @param reason what the last packet tells the other end, as gRPC's trailers do */
+  close: (reason?: string) => void;
+  /** The reason with which the other end has closed the connection. */
+  readonly closeReason?: string | undefined;
 }
 
 /** A packet's next hop. */
@@ -387,6 +390,8 @@ export interface Segment {
   readonly revision: number;
   /** The interfaces of the machines' load balancers, by machine. */
   readonly balancers: Map<string, Device>;
+  /** The result of `peers` may have changed. */
+  readonly peersChanged: Signal<void>;
   /** A machine begins to use the network. */
   enlist: (peer: Peer) => void;
   /** It uses it no longer. */

@@ -1,4 +1,4 @@
-import { service, ssh, systemctl, type TreeSource } from '../host/index.ts';
+import { ssh, type TreeSource } from '../host/index.ts';
 import { shellOf } from '../bash/main.ts';
 import { managers } from './packages/managers.ts';
 import { sourceFiles } from './packages/sources.ts';
@@ -85,8 +85,6 @@ export function userland(): TreeSource {
       ...table.machines,
     }),
     '/usr/bin/ssh': ssh,
-    '/usr/bin/systemctl': systemctl,
-    '/usr/sbin/service': service,
     '/etc/group': `${accountGroups(debianAccounts)}sudo:x:27:\ndocker:x:998:\n`,
     ...Object.fromEntries(
       wordsOf('/etc/apt/keyrings /etc/apt/sources.list.d /usr/local/share/ca-certificates /usr/share/keyrings').map(

@@ -2,11 +2,9 @@ import type { Program } from '../host/index.ts';
 
 /** Alternatives to programs that tutorials use. */
 const instead: Readonly<Record<string, string>> = {
-  dmesg: 'To see whether a container ran out of memory, inspect its .State.OOMKilled.',
   'docker-compose': 'Use docker stack deploy.',
   'docker-machine': 'It is retired; the hosts of the lab are ready to use.',
   htop: 'Use top.',
-  last: 'Use uptime to see how long ago the host started.',
 };
 
 /** Says in one line that a program is not emulated. */

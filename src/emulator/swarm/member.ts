@@ -67,8 +67,8 @@ export interface Member {
   backup: () => Backup | undefined;
   /** Restores a copy of the state; without a copy, deletes the state. The daemon must be stopped. */
   restore: (backup: Backup | undefined) => void;
-  /** Called when the daemon starts: the node continues with its state on disk. */
-  start: () => void;
+  /** Called when the daemon starts: the node continues with its state on disk, unless `damage` says why it can't. */
+  start: (damage?: string) => void;
   /** Called before the daemon stops: stops and removes the node's tasks while this node can still act as a manager. */
   finish: () => Co<void>;
   /** Called when the daemon stops: a leader does not hand over its leadership. Tasks that are left end in the background. */

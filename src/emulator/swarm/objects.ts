@@ -59,6 +59,8 @@ export interface Node extends StoreObject {
   readonly spec: NodeSpec;
   /** What the node reported about itself when it registered. */
   readonly description: NodeDescription | undefined;
+  /** The lab's name for the node's host, which stays the same when the host is renamed. */
+  readonly machine?: string | undefined;
   readonly status: { readonly state: NodeState; readonly message: string; readonly addr: string };
   /** Observed role, from the node's certificate; spec.Role is the desired one. */
   readonly role: 'worker' | 'manager';

@@ -67,6 +67,12 @@ function dial({ plug }: Caller, address: string): Co<Connection> {
   return plug.dial(ip, port, { unfiltered: ip === plug.address });
 }
 
+/** gRPC's text for a connection that couldn't be opened. */
+export function dialError(address: string, { message }: NetError): string {
+  const reason = /time/.test(message) ? 'i/o timeout' : `connect: ${message}`;
+  return `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp ${address}: ${reason}"`;
+}
+
 /** Opens a stream; throws NetError. */
 export function* open(caller: Caller, address: string, call: string, payload: unknown): Co<Connection> {
   const connection = yield* dial(caller, address);
@@ -217,7 +223,10 @@ export function relay(scope: Scope, near: Connection, dial: Co<Connection>): voi
       pass = (message) => far.send(message);
       for (const message of early) pass(message);
       far.onMessage((message) => near.send(message));
-      far.onClose(() => stream.end());
+      far.onClose(() => {
+        near.close(far.closeReason);
+        stream.end();
+      });
     } else if (outcome.error instanceof NetError) stream.end();
     else throw outcome.error;
   });

@@ -1,5 +1,6 @@
 import { run, type Cancel, type Clock, type Co, type Micros, type Settled } from '../sim/index.ts';
 import { SwarmError } from './control.ts';
+import type { Logger } from './logger.ts';
 
 /**
  * Handles the result of work for which no code waits: emulated failures are ignored, programming errors are rethrown.
@@ -14,10 +15,12 @@ export function rethrowBugs(outcome: Settled<unknown>): void {
  */
 export class Scope {
   readonly clock: Clock;
+  readonly log: Logger;
   #ends = new Set<Cancel>();
   #ended = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, log: Logger = () => undefined) {
+    this.log = log;
     this.clock = clock;
   }
 
@@ -63,7 +66,7 @@ export class Scope {
 
   /** A scope that ends with this one at the latest. */
   child(): Scope {
-    const child = new Scope(this.clock);
+    const child = new Scope(this.clock, this.log);
     const release = this.adopt(() => child.end());
     child.adopt(release);
     return child;

@@ -50,7 +50,7 @@ describe('daemon.json', () => {
       `unable to configure the Docker daemon with file /etc/docker/daemon.json: ${why}\n`,
     );
     expect(await typed('systemctl is-active docker; rm /etc/docker/daemon.json; systemctl start docker')).toBe(
-      'inactive\n',
+      'activating\n',
     );
     expect(await typed('docker ps -q')).toBe('');
   });

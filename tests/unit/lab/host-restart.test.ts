@@ -13,6 +13,8 @@ test('a reboot ends the ssh session that asked for it, and the host comes back',
   );
 });
 
-test.each(['dmesg', 'last'])("%s says that it isn't emulated", async (program) => {
-  expect(await typed(program)).toMatch(new RegExp(`^${program} is not emulated by Swarmbox\\.`));
+test('last lists an orderly reboot', async () => {
+  expect(await typed('ssh swarm-worker1 reboot 2>/dev/null; sleep 20; ssh swarm-worker1 last -x')).toMatch(
+    /^reboot .* still running\nshutdown system down .*\(00:00\)\nreboot .* - .*\n\nwtmp begins /,
+  );
 });

@@ -61,6 +61,7 @@ interface Info {
   Warnings?: string[] | null;
   HttpProxy?: string;
   HttpsProxy?: string;
+  NoProxy?: string;
 }
 
 const clientText = ({ Version }: ClientFacts, context: string): string =>
@@ -146,6 +147,9 @@ function serverLines(found: Info): string[] {
     ...filled(' ID:', found.ID),
     ` Docker Root Dir: ${found.DockerRootDir}`,
     ` Debug Mode: ${found.Debug}`,
+    ...filled(' HTTP Proxy:', found.HttpProxy ?? ''),
+    ...filled(' HTTPS Proxy:', found.HttpsProxy ?? ''),
+    ...filled(' No Proxy:', found.NoProxy ?? ''),
     ...(found.Labels?.length ? [' Labels:', ...found.Labels.map((each) => `  ${each}`)] : []),
     ` Experimental: ${found.ExperimentalBuild}`,
     ...(insecure.length > 0 ? [' Insecure Registries:', ...insecure] : []),

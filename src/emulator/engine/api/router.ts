@@ -76,6 +76,8 @@ export function createRouter(
       return { ...given, status, headers: { ...headers, ...given.headers } };
     } catch (error) {
       const { status, message } = toApiError(error);
+      if (status >= 500)
+        daemon.log('error', `Handler for ${request.method} ${request.target.split('?')[0]} returned error: ${message}`);
       return { status, headers, body: { message } };
     }
   }

@@ -30,6 +30,8 @@ import { notCreated, runcFailure, unstartable } from './runc.ts';
 import { parseSignal, signalSpace } from './signals.ts';
 import { standardFiles } from './streams.ts';
 import { setSysctls, sysctlProblem } from './sysctls.ts';
+import { shortDuration } from './duration.ts';
+import { openLog } from './log-driver.ts';
 
 /**
  * Creates a container from a request (models moby daemon/create). Takes no emulated time.
@@ -154,7 +156,7 @@ function launch(daemon: Daemon, container: Container): void {
     );
   const owner = networkOwner(daemon, container);
   if (owner) config.Hostname = owner.config.Hostname;
-  const hostname = hostNetwork || container.hostConfig.UTSMode === 'host' ? daemon.host.name : config.Hostname;
+  const hostname = hostNetwork || container.hostConfig.UTSMode === 'host' ? daemon.host.root.hostname : config.Hostname;
   // The mount points are created in a writable space first, because the container's own may be read-only.
   const options = { id: container.id, hostname, root: container.root, hostNetwork, network: owner?.space };
   const writable = daemon.host.createSpace(options);
@@ -212,19 +214,16 @@ function launch(daemon: Daemon, container: Container): void {
   }
 }
 
-/** Opens the files of a container's log. */
-function openLog({ host }: Daemon, container: Container): void {
-  const { log, hostConfig } = container;
-  const name = { 'json-file': `${container.id}-json.log`, local: 'local-logs/container.log' }[
-    hostConfig.LogConfig?.Type ?? ''
-  ];
-  if (name === undefined) return;
-  log.open(host.root.files, `${container.folder}/${name}`);
-}
-
 /** Handles the end of the first process: ends all others, and releases addresses and ports. */
 export function ended(daemon: Daemon, container: Container, exitCode: number): void {
   const ran = daemon.clock.now - (container.startedAt ?? daemon.clock.now);
+  daemon.log('info', 'ignoring event', {
+    container: container.id,
+    module: 'libcontainerd',
+    namespace: 'moby',
+    topic: '/tasks/delete',
+    type: '*events.TaskDelete',
+  });
   container.cancelTimers();
   container.main = undefined;
   container.space?.destroy();
@@ -324,8 +323,14 @@ export function* stopContainer(
   container.stopping = true;
   try {
     killContainer(daemon, container, signal);
-    if (!(yield* endsWithin(daemon, container, grace < 0 ? Infinity : grace * second)))
+    if (!(yield* endsWithin(daemon, container, grace < 0 ? Infinity : grace * second))) {
+      daemon.log(
+        'info',
+        `Container failed to exit within ${shortDuration(grace * second)} of signal ${signalNumber(signal)} - using the force`,
+        { container: container.id },
+      );
       yield* killAndWait(daemon, container);
+    }
   } finally {
     container.stopping = false;
   }

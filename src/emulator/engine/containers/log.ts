@@ -60,6 +60,9 @@ const newFile = (): LogFile => ({ bytes: 0, entries: [], cut: false });
 
 /** The log of one container. Its lines are kept once; the files on the host's disk are made from them when read. */
 export class Log {
+  onLine: ((line: LogLine) => void) | undefined;
+  /** Called when the disk has no room for a line. */
+  onLoss: (() => void) | undefined;
   readonly #clock: Clock;
   readonly #storage: Host['storage'];
   readonly #limits: LogLimits | undefined;
@@ -106,6 +109,7 @@ export class Log {
 
   #add(stream: LogLine['stream'], text: string, times: number): void {
     const line = { at: this.#clock.now, stream, text };
+    this.onLine?.(line);
     if (this.#limits) {
       const { size, files } = this.#limits;
       const bytes = utf8Length(jsonOf(line));
@@ -120,6 +124,7 @@ export class Log {
         this.#keep({ ...line, times: count });
         left -= count;
       }
+      if (free <= 0) this.onLoss?.();
       // Followers read the file too, at a position where a truncated one has nothing.
       if (free <= 0 || this.#truncated > 0) return;
     } else this.#keep({ ...line, times });

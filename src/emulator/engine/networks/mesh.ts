@@ -1,6 +1,8 @@
 import type { Host } from '../../host/index.ts';
 import { NetError, type Segment } from '../../net/index.ts';
 import { millisecond, run, Signal, wait, type Cancel, type Co, type Routine } from '../../sim/index.ts';
+import type { Logger } from '../../swarm/logger.ts';
+import { watchPeers } from './gossip-log.ts';
 import { openGossip } from './gossip-ports.ts';
 import { bridgeName, planEndpoint } from './network.ts';
 import type { NetworkStore } from './store.ts';
@@ -22,6 +24,8 @@ export class Mesh {
   readonly #networks: NetworkStore;
   /** Functions that close the published ports, by port. */
   readonly #ports = new Map<number, Cancel>();
+  readonly #log: Logger;
+  #unwatchPeers: Cancel | undefined;
   #ingress: string | undefined;
   #closeGossip: Cancel | undefined;
   #unwatch: Cancel | undefined;
@@ -29,7 +33,8 @@ export class Mesh {
   #setup: Routine | undefined;
   readonly #settled = new Signal<void>();
 
-  constructor(host: Host, networks: NetworkStore) {
+  constructor(host: Host, networks: NetworkStore, log: Logger) {
+    this.#log = log;
     this.#host = host;
     this.#networks = networks;
   }
@@ -59,6 +64,7 @@ export class Mesh {
     this.#leave();
     if (ingress === undefined) return;
     this.#ingress = ingress;
+    this.#unwatchPeers = watchPeers(this.#log, this.#segment(ingress), this.#host.name);
     this.#unwatch = this.#segment(ingress).changed.subscribe(() => this.#balanceSoon());
     this.#balance();
   }
@@ -92,6 +98,7 @@ export class Mesh {
   #leave(): void {
     for (const close of this.#ports.values()) close();
     this.#ports.clear();
+    this.#unwatchPeers?.();
     this.#unwatch?.();
     this.#armed?.();
     this.#unwatch = this.#armed = this.#ingress = undefined;

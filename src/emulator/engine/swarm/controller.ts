@@ -1,6 +1,7 @@
 import { ApiError, type ContainerSpec } from '../../api/index.ts';
 import { detached, fromNanoseconds, second, sleep, type Co } from '../../sim/index.ts';
 import { ControllerError, type Controller, type Dependencies } from '../../swarm/executor.ts';
+import { taskFields } from '../../swarm/logger.ts';
 import type { Task, TaskStatus } from '../../swarm/objects.ts';
 import type { Container } from '../containers/container.ts';
 import { createContainer, removeContainer, startContainer, stopContainer, until } from '../containers/lifecycle.ts';
@@ -68,7 +69,7 @@ class TaskController implements Controller {
     if (plan?.rejection !== undefined) throw new ControllerError(plan.rejection);
     this.#startError = plan?.startError;
     try {
-      const { name, body } = containerOf({ ...this.#task, spec: plan?.spec ?? spec }, daemon.host.name);
+      const { name, body } = containerOf({ ...this.#task, spec: plan?.spec ?? spec }, daemon.host.root.hostname);
       if (needsPlugin(body)) yield* searchPlugin(daemon);
       const { id: taskId, serviceId, serviceName, endpoint } = this.#task;
       const files = filesOf(this.#task, this.#dependencies, body.Env ?? []);
@@ -105,6 +106,7 @@ class TaskController implements Controller {
       else yield* pullImage(this.#daemon, ref, () => undefined);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
+      this.#daemon.log('error', 'pulling image failed', { error: error.message, ...taskFields(this.#task) });
     }
   }
 

@@ -42,7 +42,7 @@ export function createExecutor(daemon: () => Daemon, onSession: () => void): Exe
 function describe({ host, version, settings }: Daemon): NodeDescription {
   const labels = engineLabels(settings);
   return {
-    Hostname: host.name,
+    Hostname: host.root.hostname,
     Platform: platform,
     Resources: { NanoCPUs: host.cpus * 1_000_000_000, MemoryBytes: host.memory },
     Engine: {

@@ -185,7 +185,8 @@ export function routes(daemon: Daemon): Route[] {
     try {
       yield* member.unlock(UnlockKey);
     } catch (error) {
-      if (error instanceof SwarmError) throw new ApiError(401, 'swarm could not be unlocked: invalid key provided');
+      if (error instanceof SwarmError && error.code === 'InvalidArgument')
+        throw new ApiError(401, 'swarm could not be unlocked: invalid key provided');
       throw error;
     }
     return { status: 200 };

@@ -78,7 +78,7 @@ export function routes(daemon: Daemon): Route[] {
     const rollback = call.query.get('rollback') ?? '';
     if (rollback !== '' && rollback !== 'previous') throw new ApiError(400, 'unrecognized rollback option ' + rollback);
     yield* control.updateService(current.id, version, spec, rollback === 'previous' ? { rollback } : {});
-    return { body: {} };
+    return { body: { Warnings: null } };
   }
 
   /** Checks a spec, brings its fields in order, and replaces network names by IDs. */

@@ -1,6 +1,8 @@
 import type { Backup } from '../../swarm/index.ts';
+import { UNLOADABLE } from '../../swarm/ca/expiry.ts';
 import { nodeCertificate, nodeKey } from '../../swarm/ca/node-certificate.ts';
 import type { Daemon } from '../daemon.ts';
+import { checkWal, WAL, walText, type Damage } from './wal.ts';
 
 /*
  * /var/lib/docker/swarm: the node's state as files that can be copied, removed and restored while the daemon is down. A
@@ -38,6 +40,8 @@ export class StateFolder {
   readonly #daemon: Daemon;
   /** The inode of the file that this daemon wrote: while it is there, nobody has changed the state. */
   #own: number | undefined;
+  /** Whether the node has written a raft log, which then has to be there. */
+  #hasLog = false;
 
   constructor(daemon: Daemon) {
     this.#daemon = daemon;
@@ -51,6 +55,7 @@ export class StateFolder {
       if (this.#own !== undefined && files.exists(folder))
         for (const name of files.list(folder)) files.remove(`${folder}/${name}`, { recursive: true });
       this.#own = undefined;
+      this.#hasLog = false;
     } else {
       this.#own ??= this.#write();
       if (member.state === 'active') this.#followRole();
@@ -61,14 +66,17 @@ export class StateFolder {
   #followRole(): void {
     const { host, swarm } = this.#daemon;
     const { files } = host.root;
-    if (swarm.member.isManager === files.exists(raft)) return;
-    if (!swarm.member.isManager) files.remove(raft, { recursive: true });
-    else if (!host.diskFull) {
+    if (swarm.member.isManager === this.#hasLog) return;
+    if (!swarm.member.isManager) {
+      if (files.exists(raft)) files.remove(raft, { recursive: true });
+      this.#hasLog = false;
+    } else if (!host.diskFull) {
       for (const name of [raft, `${raft}/snap-v3-encrypted`, wal]) {
         files.mkdir(name, { parents: true });
         files.chmod(name, 0o700);
       }
-      files.writeGenerated(`${wal}/0000000000000000-0000000000000000.wal`, () => '', 0o600);
+      files.writeFile(WAL, walText(), { mode: 0o600 });
+      this.#hasLog = true;
     }
   }
 
@@ -84,14 +92,15 @@ export class StateFolder {
       files.writeGenerated(`${folder}/${name}`, text, mode);
     };
     make('certificates/swarm-root-ca.crt', 0o644, ({ tls }) => tls.TrustRoot);
-    make('certificates/swarm-node.crt', 0o644, nodeCertificate);
+    if (member.state !== 'inactive' || !this.#hasBadCertificate())
+      make('certificates/swarm-node.crt', 0o644, nodeCertificate);
     make('certificates/swarm-node.key', 0o600, nodeKey);
     make('docker-state.json', 0o600, (backup) => dockerState(host.address, backup));
     make('state.json', 0o600, () =>
       JSON.stringify(member.managers.map(({ nodeId, addr }) => ({ node_id: nodeId, addr }))),
     );
     make('worker/tasks.db', 0o644, (backup) => {
-      const key = `${backup.identity.nodeId} ${String(backup.manager?.log.applied ?? this.#daemon.clock.now)}`;
+      const key = `${backup.identity.nodeId} ${String(backup.manager?.log.applied ?? this.#daemon.clock.now)} ${backup.issued}`;
       if (!registry.swarms.has(key)) registry.swarms.set(key, backup);
       return host.services.get('docker')?.active ? `${key}${open}` : key;
     });
@@ -99,14 +108,32 @@ export class StateFolder {
     return files.stat(state).inode;
   }
 
-  /** Before the daemon starts: restores the state from the files if they have changed. */
-  restore(): void {
+  /** Before the daemon starts: restores the state from the files if they have changed, and checks them. */
+  restore(): Damage | undefined {
+    this.#read();
+    if (this.#hasBadCertificate())
+      return { error: `${UNLOADABLE}: tls: failed to find any PEM data in certificate input` };
+    return this.#hasLog ? checkWal(this.#daemon) : undefined;
+  }
+
+  #hasBadCertificate(): boolean {
+    const { files } = this.#daemon.host.root;
+    const path = `${folder}/certificates/swarm-node.crt`;
+    return (
+      files.exists(path) &&
+      files.stat(path).kind === 'file' &&
+      !files.readFile(path).includes('-----END CERTIFICATE-----')
+    );
+  }
+
+  #read(): void {
     const { host, registry, swarm } = this.#daemon;
     const { files } = host.root;
     const there = files.exists(state);
     if (there ? files.stat(state).inode === this.#own : swarm.member.nodeId === '') return;
     const backup: Backup | undefined = there ? registry.swarms.get(files.readFile(state).replace(open, '')) : undefined;
     swarm.member.restore(backup);
+    this.#hasLog = backup?.manager !== undefined;
     this.#own = backup ? this.#write() : undefined;
   }
 }

@@ -4,7 +4,7 @@ import type { Node } from '../../swarm/objects.ts';
 import { toApiError } from '../api/errors.ts';
 import { apiOf, minApiVersion, type Daemon } from '../daemon.ts';
 import { registryConfig } from '../images/remote/insecure.ts';
-import { listed, type Settings } from '../settings.ts';
+import { listed, tcpAddresses, type Settings } from '../settings.ts';
 import { plugins } from '../swarm/executor.ts';
 import { texts } from '../swarm/membership.ts';
 import { presentCluster } from '../swarm/present.ts';
@@ -110,22 +110,22 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
     MemTotal: host.memory,
     GenericResources: null,
     DockerRootDir: '/var/lib/docker',
-    HttpProxy: '',
-    HttpsProxy: '',
-    NoProxy: '',
-    Name: host.name,
+    HttpProxy: settings['http-proxy'] ?? '',
+    HttpsProxy: settings['https-proxy'] ?? '',
+    NoProxy: settings['no-proxy'] ?? '',
+    Name: host.root.hostname,
     Labels: listed(settings, 'labels'),
     ExperimentalBuild: settings['experimental'] === true,
     ServerVersion: daemon.version,
     Runtimes: { 'io.containerd.runc.v2': { path: 'runc' }, runc: { path: 'runc' } },
     DefaultRuntime: 'runc',
     Swarm: {
-      NodeID: member.nodeId,
+      NodeID: member.state === 'error' ? '' : member.nodeId,
       NodeAddr: member.state === 'inactive' ? '' : member.address,
       LocalNodeState: member.state,
       ControlAvailable: member.control !== undefined,
       Error: member.state === 'locked' ? texts.locked : member.error,
-      RemoteManagers: managers.length > 0 ? managers : null,
+      RemoteManagers: managers.length > 0 && member.state !== 'error' ? managers : null,
       ...(yield* infoCluster(daemon)),
     },
     LiveRestoreEnabled: settings['live-restore'] === true,
@@ -140,7 +140,7 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
       Address: '/run/containerd/containerd.sock',
       Namespaces: { Containers: 'moby', Plugins: 'plugins.moby' },
     },
-    Warnings: ignored(settings),
+    Warnings: warnings(settings),
   };
 }
 
@@ -152,6 +152,8 @@ const unemulated: Readonly<Record<string, unknown>> = {
   'default-shm-size': '64M',
   'default-ulimits': {},
   'fixed-cidr': '',
+  'http-proxy': '',
+  'https-proxy': '',
   'no-new-privileges': false,
   'node-generic-resources': [],
   'storage-driver': 'overlay2',
@@ -167,12 +169,22 @@ const unemulated: Readonly<Record<string, unknown>> = {
   mtu: 1500,
 };
 
-/** A warning for each setting of daemon.json that has no effect. */
-function ignored(settings: Settings): string[] | null {
+/** A warning for each unprotected address of the API, and each setting that has no effect. */
+function warnings(settings: Settings): string[] | null {
   const names = Object.keys(settings).filter(
     (name) => name in unemulated && JSON.stringify(settings[name]) !== JSON.stringify(unemulated[name]),
   );
-  return names.length > 0 ? names.map((name) => `WARNING: ${name} is not emulated by Swarmbox`) : null;
+  const all = [
+    ...tcpAddresses(settings).map(
+      ([ip, port]) => `[DEPRECATION NOTICE]: API is accessible on http://${ip}:${port} without encryption.
+         Access to the remote API is equivalent to root access on the host. Refer
+         to the 'Docker daemon attack surface' section in the documentation for
+         more information: https://docs.docker.com/go/attack-surface/
+In future versions this will be a hard failure preventing the daemon from starting! Learn more at: https://docs.docker.com/go/api-security/`,
+    ),
+    ...names.map((name) => `WARNING: ${name} is not emulated by Swarmbox`),
+  ];
+  return all.length > 0 ? all : null;
 }
 
 const zeroTime = '0001-01-01T00:00:00Z';

@@ -1,33 +1,20 @@
 import { releaseOf } from '../../api/releases.ts';
-import type { Process } from '../../host/index.ts';
 import { listedVersion } from '../../host/packages.ts';
-import type { Co } from '../../sim/index.ts';
-import { Failure, program } from '../shared/options.ts';
+import { Exit, NotEmulated, program } from '../shared/options.ts';
 
-/** `dockerd --validate`: checks the configuration file. The default one need not exist. */
-function* validate(self: Process, given: string | undefined): Co<number> {
-  const name = given ?? '/etc/docker/daemon.json';
-  const path = self.resolve(name);
-  const missing = given === undefined ? undefined : `open ${name}: no such file or directory`;
-  const check = self.host.services.get('docker')?.checkConfiguration;
-  const problem = check && self.disk.exists(path) ? yield* check(self.disk.readFile(path)) : missing;
-  yield* self.printError(
-    problem === undefined
-      ? 'configuration OK\n'
-      : `unable to configure the Docker daemon with file ${name}: ${problem}\n`,
-  );
-  return problem === undefined ? 0 : 1;
-}
-
-/** Prints the daemon's version, or checks its configuration. systemd starts the daemon itself. */
+/** Prints the daemon's version, or has the engine check its flags and configuration. systemd starts the daemon itself. */
 export const main = program(function* (self) {
-  const words = self.argv.slice(1).flatMap((word) => /^(--config-file)=(.*)$/.exec(word)?.slice(1) ?? word);
-  const at = words.indexOf('--config-file');
-  const [, file] = at < 0 ? [] : words.splice(at, 2);
-  if (words.join(' ') === '--validate') return yield* validate(self, file);
-  if (!/^(-v|--version)$/.test(words[0] ?? ''))
-    throw new Failure('a second daemon is not emulated by Swarmbox. Use systemctl start docker.');
-  const { version, engine } = releaseOf(listedVersion(self.space.files, 'docker-ce'));
-  yield* self.print(`Docker version ${version}, build ${engine[0]}\n`);
+  const args = self.argv.slice(1);
+  if (args.includes('-v') || args.includes('--version')) {
+    const { version, engine } = releaseOf(listedVersion(self.space.files, 'docker-ce'));
+    yield* self.print(`Docker version ${version}, build ${engine[0]}\n`);
+    return 0;
+  }
+  if (args.includes('--help')) throw new NotEmulated('option --help');
+  const check = self.host.services.get('docker')?.service.checkConfiguration;
+  const problem = check && (yield* check(self.disk, args, (name) => self.resolve(name)));
+  if (problem !== undefined) throw new Exit(`${problem}\n`);
+  if (!args.includes('--validate')) throw new NotEmulated('a second daemon', 'Use systemctl start docker.');
+  yield* self.printError('configuration OK\n');
   return 0;
 });

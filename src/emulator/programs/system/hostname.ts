@@ -1,25 +1,38 @@
 import type { Process } from '../../host/index.ts';
-import { getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
-/** The address of the host's own name in /etc/hosts. */
-function addressInHosts(self: Process): string | undefined {
+/** The line of /etc/hosts with the host's own name: its address, full name and aliases. */
+function entryInHosts(self: Process): string[] {
   const { files, hostname: own } = self.space;
   const lines = files.exists('/etc/hosts') ? files.readFile('/etc/hosts').split('\n') : [];
-  const rows = lines.map((line) => line.replace(/#.*/, '').split(/\s+/));
-  return rows.find(([, ...names]) => names.includes(own))?.[0];
+  const rows = lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return rows.find(([, ...names]) => names.includes(own)) ?? [];
 }
 
-/** Prints or sets the name of the machine. */
+/** Prints the name of the machine, or sets it until the next boot. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'isfdI');
-  const [name] = options.operands;
+  const { space } = self;
+  const options = yield* readOptions(self, 'i|ip-address I|all-ip-addresses s|short f|fqdn|long d|domain F|file=');
+  const file = options.value('F');
+  const name =
+    file === undefined ? options.operands[0] : self.disk.readFile(self.resolve(file)).replace(/^#.*/gm, '').trim();
   if (name !== undefined) {
-    self.space.hostname = name;
+    if (!/^[a-z\d]([a-z\d.-]{0,62}[a-z\d])?$/i.test(name)) throw new Failure('the specified hostname is invalid');
+    if (self.user.uid !== 0) throw new Failure('you must be root to change the host name');
+    space.hostname = name;
     return 0;
   }
-  const addresses = [...self.space.interfaces.values()].map((i) => i.address.replace(/\/.*/, ''));
-  if (options.has('I')) yield* self.print(`${addresses.join(' ')} \n`);
-  else if (options.has('i')) yield* self.print(`${addressInHosts(self) ?? addresses.join(' ')}\n`);
-  else yield* self.print(`${self.space.hostname}\n`);
+  const addresses = [...space.interfaces.values()].map(({ address }) => address.replace(/\/.*/, '')).join(' ');
+  const [address = addresses, full = space.hostname] = entryInHosts(self);
+  const answers = {
+    I: `${addresses} `,
+    i: address,
+    s: space.hostname.split('.')[0],
+    f: full,
+    d: full.replace(/^[^.]*\.?/, ''),
+  };
+  const asked = options.last('I', 'i', 's', 'f', 'd');
+  const answer = asked ? answers[asked] : space.hostname;
+  if (answer) yield* self.print(`${answer}\n`);
   return 0;
 });

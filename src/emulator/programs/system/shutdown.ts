@@ -11,7 +11,9 @@ export const main = program(function* (self, name) {
   const { host } = self;
   if (!options.has('f'))
     self.clock.after(second / 2, () => {
-      for (const service of host.services.values()) service.shutDown?.();
+      host.journal.boot.shutDown = self.clock.now;
+      host.journal.write({ tag: 'systemd-logind' }, `System is ${again ? 'rebooting' : 'powering down'}.`, 'notice');
+      for (const { service } of host.services.values()) service.shutDown?.();
     });
   // The machine takes a second to switch off, and five more to start again.
   self.clock.after(second, () => {

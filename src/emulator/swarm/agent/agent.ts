@@ -1,21 +1,26 @@
-import type { TlsInfo } from '../../api/index.ts';
+import type { NodeDescription, TlsInfo } from '../../api/index.ts';
 import { NetError, type Connection } from '../../net/index.ts';
 import { millisecond, second, sleep, wait, within, type Chance, type Co, type Micros } from '../../sim/index.ts';
 import { SwarmError } from '../control.ts';
 import type { Registration } from '../dispatcher/messages.ts';
 import type { Executor } from '../executor.ts';
+import { taskFields } from '../logger.ts';
 import type { Node, TaskStatus } from '../objects.ts';
 import type { Peer } from '../raft/messages.ts';
-import { greet, ClientConn, type Caller } from '../rpc.ts';
+import { dialError, greet, ClientConn, type Caller } from '../rpc.ts';
+import { same } from '../same.ts';
 import { tooLate, type Scope } from '../scope.ts';
 import { NodeTasks, type TaskDisk } from './node-tasks.ts';
-import { Session, SILENCE, type Order } from './session.ts';
+import { NO_HEARTBEAT, NOT_INITIATED, Session, SILENCE, type Order } from './session.ts';
 
 /**
  * The longest pause before another attempt to open a session: at first 100 ms, then this much more than twice the last
  * one, up to a limit.
  */
 const PAUSE = { first: 100 * millisecond, limit: 8 * second };
+
+/** How often a node checks whether its name or labels have changed (SwarmKit's nodeUpdatePeriod). */
+const DESCRIBE = 20 * second;
 
 interface AgentOptions {
   readonly scope: Scope;
@@ -28,6 +33,8 @@ interface AgentOptions {
   readonly onSession: (node: Node, managers: readonly Peer[], tls: TlsInfo) => void;
   /** The root CA and the issuer in the node's certificate. */
   readonly tls: () => TlsInfo;
+  /** Called before the terms of a session change, and before it ends. */
+  readonly onContact: () => void;
 }
 
 /** What every node of a swarm has: it keeps a session with the leader, and runs the tasks that the leader assigns. */
@@ -41,11 +48,18 @@ export class Agent {
   readonly #news = new Map<string, TaskStatus>();
   #registersAgain = false;
   #hasLeft = false;
+  #described: { readonly description: NodeDescription; checked: Micros } | undefined;
+  /** How long the managers make certificates valid. Undefined without a session. */
+  certificateExpiry: Micros | undefined;
 
   constructor(options: AgentOptions) {
     this.#o = options;
     const { scope, executor, disk } = options;
-    this.#tasks = new NodeTasks(scope.clock, executor, disk, (id, status) => this.#report(id, status));
+    this.#tasks = new NodeTasks(scope.clock, executor, disk, (id, status) => {
+      const task = disk.get(id)?.assignment.task;
+      if (task && status.err) scope.log('error', 'fatal task error', { error: status.err, ...taskFields(task) });
+      this.#report(id, status);
+    });
     scope.adopt(() => this.#tasks.abandon());
     scope.run(this.#keepSession());
   }
@@ -74,37 +88,70 @@ export class Agent {
     for (let attempt = 0; !this.#hasLeft; attempt++) {
       const addresses = managers();
       const address = addresses[attempt % Math.max(1, addresses.length)];
+      let error: string | undefined;
       if (address === undefined) yield* sleep(scope.clock, pause);
-      else yield* this.#attend(address, pause);
+      else error = yield* this.#attend(address, pause);
       if (this.#registersAgain) {
         this.#registersAgain = false;
         pause = 0;
         continue;
       }
       this.#longestPause = Math.min(PAUSE.limit, PAUSE.first + 2 * this.#longestPause);
+      const backoff =
+        this.#longestPause < second ? `${this.#longestPause / millisecond}ms` : `${this.#longestPause / second}s`;
+      const module = 'node/agent';
+      if (error === NO_HEARTBEAT)
+        scope.log('error', `heartbeat to manager { ${address}} failed`, {
+          error,
+          method: '(*session).heartbeat',
+          module,
+        });
+      if (error) scope.log('error', 'agent: session failed', { backoff, error, module });
       pause = chance.between('backoff', caller.plug.name, 0, this.#longestPause);
     }
   }
 
-  /** One session with the manager at an address, from the connection to its end, or an attempt that failed. */
-  *#attend(address: string, pause: Micros): Co<void> {
-    const { scope } = this.#o;
+  /** One session with the manager at an address, from the connection to its end, or an attempt that failed. Returns the error. */
+  *#attend(address: string, pause: Micros): Co<string | undefined> {
+    const { scope, caller } = this.#o;
+    const remote = address.startsWith(`${caller.plug.address}:`) ? '' : address;
+    scope.log('info', `manager selected by agent for new session: { ${remote}}`, { module: 'node/agent' });
     let connection: Connection;
     try {
       connection = yield* this.#register(address, pause);
     } catch (error) {
-      if (error instanceof NetError || error instanceof SwarmError) return;
+      if (error instanceof NetError) return dialError(address, error);
+      if (error instanceof SwarmError) return NOT_INITIATED;
       throw error;
     }
-    yield* wait<void>((resume) => {
+    const error = yield* wait<string | undefined>((resume) => {
       this.#session = new Session(scope, connection, {
-        onAnswer: () => (this.#manager = address),
+        onAnswer: () => {
+          this.#manager = address;
+          this.#checkDescription();
+        },
         onOrder: (order) => this.#follow(order),
-        onEnd: () => resume.value(),
+        onEnd: (reason) => {
+          this.#setExpiry(undefined);
+          resume.value(reason);
+        },
       });
       return () => this.#session?.end();
     });
     this.#session = this.#manager = undefined;
+    return error;
+  }
+
+  #setExpiry(expiry: Micros | undefined): void {
+    this.#o.onContact();
+    this.certificateExpiry = expiry;
+  }
+
+  #checkDescription(): void {
+    const { scope, executor } = this.#o;
+    if (!this.#described || scope.clock.steady - this.#described.checked < DESCRIBE) return;
+    this.#described.checked = scope.clock.steady;
+    if (!same(executor.describe(), this.#described.description)) this.refresh();
   }
 
   /** The connection is opened at once, as gRPC does, but the registration is sent after the pause. */
@@ -112,7 +159,11 @@ export class Agent {
     const { scope, caller, chance, executor, tls } = this.#o;
     const conn = new ClientConn(scope, caller, address, chance);
     yield* sleep(scope.clock, pause);
-    const registration: Registration = { description: { ...executor.describe(), TLSInfo: tls() } };
+    this.#described = { description: executor.describe(), checked: scope.clock.steady };
+    const registration: Registration = {
+      description: { ...this.#described.description, TLSInfo: tls() },
+      machine: caller.plug.name,
+    };
     try {
       const connection = yield* within(scope.clock, conn.connection(), SILENCE, tooLate);
       greet(connection, caller, 'session', registration);
@@ -127,6 +178,7 @@ export class Agent {
     const { executor, onSession } = this.#o;
     switch (order.type) {
       case 'session':
+        this.#setExpiry(order.expiry);
         executor.configure(order.node, order.networks);
         onSession(order.node, order.managers, order.tls);
         return;

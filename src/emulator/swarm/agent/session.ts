@@ -7,6 +7,9 @@ import type { Scope } from '../scope.ts';
 /** How long a node waits for a session to begin, and for the answer to a heartbeat (SwarmKit's dispatcherRPCTimeout). */
 export const SILENCE = 5 * second;
 
+export const NOT_INITIATED = 'session initiation timed out';
+export const NO_HEARTBEAT = 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
+
 /** What a manager tells a node, except when to send the next heartbeat. */
 export type Order = Exclude<ToAgent, { type: 'period' }>;
 
@@ -14,7 +17,8 @@ interface SessionEvents {
   /** Called with each answer to the registration or a heartbeat. */
   readonly onAnswer: () => void;
   readonly onOrder: (order: Order) => void;
-  readonly onEnd: () => void;
+  /** @param reason the error for the log. There is none if this node ended the session. */
+  readonly onEnd: (reason: string | undefined) => void;
 }
 
 /** A session with the leader: it ends when the manager falls silent, or one side closes the connection. */
@@ -24,16 +28,17 @@ export class Session {
   readonly #logs = new Map<number, Cancel>();
   #heartbeat: Cancel | undefined;
   #silence: Cancel;
+  #reason: string | undefined;
 
   constructor(scope: Scope, connection: Connection, { onAnswer, onOrder, onEnd }: SessionEvents) {
     this.#scope = scope.child();
     this.#connection = connection;
-    this.#silence = this.#scope.after(SILENCE, () => this.end());
+    this.#silence = this.#scope.after(SILENCE, () => this.end(NOT_INITIATED));
     this.#scope.adopt(() => {
       connection.close();
-      onEnd();
+      onEnd(this.#reason);
     });
-    connection.onClose(() => this.end());
+    connection.onClose(() => this.end(connection.closeReason ?? 'rpc error: code = Canceled desc = context canceled'));
     connection.onMessage((message) => {
       const order = message as ToAgent;
       if (order.type !== 'period') return onOrder(order);
@@ -42,12 +47,13 @@ export class Session {
       this.#heartbeat?.();
       this.#heartbeat = this.#scope.after(order.period, () => {
         this.send({ type: 'heartbeat' });
-        this.#silence = this.#scope.after(SILENCE, () => this.end());
+        this.#silence = this.#scope.after(SILENCE, () => this.end(NO_HEARTBEAT));
       });
     });
   }
 
-  end(): void {
+  end(reason?: string): void {
+    this.#reason = reason;
     this.#scope.end();
   }
 

@@ -14,6 +14,11 @@ const FIRST_VXLAN = 4096;
 /** Networks that belong to each node. The swarm allocates nothing on them. */
 const LOCAL = new Set(['host', 'bridge', 'none', 'null']);
 
+const NO_ADDRESS = 'could not find an available IP';
+
+/** Logs why an object has to wait, once for each of its versions. */
+type Report = (object: object, message: string, error: string) => void;
+
 export const publishes = (service: Service): boolean =>
   (service.spec.EndpointSpec?.Ports ?? []).some((port) => port.PublishMode !== 'host');
 
@@ -37,7 +42,12 @@ export function allocate(leader: Leader): void {
   };
   /** Versions of services that have all they need, so that a change of one task doesn't check every service. */
   let complete = new WeakSet<Service>();
-  const round = worklist(leader, (tx) => new Round(tx, addresses, ports).run(unsettled, complete));
+  const reported = new WeakSet<object>();
+  const report: Report = (object, message, error) => {
+    if (!reported.has(object)) leader.scope.log('error', message, { error, module: 'node' });
+    reported.add(object);
+  };
+  const round = worklist(leader, (tx) => new Round(tx, addresses, ports, report).run(unsettled, complete));
   for (const [kind, after] of store.snapshot()) addresses.follow({ kind, before: undefined, after } as StoreChange);
   watch(leader, (change) => {
     addresses.follow(change);
@@ -76,10 +86,12 @@ class Round {
   readonly #tx: Transaction;
   readonly #addresses: Addresses;
   readonly #ports: Ports;
+  readonly #report: Report;
   readonly #ingress: Network | undefined;
   #networks = new Map<string, Network>();
 
-  constructor(tx: Transaction, addresses: Addresses, ports: Ports) {
+  constructor(tx: Transaction, addresses: Addresses, ports: Ports, report: Report) {
+    this.#report = report;
     this.#tx = tx;
     this.#addresses = addresses;
     this.#ports = ports;
@@ -120,7 +132,16 @@ class Round {
         );
     // A subnet that overlaps with another network's is accepted when the network is created, which then waits for the
     // subnet without an error.
-    if (!subnet || taken.some((other) => overlaps(other, subnet))) return;
+    if (!subnet || taken.some((other) => overlaps(other, subnet))) {
+      const reason = subnet
+        ? 'invalid pool request: Pool overlaps with other one on this address space'
+        : 'all predefined address pools have been fully subnetted';
+      return this.#report(
+        network,
+        `Failed allocation for network ${network.id}`,
+        `failed allocating pools and gateway IP for network ${network.id}: ${reason}`,
+      );
+    }
     const vxlanId = Math.max(FIRST_VXLAN - 1, ...others.map((other) => other.vxlanId)) + 1;
     const gateway = config?.Gateway || formatIp(subnet.base + 1);
     const range = config?.IPRange;
@@ -145,6 +166,8 @@ class Round {
       const network = this.#networks.get(id);
       const address = node.attachments[id] ?? (network && this.#addresses.next(network));
       if (address) attachments[id] = address;
+      else if (network?.ipam)
+        this.#report(node, `Failed to allocate network resources for node ${node.id}`, NO_ADDRESS);
     }
     if (!same(attachments, node.attachments)) this.#tx.update('node', { ...node, attachments });
     return [...needed].filter((id) => !(id in attachments));
@@ -166,7 +189,12 @@ class Round {
     const virtualIps: Endpoint['virtualIps'][number][] = [];
     for (const network of vips) {
       const addr = old.find((vip) => vip.networkId === network.id)?.addr ?? this.#addresses.next(network);
-      if (!addr) return;
+      if (!addr)
+        return this.#report(
+          service,
+          `Failed allocation for service ${service.id}`,
+          `${NO_ADDRESS} while allocating VIP`,
+        );
       virtualIps.push({ networkId: network.id, addr });
     }
     this.#tx.update('service', { ...service, endpoint: { spec: spec ?? {}, ports, virtualIps } });
@@ -201,7 +229,12 @@ class Round {
     const targets = service && this.#targets(service);
     if (!service || !targets) return;
     const { endpoint } = service;
-    if (!bare(service, targets) && !(endpoint && same(service.spec.EndpointSpec ?? {}, endpoint.spec))) return;
+    if (!bare(service, targets) && !(endpoint && same(service.spec.EndpointSpec ?? {}, endpoint.spec)))
+      return this.#report(
+        task,
+        'task allocation failure',
+        `service ${service.id} to which task ${task.id} belongs has pending allocations`,
+      );
     this.#place(task, targets, networksOf(service), endpoint);
   }
 
@@ -222,7 +255,12 @@ class Round {
       const [requested] = config?.Addresses ?? [];
       const needed = wanted(task) || task.jobIteration !== undefined;
       const address = needed ? this.#address(network, requested) : '';
-      if (address === undefined) return;
+      if (address === undefined)
+        return this.#report(
+          task,
+          'task allocation failure',
+          `failed to allocate network IP for task ${task.id} network ${network.id}: ${requested === undefined ? NO_ADDRESS : 'Address already in use'}`,
+        );
       networks.push({ network, addresses: address ? [address] : [], aliases: config?.Aliases ?? [] });
     }
     const status = moved(task.status, 'pending', 'pending task scheduling', this.#tx.now);

@@ -31,7 +31,7 @@ const REQUEST_LIMIT = 20 * second;
 /** If there has been no leader for this long, requests are refused at once. */
 const LOST_QUORUM = 10 * second;
 const RETRY = 200 * millisecond;
-const NO_LEADER =
+export const NO_LEADER =
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
 /** Refuses a request if this manager has been without a leader for too long. */

@@ -1,5 +1,6 @@
 import type { Connection } from '../../net/index.ts';
 import { millisecond, second, type Micros } from '../../sim/index.ts';
+import { expiryOf } from '../ca/expiry.ts';
 import { clusterTls } from '../ca/root.ts';
 import type { Network, Task, TaskStatus } from '../objects.ts';
 import type { Peer } from '../raft/messages.ts';
@@ -52,6 +53,7 @@ export class Dispatcher {
       if (this.#sessions.has(nodeId)) this.#linger(nodeId);
       this.#close(nodeId);
     });
+    leader.scope.log('info', 'dispatcher starting', { module: 'dispatcher' });
     this.#liveness.start(leader.store.all('node'));
     watch(leader, (change) => {
       if (change.kind === 'node') {
@@ -71,14 +73,18 @@ export class Dispatcher {
    */
   accept(connection: Connection, registration: Registration, from: Identity | undefined): void {
     const nodeId = from?.nodeId ?? '';
-    if (!this.#leader.store.get('node', nodeId) || !this.#admit(nodeId)) {
-      connection.close();
-      return;
-    }
+    const denied = 'rpc error: code = PermissionDenied desc = Permission denied:';
+    if (!this.#leader.store.get('node', nodeId))
+      return connection.close(`${denied} unauthorized peer role: ${denied} node ${nodeId} was removed from swarm`);
+    if (!this.#admit(nodeId)) return connection.close();
     this.#silent.get(nodeId)?.end();
     this.#close(nodeId);
     const session = new Session(this.#leader, nodeId, connection, this.#managers);
     this.#sessions.set(nodeId, session);
+    this.#leader.scope.log('info', `worker ${nodeId} was successfully registered`, {
+      method: '(*Dispatcher).register',
+      'node.id': undefined,
+    });
     this.#registrations.set(nodeId, { registration, addr: registration.addr ?? connection.peerAddress, session });
     this.#arm();
     // The certificate of a removed node is no longer valid, so its next call is refused.
@@ -129,6 +135,7 @@ export class Dispatcher {
       tx.update('node', {
         ...node,
         description: registration.description,
+        machine: registration.machine,
         status: { state: 'ready', message: '', addr },
       });
     }
@@ -233,7 +240,14 @@ export class Session {
     const networks = Object.keys(node.attachments)
       .map((id) => store.get('network', id))
       .filter((network): network is Network => network !== undefined);
-    this.send({ type: 'session', node, networks, tls: clusterTls(store.cluster), managers: this.#managers() });
+    this.send({
+      type: 'session',
+      node,
+      networks,
+      tls: clusterTls(store.cluster),
+      managers: this.#managers(),
+      expiry: expiryOf(store.cluster),
+    });
   }
 
   /**

@@ -38,9 +38,14 @@ export class Liveness {
         continue;
       }
       this.#mark(node.id, 'unknown', 'Node moved to "unknown" state due to leadership change in cluster');
-      this.#set(node.id, 2 * GRACE * this.#choose(node.id), () =>
-        this.#down(node.id, 'heartbeat failure for node in "unknown" state'),
-      );
+      this.#set(node.id, 2 * GRACE * this.#choose(node.id), () => {
+        this.#leader.scope.log('info', `heartbeat expiration for node ${node.id} in state "unknown"`, {
+          method: '(*Dispatcher).markNodesUnknown',
+          module: 'dispatcher',
+          node: node.id,
+        });
+        this.#down(node.id, 'heartbeat failure for node in "unknown" state');
+      });
     }
   }
 

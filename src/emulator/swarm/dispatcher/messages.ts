@@ -13,6 +13,7 @@ export interface Assignment {
 /** The message with which an agent opens its session. */
 export interface Registration {
   readonly description: NodeDescription;
+  readonly machine?: string;
   /** The agent's address, filled in by a manager that forwards the session to the leader. */
   readonly addr?: string;
 }
@@ -34,6 +35,8 @@ export type ToAgent =
       /** The root CA to trust, and the present issuer of certificates. */
       readonly tls: TlsInfo;
       readonly managers: readonly Peer[];
+      /** How long new certificates are valid. */
+      readonly expiry: Micros;
     }
   /** When the next heartbeat is due. */
   | { readonly type: 'period'; readonly period: Micros }

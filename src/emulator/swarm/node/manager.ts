@@ -1,12 +1,13 @@
 import { NetError, type Connection } from '../../net/index.ts';
-import { fromNanoseconds, second, sleep, wait, within, type Chance, type Co, type Micros } from '../../sim/index.ts';
+import { second, sleep, wait, within, type Chance, type Co, type Micros } from '../../sim/index.ts';
 import { allocate, DEFAULT_POOL } from '../allocator/allocator.ts';
 import { attachNetwork, detachNetwork, type AttachRequest, type DetachRequest } from '../allocator/attach.ts';
+import { expiryOf } from '../ca/expiry.ts';
 import { clusterTls } from '../ca/root.ts';
 import { rotateRoots, rotateKeys } from '../ca/rotation.ts';
 import { certify, renew, signCertificates, type Admission, type Application } from '../ca/server.ts';
-import type { Control } from '../control.ts';
-import { ControlServer, LeaderControl, needQuorum, type ControlCall } from '../control/control.ts';
+import { SwarmError, type Control } from '../control.ts';
+import { ControlServer, LeaderControl, needQuorum, NO_LEADER, type ControlCall } from '../control/control.ts';
 import { fail, need } from '../errors.ts';
 import { Dispatcher } from '../dispatcher/dispatcher.ts';
 import type { Registration } from '../dispatcher/messages.ts';
@@ -163,7 +164,8 @@ export class Manager {
   #session(connection: Connection, registration: Registration, from: ReturnType<Caller['identity']>): void {
     const { scope, caller } = this.#o;
     if (this.#dispatcher) this.#dispatcher.accept(connection, registration, from);
-    else if (this.#leaderAddress === undefined || registration.addr !== undefined) connection.close();
+    else if (this.#leaderAddress === undefined || registration.addr !== undefined)
+      connection.close(new SwarmError('Unknown', NO_LEADER).text);
     else {
       const passed: Registration = { ...registration, addr: connection.peerAddress };
       relay(scope, connection, open({ ...caller, identity: () => from }, this.#leaderAddress, 'session', passed));
@@ -182,7 +184,7 @@ export class Manager {
     const { role } = need(store, 'node', nodeId);
     const { cluster } = store;
     const managers = [...this.raft.members.values()];
-    const expiry = fromNanoseconds(cluster.spec.CAConfig.NodeCertExpiry ?? 7_776_000_000_000_000); // 90 days
+    const expiry = expiryOf(cluster);
     return { nodeId, clusterId: cluster.id, role, tls: clusterTls(cluster), expiry, managers };
   }
 

@@ -1,8 +1,9 @@
 import type { TlsInfo } from '../../api/index.ts';
 import type { Plug } from '../../net/index.ts';
-import { day, millisecond, second, sleep, type Chance, type Clock, type Co, type Micros } from '../../sim/index.ts';
+import { millisecond, second, sleep, type Chance, type Clock, type Co, type Micros } from '../../sim/index.ts';
 import { Agent } from '../agent/agent.ts';
 import type { AttachRequest, DetachRequest } from '../allocator/attach.ts';
+import { DEFAULT_EXPIRY, expiryError, renewIfDue } from '../ca/expiry.ts';
 import { Renewer } from '../ca/renewer.ts';
 import { createRootCa, tlsInfo } from '../ca/root.ts';
 import { createNode, type Renewal } from '../ca/server.ts';
@@ -10,6 +11,7 @@ import { joinToken, unlockKey } from '../ca/tokens.ts';
 import { SwarmError, type Control } from '../control.ts';
 import { fail } from '../errors.ts';
 import type { Executor } from '../executor.ts';
+import { withFields, type Logger } from '../logger.ts';
 import { JOIN_TIMEOUT, type InitOptions, type JoinOptions, type Member, type MembershipState } from '../member.ts';
 import type { Cluster, Node } from '../objects.ts';
 import { RaftLog } from '../raft/log.ts';
@@ -41,9 +43,6 @@ const REQUEST_LIMIT = 20 * second;
  */
 const ROLE_CHANGE = 16 * second;
 
-/** How long the certificate of a swarm's first node is valid. */
-const CERTIFICATE = 90 * day;
-
 const NO_TLS: TlsInfo = { TrustRoot: '', CertIssuerSubject: '', CertIssuerPublicKey: '' };
 
 export interface MemberOptions {
@@ -52,6 +51,7 @@ export interface MemberOptions {
   readonly chance: Chance;
   readonly plug: Plug;
   readonly executor: Executor;
+  readonly log?: Logger;
   /** Called when a promoted node has caught up with the cluster's state, and when a manager has become a worker. */
   readonly onRoleChange?: () => void;
 }
@@ -80,6 +80,8 @@ class SwarmNode implements Member {
   /** Whether there is a node, and what prevents it from running. `#up` says whether a running node is active. */
   #state: 'inactive' | 'joining' | 'running' | 'locked' | 'error' = 'inactive';
   #error = '';
+  /** What was wrong with the node's files when the daemon started. */
+  #damage: string | undefined;
   #disk: NodeDisk | undefined;
   /** The lifetime from the daemon's start to its stop. */
   #scope: Scope | undefined;
@@ -241,31 +243,51 @@ class SwarmNode implements Member {
   *unlock(key: string): Co<void> {
     if (key !== this.#disk?.manager?.store.cluster.unlockKey) fail('InvalidArgument', 'invalid key provided');
     yield* sleep(this.#o.clock, KEYS.unlock);
-    this.#run();
+    this.#resume();
     yield* this.#until(() => this.#isUp());
   }
 
   backup(): Backup | undefined {
+    this.#keepCertified();
     return this.#disk && copyDisk(this.#o.clock, this.#disk);
   }
 
   restore(backup: Backup | undefined): void {
     this.#disk = backup && copyDisk(this.#o.clock, backup);
-    this.#state = 'inactive';
+    [this.#state, this.#error] = ['inactive', ''];
   }
 
-  start(): void {
+  start(damage?: string): void {
     if (!this.#disk || this.#scope) return;
     this.#joinAddress = undefined;
+    [this.#damage, this.#error] = [damage, ''];
     // A manager that had joined only shortly before may not know the cluster object yet.
     if (this.#disk.manager?.store.all('cluster')[0]?.unlockKey !== undefined) this.#state = 'locked';
     else
       try {
-        this.#run();
+        this.#resume();
       } catch (error) {
         // `docker info` shows it.
         if (!(error instanceof SwarmError)) throw error;
       }
+  }
+
+  /** Runs the node if its files allow that. Otherwise leaves it in error, and throws SwarmError. */
+  #resume(): void {
+    const problem = (this.#disk && expiryError(this.nodeId, this.#disk, this.#o.clock.now)) ?? this.#damage;
+    if (problem === undefined) return this.#run();
+    [this.#state, this.#error] = ['error', problem];
+    fail('', problem);
+  }
+
+  #keepCertified(): void {
+    const expiry = this.#agent?.certificateExpiry;
+    if (this.#disk && expiry) renewIfDue(this.#disk, expiry, this.#o.clock.now);
+  }
+
+  #newScope(): Scope {
+    const { clock, log } = this.#o;
+    return new Scope(clock, log && withFields(log, { 'node.id': this.nodeId }));
   }
 
   stop(): void {
@@ -297,7 +319,7 @@ class SwarmNode implements Member {
       members: new Map(members.map((peer) => [peer.id, peer])),
       store: new Store(this.#o.clock),
     };
-    const certificate = { role, tls: NO_TLS, issued: this.#o.clock.now, expiry: CERTIFICATE };
+    const certificate = { role, tls: NO_TLS, issued: this.#o.clock.now, expiry: DEFAULT_EXPIRY };
     return { identity, ...certificate, address, port, tasks: new Map(), managers: members ?? [], manager };
   }
 
@@ -345,7 +367,7 @@ class SwarmNode implements Member {
 
   /** Joins the raft group as part of a join. The agent reports the node meanwhile if that takes long, or fails. */
   *#joinGroup(disk: NodeDisk): Co<void> {
-    const scope = (this.#scope = new Scope(this.#o.clock));
+    const scope = (this.#scope = this.#newScope());
     const attended = scope.after(IMPATIENCE, () => this.#attend(disk, scope));
     try {
       yield* this.#enlist(disk, scope, false);
@@ -359,7 +381,7 @@ class SwarmNode implements Member {
   #run(bootstrap?: (tx: Transaction) => void): void {
     const disk = this.#disk;
     if (!disk) return;
-    const scope = (this.#scope ??= new Scope(this.#o.clock));
+    const scope = (this.#scope ??= this.#newScope());
     this.#state = 'running';
     this.#up = false;
     try {
@@ -400,6 +422,7 @@ class SwarmNode implements Member {
       managers: () => this.#dispatchers(),
       onSession: (node, managers, tls) => this.#follow(node, managers, tls),
       tls: () => disk.tls,
+      onContact: () => this.#keepCertified(),
     });
   }
 
@@ -534,6 +557,10 @@ class SwarmNode implements Member {
 
   /** Ends all parts of the node. */
   #halt(): void {
+    this.#scope?.log('info', 'shutting down certificate renewal routine', {
+      module: 'node/tls',
+      'node.role': `swarm-${this.#disk?.role}`,
+    });
     this.#scope?.end();
     this.#scope = this.#manager = this.#agent = this.#renewer = this.#conversion = undefined;
     this.#up = false;

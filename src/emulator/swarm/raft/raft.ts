@@ -1,4 +1,4 @@
-import { millisecond, second, type Cancel, type Chance, type Micros } from '../../sim/index.ts';
+import { Chance, millisecond, second, type Cancel, type Micros } from '../../sim/index.ts';
 import { SwarmError } from '../control.ts';
 import type { Scope } from '../scope.ts';
 import { lostLeadership, type Proposer, type Store } from '../store/store.ts';
@@ -22,6 +22,9 @@ const FROM_SNAPSHOT = 0;
 
 /** Index of the entry that adds the first member. */
 export const FIRST = 1;
+
+/** The number by which the log calls a member. */
+const raftId = (nodeId: string): string => new Chance(nodeId).hex('raft', '', 16);
 
 interface Progress {
   next: number;
@@ -235,7 +238,12 @@ export class Raft implements Proposer {
       if (this.leading) {
         if (this.#transfer && ++this.#transfer.ticks > ELECTION_TICKS) this.#stay();
         if (++this.#silence < ELECTION_TICKS || this.#checkQuorum()) this.#replicate();
-        else this.#become('follower', this.#o.log.term);
+        else {
+          this.#o.scope.log('warning', `${raftId(this.#o.id)} stepped down to follower since quorum is not active`, {
+            module: 'raft',
+          });
+          this.#become('follower', this.#o.log.term);
+        }
       } else if (++this.#silence >= this.#timeout) {
         this.#loseLeader();
         this.#campaign(false);
@@ -282,7 +290,9 @@ export class Raft implements Proposer {
   #campaign(transfer: boolean): void {
     const { id, log, members } = this.#o;
     if (this.leading || !members.has(id)) return;
+    this.#note('is starting a new election');
     this.#become('candidate', log.term + 1);
+    this.#note('became candidate');
     this.#rest();
     log.vote = id;
     this.#votes = new Set([id]);
@@ -294,6 +304,8 @@ export class Raft implements Proposer {
     const { id, log, members, scope } = this.#o;
     this.#state = 'leader';
     this.#leader = id;
+    this.#note('became leader');
+    this.#noteLeader('elected', id);
     log.forced = false;
     this.#silence = 0;
     const { now } = scope.clock;
@@ -433,14 +445,26 @@ export class Raft implements Proposer {
   }
 
   #loseLeader(): void {
-    if (this.#leader !== undefined) this.#leaderlessSince = this.#o.scope.clock.now;
+    if (this.#leader === undefined) return;
+    if (!this.#o.scope.ended) this.#noteLeader('lost', this.#leader);
+    this.#leaderlessSince = this.#o.scope.clock.now;
     this.#leader = undefined;
   }
 
   #follow(leader: string): void {
     if (this.#state === 'candidate') this.#state = 'follower';
+    if (this.#leader !== leader) this.#noteLeader('elected', leader);
     this.#leader = leader;
     this.#silence = 0;
+  }
+
+  #note(event: string, prefix = ''): void {
+    const { id, log, scope } = this.#o;
+    scope.log('info', `${prefix}${raftId(id)} ${event} at term ${log.term}`, { module: 'raft' });
+  }
+
+  #noteLeader(event: 'elected' | 'lost', leader: string): void {
+    this.#note(`${event} leader ${raftId(leader)}`, 'raft.node: ');
   }
 
   #broadcast(body: Body): void {

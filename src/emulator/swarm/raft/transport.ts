@@ -1,6 +1,6 @@
-import type { Connection } from '../../net/index.ts';
-import { millisecond, second, sleep, type Co } from '../../sim/index.ts';
-import { open, type Caller } from '../rpc.ts';
+import { NetError, type Connection } from '../../net/index.ts';
+import { millisecond, second, sleep, type Co, type Micros } from '../../sim/index.ts';
+import { dialError, open, type Caller } from '../rpc.ts';
 import type { Scope } from '../scope.ts';
 import type { Message, Peer } from './messages.ts';
 
@@ -9,6 +9,9 @@ export const REMOVED = 'removed';
 
 /** How many messages may wait for a connection. Raft repeats lost messages. */
 const QUEUE = 64;
+
+/** How often an unreachable member is logged. A real manager logs it every second, which would flood our short journal. */
+const REPORT_PERIOD = 15 * second;
 
 interface Outbox {
   connection: Connection | undefined;
@@ -20,6 +23,7 @@ export class Transport {
   readonly #scope: Scope;
   readonly #caller: Caller;
   readonly #onRemoved: () => void;
+  readonly #reported = new Map<string, Micros>();
   #outboxes = new Map<string, Outbox>();
 
   /** @param onRemoved called if another member reports that this one was removed */
@@ -53,7 +57,16 @@ export class Transport {
       });
       for (const message of outbox.queue.splice(0)) connection.send(message);
       outbox.connection = connection;
-    } catch {
+    } catch (error) {
+      const { clock, log } = this.#scope;
+      if (error instanceof NetError && clock.steady - (this.#reported.get(addr) ?? -Infinity) >= REPORT_PERIOD) {
+        this.#reported.set(addr, clock.steady);
+        const [message, text] =
+          error.fault === 'connection timed out'
+            ? ['error receiving response', 'rpc error: code = Canceled desc = context canceled']
+            : ['error sending message to peer', dialError(addr, error)];
+        log('error', message, { error: text, 'node.id': undefined });
+      }
       // If the connection fails, the waiting messages are lost, as on a broken stream. The next message opens a new
       // connection.
       yield* sleep(this.#caller.clock, second - 100 * millisecond);

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Errno, type Program, type Service } from '../../../../src/emulator/host/index.ts';
-import { service, systemctl } from '../../../../src/emulator/host/services.ts';
+import { Errno, installService, type Program, type Service } from '../../../../src/emulator/host/index.ts';
+import { main as service } from '../../../../src/emulator/programs/systemd/service.ts';
+import { main as systemctl } from '../../../../src/emulator/programs/systemd/systemctl.ts';
 import { ssh } from '../../../../src/emulator/host/ssh.ts';
 import type { HttpHandler, HttpResponse } from '../../../../src/emulator/net/index.ts';
 import { Channel, second, sleep, wait } from '../../../../src/emulator/sim/index.ts';
 import { startProgram, testHost, type RunResult } from './test-host.ts';
 
+const unitFile = '[Unit]\nDescription=Docker Application Container Engine\n[Service]\nExecStart=/usr/bin/dockerd\n';
 const request = { method: 'GET', target: '/', headers: {} };
 const socket = 'unix:///var/run/docker.sock';
 
@@ -194,12 +196,11 @@ describe('power', () => {
   it('on starts the enabled services, and a loss is reported to all', () => {
     const { host, clock } = testHost();
     const told: string[] = [];
-    const make = (name: string, enabled: boolean): Service => {
+    const make = (name: string): Service => {
       let active = false;
       return {
         name,
-        description: name,
-        enabled,
+        unitFile,
         get active() {
           return active;
         },
@@ -207,6 +208,7 @@ describe('power', () => {
           yield* sleep(clock, second);
           active = true;
           told.push(`${name} up`);
+          return 0;
         },
         *stop() {
           yield* sleep(clock, second);
@@ -219,8 +221,8 @@ describe('power', () => {
         },
       };
     };
-    host.services.set('one', make('one', true));
-    host.services.set('two', make('two', false));
+    installService(host, make('one'));
+    installService(host, make('two')).enabled = false;
     host.powerOn();
     clock.advance(clock.now + 10 * second);
     host.powerOff();
@@ -237,20 +239,21 @@ describe('systemctl and service', () => {
     let active = true;
     const unit: Service = {
       name: 'docker',
-      description: 'Docker Application Container Engine',
+      unitFile,
       get active() {
         return active;
       },
       *start() {
         yield* sleep(box.clock, second);
         active = true;
+        return 0;
       },
       *stop() {
         yield* sleep(box.clock, second);
         active = false;
       },
     };
-    box.host.services.set('docker', unit);
+    installService(box.host, unit);
     const say = (program: Program, ...argv: string[]): Pick<RunResult, 'stdout' | 'stderr' | 'exit'> => {
       const { stdout, stderr, exit } = box.runs(program, { argv });
       return { stdout, stderr, exit };

@@ -39,7 +39,7 @@ describe('systemctl', () => {
   it('prints the state of a service, and enables it in sysvinit too', async () => {
     const { out, err } = await bash('systemctl status ssh; systemctl is-active ssh; systemctl enable ssh');
     expect(out).toMatch(
-      /^● ssh\.service - OpenBSD Secure Shell server\n {5}Loaded: loaded \(\/lib\/systemd\/system\/ssh\.service; enabled; preset: enabled\)\n {5}Active: active \(running\)\nactive\n$/,
+      /^● ssh\.service - OpenBSD Secure Shell server\n {5}Loaded: loaded \(\/lib\/systemd\/system\/ssh\.service; enabled; preset: enabled\)\n {5}Active: active \(running\) since .*\n\n(.*\n){2}.*Started ssh.*\nactive\n$/,
     );
     expect(err).toBe(
       'Synchronizing state of ssh.service with SysV service script with /lib/systemd/systemd-sysv-install.\nExecuting: /lib/systemd/systemd-sysv-install enable ssh\n',

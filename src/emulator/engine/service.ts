@@ -1,0 +1,197 @@
+import { releaseOf } from '../api/releases.ts';
+import type { ExitStatus, Launch, Process, Service } from '../host/index.ts';
+import { listedVersion } from '../host/packages.ts';
+import type { HttpHandler } from '../net/index.ts';
+import { lazy, millisecond, second, sleep, wait, type Co } from '../sim/index.ts';
+import { createRouter } from './api/router.ts';
+import { daemonParts } from './daemon-parts.ts';
+import { durationOf, engineVersion, type Daemon } from './daemon.ts';
+import { printLine } from './log.ts';
+import { losePower, restartContainers } from './power.ts';
+import { routes } from './routes.ts';
+import { isDefaultSocket, listed, SETTINGS_FILE } from './settings.ts';
+import { DockerSocket } from './socket.ts';
+import { dropIdleNetworks } from './swarm/executor.ts';
+import { texts } from './swarm/membership.ts';
+import type { StateFolder } from './swarm/state-folder.ts';
+import { dockerUnit, USUAL_COMMAND } from './unit-files.ts';
+
+const serveMetrics = lazy(daemonParts.metrics, 'serveMetrics');
+const stopContainers = lazy(daemonParts.stop, 'stopContainers');
+const configure = lazy(daemonParts.configuration, 'configure');
+const reconfigure = lazy(daemonParts.configuration, 'reconfigure');
+const listen = lazy(daemonParts.listeners, 'listen');
+/** How long a starting daemon waits for its node to be ready in the swarm (moby's swarmConnectTimeout). */
+const SWARM_TIMEOUT = 20 * second;
+const POLL = 10 * millisecond;
+/** The exit status of a Go program that panics. */
+const PANIC = 2;
+/** The folders that a daemon creates when it starts, where they are missing. */
+const folders = 'buildkit containers image network overlay2 plugins runtimes swarm tmp volumes'.split(' ');
+
+/** dockerd as a systemd service. */
+export class DockerService implements Service {
+  readonly name = 'docker';
+  readonly unitFile = dockerUnit;
+  readonly checkConfiguration = lazy(daemonParts.configuration, 'validate');
+  active = false;
+  readonly socket: DockerSocket;
+  readonly #daemon: Daemon;
+  readonly #folder: StateFolder;
+  readonly #api: HttpHandler;
+  readonly #onChange: () => void;
+  #process: Process | undefined;
+  #settling = false;
+  #usesSocket = true;
+
+  /** @param onChange called after the start, and after each answer of the API */
+  constructor(daemon: Daemon, folder: StateFolder, onChange: () => void) {
+    this.#daemon = daemon;
+    this.#folder = folder;
+    this.#onChange = onChange;
+    this.#api = createRouter(daemon, routes, () => this.#settling, onChange);
+    this.socket = new DockerSocket(daemon.host, () => this.active && this.#usesSocket, this.#api);
+  }
+
+  get pid(): number {
+    return this.#daemon.pid;
+  }
+
+  *start(launch: Launch): Co<number> {
+    const daemon = this.#daemon;
+    const { host, clock, log } = daemon;
+    const { files, processes } = host.root;
+    const isUsual = launch.argv.join(' ') === USUAL_COMMAND && launch.env.size === 0 && !files.exists(SETTINGS_FILE);
+    const settings = isUsual ? {} : yield* configure(daemon, launch);
+    if (typeof settings === 'string') {
+      // This daemon ends before anybody could see its process, so it only needs a number for the journal.
+      daemon.pid = Math.max(daemon.pid, ...processes.keys()) + 1;
+      printLine(daemon, settings);
+      return 1;
+    }
+    for (const name of folders) files.mkdir(`/var/lib/docker/${name}`, { parents: true });
+    daemon.settings = settings;
+    const installed = listedVersion(files, 'docker-ce');
+    daemon.version = installed?.replace(/^5:|-.*/g, '') ?? engineVersion;
+    const process = this.#spawn(launch);
+    log('info', 'Starting up');
+    const hosts = listed(settings, 'hosts');
+    this.#usesSocket = hosts.length === 0 || hosts.some(isDefaultSocket);
+    const others = hosts.every(isDefaultSocket) ? [] : yield* listen(daemon, process, this.#api, () => this.active);
+    if (!others) return this.#exit(1);
+    log('info', 'Creating a containerd client', { address: '/run/containerd/containerd.sock', timeout: '1m0s' });
+    log('info', 'Loading containers: start.');
+    daemon.events.clear();
+    yield* sleep(clock, durationOf(daemon, 'daemon', 400, 600));
+    if (process.exit) return 0;
+    log('info', 'Loading containers: done.');
+    log('info', 'Docker daemon', {
+      commit: releaseOf(installed).engine[0],
+      'containerd-snapshotter': 'false',
+      'storage-driver': 'overlay2',
+      version: daemon.version,
+    });
+    const damage = this.#folder.restore();
+    if (damage?.panic) {
+      printLine(daemon, `panic: ${damage.panic}`);
+      return this.#exit(PANIC);
+    }
+    this.active = true;
+    daemon.networks.firewall.start(settings['iptables'] !== false);
+    restartContainers(daemon);
+    yield* this.#startNode(damage?.error);
+    this.#onChange();
+    if (process.exit) return 0;
+    log('info', 'Initializing buildkit');
+    log('info', 'Completed buildkit initialization');
+    log('info', 'Daemon has completed initialization');
+    for (const address of this.#usesSocket ? ['/run/docker.sock', ...others] : others)
+      log('info', `API listen on ${address}`);
+    return 0;
+  }
+
+  /** Waits until the node is ready in the swarm again, but at most for SWARM_TIMEOUT. Requests wait too. */
+  *#startNode(damage: string | undefined): Co<void> {
+    const { clock, log } = this.#daemon;
+    const { member } = this.#daemon.swarm;
+    member.start(damage);
+    const error = member.state === 'locked' ? texts.locked : member.error;
+    if (error) {
+      dropIdleNetworks(this.#daemon);
+      log('error', `cluster exited with error: ${error}`);
+      log('error', 'swarm component could not be started', { error });
+    }
+    const deadline = clock.now + SWARM_TIMEOUT;
+    this.#settling = true;
+    while (this.active && member.state === 'pending' && clock.now < deadline) yield* sleep(clock, POLL);
+    this.#settling = false;
+  }
+
+  *stop(): Co<void> {
+    yield* this.#shutDown('terminated');
+    this.#exit(0);
+  }
+
+  *#shutDown(signal: string): Co<void> {
+    const { clock, swarm, log, settings } = this.#daemon;
+    log('info', `Processing signal '${signal}'`);
+    const member = swarm.member.state === 'active';
+    yield* swarm.member.finish();
+    swarm.member.stop();
+    this.#daemon.mesh.close();
+    if (settings['live-restore'] !== true) yield* stopContainers(this.#daemon);
+    // A member of a swarm first shuts its node down.
+    const [low, high] = member ? [1_400, 1_700] : [300, 500];
+    yield* sleep(clock, durationOf(this.#daemon, 'daemon', low, high));
+    log('info', 'Daemon shutdown complete');
+    this.active = false;
+  }
+
+  reload(): void {
+    this.#process?.signal('SIGHUP');
+  }
+
+  powerLost(): void {
+    if (!this.#daemon.host.powered || this.#daemon.settings['live-restore'] !== true) losePower(this.#daemon);
+    this.#daemon.mesh.close();
+    this.#daemon.swarm.member.powerLost();
+    this.active = false;
+  }
+
+  /** Removes the process when systemd already knows of its end. */
+  #exit(status: number): number {
+    const process = this.#process;
+    this.#process = undefined;
+    process?.signal('SIGKILL');
+    return status;
+  }
+
+  /** Creates the dockerd process, which `ps` shows and which takes signals. */
+  #spawn(launch: Launch): Process {
+    const daemon = this.#daemon;
+    const onExit = (status: ExitStatus): void => {
+      if (this.#process !== process) return;
+      if (this.active) this.powerLost();
+      launch.onExit(status);
+    };
+    const process = daemon.host.root.start({ argv: launch.argv, program: (self) => this.#run(self, launch), onExit });
+    this.#process = process;
+    daemon.pid = process.pid;
+    if (daemon.settings['metrics-addr']) process.thread(serveMetrics(daemon, process));
+    return process;
+  }
+
+  *#run(self: Process, launch: Launch): Co<number> {
+    self.trap('SIGHUP', () => void self.thread(reconfigure(this.#daemon, launch)));
+    // The real daemon survives these two. After SIGUSR1, it writes its stack traces to a file.
+    self.trap('SIGPIPE', 'ignore');
+    self.trap('SIGUSR1', () => printLine(this.#daemon, 'Stack traces are not emulated by Swarmbox.'));
+    const signal = yield* wait<string>((resume) => {
+      self.trap('SIGTERM', () => resume.value('terminated'));
+      self.trap('SIGINT', () => resume.value('interrupt'));
+      return undefined;
+    });
+    if (this.active) yield* this.#shutDown(signal);
+    return 0;
+  }
+}
