@@ -72,7 +72,6 @@ export class Journal {
     programs: [],
   };
   #boot: Boot = { index: -1, at: 0 };
-  #bootedAt: Micros = 0;
   #serial = 0;
 
   constructor(clock: Clock, hostname: () => string) {
@@ -93,7 +92,6 @@ export class Journal {
 
   beginBoot(): void {
     this.#boot = { index: this.#boot.index + 1, at: this.#clock.now };
-    this.#bootedAt = this.#clock.steady;
     keep(this.boots, this.#boot);
   }
 
@@ -101,7 +99,7 @@ export class Journal {
     const entry = {
       serial: ++this.#serial,
       at: this.#clock.now,
-      uptime: this.#clock.steady - this.#bootedAt,
+      uptime: Math.max(0, this.#clock.now - this.#boot.at),
       boot: this.#boot,
       hostname: this.#hostname(),
       sender,

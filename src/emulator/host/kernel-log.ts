@@ -1,4 +1,5 @@
 import type { Host, Process } from './types.ts';
+import { commandName } from './usage.ts';
 
 /** A few of the lines that Linux logs while it boots. */
 export function logBoot({ journal, kernelRelease, cpus }: Host): void {
@@ -15,11 +16,9 @@ export function logBoot({ journal, kernelRelease, cpus }: Host): void {
  * The OOM killer's report, without its stack trace and tables. The lines are those of a real container that exceeded its
  * limit, with the cgroup names of the systemd driver.
  */
-export function logOutOfMemory({ host, space, argv, hostPid, user }: Process): void {
-  const name = /([^/\s:]*)(?:[\s:]|$)/
-    .exec(argv[0] ?? '')![1]!
-    .replace(/^-/, '')
-    .slice(0, 15);
+export function logOutOfMemory(process: Process): void {
+  const { host, space, hostPid, user } = process;
+  const name = commandName(process);
   const size = Math.floor((space.memory ?? host.memory) / 1024);
   const scope = space.id ? `docker-${space.id}.scope` : '/';
   const group = space.id ? `/system.slice/${scope}` : '/user.slice';

@@ -108,6 +108,7 @@ export class LinuxProcess implements Process, Owner {
   #dispositions = new Map<Signal, Disposition>();
   #watchers = new Set<{ untraced: boolean; resume: Resume<ExitStatus> }>();
   #threads = new Set<Routine>();
+  held = 0;
   #debt: Micros = 0;
   #computing = false;
   readonly #routine: Routine;
@@ -216,6 +217,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   *hold(length: number): Co<void> {
+    if (length > this.held) this.held = length;
     if (length > Math.min(this.space.memory ?? this.host.memory, MOST_TEXT)) yield* this.#starve();
   }
 
@@ -294,6 +296,7 @@ export class LinuxProcess implements Process, Owner {
     this.#debt += span;
     if (this.#debt < COSTS.quantum) return;
     const due = this.#debt;
+    this.space.computed += due;
     this.#debt = 0;
     this.#computing = true;
     try {
@@ -383,6 +386,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   *#body(program: Program, cost: Micros): Co<number> {
+    this.space.computed += cost;
     yield* sleep(this.clock, cost);
     try {
       return yield* program(this);

@@ -32,6 +32,7 @@ export class LinuxSpace implements SpaceOfProcess {
   limits: NonNullable<Space['limits']> = {};
   mayChown = true;
   memory: Space['memory'];
+  computed = 0;
   onOutOfMemory: Space['onOutOfMemory'];
   #plug: Netns | undefined;
   /** Whether the network namespace ends with this space. */

@@ -321,6 +321,8 @@ export interface Process {
   readAll: (file: OpenFile) => Co<string>;
   /** Called while a text grows that the program keeps: it is killed if there is not enough memory. */
   hold: (length: number) => Co<void>;
+  /** The most that it has asked to hold. */
+  readonly held: number;
   /** Makes a path absolute, starting from cwd; links are not resolved. */
   resolve: (path: string) => string;
   pipe: () => { reader: OpenFile; writer: OpenFile };
@@ -396,6 +398,8 @@ export interface Space {
   mayChown?: boolean;
   /** Bytes that one of its processes may hold; absent: the host's memory. The engine sets those of a container. */
   memory?: number | undefined;
+  /** The time that its processes have spent computing, including those that have ended. */
+  computed: Micros;
   /** Called when a process has been killed because it needed too much memory. */
   onOutOfMemory?: (() => void) | undefined;
   /** The network namespace. */

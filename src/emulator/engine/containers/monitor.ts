@@ -1,5 +1,5 @@
 import { ApiError, type LogFrame } from '../../api/index.ts';
-import { Channel, rfc3339, run, second, sleep, type Co, type Source } from '../../sim/index.ts';
+import { Channel, run, type Co, type Source } from '../../sim/index.ts';
 import { flag } from '../api/query.ts';
 import { instant, tailOf } from '../api/parameters.ts';
 import { streamType, type Answer, type Call } from '../api/call.ts';
@@ -52,56 +52,4 @@ export function mapped<A, B>(daemon: Daemon, from: Source<A>, make: (item: A) =>
     from.cancel();
   });
   return out;
-}
-
-const mebibyte = 1_048_576;
-
-/**
- * One sample of GET /containers/{id}/stats. Memory use is an estimate, 1 MiB and 2 MiB for each process; the CPU is
- * idle.
- */
-function sample(daemon: Daemon, container: Container): Record<string, unknown> {
-  const pids = container.space?.processes.size ?? 0;
-  const usage = { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 };
-  const cpu = {
-    cpu_usage: usage,
-    system_cpu_usage: Math.floor(daemon.clock.now / second) * 1e9,
-    online_cpus: daemon.host.cpus,
-  };
-  return {
-    name: `/${container.name}`,
-    id: container.id,
-    read: rfc3339(daemon.clock.now),
-    pids_stats: pids > 0 ? { current: pids } : {},
-    cpu_stats: cpu,
-    precpu_stats: cpu,
-    memory_stats:
-      pids > 0
-        ? { usage: (1 + 2 * pids) * mebibyte, limit: container.hostConfig.Memory || daemon.host.memory, stats: {} }
-        : {},
-    networks: container.running ? { eth0: { rx_bytes: 0, tx_bytes: 0 } } : {},
-    blkio_stats: { io_service_bytes_recursive: null },
-  };
-}
-
-/**
- * GET /containers/{id}/stats: one sample per second. Without streaming it answers with the second sample, because CPU
- * use is measured between two samples.
- */
-export function* stats(daemon: Daemon, container: Container, { query }: Call): Co<Answer> {
-  const once = query.get('stream') !== undefined && !flag(query, 'stream');
-  if (once) {
-    if (container.running && !flag(query, 'one-shot')) yield* sleep(daemon.clock, second);
-    return { body: sample(daemon, container) };
-  }
-  const out = new Channel<unknown>(1);
-  function* forward(): Co<void> {
-    for (;;) {
-      yield* out.send(sample(daemon, container));
-      yield* sleep(daemon.clock, second);
-    }
-  }
-  const routine = run(daemon.clock, forward(), () => out.close());
-  out.onCancel(() => routine.kill());
-  return { stream: out };
 }

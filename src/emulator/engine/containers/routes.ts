@@ -24,11 +24,12 @@ import {
   unpause,
 } from './lifecycle.ts';
 import { listContainers } from './list.ts';
-import { containerLogs, stats } from './monitor.ts';
+import { containerLogs } from './monitor.ts';
 import { checkName } from './names.ts';
 import { inspect } from './present.ts';
 import { parseSignal } from './signals.ts';
 import { attach } from './streams.ts';
+import { stats } from './stats.ts';
 
 /** 304: the container already has the requested state. */
 const unchanged: Answer = { status: 304 };

@@ -146,11 +146,14 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
 
 /** Settings that would change what one sees, if they were emulated, with their defaults. */
 const unemulated: Readonly<Record<string, unknown>> = {
+  'authorization-plugins': [],
   'data-root': '/var/lib/docker',
   'default-address-pools': [],
+  'default-network-opts': {},
   'default-runtime': 'runc',
   'default-shm-size': '64M',
   'default-ulimits': {},
+  'exec-opts': ['native.cgroupdriver=systemd'],
   'fixed-cidr': '',
   'http-proxy': '',
   'https-proxy': '',
@@ -160,13 +163,16 @@ const unemulated: Readonly<Record<string, unknown>> = {
   'swarm-default-advertise-addr': '',
   'userns-remap': '',
   bip: '',
+  bridge: 'docker0',
   dns: [],
   'dns-opts': [],
   'dns-search': [],
   icc: true,
   init: false,
+  ip: '0.0.0.0',
   ipv6: false,
   mtu: 1500,
+  runtimes: {},
 };
 
 /** A warning for each unprotected address of the API, and each setting that has no effect. */
