@@ -46,11 +46,7 @@ export function* readCommandLine(self: Process, argv: readonly string[]): Co<Com
     let name = (long ?? short)!;
     if (attached) rest.unshift(/^-[nvx4]/.test(name) ? `-${attached}` : attached);
     if (!declared.includes(name)) {
-      // Extensions bring options that the manual page of iptables itself doesn't list.
-      const isExtended =
-        long && rules[0]!.some((each) => /^--?[mjp]/.test(each)) && !declared.some((each) => each.startsWith(long));
-      const invalid = (option: string): Error =>
-        isExtended ? new NotEmulated(`option ${option}`) : new IptablesError(`unknown option "${option}"`, 2);
+      const invalid = (option: string): Error => new IptablesError(`unknown option "${option}"`, 2);
       name = yield* undeclaredOption(self, name === '-h' ? '--help' : name, declared, { command: 'iptables', invalid });
     }
     const letter = letters.get(name);

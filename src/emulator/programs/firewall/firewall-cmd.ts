@@ -1,40 +1,51 @@
-import { program } from '../shared/options.ts';
+import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
 
-const openPorts = new WeakMap<object, { ports: Set<string>; services: Set<string> }>();
+const FOLDER = '/var/lib/firewalld';
 
 /**
- * The command of firewalld, which guides for CentOS use. Every interface is in the zone `trusted`, which accepts all
- * connections.
+ * The command of firewalld, which guides for CentOS use to open ports. Every interface is in the zone `trusted`, which
+ * accepts all connections, so the lists of ports and services make no difference.
  */
 export const main = program(function* (self) {
-  const known = openPorts.get(self.host) ?? { ports: new Set<string>(), services: new Set<string>() };
-  openPorts.set(self.host, known);
-  const words = self.argv.slice(1).map((word) => /^--([\w-]+)(?:=(.*))?$/.exec(word)?.slice(1) ?? [word]);
-  const lines: string[] = [];
-  for (const [name = '', value = ''] of words) {
-    const [, verb, kind] = /^(add|remove)-(port|service)$/.exec(name) ?? [];
-    const list = kind === 'port' ? known.ports : known.services;
-    if (verb === 'add') list.add(value);
-    if (verb === 'remove') list.delete(value);
-    const text = (items: Set<string>): string => [...items].join(' ');
-    const answers: Readonly<Record<string, string>> = {
-      state: 'running',
-      'list-ports': text(known.ports),
-      'list-services': text(known.services),
-      'get-default-zone': 'trusted',
-      'get-active-zones': 'trusted\n  interfaces: eth0',
-      'list-all': `trusted (active)\n  target: ACCEPT\n  icmp-block-inversion: no\n  interfaces: eth0\n  sources: \n  services: ${text(known.services)}\n  ports: ${text(known.ports)}\n  protocols: \n  forward: yes\n  masquerade: no\n  forward-ports: \n  source-ports: \n  icmp-blocks: \n  rich rules: `,
-    };
-    const answer = answers[name];
-    if (answer !== undefined) lines.push(answer);
-    else if (/^(add|remove|reload|complete-reload|change|set|runtime)/.test(name)) lines.push('success');
-    else if (!/^(permanent|zone|timeout)$/.test(name)) {
-      yield* self.printError(
-        `usage: see firewall-cmd man page\nfirewall-cmd: error: unrecognized arguments: ${name}\n`,
-      );
-      return 2;
-    }
-  }
-  yield* self.print(`${[...new Set(lines)].join('\n')}\n`);
+  const usage = (text: string): Exit => new Exit(`usage: see firewall-cmd man page\n${text}\n`, 2);
+  const invalid = (word: string): Exit => usage(`firewall-cmd: error: unrecognized arguments: ${word}`);
+  const { has, value, values, operands } = yield* readOptions(
+    self,
+    `add-port= remove-port= add-service= remove-service= list-ports list-services list-all zone= permanent
+    reload|complete-reload runtime-to-permanent state get-default-zone get-active-zones`,
+    { invalid, status: 2 },
+  );
+  if (operands.length > 0) throw invalid(operands.join(' '));
+  if (self.argv.length === 1) throw usage('No option specified.');
+  const zone = value('zone') ?? 'trusted';
+  if (zone !== 'trusted' && (has('list-all') || zone !== 'public')) throw new NotEmulated(`the zone ${zone}`);
+  const { disk } = self;
+  const read = (name: string): string => (disk.exists(`${FOLDER}/${name}`) ? disk.readFile(`${FOLDER}/${name}`) : '');
+  const write = (name: string, text: string): void => disk.writeFile(`${FOLDER}/${name}`, text, { parents: true });
+  if (has('reload')) write('runtime', read('permanent'));
+  if (has('runtime-to-permanent')) write('permanent', read('runtime'));
+  const file = has('permanent') ? 'permanent' : 'runtime';
+  const entries = new Set(read(file).split('\n'));
+  const update = (kind: string, added: readonly string[], removed: readonly string[]): string => {
+    const prefix = `${zone} ${kind} `;
+    for (const item of added) entries.add(prefix + item);
+    for (const item of removed) entries.delete(prefix + item);
+    if (added.length + removed.length > 0) write(file, [...entries].join('\n'));
+    return [...entries].flatMap((entry) => (entry.startsWith(prefix) ? entry.slice(prefix.length) : [])).join(' ');
+  };
+  const ports = update('port', values('add-port'), values('remove-port'));
+  const services = update('service', values('add-service'), values('remove-service'));
+  const answers = [
+    ['state', 'running'],
+    ['list-ports', ports],
+    ['list-services', services],
+    ['get-default-zone', 'trusted'],
+    ['get-active-zones', 'trusted\n  interfaces: eth0'],
+    [
+      'list-all',
+      `trusted (active)\n  target: ACCEPT\n  icmp-block-inversion: no\n  interfaces: eth0\n  sources: \n  services: ${services}\n  ports: ${ports}\n  protocols: \n  forward: yes\n  masquerade: no\n  forward-ports: \n  source-ports: \n  icmp-blocks: \n  rich rules: `,
+    ],
+  ] as const;
+  yield* self.print(`${answers.find(([name]) => has(name))?.[1] ?? 'success'}\n`);
   return 0;
 });

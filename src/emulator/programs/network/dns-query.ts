@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
-import { Failure } from '../shared/options.ts';
-import { askNameServer, nameServer } from './name-server.ts';
+import { NotEmulated } from '../shared/options.ts';
+import { askNameServer, nameServer, reverseName } from './name-server.ts';
 
 /** The seconds for which clients may cache answers of Docker's name server (moby libnetwork/resolver respTTL). */
 export const TTL = 600;
@@ -12,44 +12,39 @@ export interface Question {
   readonly name: string;
   readonly type: string;
   readonly at: string;
-  readonly options: readonly string[];
 }
 
 export interface Answer {
   readonly known: boolean;
-  readonly addresses: readonly string[];
+  readonly type: 'A' | 'PTR';
+  readonly records: readonly string[];
   readonly id: number;
 }
 
-export function readQuestion({ argv }: Process, own: string): Question {
-  let [name, type, at]: (string | undefined)[] = [];
-  const options: string[] = [];
-  const words = argv.slice(1);
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (word === '-x') throw new Failure('looking up the name of an address is not emulated by Swarmbox');
-    if (word === '-t' || word === '-q') {
-      const value = words.shift() ?? '';
-      if (word === '-t') type = value.toUpperCase();
-      else name = value;
-    } else if (word.startsWith('@')) at = word.slice(1);
-    else if (/^[+-]/.test(word)) options.push(word);
-    else if (name !== undefined && types.has(word.toUpperCase())) type = word.toUpperCase();
-    else if (word.toUpperCase() !== 'IN') name ??= word;
-  }
-  return { name: name ?? '', type: type ?? 'A', at: at ?? own, options };
+/** Reads a name, `@SERVER`, a type and a class, in any order. With `isReverse`, the name is an address. */
+export function readQuestion(self: Process, words: readonly string[], isReverse: boolean): Question {
+  let [name, type, at] = ['', isReverse ? 'PTR' : 'A', nameServer(self)];
+  for (const word of words)
+    if (word.startsWith('@')) at = word.slice(1);
+    else if (types.has(word.toUpperCase()) && words.length > 1) type = word.toUpperCase();
+    else if (word.toUpperCase() === 'IN') continue;
+    else if (name) throw new NotEmulated(`a second name or the type ${word}`);
+    else name = isReverse ? reverseName(word) : word;
+  return { name, type, at };
 }
 
 /** Asks a name server; undefined if there is none at the address. */
-export function* query(self: Process, { name, type, at }: Question): Co<Answer | undefined> {
+export function* query(self: Process, { name, type, at }: Question, patience = 15 * second): Co<Answer | undefined> {
   const [address = at] = self.space.lookup(at) ?? [];
   if (address !== nameServer(self)) {
-    yield* self.sleep(15 * second);
+    yield* self.sleep(patience);
     return undefined;
   }
   yield* self.sleep(0.2 * millisecond);
   const found = askNameServer(self, name, address);
-  const addresses = type === 'A' || type === 'ANY' ? found : [];
-  return { known: found.length > 0, addresses, id: self.chance.integer('dns-id', name, 65_536) };
+  const kind = name.includes('.in-addr.arpa') ? 'PTR' : 'A';
+  const records = type === kind || type === 'ANY' ? found.map((each) => (kind === 'PTR' ? `${each}.` : each)) : [];
+  return { known: found.length > 0, type: kind, records, id: self.chance.integer('dns-id', name, 65_536) };
 }
 
 /** The size of an answer in bytes. Docker's name server does not compress names. */

@@ -1,13 +1,11 @@
 import { NetError, type Process } from '../../host/index.ts';
+import type { Connection } from '../../net/index.ts';
 import { Channel, second, type Co } from '../../sim/index.ts';
 import { decode, encode, type Message } from '../../text/http.ts';
 import { withTimeout } from '../http/client.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program, type Options } from '../shared/options.ts';
-
-type Connection = ReturnType<Process['connect']> extends Co<infer T> ? T : never;
-
-const services: Readonly<Record<number, string>> = { 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https', 3306: 'mysql' };
+import { Failure, NotEmulated, program, readOptions, type Options } from '../shared/options.ts';
+import { isAddress, portName } from './names.ts';
 
 /**
  * Sends what is typed and prints what arrives, until the other end closes.
@@ -47,14 +45,14 @@ export function* exchange(self: Process, connection: Connection, idle: number, e
   return left;
 }
 
-function* listen(self: Process, port: number, options: Options): Co<number> {
+function* listen(self: Process, port: number, options: Options<'v' | 'k' | 'w'>): Co<number> {
   const { plug } = self.space;
   const accepted = new Channel<Connection>();
   const busybox = isBusybox(self);
   if (options.has('v') && !busybox) yield* self.printError(`Listening on 0.0.0.0 ${String(port)}\n`);
   let stop: () => void;
   try {
-    stop = plug.listen(port, (connection) => accepted.push(connection));
+    stop = plug.listen(port, (connection) => accepted.push(connection), self.hostPid);
   } catch (error) {
     if (!(error instanceof NetError)) throw error;
     throw new Failure(busybox ? 'bind: Address in use' : 'Address already in use');
@@ -65,7 +63,7 @@ function* listen(self: Process, port: number, options: Options): Co<number> {
       if (!connection) return 1;
       if (options.has('v'))
         yield* self.printError(
-          `Connection received on ${connection.peerAddress} ${String(self.chance.integer('port', String(self.pid), 28_232) + 32_768)}\n`,
+          `Connection received on ${connection.peerAddress} ${plug.flows.find(({ ends }) => ends.includes(connection))?.legs.at(-1)?.after.sourcePort}\n`,
         );
       yield* exchange(self, connection, Infinity);
     } while (options.has('k'));
@@ -84,7 +82,7 @@ function portMessage(self: Process, name: string, port: number, fault: string | 
     return words === undefined
       ? `${name} (${ip}:${String(port)}) open\n`
       : `nc: ${name} (${ip}:${String(port)}): ${words}\n`;
-  const service = services[port] ?? '*';
+  const service = portName(port).replace(/^\d+$/, '*');
   return words === undefined
     ? `Connection to ${place} ${String(port)} port [${protocol}/${service}] succeeded!\n`
     : `nc: connect to ${place} port ${String(port)} (tcp) ${words === 'Connection timed out' ? 'timed out: Operation now in progress' : `failed: ${words}`}\n`;
@@ -93,7 +91,7 @@ function portMessage(self: Process, name: string, port: number, fault: string | 
 export function* dial(self: Process, name: string, port: number, limit: number): Co<Connection | string> {
   try {
     const found = yield* withTimeout(self, limit, (child) =>
-      child.space.plug.dial(self.space.lookup(name)?.[0] ?? name, port),
+      child.space.plug.dial(self.space.lookup(name)?.[0] ?? name, port, { pid: self.hostPid }),
     );
     return found ?? 'connection timed out';
   } catch (error) {
@@ -106,7 +104,7 @@ export function* dial(self: Process, name: string, port: number, limit: number):
 const UDP_PATIENCE = 3 * second;
 
 /** Only a refusal is informative: both an open port and a cut link are silent, and nc counts both as a success. */
-function* probeUdp(self: Process, name: string, port: number, options: Options): Co<number> {
+function* probeUdp(self: Process, name: string, port: number, options: Options<'v' | 'k' | 'w'>): Co<number> {
   const address = self.space.lookup(name)?.[0] ?? name;
   try {
     if (yield* self.space.plug.refusesUdp(address, port)) return 1;
@@ -131,13 +129,15 @@ function portsOf(word: string): number[] {
  * object is printed as text.
  */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'lp:zvw:q:nkuN46');
+  // There is only IPv4.
+  const options = yield* readOptions(self, 'l p= z v w= q= n k u N', { inert: '4' });
+  if (options.has('p') && !options.has('l')) throw new NotEmulated('choosing the source port');
   if (options.has('u') && (options.has('l') || !options.has('z')))
     throw new Failure('UDP is emulated by Swarmbox only to test a port: nc -zvu HOST PORT');
   const [name, range] = options.operands;
   if (options.has('l')) return yield* listen(self, Number(options.value('p') ?? range ?? name), options);
   if (name === undefined || range === undefined) throw new Failure('usage: nc [-lvz] [-p port] [-w seconds] host port');
-  if (!self.space.lookup(name))
+  if (options.has('n') ? !isAddress(name) : !self.space.lookup(name))
     throw new Failure(
       isBusybox(self)
         ? `bad address '${name}'`

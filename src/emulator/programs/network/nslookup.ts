@@ -1,15 +1,19 @@
 import { askNameServer, reverseName, nameServer } from './name-server.ts';
+import { isAddress } from './names.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, program } from '../shared/options.ts';
+import { NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 
 /** Asks a name server for an address or a name. */
 export const main = program(function* (self) {
-  const [name, given] = self.argv.slice(1).filter((word) => !word.startsWith('-'));
-  if (name === undefined) throw new Failure('interactive mode is not emulated; give a name: nslookup NAME [SERVER]');
+  // The answer comes at once.
+  const options = yield* readOptions(self, 'type|querytype|query|q=', { singleDash: true, inert: 'timeout= retry=' });
+  const [name, given] = options.operands;
+  if (name === undefined) throw new NotEmulated('interactive mode', 'Give a name: nslookup NAME [SERVER]');
+  for (const type of options.values('type')) oneOf(type.toLowerCase(), [isAddress(name) ? 'ptr' : 'a'], '-type=');
   const busybox = isBusybox(self);
   const at = given ?? nameServer(self);
   yield* self.print(`Server:\t\t${at}\nAddress:\t${at}${busybox ? ':' : '#'}53\n\n`);
-  const back = /^\d+(\.\d+){3}$/.test(name) ? reverseName(name) : undefined;
+  const back = isAddress(name) ? reverseName(name) : undefined;
   const found = askNameServer(self, back ?? name, at);
   const rows = found
     .map((each) =>
@@ -18,7 +22,7 @@ export const main = program(function* (self) {
     .join('');
   const unknown = `** server can't find ${back ?? name}: NXDOMAIN\n\n`;
   // BusyBox asks for IPv4 and IPv6 addresses and prints both answers.
-  if (busybox && back === undefined) {
+  if (busybox && back === undefined && !options.has('type')) {
     const answer = 'Non-authoritative answer:\n';
     yield* self.print(found.length > 0 ? `${answer}${rows}\n${answer}\n` : unknown + unknown);
   } else yield* self.print(found.length > 0 ? `Non-authoritative answer:\n${rows}\n` : unknown);

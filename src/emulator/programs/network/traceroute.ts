@@ -1,7 +1,7 @@
 import { NetError } from '../../host/index.ts';
 import { millisecond, second } from '../../sim/index.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** The initial time to live of a packet, and the largest that is tried. */
 const [LIFE, HOPS] = [64, 30];
@@ -10,7 +10,10 @@ const PROBES = 3;
 
 /** Prints the routers on the way to a host. Their number comes from a ping's answer. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'nm:w:q:I4');
+  // The probes are always ICMP over IPv4.
+  const options = yield* readOptions(self, 'n m|max-hops= w|wait= q|queries=', { inert: 'I|icmp 4', status: 2 });
+  const probes = Number(options.value('q') ?? PROBES);
+  if (!(probes >= 1 && probes <= 10)) throw new Failure('no more than 10 probes per hop', 2);
   const [name] = options.operands;
   if (name === undefined) throw new Failure('usage: traceroute [-n] [-m HOPS] [-w SECONDS] HOST');
   const busybox = isBusybox(self);
@@ -33,7 +36,7 @@ export const main = program(function* (self) {
   const times: number[] = [];
   let routers = 0;
   try {
-    for (let n = 0; n < PROBES; n++) {
+    for (let n = 0; n < probes; n++) {
       const answer = yield* self.ping(name);
       if (!answer) break;
       times.push(answer.time);
@@ -49,7 +52,7 @@ export const main = program(function* (self) {
   if (times.length === 0) {
     for (let n = 1; n <= hops; n++) {
       yield* self.sleep(silence);
-      yield* self.print(`${String(n).padStart(2)}  * * *\n`);
+      yield* self.print(`${String(n).padStart(2)} ${' *'.repeat(probes)}\n`);
     }
     return 0;
   }
@@ -61,6 +64,6 @@ export const main = program(function* (self) {
         times.map((time) => Math.round(time / 10)),
       ),
     );
-  yield* self.print(line(routers + 1, shown(address, name), times));
+  if (routers < hops) yield* self.print(line(routers + 1, shown(address, name), times));
   return 0;
 });
