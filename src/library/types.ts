@@ -61,12 +61,12 @@ export interface RunResult {
 }
 
 /**
- * Faults of the machines: `power`, `engine`, `link`, `link.quality`, `disk`, `clock`, `registry`. Spans are in
+ * Faults of the machines: `power`, `engine`, `link`, `link.quality`, `disk`, `nic`, `clock`, `registry`. Spans are in
  * microseconds.
  */
 export type Fault = Extract<
   Input,
-  { type: 'power' | 'engine' | 'link' | 'link.quality' | 'disk' | 'clock' | 'registry' }
+  { type: 'power' | 'engine' | 'link' | 'link.quality' | 'disk' | 'nic' | 'clock' | 'registry' }
 >;
 
 /**

@@ -169,6 +169,7 @@ export class Path {
     if (hop.backend) trip.count(hop.backend.incoming);
     trip.hook('POSTROUTING', out);
     if (isNew) leg.wire = trip.header;
+    leg.hasLeft ||= trip.verdict === 'allow';
     trip.header = trip.original = leg.wire;
     trip.cross(out, leg.into, hop.isInstant ? 0 : leg.lane.latency, arrives);
     if (isNew) leg.to.balancer?.services();
@@ -266,6 +267,7 @@ export class Path {
       before: header,
       wire: header,
       after: header,
+      hasLeft: false,
       isDiverted: false,
       isDelivered: true,
     };

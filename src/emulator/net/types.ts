@@ -205,6 +205,8 @@ export interface Leg {
   readonly before: Header;
   wire: Header;
   after: Header;
+  /** A packet has got through the sender's firewall. */
+  hasLeft: boolean;
   /** The sender's own NAT rules changed the destination, so packets take the next leg instead. */
   isDiverted: boolean;
   /** The packets are for the receiver itself. */

@@ -146,3 +146,18 @@ it('needs capabilities in a container', async () => {
   await run('--network container:client --cap-add NET_ADMIN', 'iptables -A OUTPUT -j DROP');
   expect(await works(request())).toBe(false);
 });
+
+it('logs packets to the kernel', async () => {
+  await worker("iptables -A DOCKER-USER -p tcp --syn -j LOG --log-prefix 'new: '");
+  await manager('curl -s swarm-worker1:8080');
+  expect(await worker('dmesg | grep new:')).toMatch(
+    /^.*new: IN=eth0 OUT=docker_gwbridge SRC=192.168.99.101 .* DPT=8080 .*SYN.*\n$/,
+  );
+});
+
+it('looks up the type of record that was asked for', async () => {
+  const lines = 'dig +short -x $(dig +short tasks.web); host -t mx web; dig +noall +question web; dig +trace web';
+  expect(await manager(`docker run -q --network app nicolaka/netshoot sh -c '${lines}' 2>&1 | tail -4`)).toMatch(
+    /^web\.1\.\w+\.app\.\nweb has no MX record\n;web\.\s+IN\tA\ndig: option \+trace is not emulated by Swarmbox\.\n$/,
+  );
+});

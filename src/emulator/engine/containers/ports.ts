@@ -81,7 +81,7 @@ export class PortTable {
     }
     const listeners: Cancel[] = [];
     this.#listeners.set(container.id, listeners);
-    for (const binding of mine) {
+    for (const binding of mine.toSorted((a, b) => a.containerPort - b.containerPort)) {
       try {
         const close = binding.protocol === 'tcp' ? this.#forward(container, binding) : () => undefined;
         listeners.push(close);

@@ -29,10 +29,11 @@ function entriesOf(self: Process): Entry[] {
       original,
       reply: reversed(last),
     });
-    return legs.flatMap(({ from, to, sender, before, wire, after, isDiverted }, n) => {
+    return legs.flatMap(({ from, to, sender, before, wire, after, isDiverted, hasLeft }, n) => {
       const next = legs[n + 1];
       const passed = next?.sender === 'socket' ? undefined : next?.wire;
-      if (left < 0) return [];
+      // The kernel doesn't keep an entry for a packet that it drops.
+      if (left < 0 || !(passed && (to === plug || isDiverted) ? next?.hasLeft : hasLeft)) return [];
       if (from === plug && sender === 'socket') return entry(before, (isDiverted && passed) || wire);
       return to === plug && from !== plug && n < reached ? entry(wire, passed ?? after) : [];
     });

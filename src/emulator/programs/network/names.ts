@@ -15,6 +15,7 @@ const services = new Map(
     https: 443,
     nfs: 2049,
     mysql: 3306,
+    mdns: 5353,
     postgresql: 5432,
     amqp: 5672,
     redis: 6379,

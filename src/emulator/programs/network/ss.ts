@@ -29,7 +29,12 @@ const stateNames = {
 /** Aligns rows like iproute2: as narrow as possible, but on a terminal distributed over its width, from the right. */
 function table(rows: readonly (readonly string[])[], hidden: readonly boolean[], screen = 0): string {
   const used = columns
-    .map(([, gap, right], n) => ({ n, gap, right, width: Math.max(0, ...rows.map((row) => row[n]!.length)) }))
+    .map(([head, gap, right], n) => ({
+      n,
+      gap,
+      right,
+      width: Math.max(head.endsWith('-Q') ? head.length : 0, ...rows.map((row) => row[n]!.length)),
+    }))
     .filter(({ n }) => !hidden[n]);
   used[0]!.gap = '';
   const room = Math.max(0, screen - used.reduce((sum, { gap, width }) => sum + gap.length + width, 0));
