@@ -7,6 +7,28 @@ import { families } from './emulated.ts';
 const path = new URL('../docs/emulated.md', import.meta.url);
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' ');
 
+const PROGRAMS = `## Other programs
+
+The hosts have the Linux tools that Swarm operators use, but not all of their features. When you ask for one that's missing, the program says so and fails:
+
+| you type | you get |
+| --- | --- |
+| an option, subcommand or value that only the real program has | \`du: option --time is not emulated by Swarmbox.\` |
+| an option that the real program lacks too | its usual error, such as \`du: invalid option -- 'q'\` |
+| a common program that we lack, or one that a package would install | \`vmstat is not emulated by Swarmbox.\` |
+| a program that isn't installed | \`command not found\` |
+
+For most programs, \`--help\` lists the options that work. An option is also accepted if it can't make a difference in a lab, such as \`git --no-pager\` or \`ssh -i\`.
+
+These simplifications come without a message:
+
+- \`ssh\` and \`scp\` always log in as root, without a key or password.
+- \`pip\`, \`npm\`, \`node\` and \`go\` are stand-ins that let a Dockerfile build. Packages have no content, and the last three skip most options.
+- BusyBox accepts most of the GNU options that we emulate, even where the real one doesn't.
+- \`git\` has different object IDs, and doesn't track renames or file modes.
+- \`ulimit\` stores limits, but nothing enforces them.
+`;
+
 function line({ path: command, also, emulated, flags, idle, refused }: CommandRow): string {
   const names = [command, ...also].map((name) => `\`${name}\``).join(', ');
   if (!emulated) return `| ${names} | refused | | | |`;
@@ -37,6 +59,7 @@ export async function emulatedDoc(): Promise<string> {
     '',
     `${working.length} of ${rows.length} commands are emulated, the others are refused in one line. Of the ${flags} flags of the emulated ones ${flags - idle - refused} are emulated, ${idle} accepted without effect, and ${refused} refused.`,
     '',
+    PROGRAMS,
     ...tables,
   ].join('\n');
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { programs } from '../src/emulator/programs/all.ts';
+import { unemulated } from '../src/emulator/programs/table.ts';
 
 /*
  * Writes the names of the real programs' options to real-options.json. It needs Debian 12 with apt's package lists. The
@@ -18,11 +19,11 @@ const PACKAGES = `adduser apache2-utils apt bash bind9-dnsutils bind9-host bridg
   ca-certificates conntrack coreutils cron curl debianutils diffutils dpkg ethtool findutils firewalld gettext-base git-man
   gpg grep gzip hostname httping inetutils-telnet iproute2 iptables iputils-ping ipvsadm jq kmod ldnsutils less login
   lsb-release lsof manpages mawk mount ncurses-bin net-tools netcat-openbsd openssh-client openssl passwd procps psmisc
-  sed sudo systemd systemd-sysv sysvinit-utils tar tcpdump traceroute tree ufw util-linux wget`;
+  bsdutils sed sudo systemd systemd-sysv sysvinit-utils tar tcpdump traceroute tree ufw util-linux wget`;
 
 const SUBCOMMANDS = {
   git: `add blame branch checkout clone commit config diff fetch init log pull reflog remote reset restore rev-parse
-    revert show status switch`,
+    revert push show stash status switch`,
   openssl: 'base64 dgst genpkey genrsa passwd rand req s_client version x509',
 };
 
@@ -52,23 +53,31 @@ const UNLISTED: Readonly<Record<string, string>> = {
   'busybox top': '-H -m',
   'busybox wget': '-T -n -t',
   awk: '--version',
-  diff: DIGITS,
+  date: '--rfc-822 --uct',
+  diff: `${DIGITS} -H -L -P -f --binary ${['old', 'new', 'unchanged'].map((kind) => `--${kind}-line-format --${kind}-group-format`).join(' ')} --changed-group-format`,
   find: '-and -or',
   fold: DIGITS,
+  grep: '-u -y',
   gunzip: DIGITS,
   gzip: DIGITS,
+  sed: '-b --binary --zero-terminated',
+  top: '--batch-mode',
   uniq: DIGITS,
   zcat: DIGITS,
 };
 
+/** Words in a page's text that only look like options. */
+const NOT_OPTIONS: Readonly<Record<string, string>> = { curl: '--option --no-option -5' };
+
 /** Programs whose long options have a single dash. */
-const SINGLE_DASH = /^(openssl|find|ip$|nslookup)/;
+const SINGLE_DASH = /^(openssl|find|ip$|bridge|nslookup)/;
 
 /** A line of a manual page without its markup. */
 const plain = (line: string): string =>
   line
     .replace(/\\f(\[\w*\]|\(..|.)|\\[&^|%:/,]|\\s[-+]?\d|"/g, '')
     .replace(/\\-|\\\((hy|mi|en)/g, '-')
+    .replace(/(?<=Fl \S+ , )-/, '--')
     .replace(/\bFl\b ?/g, '-')
     .replace(/^\.[A-Za-z]*\s*/, '')
     .trim();
@@ -101,17 +110,24 @@ function manualPage(root: string, name: string): string[] {
 function optionLists(root: string): Record<string, string> {
   const lists: Record<string, string> = {};
   const add = (command: string, names: readonly string[]): void => {
-    if (names.length > 0) lists[command] = [...new Set(names)].sort().join(' ');
+    const options = names.filter((name) => !NOT_OPTIONS[command]?.split(' ').includes(name));
+    if (options.length > 0) lists[command] = [...new Set(options)].sort().join(' ');
   };
   const busybox = join(root, 'bin/busybox');
   const applets = execFileSync(busybox, ['--list'], { encoding: 'utf8' }).split('\n');
   const subcommands = Object.entries(SUBCOMMANDS).flatMap(([name, verbs]) =>
     verbs.split(/\s+/).map((verb) => `${name} ${verb}`),
   );
-  for (const command of [...Object.keys(programs), ...subcommands].sort()) {
+  // BusyBox's crontab is emulated.
+  const refused = Object.values(unemulated)
+    .join(' ')
+    .split(/\s+/)
+    .filter((name) => name !== 'crontab');
+  for (const command of [...Object.keys(programs).filter((name) => !refused.includes(name)), ...subcommands].sort()) {
     const pages = (PAGES[command] ?? command.replace(' ', '-')).split(' ').flatMap((page) => manualPage(root, page));
     add(command, [...namesIn(pages, SINGLE_DASH.test(command)), ...(UNLISTED[command]?.split(' ') ?? [])]);
-    if (!applets.includes(command)) continue;
+    // Our images with BusyBox have no dpkg.
+    if (!applets.includes(command) || command === 'dpkg') continue;
     const { stdout, stderr } = spawnSync(busybox, ['--help', command], { encoding: 'utf8' });
     add(`busybox ${command}`, namesIn((stdout + stderr).split(/\n\s*/), SINGLE_DASH.test(command)));
   }

@@ -1,5 +1,6 @@
 import { ShellError } from './flow.ts';
-import type { Variables } from './variables.ts';
+import { valueOf } from './parameter.ts';
+import type { Shell } from './state.ts';
 
 type Thunk = () => bigint;
 
@@ -40,23 +41,23 @@ const TOKEN =
  * Evaluates an arithmetic expression (64-bit integers), as in `$(( ))`, after expansion. Throws ShellError with bash's
  * message.
  */
-export function arithmetic(text: string, vars: Variables, unset: 'zero' | 'error' = 'zero', depth = 0): bigint {
+export function arithmetic(text: string, sh: Shell, unset: 'zero' | 'error' = 'zero', depth = 0): bigint {
   if (text.trim() === '') return 0n;
   if (depth > 100) throw new ShellError(`${text}: expression recursion level exceeded (error token is "${text}")`);
-  return new Expression(text, vars, unset, depth).value();
+  return new Expression(text, sh, unset, depth).value();
 }
 
 class Expression {
   readonly #text: string;
-  readonly #vars: Variables;
+  readonly #sh: Shell;
   readonly #unset: 'zero' | 'error';
   readonly #depth: number;
   #tokens: { text: string; at: number }[] = [];
   #i = 0;
 
-  constructor(text: string, vars: Variables, unset: 'zero' | 'error', depth: number) {
+  constructor(text: string, sh: Shell, unset: 'zero' | 'error', depth: number) {
     this.#text = text.trimStart();
-    this.#vars = vars;
+    this.#sh = sh;
     this.#unset = unset;
     this.#depth = depth;
     TOKEN.lastIndex = 0;
@@ -225,16 +226,16 @@ class Expression {
     if (text === undefined && this.#unset === 'error') throw new ShellError(`${name}: unbound variable`, 1, true);
     if (text === undefined || text === '') return 0n;
     if (/^[1-9]\d{0,17}$/.test(text)) return BigInt(text);
-    return arithmetic(text, this.#vars, this.#unset, this.#depth + 1);
+    return arithmetic(text, this.#sh, this.#unset, this.#depth + 1);
   }
 
   #assignable(): Assignable {
     const name = this.#peek();
     this.#i++;
-    const vars = this.#vars;
+    const { vars } = this.#sh;
     if (this.#peek() !== '[')
       return {
-        read: () => this.#evaluate(vars.get(name), name),
+        read: () => this.#evaluate(valueOf(this.#sh, name), name),
         write: (value) => (vars.set(name, String(wrap(value))), wrap(value)),
       };
     const open = this.#tokens[this.#i]?.at ?? 0;

@@ -1,5 +1,5 @@
 import type { ArrayValue, Assignment, Word } from 'unbash';
-import type { Co } from '../sim/index.ts';
+import { second, type Co } from '../sim/index.ts';
 import { arithmetic } from './arithmetic.ts';
 import { expandText, expandWords, subscript } from './expand.ts';
 import type { Io, Shell } from './state.ts';
@@ -17,9 +17,10 @@ export function* assign(sh: Shell, item: Assignment, io: Io): Co<void> {
     return;
   }
   if (variable?.integer) {
-    const sum = arithmetic(text, sh.vars) + (item.append ? arithmetic(sh.vars.get(name) ?? '', sh.vars) : 0n);
+    const sum = arithmetic(text, sh) + (item.append ? arithmetic(sh.vars.get(name) ?? '', sh) : 0n);
     text = String(sum);
   } else if (item.append) text = (sh.vars.get(name) ?? '') + text;
+  if (name === 'SECONDS') sh.secondsFrom = sh.self.clock.now - (Number(text) || 0) * second;
   if (sh.options.has('allexport')) sh.vars.declare(name, false, { exported: true });
   sh.vars.set(name, text);
 }
@@ -40,7 +41,7 @@ function* assignArray(sh: Shell, name: string, value: ArrayValue, append: boolea
     if (keyed) {
       const text = yield* expandText(sh, word, io);
       const [whole, key = ''] = /^\[([^\]]*)\]=/.exec(text) ?? [''];
-      const index = associative ? key : String(arithmetic(key, sh.vars));
+      const index = associative ? key : String(arithmetic(key, sh));
       elements.set(index, text.slice(whole.length));
       next = Number(index) + 1;
       continue;

@@ -1,12 +1,14 @@
 import type { TestExpression } from 'unbash';
-import type { Stat } from '../host/index.ts';
+import { permits } from '../host/execute.ts';
+import type { Stat, User } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
+import { classes, matches } from '../text/pattern.ts';
+import { TypedRegExp } from '../text/regex.ts';
 import { arithmetic } from './arithmetic.ts';
+import { notEmulated } from './builtins/flags.ts';
 import { expandPattern, expandPieces, expandText } from './expand.ts';
 import { textOf } from './fields.ts';
 import { ShellError } from './flow.ts';
-import { classes, matches } from '../text/pattern.ts';
-import { TypedRegExp } from '../text/regex.ts';
 import type { Io, Shell } from './state.ts';
 
 /** Evaluates `[[ expression ]]`. */
@@ -30,8 +32,7 @@ export function* condition(sh: Shell, node: TestExpression, io: Io): Co<boolean>
         return matches(yield* expandPattern(sh, node.right, io), left) !== (node.operator === '!=');
       if (node.operator === '=~') return yield* matchRegex(sh, left, node, io);
       const right = yield* expandText(sh, node.right, io);
-      if (node.operator in numeric)
-        return compare(node.operator, arithmetic(left, sh.vars), arithmetic(right, sh.vars));
+      if (node.operator in numeric) return compare(node.operator, arithmetic(left, sh), arithmetic(right, sh));
       return binary(sh, node.operator, left, right);
     }
   }
@@ -69,23 +70,24 @@ const numeric: Readonly<Record<string, (a: bigint, b: bigint) => boolean>> = {
 
 const compare = (operator: string, a: bigint, b: bigint): boolean => numeric[operator]?.(a, b) ?? false;
 
-const fileTests: Readonly<Record<string, (stat: Stat) => boolean>> = {
+const fileTests: Readonly<Record<string, (stat: Stat, user: User) => boolean>> = {
   e: () => true,
   a: () => true,
   f: (s) => s.kind === 'file' || s.kind === 'program',
   d: (s) => s.kind === 'directory',
   c: (s) => s.kind === 'device',
   s: (s) => s.size > 0,
-  r: (s) => (s.mode & 0o444) !== 0,
-  w: () => true,
+  r: (s, user) => permits(s, user, 4),
+  w: (s, user) => permits(s, user, 2),
   x: (s) => (s.mode & 0o111) !== 0 || s.kind === 'directory',
   L: (s) => s.kind === 'symlink',
   h: (s) => s.kind === 'symlink',
-  O: () => true,
-  G: () => true,
+  O: (s, user) => s.uid === user.uid,
+  G: (s, user) => s.gid === user.gid,
+  S: (s) => s.kind === 'socket',
   b: () => false,
   p: () => false,
-  k: () => false,
+  k: (s) => (s.mode & 0o1000) !== 0,
   g: (s) => (s.mode & 0o2000) !== 0,
   u: (s) => (s.mode & 0o4000) !== 0,
 };
@@ -100,9 +102,10 @@ export function unary(sh: Shell, io: Io, operator: string, operand: string): boo
   if (letter === 'v') return sh.vars.find(operand)?.value !== undefined;
   if (letter === 'o') return sh.options.has(operand);
   if (letter === 't') return io.get(Number(operand))?.kind === 'tty';
-  if (letter === 'S') return sh.self.host.root === sh.self.space && sh.self.host.sockets.has(sh.self.resolve(operand));
+  if (letter === 'N') throw notEmulated('the test -N');
   const stat = statOf(sh, operand, letter !== 'L' && letter !== 'h');
-  return stat !== undefined && (fileTests[letter]?.(stat) ?? false);
+  if (stat && letter === 'w' && sh.self.space.files.mountOf(sh.self.resolve(operand)).readOnly) return false;
+  return stat !== undefined && (fileTests[letter]?.(stat, sh.self.user) ?? false);
 }
 
 function statOf(sh: Shell, path: string, followLink = true): Stat | undefined {

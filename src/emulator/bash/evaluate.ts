@@ -13,6 +13,7 @@ import { Errno, type OpenFile, type Process, type Signal } from '../host/index.t
 import type { Co } from '../sim/index.ts';
 import { shellQuote } from '../text/quote.ts';
 import { assign, assignDeclared } from './assign.ts';
+import { readFlags } from './builtins/flags.ts';
 import { builtinOf, builtins, declarers } from './builtins/table.ts';
 import { compound, tested } from './compound.ts';
 import { builtinError } from './dialect.ts';
@@ -35,6 +36,7 @@ const MAX_DEPTH = 200;
 export function* evaluate(sh: Shell, statements: readonly Statement[], io: Io): Co<number> {
   if (statements.length === 0) return 0;
   for (const statement of statements) {
+    if (!sh.interactive && sh.options.has('noexec')) return 0;
     if (statement.background) {
       yield* background(sh, statement, io);
       continue;
@@ -398,6 +400,7 @@ function* execute(sh: Shell, words: string[], outer: Io, files: Io, opened: Open
     keep(sh, outer as Map<number, OpenFile>, files);
     return 0;
   }
+  words = (yield* readFlags('exec', words, '')).operands;
   const child = yield* start(sh, words, sh.self.env, files, 'exec: ');
   if (typeof child === 'number') {
     // A failed exec ends a script but not an interactive shell.

@@ -62,8 +62,9 @@ function* expandField(sh: Shell, word: Word, io: Io): Co<string[]> {
   yield* expandInto(sh, word, io, fields);
   return fields.take().flatMap((pieces) => {
     const pattern = patternOf(pieces);
-    const found = isPattern(pattern) && !sh.options.has('noglob') ? glob(sh.self, pattern) : [];
-    return found.length > 0 ? found : [textOf(pieces)];
+    if (!isPattern(pattern) || sh.options.has('noglob')) return [textOf(pieces)];
+    const found = glob(sh.self, pattern, sh.options.has('dotglob'));
+    return found.length > 0 || sh.options.has('nullglob') ? found : [textOf(pieces)];
   });
 }
 
@@ -169,7 +170,7 @@ function* expandPart(sh: Shell, part: WordPart, io: Io, fields: Fields, quoted: 
 export function* calculate(sh: Shell, source: string, io: Io): Co<bigint> {
   const plain = !/[$`"'\\]/.test(source);
   const text = plain ? source : yield* expandText(sh, wordOf(`"${source.replace(/["']/g, '')}"`), io);
-  return arithmetic(text, sh.vars, sh.options.has('nounset') ? 'error' : 'zero');
+  return arithmetic(text, sh, sh.options.has('nounset') ? 'error' : 'zero');
 }
 
 /** `$(commands)`: their output without trailing newlines. */
@@ -315,7 +316,7 @@ function* alternative(
   const text = yield* expandText(sh, operation.operand, io);
   if (kind === '?') {
     const message = text || (colon ? 'parameter null or not set' : 'parameter not set');
-    throw new ShellError(`${target.name}: ${message}`, sh.flavour === 'bash' ? 127 : 2, true);
+    throw new ShellError(`${target.name}: ${message}`, sh.flavour === 'bash' ? sh.unsetStatus : 2, true);
   }
   if (target.key !== undefined) sh.vars.setElement(target.name, target.key, text);
   else sh.vars.set(target.name, text);

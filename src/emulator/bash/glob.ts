@@ -1,19 +1,19 @@
 import type { FileSystem, Process } from '../host/index.ts';
 import { isPattern, unescapePattern, wholePattern } from '../text/pattern.ts';
 
-/** The paths that match a pattern, sorted. Relative patterns give relative paths. */
-export function glob(self: Process, pattern: string): string[] {
+/** The paths that match a pattern, sorted. Relative patterns give relative paths. With `hidden`, `*` matches a leading dot. */
+export function glob(self: Process, pattern: string, hidden: boolean): string[] {
   const segments = pattern.split('/');
   let found = [''];
   segments.forEach((segment, i) => {
     const last = i === segments.length - 1;
     if (i > 0) found = found.map((path) => `${path}/`);
-    found = found.flatMap((path) => step(self, path, segment, last));
+    found = found.flatMap((path) => step(self, path, segment, last, hidden));
   });
   return found.filter((path) => path !== '').sort();
 }
 
-function step(self: Process, base: string, segment: string, last: boolean): string[] {
+function step(self: Process, base: string, segment: string, last: boolean, hidden: boolean): string[] {
   const files = self.space.files;
   if (!isPattern(segment)) {
     const path = base + unescapePattern(segment);
@@ -21,7 +21,7 @@ function step(self: Process, base: string, segment: string, last: boolean): stri
   }
   const name = wholePattern(segment);
   return names(files, self.resolve(base || '.'))
-    .filter((entry) => (segment.startsWith('.') || !entry.startsWith('.')) && name.test(entry))
+    .filter((entry) => (hidden || segment.startsWith('.') || !entry.startsWith('.')) && name.test(entry))
     .map((entry) => base + entry)
     .filter((path) => last || isDirectory(files, self.resolve(path)));
 }

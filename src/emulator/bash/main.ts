@@ -1,15 +1,16 @@
 import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
 import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
+import { notEmulated } from './builtins/flags.ts';
 import { takeOptions } from './builtins/options.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
 import { oneLine, type History } from './editor/history.ts';
 import { Exit, Leave, Return, ShellError } from './flow.ts';
 import { complain, readLine, write } from './io.ts';
 import { reap } from './jobs.ts';
-import type * as Language from './language.ts';
 import { runPending, runToEnd } from './process.ts';
 import { defaultPrompt, prompt } from './prompt.ts';
 import { Shell, type Flavour, type Io } from './state.ts';
+import type * as Language from './language.ts';
 
 /** Parses and runs commands. It is loaded for a shell's first command, so that the prompt appears sooner. */
 const language: Part<typeof Language> = () => import('./language.ts');
@@ -20,11 +21,14 @@ interface Invocation {
   script: string | undefined;
   interactive: boolean;
   login: boolean;
+  readsRc: boolean;
+  version: boolean;
   args: string[];
 }
 
 function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
   let command = false;
+  let [readsRc, version] = [true, false];
   let [stdin, interactive] = [false, false];
   let login = sh.name.startsWith('-');
   let words = argv.slice(1);
@@ -34,7 +38,10 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
     if (word === '--') break;
     if (word.startsWith('--')) {
       if (word === '--login') login = true;
-      if (word === '--rcfile' || word === '--init-file') words.splice(0, 1);
+      else if (word === '--norc') readsRc = false;
+      else if (word === '--version' && sh.flavour === 'bash') version = true;
+      // No profile is read anyway.
+      else if (word !== '--noprofile') throw notEmulated(`option ${word}`);
       continue;
     }
     let letters = '';
@@ -43,6 +50,7 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
       else if (letter === 's') stdin = true;
       else if (letter === 'i') interactive = true;
       else if (letter === 'l') login = true;
+      else if ('rDO'.includes(letter)) throw notEmulated(`option -${letter}`);
       else letters += letter;
     }
     if (letters) words = takeOptions(sh, [word.charAt(0) + letters, ...words]).rest;
@@ -51,7 +59,15 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
   const first = (command || !stdin) && rest.length > 0 ? rest.shift() : undefined;
   if (command && first === undefined) throw new ShellError('-c: option requires an argument', 2);
   if (command && rest.length > 0) sh.name = rest.shift() ?? sh.name;
-  return { command: command ? first : undefined, script: command ? undefined : first, interactive, login, args: rest };
+  return {
+    command: command ? first : undefined,
+    script: command ? undefined : first,
+    interactive,
+    login,
+    readsRc,
+    version,
+    args: rest,
+  };
 }
 
 /** The program of a shell. Its status is that of its last command, or of `exit`. */
@@ -73,8 +89,13 @@ function* start(sh: Shell, self: Process, io: Io): Co<number> {
   const invocation = parseArguments(sh, self.argv);
   sh.name = sh.name.replace(/^-/, '');
   sh.args = invocation.args;
+  sh.hasCommandString = invocation.command !== undefined;
+  if (invocation.version) {
+    yield* write(io, 1, 'GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\n');
+    return 0;
+  }
   if (invocation.command === undefined && invocation.script === undefined)
-    if (invocation.interactive || io.get(0)?.terminal) return yield* new Prompt(sh, io).run();
+    if (invocation.interactive || io.get(0)?.terminal) return yield* new Prompt(sh, io).run(invocation.readsRc);
   const { runScript, runInput } = (sh.interpreter = yield* load(language));
   if (invocation.command !== undefined)
     return yield* runScript(sh, invocation.command, sh.name + (sh.flavour === 'bash' ? ': -c' : ''), io);
@@ -148,7 +169,7 @@ class Prompt {
   }
 
   /** Runs commands until `exit` or the end of input; returns the shell's status. */
-  *run(): Co<number> {
+  *run(readsRc: boolean): Co<number> {
     const sh = this.#sh;
     if (this.#terminal) this.#terminal.foreground = sh.self.pgid;
     // These signals do not end an interactive shell. It handles them instead of ignoring them, because its children
@@ -156,7 +177,7 @@ class Prompt {
     for (const signal of ['SIGTERM', 'SIGTSTP', 'SIGQUIT'] as const) sh.self.trap(signal, () => undefined);
     sh.self.trap('SIGINT', 'throw');
     const startup = `${sh.vars.get('HOME') ?? '/root'}/.bashrc`;
-    if (sh.flavour === 'bash' && sh.self.space.files.exists(startup))
+    if (readsRc && sh.flavour === 'bash' && sh.self.space.files.exists(startup))
       yield* this.#runText(sh.self.space.files.readFile(startup), startup);
     if (sh.flavour === 'bash') sh.readHistory();
     for (let line = 1; ;) {

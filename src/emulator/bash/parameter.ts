@@ -27,14 +27,14 @@ const special: Readonly<Record<string, (sh: Shell) => string | undefined>> = {
   EUID: (sh) => String(sh.self.user.uid),
   HOSTNAME: (sh) => sh.vars.get('HOSTNAME') ?? sh.self.space.hostname,
   RANDOM: (sh) => String(sh.self.chance.integer('random', `${sh.self.space.id}/${sh.self.pid}`, 32_768)),
-  SECONDS: (sh) => String(Math.floor((sh.self.clock.now - sh.self.startedAt) / second)),
+  SECONDS: (sh) => String(Math.floor((sh.self.clock.now - sh.secondsFrom) / second)),
   EPOCHSECONDS: (sh) => String(Math.floor(sh.self.clock.now / second)),
   LINENO: (sh) => String(sh.firstLine + sh.source.slice(0, sh.pos).split('\n').length - 1),
 };
 
 /** The value of a scalar parameter: special, positional or a variable. */
-function valueOf(sh: Shell, name: string): string | undefined {
-  const compute = special[name];
+export function valueOf(sh: Shell, name: string): string | undefined {
+  const compute = Object.hasOwn(special, name) && special[name];
   if (compute) return compute(sh);
   if (/^\d+$/.test(name)) return sh.args[Number(name) - 1];
   if (name === 'BASH_SOURCE' && sh.flavour === 'bash' && sh.sourced) return sh.sourced;
@@ -56,7 +56,7 @@ export interface Parameter {
 export function requireSet(sh: Shell, target: Parameter): void {
   if (!target.set && !target.list && sh.options.has('nounset'))
     throw sh.flavour === 'bash'
-      ? new ShellError(`${target.name}: unbound variable`, 127, true)
+      ? new ShellError(`${target.name}: unbound variable`, sh.unsetStatus, true)
       : new ShellError(`${target.name}: parameter not set`, 2, true);
 }
 

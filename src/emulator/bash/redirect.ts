@@ -1,6 +1,7 @@
 import type { Redirection } from 'unbash';
 import { Errno, type OpenFile } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
+import { unary } from './condition.ts';
 import { expandQuoted, expandText } from './expand.ts';
 import { ShellError } from './flow.ts';
 import { openTarget } from './io.ts';
@@ -57,6 +58,8 @@ function* apply(sh: Shell, item: Redirection, files: Map<number, OpenFile>, open
   if (operator === '&>' || operator === '&>>')
     return yield* both(sh, target, operator === '&>' ? 'w' : 'a', files, opened);
   const mode = operator === '<' ? 'r' : operator === '<>' ? 'rw' : operator === '>>' ? 'a' : 'w';
+  if (operator === '>' && sh.options.has('noclobber') && unary(sh, files, '-f', target))
+    throw new ShellError(`${target}: cannot overwrite existing file`);
   const file = yield* openTarget(sh, target, mode);
   opened.push(file);
   files.set(given ?? (operator.startsWith('<') ? 0 : 1), file);

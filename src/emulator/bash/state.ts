@@ -1,6 +1,6 @@
 import type { Assignment, CompoundCommand, CompoundList, parse, Redirected, Statement } from 'unbash';
 import { Errno, type OpenFile, type Process } from '../host/index.ts';
-import type { Co } from '../sim/index.ts';
+import type { Co, Micros } from '../sim/index.ts';
 import { History } from './editor/history.ts';
 import { Variables } from './variables.ts';
 
@@ -79,12 +79,16 @@ export class Shell {
   firstLine = 1;
   /** Array assignments among the arguments of the declaring builtin that runs next. */
   deferred: Assignment[] = [];
-  umask = 0o022;
+  /** When `$SECONDS` was 0. */
+  secondsFrom: Micros;
+  /** Whether the commands come from `-c`. */
+  hasCommandString = false;
   interpreter: Interpreter | undefined;
 
   constructor(self: Process, flavour: Flavour, vars?: Variables) {
     this.self = self;
     this.flavour = flavour;
+    this.secondsFrom = self.startedAt;
     this.name = self.argv[0] ?? flavour;
     this.vars = vars ?? new Variables(self.env);
   }
@@ -93,6 +97,11 @@ export class Shell {
   evaluate(statements: readonly Statement[], io: Io): Co<number> {
     if (!this.interpreter) throw new Error('a command runs before the interpreter is loaded');
     return this.interpreter.evaluate(this, statements, io);
+  }
+
+  /** The status with which an unset parameter ends bash 5.2. */
+  get unsetStatus(): number {
+    return this.hasCommandString && !this.options.has('errexit') ? 127 : 1;
   }
 
   get historyFile(): string {
@@ -123,6 +132,7 @@ export class Shell {
     copy.history = this.history;
     copy.numbered = this.numbered;
     copy.forked = true;
+    copy.secondsFrom = this.secondsFrom;
     copy.tested = this.tested;
     copy.calls = [...this.calls];
     copy.source = this.source;

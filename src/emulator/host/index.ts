@@ -8,7 +8,6 @@ export { superviseChild } from './docker-init.ts';
 export { frameBytes } from './network-files.ts';
 export { createPipe } from './pipe.ts';
 export { signalNamed, signalNumber, signals } from './signals.ts';
-export { ssh } from './programs.ts';
 export { sysctlFiles, sysctlSettings } from './sysctls.ts';
 export { PAGE, tmpfsSize } from './tmpfs.ts';
 export { installService } from './unit.ts';

@@ -1,6 +1,6 @@
 import type { HttpHandler } from '../net/index.ts';
 import { Budget, utf8Length, type Clock, type Micros } from '../sim/index.ts';
-import type { FileKind, Generated, Program, Stat, Tree } from './types.ts';
+import type { FileKind, Generated, LockKind, Program, Stat, Tree } from './types.ts';
 
 /** The attributes of every file. */
 export interface Attributes {
@@ -59,6 +59,8 @@ export class Disk {
   size = SIZE;
   /** Counts layers of images and logs. Other files are small here. */
   used = USED;
+  /** The locks of flock(2), by the open file that holds each. */
+  readonly locks = new Map<object, { readonly node: Inode; readonly kind: LockKind }>();
   /** Whether something outside the lab fills the disk. */
   #filled = false;
   readonly #clock: Clock;

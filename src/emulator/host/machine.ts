@@ -170,6 +170,7 @@ export class Machine implements Host {
     this.#routines.clear();
     for (const process of this.root.processes.values()) process.discard();
     this.root.processes.clear();
+    this.root.files.disk.locks.clear();
     for (const terminal of this.#terminals) terminal.reset();
     for (const unit of this.services.values()) unit.powerLost();
     this.sockets.clear();

@@ -1,6 +1,6 @@
 import type { Co, Micros } from '../sim/index.ts';
 import { COSTS } from './costs.ts';
-import { Errno, type OpenFile, type Terminal } from './types.ts';
+import { Errno, type LockKind, type OpenFile, type Terminal } from './types.ts';
 
 /** An open file description, which handles share. Closing the last handle calls `release`. */
 export interface Stream {
@@ -9,6 +9,7 @@ export interface Stream {
   handles: number;
   read: (max: number) => Co<string>;
   write: (data: string, times?: number) => Co<void>;
+  lock?: OpenFile['lock'];
   release: () => void;
 }
 
@@ -59,6 +60,10 @@ export class Handle implements OpenFile {
     if (this.#closed) throw new Errno('EBADF');
     if (this.#owner) yield* this.#owner.charge(COSTS.systemCall + (data.length / 1024) * COSTS.kilobyte);
     if (data !== '') yield* this.#stream.write(data, times);
+  }
+
+  lock(kind: LockKind | undefined): boolean {
+    return this.#stream.lock?.(kind) ?? true;
   }
 
   dup(): OpenFile {

@@ -5,7 +5,7 @@ import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
 import { Handle, type Owner, type Stream } from './open-file.ts';
 import { roomFor } from './tmpfs.ts';
-import { Errno, type MountEntry, type OpenFile, type Process } from './types.ts';
+import { Errno, type LockKind, type MountEntry, type OpenFile, type Process } from './types.ts';
 
 const READ = 4;
 const WRITE = 2;
@@ -101,7 +101,18 @@ class FileStream implements Stream {
     if (fitting.length < data.length) throw new Errno('ENOSPC');
   }
 
+  lock(kind: LockKind | undefined): boolean {
+    const { locks } = this.#disk;
+    locks.delete(this);
+    if (kind === undefined) return true;
+    const isFree = [...locks.values()].every(
+      (held) => held.node !== this.#node || (held.kind === 'shared' && kind === 'shared'),
+    );
+    if (isFree) locks.set(this, { node: this.#node, kind });
+    return isFree;
+  }
+
   release(): void {
-    // On a full disk, the file keeps its content.
+    this.lock(undefined);
   }
 }

@@ -98,6 +98,7 @@ export class LinuxProcess implements Process, Owner {
   cwd: string;
   readonly user: User;
   umask: number;
+  limits: Process['limits'];
   readonly startedAt: Micros;
   readonly terminal: Terminal | undefined;
   readonly opened = new Set<OpenFile>();
@@ -125,6 +126,7 @@ export class LinuxProcess implements Process, Owner {
     this.env = new Map(start.env);
     this.cwd = start.cwd;
     this.user = start.user;
+    this.limits = parent?.limits;
     this.umask = parent?.umask ?? USUAL_UMASK;
     this.startedAt = this.clock.now;
     this.#network = new NetworkOfProcess(space, this.hostPid, (co) => this.thread(co));

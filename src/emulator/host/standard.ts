@@ -1,7 +1,6 @@
 import { devices } from './device.ts';
 import type { Files } from './files.ts';
 import { treeOf, type Body, type Disk, type DiskTree } from './inode.ts';
-import { ssh } from './programs.ts';
 import { namespaceFiles } from './network-files.ts';
 import type { Host } from './types.ts';
 
@@ -36,7 +35,7 @@ export function standardTree(
     '/root': { directory: true, mode: 0o700 },
     '/srv': folder,
     '/tmp': { directory: true, mode: 0o1777 },
-    '/usr/bin/ssh': ssh,
+    '/usr/bin': folder,
     '/usr/lib/modules': folder,
     '/usr/local/bin': folder,
     '/usr/local/sbin': folder,
@@ -48,6 +47,7 @@ export function standardTree(
     '/bin': { link: 'usr/bin' },
     '/lib': { link: 'usr/lib' },
     '/sbin': { link: 'usr/sbin' },
+    '/var/lock': { link: '/run/lock' },
     '/var/run': { link: '/run' },
   };
 }
@@ -86,6 +86,7 @@ export function mountRun(host: Host, disk: Disk, files: Files): void {
   const root = disk.directory();
   root.entries.set('docker', namespaceFiles(disk, host.plug));
   files.mount({ target, source: 'tmpfs', type: 'tmpfs', readOnly: false, options, tree: treeOf(root) });
+  files.mkdir('/run/lock', { parents: true, mode: 0o1777 });
 }
 
 /** Containers write their limits and interfaces into it. */

@@ -99,9 +99,13 @@ export interface OpenFile {
   /** Writes everything; waits while a pipe is full or a terminal busy. Throws Errno EPIPE. */
   /** `times`: how often the text is written, for programs that write faster than can be emulated. */
   write: (data: string, times?: number) => Co<void>;
+  /** Takes a lock as flock(2) does, or gives it up. False if another open file's lock is in the way. */
+  lock?: (kind: LockKind | undefined) => boolean;
   dup: () => OpenFile;
   close: () => void;
 }
+
+export type LockKind = 'shared' | 'exclusive';
 
 /** A pseudo-terminal: line discipline, window size, foreground process group. */
 export interface Terminal {
@@ -296,6 +300,8 @@ export interface Process {
   readonly user: User;
   /** The permission bits that its new files don't get. Children inherit it. */
   umask: number;
+  /** The limits that `ulimit` has set, which replace those of its space. Children inherit them. */
+  limits: Space['limits'];
   /** The files of the process's space, with its user's rights. */
   readonly disk: FileSystem;
   readonly startedAt: Micros;

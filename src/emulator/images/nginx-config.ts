@@ -12,6 +12,8 @@ export interface Directive {
   readonly place: string;
 }
 
+type Source = Pick<FileSystem, 'exists' | 'stat' | 'list' | 'readFile'>;
+
 export type Block = readonly Directive[];
 
 /** A configuration error, with nginx's message. */
@@ -45,15 +47,33 @@ function tokensOf(text: string): Token[] {
 }
 
 /** Reads a file and all files that it includes. Throws BadConfiguration. */
-export function readConfiguration(files: FileSystem, path: string): Directive[] {
+export function readConfiguration(files: Source, path: string): Directive[] {
   if (!files.exists(path)) throw new BadConfiguration(`open() "${path}" failed (2: No such file or directory)`);
   if (files.stat(path).kind === 'directory')
     throw new BadConfiguration(`pread() "${path}" failed (21: Is a directory)`);
   return parseConfiguration(files, withoutPlaceholder(files.readFile(path)), (line) => `${path}:${line}`);
 }
 
+/** What `nginx -T` prints: each file of a configuration, in the order in which they're read. */
+export function dumpConfiguration(files: Source, path: string): string {
+  const read = new Set<string>();
+  readConfiguration(
+    {
+      exists: (at) => files.exists(at),
+      stat: (at) => files.stat(at),
+      list: (at) => files.list(at),
+      readFile(at) {
+        read.add(at);
+        return files.readFile(at);
+      },
+    },
+    path,
+  );
+  return [...read].map((at) => `# configuration file ${at}:\n${files.readFile(at)}\n`).join('');
+}
+
 /** Parses directives, and reads the files that they include. Throws BadConfiguration. */
-export function parseConfiguration(files: FileSystem, text: string, placeOf: (line: number) => string): Directive[] {
+export function parseConfiguration(files: Source, text: string, placeOf: (line: number) => string): Directive[] {
   const tokens = tokensOf(text);
   let at = 0;
   const block = (inside: boolean): Directive[] => {
@@ -91,7 +111,7 @@ export function parseConfiguration(files: FileSystem, text: string, placeOf: (li
   return block(false);
 }
 
-function included(files: FileSystem, pattern: string, place: string): Directive[] {
+function included(files: Source, pattern: string, place: string): Directive[] {
   const full = pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`;
   const folder = full.slice(0, full.lastIndexOf('/'));
   const name = full.slice(folder.length + 1);

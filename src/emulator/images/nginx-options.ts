@@ -8,6 +8,7 @@ export interface Options {
   globals: string;
   signal: Signal | undefined;
   isTest: boolean;
+  printsFiles: boolean;
   isQuiet: boolean;
   showsVersion: boolean;
   showsHelp: boolean;
@@ -31,6 +32,7 @@ export function parseOptions(words: readonly string[]): Options | string {
     globals: '',
     signal: undefined,
     isTest: false,
+    printsFiles: false,
     isQuiet: false,
     showsVersion: false,
     showsHelp: false,
@@ -44,7 +46,7 @@ export function parseOptions(words: readonly string[]): Options | string {
     options.isQuiet ||= switches.includes('q');
     options.showsHelp ||= /[?h]/.test(switches);
     options.showsVersion ||= /[?hvV]/.test(switches);
-    if (switches.includes('T')) options.unsupported.push({ what: 'printing the configuration with -T', blocks: false });
+    options.printsFiles ||= switches.includes('T');
     if (letter === '') continue;
     if (!'cegps'.includes(letter)) return `invalid option: "${letter}"`;
     const value = attached || rest.shift();

@@ -5,15 +5,22 @@ import { entrypoint, untilSignal } from './daemon.ts';
 import { clockTime, dateOf } from './dates.ts';
 import { answer } from './nginx-answer.ts';
 import { check, notEmulated } from './nginx-check.ts';
+import {
+  all,
+  BadConfiguration,
+  dumpConfiguration,
+  find,
+  parseConfiguration,
+  readConfiguration,
+  type Block,
+} from './nginx-config.ts';
 import { packaged } from './nginx-files.ts';
-import { all, BadConfiguration, find, parseConfiguration, readConfiguration, type Block } from './nginx-config.ts';
 import { parseOptions, USAGE, type Options } from './nginx-options.ts';
 import { page, plainRequest } from './nginx-pages.ts';
-import { Visit, type Traffic } from './nginx-variables.ts';
-import { checkWrites } from './nginx-writes.ts';
-import { isReadOnly } from './read-only.ts';
-import { byVersion, filesIn, isExecutable, runScript } from './start-files.ts';
 import { configurationOf, siteFor, type Configuration } from './nginx-sites.ts';
+import { Visit, type Traffic } from './nginx-variables.ts';
+import { checkWrites, whyUnwritable } from './nginx-writes.ts';
+import { byVersion, filesIn, isExecutable, runScript } from './start-files.ts';
 
 /* The programs of the nginx images; loaded when the first one runs. */
 
@@ -72,6 +79,7 @@ function* testOrSignal(self: Process, options: Options, version: string): Co<num
     yield* self.printError(
       `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful\n`,
     );
+  if (options.printsFiles) yield* self.print(dumpConfiguration(self.space.files, file));
   if (!isTest && signal !== undefined) {
     yield* self.printError(`${errorTime(self.clock.now)} [notice] ${self.pid}#${self.pid}: signal process started\n`);
     const master = [...self.space.processes.values()].find(({ argv }) => argv[0]?.startsWith('nginx: master'));
@@ -190,7 +198,11 @@ export function nginx(version: string, talks = false): Program {
     listen();
     self.argv = [`nginx: master process ${self.argv.join(' ')}`];
     for (let i = 0; i < self.host.cpus; i++)
-      self.spawn({ argv: ['nginx: worker process'], program: worker, user: { name: 'nginx', uid: 101, gid: 101 } });
+      self.spawn({
+        argv: ['nginx: worker process'],
+        program: worker,
+        user: self.user.uid === 0 ? { name: 'nginx', uid: 101, gid: 101 } : self.user,
+      });
     while ((yield* untilSignal(self, ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'])) === 'SIGHUP')
       try {
         configuration = yield* read(self, options, version);
@@ -209,7 +221,7 @@ function* fillTemplates(self: Process): Co<void> {
   const suffix = self.env.get('NGINX_ENVSUBST_TEMPLATE_SUFFIX') ?? '.template';
   const target = self.env.get('NGINX_ENVSUBST_OUTPUT_DIR') ?? '/etc/nginx/conf.d';
   const filter = new RegExp(self.env.get('NGINX_ENVSUBST_FILTER') ?? '');
-  if (files.exists(folder) && isReadOnly(self, target))
+  if (files.exists(folder) && whyUnwritable(self, target))
     return yield* self.print(`20-envsubst-on-templates.sh: ERROR: ${folder} exists, but ${target} is not writable\n`);
   for (const path of filesIn(self, folder).filter((name) => name.endsWith(suffix))) {
     const output = `${target}/${path.slice(folder.length + 1, -suffix.length)}`;
@@ -238,7 +250,7 @@ function* prepare(self: Process): Co<number> {
   const own: Readonly<Record<string, () => Co<void>>> = {
     *[listen]() {
       const text = files.exists(conf) ? files.readFile(conf) : undefined;
-      if (text !== undefined && isReadOnly(self, conf))
+      if (text !== undefined && whyUnwritable(self, conf))
         return yield* self.print(`${listen}: info: can not modify ${conf} (read-only file system?)\n`);
       yield* self.print(
         text === undefined

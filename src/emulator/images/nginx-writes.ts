@@ -1,6 +1,7 @@
 import type { Process } from '../host/index.ts';
 import { BadConfiguration, find, type Directive } from './nginx-config.ts';
 import { isReadOnly } from './read-only.ts';
+import { permits } from '../host/execute.ts';
 
 /** The directories for temporary files in the official images, by the directive that moves them. */
 const temporary = {
@@ -17,16 +18,29 @@ function usualPidFile(version: string): string {
   return minor > 27 || (minor === 27 && patch >= 4) ? '/run/nginx.pid' : '/var/run/nginx.pid';
 }
 
+/** The error that creating or writing a path would give, as nginx prints it. /var/run stands for /run too. */
+export function whyUnwritable(self: Process, path: string): string | undefined {
+  if (isReadOnly(self, path)) return '30: Read-only file system';
+  const { files } = self.space;
+  const mayWrite = (at: string): boolean =>
+    files.exists(at) ? permits(files.stat(at), self.user, 2) : mayWrite(at.slice(0, at.lastIndexOf('/')) || '/');
+  return ['/run/', '/var/run/'].some((run) => mayWrite(path.replace(/^(\/var)?\/run\//, run)))
+    ? undefined
+    : '13: Permission denied';
+}
+
 /** Checks that nginx can create its temporary directories and its pid file. Throws BadConfiguration. */
 export function checkWrites(self: Process, directives: readonly Directive[], version: string): void {
-  const refused = (call: string, path: string): Error =>
-    new BadConfiguration(`${call}() "${path}" failed (30: Read-only file system)`);
+  const check = (call: string, path: string): void => {
+    const why = whyUnwritable(self, path);
+    if (why !== undefined) throw new BadConfiguration(`${call}() "${path}" failed (${why})`);
+  };
   const absolute = (path: string): string => (path.startsWith('/') ? path : `/etc/nginx/${path}`);
   const http = find('http', directives)?.block;
   for (const [name, folder] of http ? Object.entries(temporary) : []) {
     const path = absolute(find(name, http ?? [])?.args[0] ?? `/var/cache/nginx/${folder}`);
-    if (!self.space.files.exists(path) && isReadOnly(self, path)) throw refused('mkdir', path);
+    if (!self.space.files.exists(path)) check('mkdir', path);
   }
   const pid = absolute(find('pid', directives)?.args[0] ?? usualPidFile(version));
-  if (isReadOnly(self, pid)) throw refused('open', pid);
+  check('open', pid);
 }

@@ -38,6 +38,7 @@ export function nginxOptions(
       '/etc/nginx/nginx.conf':
         'worker_processes  auto;\n\nevents {\n    worker_connections  1024;\n}\n\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n',
       '/etc/nginx/conf.d/default.conf': packaged,
+      '/var/cache/nginx': { directory: true },
       [`${root}/index.html`]: welcome,
     },
   };

@@ -1,4 +1,5 @@
 import { NetError, type Process, type Program } from '../host/index.ts';
+import { oneOf, program, readOptions } from '../programs/shared/options.ts';
 import type { Co, Source } from '../sim/index.ts';
 import type { Reply } from './redis-values.ts';
 
@@ -38,30 +39,24 @@ const wordsOf = (line: string): string[] =>
   [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, bare]) => double ?? single ?? bare ?? '');
 
 /** `redis-cli`: runs one command, or reads commands from a prompt. */
-export const client: Program = function* (self) {
-  const words = self.argv.slice(1);
-  if (/^(-v|--version)$/.test(words[0] ?? '')) {
+export const client: Program = program(function* (self) {
+  const options = yield* readOptions(self, 'h= p= a|pass= u= n= user= raw no-raw e no-auth-warning v|version', {
+    // There are no clusters to be redirected in.
+    inert: 'c',
+    stop: true,
+  });
+  const words = options.operands;
+  oneOf(options.value('n') ?? '0', ['0'], 'database ');
+  oneOf(options.value('user') ?? 'default', ['default'], 'the user ');
+  if (options.has('v')) {
     yield* self.print(`redis-cli ${self.env.get('REDIS_VERSION') ?? ''}`.trim() + '\n');
     return 0;
   }
-  let [host, port] = ['127.0.0.1', 6379];
-  let password = self.env.get('REDISCLI_AUTH') ?? '';
-  let warns = false;
-  while (words[0]?.startsWith('-')) {
-    const flag = words.shift();
-    if (flag === '-h') host = words.shift() ?? host;
-    else if (flag === '-p') port = Number(words.shift());
-    else if (flag === '-a' || flag === '--pass') {
-      password = words.shift() ?? '';
-      warns = true;
-    } else if (flag === '--no-auth-warning') warns = false;
-    else if (flag === '-u') {
-      const [, secret, name, number] =
-        /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(words.shift() ?? '') ?? [];
-      [password, host, port] = [secret ?? password, name ?? host, Number(number ?? port)];
-    } else if (flag === '-n' || flag === '--user' || flag === '-r' || flag === '-i' || flag === '-t') words.shift();
-  }
-  if (warns && !self.argv.includes('--no-auth-warning'))
+  const [, secret, name, number] =
+    /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(options.value('u') ?? '') ?? [];
+  const [host, port] = [name ?? options.value('h') ?? '127.0.0.1', Number(number ?? options.value('p') ?? 6379)];
+  let password = secret ?? options.value('a') ?? self.env.get('REDISCLI_AUTH') ?? '';
+  if (options.has('a') && !options.has('no-auth-warning'))
     yield* self.printError(
       "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
     );
@@ -74,7 +69,7 @@ export const client: Program = function* (self) {
       // The command itself reports the error.
       if (!(error instanceof NetError)) throw error;
     }
-  const human = self.stdout.terminal !== undefined;
+  const human = options.has('no-raw') || (self.stdout.terminal !== undefined && !options.has('raw'));
   const prompt = `${host}:${port}> `;
   function* run(command: readonly string[]): Co<number> {
     try {
@@ -82,7 +77,7 @@ export const client: Program = function* (self) {
       if (command[0]?.toUpperCase() === 'AUTH' && typeof reply === 'object' && reply && 'ok' in reply)
         password = command.at(-1) ?? '';
       yield* self.print(`${shown(reply, human)}\n`);
-      return 0;
+      return Number(options.has('e') && typeof reply === 'object' && reply !== null && 'error' in reply);
     } catch (error) {
       if (!(error instanceof NetError)) throw error;
       const why = error.fault === 'no such host' ? 'Name or service not known' : error.fault.replace(/^c/, 'C');
@@ -100,4 +95,4 @@ export const client: Program = function* (self) {
       if (line !== '') yield* run(wordsOf(line));
     }
   }
-};
+});

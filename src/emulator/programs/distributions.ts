@@ -1,4 +1,4 @@
-import { ssh, type TreeSource } from '../host/index.ts';
+import type { TreeSource } from '../host/index.ts';
 import { shellOf } from '../bash/main.ts';
 import { managers } from './packages/managers.ts';
 import { sourceFiles } from './packages/sources.ts';
@@ -13,6 +13,7 @@ const sbin = new Set(
   wordsOf(
     'apk reboot poweroff shutdown halt ifconfig ip route arp brctl iptables ipvsadm sysctl ufw',
     'bridge conntrack ethtool iptables-restore iptables-save',
+    'chroot logrotate nft sshd tc',
     'adduser deluser addgroup useradd userdel usermod groupadd chpasswd service crond',
   ),
 );
@@ -84,7 +85,6 @@ export function userland(): TreeSource {
       ...table.machinesAndBusybox,
       ...table.machines,
     }),
-    '/usr/bin/ssh': ssh,
     '/etc/group': `${accountGroups(debianAccounts)}sudo:x:27:\ndocker:x:998:\n`,
     ...Object.fromEntries(
       wordsOf('/etc/apt/keyrings /etc/apt/sources.list.d /usr/local/share/ca-certificates /usr/share/keyrings').map(

@@ -5,7 +5,7 @@ const brought = fetched({
   ab: () => import('./http/ab.ts'),
   drill: () => import('./network/drill.ts'),
   'dumb-init': () => import('./system/dumb-init.ts'),
-  envsubst: () => import('./shell/envsubst.ts'),
+
   go: () => import('./languages/go.ts'),
   'gosu su-exec': () => import('./users/gosu.ts'),
   hey: () => import('./http/hey.ts'),

@@ -4,6 +4,14 @@ import type { Program } from '../host/index.ts';
 const instead: Readonly<Record<string, string>> = {
   'docker-compose': 'Use docker stack deploy.',
   'docker-machine': 'It is retired; the hosts of the lab are ready to use.',
+  dd: 'Use head -c or truncate -s.',
+  'dpkg-query': 'Use dpkg -l.',
+  findmnt: 'Use mount.',
+  lsblk: 'Use df.',
+  lscpu: 'Use nproc.',
+  man: 'PROGRAM --help lists the options that work here.',
+  nft: 'Use iptables.',
+  pstree: 'Use ps axf.',
   htop: 'Use top.',
 };
 

@@ -12,14 +12,27 @@ export const fetched = (files: Readonly<Record<string, Part<{ readonly main: Pro
   Object.fromEntries(
     Object.entries(files).flatMap(([names, file]) => {
       const program = lazy(file, 'main');
-      return names.split(' ').map((name) => [name, program]);
+      return names.split(/\s+/).map((name) => [name, program]);
     }),
   );
+
+/** Common programs that the real systems have. Here they only say that they aren't emulated. */
+export const unemulated = {
+  everywhere: `chroot cksum dd expand fallocate mkfifo mountpoint nice od renice setsid sha1sum sha512sum split stty umount
+    unlink unshare`,
+  debian: 'dpkg-query findmnt groupdel groupmod join ldd locale lsblk lscpu numfmt perl runuser stdbuf tput zgrep',
+  machines: `blkid busctl chage chattr containerd crontab ctr docker-init docker-proxy dpkg-reconfigure fdisk fsck fuser
+    getconf gpasswd hexdump hwclock ionice ldconfig loginctl logrotate losetup lsattr lsipc lslocks lsmod lsns man mkfs
+    mkfs.ext4 mkswap modinfo modprobe namei networkctl nft nstat pmap prlimit pstree resize2fs rmmod runc script sftp
+    ssh-add ssh-agent ssh-keyscan sshd swapoff swapon systemd-analyze systemd-cgls systemd-cgtop systemd-detect-virt
+    systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless`,
+};
 
 /** The programs of fresh machines and base images, by who has them; package managers are in `packages/managers.ts`. */
 export const table = {
   /** Machines, slim images of Debian, and BusyBox. */
   everywhere: fetched({
+    [unemulated.everywhere]: () => import('./not-emulated.ts'),
     addgroup: () => import('./users/groupadd.ts'),
     adduser: () => import('./users/adduser.ts'),
     awk: () => import('./awk/index.ts'),
@@ -46,6 +59,7 @@ export const table = {
     expr: () => import('./shell/expr.ts'),
     false: () => import('./shell/false.ts'),
     find: () => import('./files/find.ts'),
+    flock: () => import('./shell/flock.ts'),
     fold: () => import('./text/fold.ts'),
     getent: () => import('./users/getent.ts'),
     groups: () => import('./users/groups.ts'),
@@ -105,6 +119,7 @@ export const table = {
   }),
   /** Machines and slim images of Debian. */
   debian: fetched({
+    [unemulated.debian]: () => import('./not-emulated.ts'),
     arch: () => import('./system/arch.ts'),
     'gawk mawk': () => import('./awk/index.ts'),
     groupadd: () => import('./users/groupadd.ts'),
@@ -141,6 +156,7 @@ export const table = {
   }),
   /** Machines only. */
   machines: fetched({
+    [unemulated.machines]: () => import('./not-emulated.ts'),
     'add-apt-repository': () => import('./packages/add-apt-repository.ts'),
     'apt-key': () => import('./packages/apt-key.ts'),
     column: () => import('./text/column.ts'),
@@ -153,6 +169,7 @@ export const table = {
     dockerd: () => import('./system/dockerd.ts'),
     'emacs nano vim': () => import('./files/editor.ts'),
     ethtool: () => import('./network/ethtool.ts'),
+    envsubst: () => import('./shell/envsubst.ts'),
     'firewall-cmd': () => import('./firewall/firewall-cmd.ts'),
     git: () => import('./git/index.ts'),
     gpg: () => import('./packages/gpg.ts'),
@@ -178,6 +195,7 @@ export const table = {
     python3: () => import('./python/command.ts'),
     scp: () => import('./network/scp.ts'),
     ss: () => import('./network/ss.ts'),
+    ssh: () => import('./network/ssh.ts'),
     'ssh-copy-id': () => import('./network/ssh-copy-id.ts'),
     'ssh-keygen': () => import('./network/ssh-keygen.ts'),
     sudo: () => import('./users/sudo.ts'),

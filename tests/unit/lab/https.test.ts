@@ -31,6 +31,24 @@ beforeAll(async () => {
   );
 });
 
+describe('openssl s_client', () => {
+  const connect = 'echo | openssl s_client -connect 127.0.0.1:443';
+
+  it('shows the certificate for a server name', async () => {
+    expect((await run(`${connect} -servername blog.test | openssl x509 -noout -subject`)).stdout).toBe(
+      'subject=CN = blog.test\n',
+    );
+  });
+
+  it.each([
+    ['-servername shop.test -CAfile ca.crt', '0 (ok)'],
+    ['-servername blog.test', '18 (self-signed certificate)'],
+    ['-servername old.test -CAfile old.crt', '10 (certificate has expired)'],
+  ])('verifies it: %s', async (options, verdict) => {
+    expect(await typed(`${connect} ${options}`)).toContain(`Verify return code: ${verdict}\n`);
+  });
+});
+
 describe('curl over TLS', () => {
   const cases: [options: string, status: number, said: string][] = [
     ['https://shop.test', 60, 'SSL certificate problem: unable to get local issuer certificate\n'],

@@ -3,12 +3,14 @@ import { Errno } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { arithmetic } from '../arithmetic.ts';
 import { builtinError } from '../dialect.ts';
-import { Exit, Leave, Return, ShellError } from '../flow.ts';
-import { explain, malformed } from '../syntax.ts';
-import type { Io, Shell } from '../state.ts';
-import { complain, write } from '../io.ts';
-import { builtins, type Builtin } from './table.ts';
 import { runProgram } from '../evaluate.ts';
+import { Exit, Leave, Return, ShellError } from '../flow.ts';
+import { complain, write } from '../io.ts';
+import type { Io, Shell } from '../state.ts';
+import { explain, malformed } from '../syntax.ts';
+import { readFlags } from './flags.ts';
+import { lookUp } from './information.ts';
+import { builtins, type Builtin } from './table.ts';
 
 function* leave(sh: Shell, kind: 'break' | 'continue', args: string[], io: Io): Co<number> {
   if (sh.loops === 0) {
@@ -113,7 +115,7 @@ export const control: Readonly<Record<string, Builtin>> = {
   },
   *let(sh, args) {
     let value = 0n;
-    for (const text of args) value = arithmetic(text, sh.vars);
+    for (const text of args) value = arithmetic(text, sh);
     return Number(value === 0n);
   },
   *builtin(sh, args, io) {
@@ -123,9 +125,10 @@ export const control: Readonly<Record<string, Builtin>> = {
     return yield* found(sh, rest, io);
   },
   *command(sh, args, io) {
-    if (args[0] === '-v' || args[0] === '-V')
-      return yield* (builtins['type'] as Builtin)(sh, [`${args[0]}command`, ...args.slice(1)], io);
-    const words = args[0] === '-p' || args[0] === '--' ? args.slice(1) : args;
+    // The usual PATH finds the standard programs too.
+    const { flags, operands: words } = yield* readFlags('command', args, 'vV', 'p');
+    if (flags.has('v') || flags.has('V'))
+      return yield* lookUp(sh, flags.has('v') ? '-vcommand' : '-Vcommand', words, io);
     const [name, ...rest] = words;
     if (name === undefined) return 0;
     const found = builtins[name];

@@ -1,11 +1,12 @@
 import type { Co } from '../../sim/index.ts';
+import { doubleQuote } from '../../text/quote.ts';
 import { arithmetic } from '../arithmetic.ts';
 import { assign } from '../assign.ts';
 import { ShellError } from '../flow.ts';
 import { write } from '../io.ts';
-import { doubleQuote } from '../../text/quote.ts';
 import type { Io, Shell } from '../state.ts';
 import type { Variable } from '../variables.ts';
+import { notEmulated, readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 type Attributes = Partial<Pick<Variable, 'exported' | 'readonly' | 'integer' | 'associative'>>;
@@ -29,7 +30,8 @@ interface Parsed {
   attributes: Attributes;
 }
 
-function parseFlags(args: readonly string[]): Parsed {
+/** @param refused the letters of the builtin's real options that aren't emulated */
+function parseFlags(args: readonly string[], refused: string): Parsed {
   const options = new Set<string>();
   const attributes: Attributes = {};
   let i = 0;
@@ -40,6 +42,7 @@ function parseFlags(args: readonly string[]): Parsed {
       break;
     }
     for (const letter of word.slice(1)) {
+      if (refused.includes(letter)) throw notEmulated(`option -${letter}`);
       const found = flags[letter];
       if (!found) throw new ShellError(`${word.charAt(0)}${letter}: invalid option`, 2);
       options.add(letter);
@@ -75,7 +78,7 @@ function* declareNames(
     else if (key !== undefined && operator) sh.vars.setElement(name, key, value);
     else if (operator) {
       const old = operator === '+=' ? (sh.vars.get(name) ?? '') : '';
-      sh.vars.set(name, variable.integer ? String(arithmetic(old + value, sh.vars)) : old + value);
+      sh.vars.set(name, variable.integer ? String(arithmetic(old + value, sh)) : old + value);
     }
     if (readonly !== undefined) sh.vars.declare(name, local, { readonly });
   }
@@ -107,10 +110,14 @@ function* list(sh: Shell, names: readonly string[], io: Io, want: (v: Variable) 
 }
 
 const declare: Builtin = function* (sh, args, io) {
-  const { options, names, attributes } = parseFlags(args);
+  const { options, names, attributes } = parseFlags(args, 'Ilntu');
   if (options.has('F') || options.has('f')) {
     const known = names.length > 0 ? names.filter((name) => sh.functions.has(name)) : [...sh.functions.keys()].sort();
-    for (const name of known) yield* write(io, 1, names.length > 0 ? `${name}\n` : `declare -f ${name}\n`);
+    for (const name of known) {
+      const { source, body } = sh.functions.get(name)!;
+      const short = names.length > 0 ? name : `declare -f ${name}`;
+      yield* write(io, 1, `${options.has('F') ? short : `${name} () \n${source.slice(body.pos, body.end)}`}\n`);
+    }
     return Number(known.length < names.length);
   }
   if (options.has('p') || names.length === 0)
@@ -125,27 +132,28 @@ export const declarations: Readonly<Record<string, Builtin>> = {
   typeset: declare,
   *local(sh, args, io) {
     if (sh.calls.length === 0) throw new ShellError('can only be used in a function');
-    const { names, attributes } = parseFlags(args);
+    const { names, attributes } = parseFlags(args, 'IlntufFgp');
     return yield* declareNames(sh, names, true, attributes, io);
   },
   *export(sh, args, io) {
-    const { options, names } = parseFlags(args);
+    const { options, names } = parseFlags(args, 'f');
     if (names.length === 0) return yield* list(sh, [], io, (v) => v.exported);
     return yield* declareNames(sh, names, false, { exported: !options.has('n') }, io);
   },
   *readonly(sh, args, io) {
-    const { names } = parseFlags(args);
+    const { names, attributes } = parseFlags(args, 'f');
     if (names.length === 0) return yield* list(sh, [], io, (v) => v.readonly);
-    return yield* declareNames(sh, names, false, { readonly: true }, io);
+    return yield* declareNames(sh, names, false, { ...attributes, readonly: true }, io);
   },
   *unset(sh, args) {
-    const functions = args[0] === '-f';
-    for (const name of args.filter((word) => !/^-[fvn]$/.test(word))) {
+    const { flags: given, operands } = yield* readFlags('unset', args, 'fv');
+    const functions = given.has('f');
+    for (const name of operands) {
       const m = /^(\w+)\[(.+)\]$/.exec(name);
       if (functions) sh.functions.delete(name);
       else if (m) sh.vars.unset(m[1] ?? '', m[2]);
       else if (sh.vars.find(name)) sh.vars.unset(name);
-      else if (args[0] !== '-v') sh.functions.delete(name);
+      else if (!given.has('v')) sh.functions.delete(name);
     }
     return 0;
   },

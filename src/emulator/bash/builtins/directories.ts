@@ -3,6 +3,7 @@ import type { Co } from '../../sim/index.ts';
 import { ShellError } from '../flow.ts';
 import { write } from '../io.ts';
 import type { Shell } from '../state.ts';
+import { notEmulated, readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** Changes the working directory, PWD and OLDPWD. */
@@ -24,8 +25,8 @@ function change(sh: Shell, path: string, physical: boolean): void {
 }
 
 const cd: Builtin = function* (sh, args, io) {
-  const physical = args.includes('-P');
-  const words = args.filter((word) => !/^-[LPe@]$/.test(word) && word !== '--');
+  const { flags, operands: words } = yield* readFlags('cd', args, 'P', 'L');
+  const physical = flags.has('P');
   if (words.length > 1 && sh.flavour === 'bash') throw new ShellError('too many arguments');
   const [word] = words;
   if (word === '-') {
@@ -56,15 +57,22 @@ function* dirs(sh: Shell, io: Parameters<Builtin>[2]): Co<number> {
   return 0;
 }
 
+function* stackOperands(name: string, args: readonly string[]): Co<string[]> {
+  if (/^[-+]\d/.test(args[0] ?? '')) throw notEmulated('a position in the stack');
+  return (yield* readFlags(name, args, '')).operands;
+}
+
 export const directories: Readonly<Record<string, Builtin>> = {
   cd,
   *pwd(sh, args, io) {
-    const path = args.includes('-P') ? sh.self.space.files.realpath(sh.self.cwd) : sh.self.cwd;
+    const path = (yield* readFlags('pwd', args, 'P', 'L')).flags.has('P')
+      ? sh.self.space.files.realpath(sh.self.cwd)
+      : sh.self.cwd;
     yield* write(io, 1, `${path}\n`);
     return 0;
   },
   *pushd(sh, args, io) {
-    const [word] = args;
+    const [word] = yield* stackOperands('pushd', args);
     const old = sh.self.cwd;
     const target = word ?? stackOf(sh).shift();
     if (target === undefined) throw new ShellError('no other directory');
@@ -72,11 +80,15 @@ export const directories: Readonly<Record<string, Builtin>> = {
     stackOf(sh).unshift(old);
     return yield* dirs(sh, io);
   },
-  *popd(sh, _args, io) {
+  *popd(sh, args, io) {
+    yield* stackOperands('popd', args);
     const target = stackOf(sh).shift();
     if (target === undefined) throw new ShellError('directory stack empty');
     change(sh, target, false);
     return yield* dirs(sh, io);
   },
-  dirs: (sh, _args, io) => dirs(sh, io),
+  *dirs(sh, args, io) {
+    yield* stackOperands('dirs', args);
+    return yield* dirs(sh, io);
+  },
 };

@@ -1,6 +1,7 @@
 import { control } from './control.ts';
 import { declarations } from './declare.ts';
 import { directories } from './directories.ts';
+import { notEmulated } from './flags.ts';
 import { history } from './history.ts';
 import { information } from './information.ts';
 import { jobControl } from './jobs.ts';
@@ -16,3 +17,8 @@ Object.assign(builtins, control, declarations, directories, information, jobCont
   mapfile,
   readarray: mapfile,
 });
+
+for (const name of ['bind', 'caller', 'compgen', 'complete', 'compopt', 'enable', 'fc', 'suspend'])
+  builtins[name] = () => {
+    throw notEmulated('this builtin');
+  };

@@ -1,8 +1,10 @@
 import { load, type Co } from '../../sim/index.ts';
 import { matches } from '../../text/pattern.ts';
-import { complain, write } from '../io.ts';
 import { shellQuote } from '../../text/quote.ts';
+import { ShellError } from '../flow.ts';
+import { complain, write } from '../io.ts';
 import type { Io, Shell } from '../state.ts';
+import { notEmulated, readFlags } from './flags.ts';
 import { builtinOf, type Builtin } from './table.ts';
 
 const texts = () => import('./synopses.ts');
@@ -20,6 +22,10 @@ function classify(sh: Shell, name: string): [Kind, string] | undefined {
   if (keywords.has(name)) return ['keyword', name];
   if (sh.functions.has(name)) return ['function', name];
   if (builtinOf(sh, name) || name === 'exec') return ['builtin', name];
+  return fileNamed(sh, name);
+}
+
+function fileNamed(sh: Shell, name: string): [Kind, string] | undefined {
   try {
     const path = sh.self.which(name);
     return path === undefined ? undefined : ['file', path];
@@ -36,12 +42,11 @@ function describe(name: string, kind: Kind, detail: string): string {
   return `${name} is ${detail}`;
 }
 
-function* type(sh: Shell, args: string[], io: Io): Co<number> {
-  const [option] = args;
-  const mode = option?.startsWith('-') ? option : '';
+/** @param mode an option of `type`, or `-vcommand` and `-Vcommand` for those of `command` */
+export function* lookUp(sh: Shell, mode: string, names: readonly string[], io: Io): Co<number> {
   let status = 0;
-  for (const name of mode ? args.slice(1) : args) {
-    const found = classify(sh, name);
+  for (const name of names) {
+    const found = mode === '-P' ? fileNamed(sh, name) : classify(sh, name);
     if (!found) {
       status = sh.flavour === 'bash' ? 1 : 127;
       if (mode === '' && sh.flavour !== 'bash') yield* write(io, 1, `${name}: not found\n`);
@@ -59,6 +64,8 @@ function* type(sh: Shell, args: string[], io: Io): Co<number> {
       const fn = sh.functions.get(name);
       if (fn) yield* write(io, 1, `${name} () \n${fn.source.slice(fn.body.pos, fn.body.end)}\n`);
     }
+    const file = mode === '-a' && kind !== 'file' && fileNamed(sh, name);
+    if (file) yield* write(io, 1, `${describe(name, ...file)}\n`);
   }
   return status;
 }
@@ -79,10 +86,16 @@ const limits: Readonly<Record<string, readonly [name: string, usual?: string, un
 };
 
 export const information: Readonly<Record<string, Builtin>> = {
-  type,
-  *alias(sh, args, io) {
+  *type(sh, args, io) {
+    const { flags, operands } = yield* readFlags('type', args, 'tPpa');
+    const letter = ['t', 'P', 'p', 'a'].find((each) => flags.has(each));
+    return yield* lookUp(sh, letter ? `-${letter}` : '', operands, io);
+  },
+  *alias(sh, words, io) {
+    const { flags, operands: args } = yield* readFlags('alias', words, 'p');
     const show = (name: string): string => `alias ${name}=${shellQuote(sh.aliases.get(name) ?? '', true)}\n`;
-    if (args.length === 0) for (const name of [...sh.aliases.keys()].sort()) yield* write(io, 1, show(name));
+    if (args.length === 0 || flags.has('p'))
+      for (const name of [...sh.aliases.keys()].sort()) yield* write(io, 1, show(name));
     let status = 0;
     for (const word of args) {
       const at = word.indexOf('=');
@@ -96,9 +109,10 @@ export const information: Readonly<Record<string, Builtin>> = {
     return status;
   },
   *unalias(sh, args, io) {
-    if (args[0] === '-a') sh.aliases.clear();
+    const { flags, operands } = yield* readFlags('unalias', args, 'a');
+    if (flags.has('a')) sh.aliases.clear();
     let status = 0;
-    for (const name of args.filter((word) => word !== '-a'))
+    for (const name of operands)
       if (!sh.aliases.delete(name)) {
         yield* complain(sh, io, `unalias: ${name}: not found`);
         status = 1;
@@ -107,7 +121,8 @@ export const information: Readonly<Record<string, Builtin>> = {
   },
   *help(sh, args, io) {
     const { listing, synopses } = yield* load(texts);
-    const names = args.filter((arg) => !arg.startsWith('-'));
+    // Only synopses are printed anyway.
+    const names = (yield* readFlags('help', args, '', 's')).operands;
     if (names.length === 0) yield* write(io, 1, listing());
     let status = 0;
     for (const name of names) {
@@ -121,21 +136,42 @@ export const information: Readonly<Record<string, Builtin>> = {
     }
     return status;
   },
-  *hash(_sh, args, io) {
+  *hash(sh, args, io) {
+    // No path is remembered, so there is none to forget.
+    const missing = (yield* readFlags('hash', args, '', 'r')).operands.find((name) => !classify(sh, name));
+    if (missing !== undefined) throw new ShellError(`${missing}: not found`);
     if (args.length === 0) yield* write(io, 1, 'hash: hash table empty\n');
     return 0;
   },
-  *umask(sh, args, io) {
-    const [mode] = args;
-    if (mode === undefined) yield* write(io, 1, `${sh.umask.toString(8).padStart(4, '0')}\n`);
-    else if (/^[0-7]+$/.test(mode)) sh.umask = parseInt(mode, 8);
+  *umask({ self }, args, io) {
+    const [mode] = (yield* readFlags('umask', args, '')).operands;
+    if (mode === undefined) yield* write(io, 1, `${self.umask.toString(8).padStart(4, '0')}\n`);
+    else if (/^[0-7]+$/.test(mode)) self.umask = parseInt(mode, 8);
+    else throw /^\d/.test(mode) ? new ShellError(`${mode}: octal number out of range`) : notEmulated('a symbolic mode');
     return 0;
   },
-  *ulimit(sh, args, io) {
-    const letters = args.join('').replaceAll('-', '');
-    const [name = '', usual = 'unlimited', unit = 1] = limits[letters.replace(/[HS]/g, '') || 'f'] ?? [];
-    const own = sh.self.space.limits?.[name]?.[letters.includes('H') ? 1 : 0];
-    yield* write(io, 1, `${own === undefined ? usual : own < 0 ? 'unlimited' : Math.floor(own / unit)}\n`);
+  *ulimit({ self }, args, io) {
+    const {
+      flags,
+      operands: [word],
+    } = yield* readFlags('ulimit', args, `HS${Object.keys(limits).join('')}`);
+    const [letter = 'f', other] = Object.keys(limits).filter((each) => flags.has(each));
+    if (other !== undefined) throw notEmulated('naming several limits');
+    const [name, usual = 'unlimited', unit = 1] = limits[letter]!;
+    const amount = (text: string): number => (text === 'unlimited' ? -1 : Number(text) * unit);
+    const [soft, hard] = self.limits?.[name] ?? self.space.limits?.[name] ?? [amount(usual), amount(usual)];
+    if (word === undefined) {
+      const limit = flags.has('H') ? hard : soft;
+      yield* write(io, 1, `${limit < 0 ? 'unlimited' : Math.floor(limit / unit)}\n`);
+      return 0;
+    }
+    const wanted = word === 'hard' ? hard : word === 'soft' ? soft : amount(word);
+    if (Number.isNaN(wanted)) throw new ShellError(`${word}: invalid number`);
+    const both = flags.has('H') === flags.has('S');
+    self.limits = {
+      ...self.limits,
+      [name]: [both || flags.has('S') ? wanted : soft, both || flags.has('H') ? wanted : hard],
+    };
     return 0;
   },
   *times(_sh, _args, io) {

@@ -1,11 +1,12 @@
 import { Errno, Interrupted, signalNamed, type Process, type Signal } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import { Channel, type Co } from '../../sim/index.ts';
 import { ShellError } from '../flow.ts';
 import { runInForeground } from '../foreground.ts';
 import { complain, write } from '../io.ts';
 import { findJob, jobLine, signalNumbers, waitJob } from '../jobs.ts';
-import type { Io, Job, Shell } from '../state.ts';
 import { runPending, setTrap } from '../process.ts';
+import type { Io, Job, Shell } from '../state.ts';
+import { notEmulated, readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** Runs `wait`, which a signal with a trap ends: status 128 + its number. */
@@ -28,9 +29,11 @@ function* interruptible(sh: Shell, work: () => Co<number>, io: Io): Co<number> {
 }
 
 function* wait(sh: Shell, args: string[], io: Io): Co<number> {
+  const { flags, operands } = yield* readFlags('wait', args, 'n');
+  if (flags.has('n')) return yield* waitForAny(sh, operands);
   let status = 0;
-  if (args.length === 0) for (const job of sh.jobs) if (!job.reported) yield* waitJob(sh, job);
-  for (const word of args.filter((arg) => !arg.startsWith('-'))) {
+  if (operands.length === 0) for (const job of sh.jobs) if (!job.reported) yield* waitJob(sh, job);
+  for (const word of operands) {
     const job = findJob(sh, word);
     if (job) status = yield* waitJob(sh, job);
     else {
@@ -43,6 +46,24 @@ function* wait(sh: Shell, args: string[], io: Io): Co<number> {
   }
   sh.jobs = sh.jobs.filter((job) => !job.reported || !job.processes.every((p) => p.exit));
   return status;
+}
+
+/** `wait -n`: the status of the job that ends first. */
+function* waitForAny(sh: Shell, words: readonly string[]): Co<number> {
+  const jobs =
+    words.length > 0 ? words.flatMap((word) => findJob(sh, word) ?? []) : sh.jobs.filter((job) => !job.reported);
+  if (jobs.length === 0) return 127;
+  const ended = new Channel<Job>();
+  function* watch(job: Job): Co<void> {
+    for (const child of job.processes) yield* sh.self.wait(child);
+    ended.push(job);
+  }
+  const watchers = jobs.map((job) => sh.self.thread(watch(job)));
+  try {
+    return yield* waitJob(sh, (yield* ended.receive())!);
+  } finally {
+    for (const stop of watchers) stop();
+  }
 }
 
 function current(sh: Shell, word: string | undefined): Job {
@@ -115,9 +136,13 @@ export const jobControl: Readonly<Record<string, Builtin>> = {
   wait: (sh, args, io) => interruptible(sh, () => wait(sh, args, io), io),
   kill,
   *jobs(sh, args, io) {
-    for (const job of sh.jobs.filter((j) => !j.reported)) {
-      if (args.includes('-p')) yield* write(io, 1, `${job.processes[0]?.pid}\n`);
-      else if (args.includes('-l')) yield* write(io, 1, jobLine(sh, job).replace('  ', ` ${job.processes[0]?.pid} `));
+    const { flags, operands } = yield* readFlags('jobs', args, 'plr');
+    for (const job of operands.length > 0
+      ? operands.map((word) => current(sh, word))
+      : sh.jobs.filter((j) => !j.reported)) {
+      if (flags.has('r') && job.processes.every((p) => p.exit || p.state === 'T')) continue;
+      if (flags.has('p')) yield* write(io, 1, `${job.processes[0]?.pid}\n`);
+      else if (flags.has('l')) yield* write(io, 1, jobLine(sh, job).replace('  ', ` ${job.processes[0]?.pid} `));
       else yield* write(io, 1, jobLine(sh, job));
     }
     for (const job of sh.jobs) if (job.processes.every((p: Process) => p.exit)) job.reported = true;
@@ -137,16 +162,16 @@ export const jobControl: Readonly<Record<string, Builtin>> = {
     return 0;
   },
   *disown(sh, args) {
-    const job = current(
-      sh,
-      args.find((word) => !word.startsWith('-')),
-    );
-    sh.jobs = sh.jobs.filter((other) => other !== job);
+    const { flags, operands } = yield* readFlags('disown', args, 'a');
+    const gone = flags.has('a')
+      ? sh.jobs
+      : (operands.length > 0 ? operands : [undefined]).map((word) => current(sh, word));
+    sh.jobs = sh.jobs.filter((job) => !gone.includes(job));
     return 0;
   },
   *trap(sh, args, io) {
-    const words = args[0] === '--' ? args.slice(1) : args;
-    if (words.length === 0 || words[0] === '-p') {
+    const { flags, operands: words } = yield* readFlags('trap', args, 'p');
+    if (words.length === 0 || flags.has('p')) {
       for (const [name, commands] of sh.traps)
         yield* write(
           io,
@@ -164,6 +189,7 @@ export const jobControl: Readonly<Record<string, Builtin>> = {
           : /^(EXIT|ERR|DEBUG|RETURN)$/i.test(word)
             ? word.toUpperCase()
             : signalNamed(word)?.slice(3);
+      if (!reset && (name === 'DEBUG' || name === 'RETURN')) throw notEmulated(`the ${name} trap`);
       if (name) setTrap(sh, name, reset ? undefined : words[0]);
       else {
         yield* complain(sh, io, `trap: ${word}: invalid signal specification`);

@@ -1,7 +1,8 @@
+import { shellQuote } from '../../text/quote.ts';
 import { ShellError } from '../flow.ts';
 import { write } from '../io.ts';
-import { shellQuote } from '../../text/quote.ts';
 import type { Shell } from '../state.ts';
+import { notEmulated, readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 const letters: Readonly<Record<string, string>> = {
@@ -18,13 +19,37 @@ const letters: Readonly<Record<string, string>> = {
   B: 'braceexpand',
   C: 'noclobber',
   E: 'errtrace',
+  H: 'histexpand',
+  k: 'keyword',
+  p: 'privileged',
+  P: 'physical',
+  t: 'onecmd',
+  T: 'functrace',
 };
 
-const known = new Set([...Object.values(letters), 'pipefail', 'emacs', 'vi', 'history', 'posix', 'ignoreeof']);
+const known = new Set([
+  ...Object.values(letters),
+  'pipefail',
+  'emacs',
+  'vi',
+  'history',
+  'posix',
+  'ignoreeof',
+  'nolog',
+  'interactive-comments',
+]);
+
+/** Options that can't be turned on, and those that can't be turned off. */
+const alwaysOff = /^(verbose|notify|keyword|privileged|physical|onecmd|functrace|vi|posix|ignoreeof)$/;
+const alwaysOn = /^(braceexpand|emacs|history|histexpand|interactive-comments)$/;
+
+/** Options of `shopt` that describe what this shell always does. */
+const fixedShopts = /^(checkwinsize|cmdhist|expand_aliases|histappend|inherit_errexit)$/;
 
 /** Sets an option by its long name. Throws ShellError for an unknown one. */
 export function setOption(sh: Shell, name: string, on: boolean): void {
   if (!known.has(name)) throw new ShellError(`${name}: invalid option name`, 2);
+  if ((on ? alwaysOff : alwaysOn).test(name)) throw notEmulated(`${on ? '-' : '+'}o ${name}`);
   if (on) sh.options.add(name);
   else sh.options.delete(name);
 }
@@ -60,21 +85,27 @@ export const options: Readonly<Record<string, Builtin>> = {
     }
     if (args.length === 1 && (args[0] === '-o' || args[0] === '+o')) {
       for (const name of [...known].sort())
-        yield* write(io, 1, `${name.padEnd(15)}\t${sh.options.has(name) ? 'on' : 'off'}\n`);
+        yield* write(io, 1, `${name.padEnd(15)}\t${sh.options.has(name) || alwaysOn.test(name) ? 'on' : 'off'}\n`);
       return 0;
     }
     const { rest, ended } = takeOptions(sh, args);
     if (ended || rest.length > 0) sh.args = rest;
     return 0;
   },
-  *shopt() {
-    return 0;
-  },
-  *bind() {
-    return 0;
-  },
-  *complete() {
-    return 0;
+  *shopt(sh, args, io) {
+    const { flags, operands } = yield* readFlags('shopt', args, 'suq');
+    let status = 0;
+    for (const name of operands.length > 0 ? operands : ['without a name']) {
+      if (fixedShopts.test(name) ? flags.has('u') : !/^(null|dot)glob$/.test(name)) throw notEmulated(`shopt ${name}`);
+      const isOn = sh.options.has(name) || fixedShopts.test(name);
+      if (flags.has('s')) sh.options.add(name);
+      else if (flags.has('u')) sh.options.delete(name);
+      else {
+        if (!flags.has('q')) yield* write(io, 1, `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`);
+        if (!isOn) status = 1;
+      }
+    }
+    return status;
   },
   *getopts(sh, args) {
     const [spec = '', name = '', ...given] = args;

@@ -2,6 +2,7 @@ import type { OpenFile } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
 import { readLine, write } from '../io.ts';
 import type { Shell } from '../state.ts';
+import { readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 interface Wanted {
@@ -16,44 +17,25 @@ interface Wanted {
   names: string[];
 }
 
-function parse(args: readonly string[]): Wanted {
-  const wanted: Wanted = {
-    raw: false,
-    silent: false,
-    prompt: '',
-    stop: '\n',
-    limit: Infinity,
-    timeout: undefined,
-    fd: 0,
-    array: undefined,
-    names: [],
+function* parse(args: readonly string[]): Co<Wanted> {
+  // The terminal always lets a line be edited.
+  const { flags, operands } = yield* readFlags('read', args, 'rsp:d:n:N:t:a:u:', 'e');
+  return {
+    raw: flags.has('r'),
+    silent: flags.has('s'),
+    prompt: flags.get('p') ?? '',
+    stop: flags.has('N') ? '' : (flags.get('d') ?? '\n').charAt(0) || '\0',
+    limit: Number(flags.get('N') ?? flags.get('n') ?? Infinity),
+    timeout: flags.has('t') ? Number(flags.get('t')) : undefined,
+    fd: Number(flags.get('u') ?? 0),
+    array: flags.get('a'),
+    names: operands,
   };
-  let i = 0;
-  for (; i < args.length && /^-./.test(args[i] ?? ''); i++) {
-    const letters = (args[i] ?? '').slice(1);
-    for (let j = 0; j < letters.length; j++) {
-      const letter = letters.charAt(j);
-      if (letter === 'r') wanted.raw = true;
-      else if (letter === 's') wanted.silent = true;
-      else if ('pdntauN'.includes(letter)) {
-        const value = letters.slice(j + 1) || (args[++i] ?? '');
-        if (letter === 'p') wanted.prompt = value;
-        if (letter === 'd') wanted.stop = value.charAt(0) || '\0';
-        if (letter === 'n' || letter === 'N') wanted.limit = Number(value);
-        if (letter === 't') wanted.timeout = Number(value);
-        if (letter === 'a') wanted.array = value;
-        if (letter === 'u') wanted.fd = Number(value);
-        break;
-      }
-    }
-  }
-  wanted.names = args.slice(i);
-  return wanted;
 }
 
 /** `read`: reads a line into variables. Status 1 at the end of input, 142 after the timeout of `-t`. */
 export const read: Builtin = function* (sh, args, io) {
-  const wanted = parse(args);
+  const wanted = yield* parse(args);
   const input = io.get(wanted.fd);
   if (!input) return 1;
   const { terminal } = input;
@@ -150,8 +132,8 @@ function splitLine(line: string, ifs: string, limit: number, raw: boolean): stri
 
 /** `mapfile [-t] [ARRAY]`: reads lines into an array; `-t` removes the newlines. */
 export const mapfile: Builtin = function* (sh, args, io) {
-  const trim = args.includes('-t');
-  const name = args.find((word) => !word.startsWith('-')) ?? 'MAPFILE';
+  const { flags, operands } = yield* readFlags('mapfile', args, 't');
+  const [trim, name = 'MAPFILE'] = [flags.has('t'), operands[0]];
   const input = io.get(0);
   const text = input ? yield* sh.self.readAll(input) : '';
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];

@@ -1,9 +1,10 @@
 import type { Process, Program } from '../../host/index.ts';
+import { NotEmulated, oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import type { Co } from '../../sim/index.ts';
-import { askSql, isRows, readLine } from './client.ts';
+import { askSql, isRows } from './client.ts';
 import type { Cell } from './engine.ts';
-import { loginOf, refusal, unreachable } from './login.ts';
-import { clientOf } from './mysql.ts';
+import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
+import { clientOf, MYSQL_LOGIN, MYSQL_TRANSPORT } from './mysql.ts';
 import type { SqlAnswer } from './server.ts';
 
 /* Writes backups as SQL text, which the emulated servers can read again. */
@@ -45,13 +46,14 @@ function* write(self: Process, path: string | undefined, text: string): Co<void>
   else self.space.files.writeFile(self.resolve(path), text);
 }
 
-const long = { host: 'h', port: 'p', username: 'U', dbname: 'd', file: 'f', format: 'F', table: 't', schema: 'n' };
-
 /** `pg_dump` and `pg_dumpall`. */
-export const postgres: Program = function* (self) {
-  const name = self.argv[0]?.split('/').pop() ?? 'pg_dump';
-  const { values, rest } = readLine(self.argv.slice(1), long, 'hpUdfFtTnNjZE');
-  const login = loginOf(self, values, rest);
+export const postgres: Program = program(function* (self, name) {
+  const options = yield* readOptions(self, `${LOGIN_OPTIONS} f|file= F|format= c|clean`, {
+    // A dump always has INSERT statements, and no owners or privileges.
+    inert: 'inserts O|no-owner x|no-privileges|no-acl if-exists w|no-password',
+  });
+  oneOf(options.value('F') ?? 'p', ['p', 'plain'], '--format=');
+  const login = loginOf(self, options);
   const { host, port } = login;
   const asking =
     (database: string): Ask =>
@@ -73,22 +75,27 @@ export const postgres: Program = function* (self) {
       yield* self.printError(`${name}: error: ${why}\n`);
       return 1;
     }
-    text += `${isAll ? `\n\\connect ${database}\n` : ''}${tables}`;
+    text += `${isAll ? `\n\\connect ${database}\n` : ''}${options.has('c') ? tables.replace(/^CREATE TABLE (\S+)/gm, 'DROP TABLE IF EXISTS $1;\n$&') : tables}`;
   }
   yield* write(
     self,
-    values.get('f'),
+    options.value('f'),
     `${text}\n--\n-- PostgreSQL database ${isAll ? 'cluster ' : ''}dump complete\n--\n\n`,
   );
   return 0;
-};
+});
 
 /** `mysqldump` and `mariadb-dump`. */
-export const mysql: Program = function* (self) {
-  const name = self.argv[0]?.split('/').pop() ?? 'mysqldump';
-  const { values, rest, ask, refusal: why } = yield* clientOf(self);
-  const all = self.argv.some((word) => word === '--all-databases' || word === '-A');
-  const several = all || self.argv.some((word) => word === '--databases' || word === '-B');
+export const mysql: Program = program(function* (self, name) {
+  const options = yield* readOptions(self, `${MYSQL_LOGIN} A|all-databases B|databases r|result-file=`, {
+    // The server has only tables, and no locks or transactions.
+    inert: `${MYSQL_TRANSPORT} single-transaction q|quick opt l|lock-tables=? skip-lock-tables R|routines triggers E|events
+      no-tablespaces`,
+  });
+  const { ask, refusal: why } = yield* clientOf(self, options);
+  const [rest, all] = [options.operands, options.has('A')];
+  const several = all || options.has('B');
+  if (!several && rest.length > 1) throw new NotEmulated('dumping single tables');
   let databases = several ? rest : rest.slice(0, 1);
   if (all) {
     const found = yield* rowsOf((text) => ask(text, ''), 'show databases');
@@ -99,7 +106,7 @@ export const mysql: Program = function* (self) {
     yield* self.printError(`Usage: ${name} [OPTIONS] database [tables]\n`);
     return 1;
   }
-  let text = `-- MySQL dump 10.13\n--\n-- Host: ${values.get('h') ?? 'localhost'}\n-- ------------------------------------------------------\n`;
+  let text = `-- MySQL dump 10.13\n--\n-- Host: ${options.value('h') ?? 'localhost'}\n-- ------------------------------------------------------\n`;
   for (const database of databases.length > 0 ? databases : ['']) {
     const { text: tables, failed } = yield* tablesOf((statement) => ask(statement, database));
     if (failed !== undefined) {
@@ -111,6 +118,6 @@ export const mysql: Program = function* (self) {
     }
     text += `${several ? `\nCREATE DATABASE IF NOT EXISTS ${database};\nUSE ${database};\n` : ''}${tables}`;
   }
-  yield* write(self, values.get('r'), `${text}\n-- Dump completed\n`);
+  yield* write(self, options.value('r'), `${text}\n-- Dump completed\n`);
   return 0;
-};
+});

@@ -1,4 +1,5 @@
 import type { NetError, Process } from '../../host/index.ts';
+import type { Declared, Options } from '../../programs/shared/options.ts';
 
 /* Finds the server and the login for PostgreSQL's clients. */
 
@@ -38,13 +39,18 @@ function addressIn(text: string): Readonly<Record<string, string | undefined>> {
   );
 }
 
+export const LOGIN_OPTIONS = 'h|host= p|port= U|username= d|dbname=';
+
 /** Reads the flags h, p, U and d, the two operands, and the variables that all clients know. */
-export function loginOf(self: Process, values: ReadonlyMap<string, string>, rest: readonly string[] = []): Login {
+export function loginOf(
+  self: Process,
+  { value, operands: rest }: Pick<Options<Declared<typeof LOGIN_OPTIONS>>, 'value' | 'operands'>,
+): Login {
   const { env } = self;
-  const said = addressIn(values.get('d') ?? rest[0] ?? '');
-  const host = values.get('h') ?? (said['host'] || env.get('PGHOST'));
-  const port = Number(values.get('p') ?? (said['port'] || (env.get('PGPORT') ?? 5432)));
-  const user = values.get('U') ?? rest[1] ?? (said['user'] || (env.get('PGUSER') ?? self.user.name));
+  const said = addressIn(value('d') ?? rest[0] ?? '');
+  const host = value('h') ?? (said['host'] || env.get('PGHOST'));
+  const port = Number(value('p') ?? (said['port'] || (env.get('PGPORT') ?? 5432)));
+  const user = value('U') ?? rest[1] ?? (said['user'] || (env.get('PGUSER') ?? self.user.name));
   const database = said['dbname'] || (env.get('PGDATABASE') ?? user);
   const who = { host, port, user, database };
   return { ...who, password: said['password'] ?? passwordOf(self, who) };

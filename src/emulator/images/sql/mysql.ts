@@ -1,21 +1,14 @@
 import type { Process, Program } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows, readLine } from './client.ts';
+import { program, readOptions, type Declared, type Options } from '../../programs/shared/options.ts';
+import { second, type Co } from '../../sim/index.ts';
+import { askSql, cellText, converse, isRows } from './client.ts';
 import type { Result, SqlError } from './engine.ts';
 
 const socket = '/var/run/mysqld/mysqld.sock';
-const long = {
-  host: 'h',
-  port: 'P',
-  user: 'u',
-  password: 'p',
-  execute: 'e',
-  database: 'D',
-  silent: 's',
-  batch: 'B',
-  'skip-column-names': 'N',
-  socket: 'S',
-};
+export const MYSQL_LOGIN = 'h|host= P|port= u|user= p|password=?';
+
+/** There is one way to reach a server, without TLS and in UTF-8, and no option file is read. */
+export const MYSQL_TRANSPORT = 'S|socket= protocol= skip-ssl ssl-mode= default-character-set= no-defaults';
 
 /** Formats rows as a framed table on a terminal, and with tabs elsewhere. @param named whether the columns' names come first */
 function table(result: Result, human: boolean, named: boolean): string {
@@ -65,30 +58,25 @@ const insecure = (self: Process): string =>
   `${self.argv[0]?.split('/').at(-1) ?? 'mysql'}: [Warning] Using a password on the command line interface can be insecure.\n`;
 
 /** Login and server, from the flags that `mysql` and `mysqladmin` share. */
-export function* clientOf(self: Process): Co<{
-  values: ReadonlyMap<string, string>;
-  rest: readonly string[];
-  ask: (text: string, database: string) => ReturnType<typeof askSql>;
-  refusal: (fault: string) => string;
-}> {
-  const { values, rest } = readLine(self.argv.slice(1), long, 'hPueDS', 'p');
-  const host = values.get('h') ?? self.env.get('MYSQL_HOST');
-  const port = Number(values.get('P') ?? 3306);
-  const user = values.get('u') ?? self.user.name;
-  let password = values.get('p') ?? self.env.get('MYSQL_PWD') ?? '';
+export function* clientOf(
+  self: Process,
+  options: Pick<Options<Declared<typeof MYSQL_LOGIN>>, 'value'>,
+): Co<{ ask: (text: string, database: string) => ReturnType<typeof askSql>; refusal: (fault: string) => string }> {
+  const host = options.value('h') ?? self.env.get('MYSQL_HOST');
+  const port = Number(options.value('P') ?? 3306);
+  const user = options.value('u') ?? self.user.name;
+  let password = options.value('p') ?? self.env.get('MYSQL_PWD') ?? '';
   // `--password=` without a value is an empty password.
-  if (values.get('p') === '' && self.stdin.terminal && !self.argv.includes('--password=')) {
+  if (options.value('p') === '' && self.stdin.terminal && !self.argv.includes('--password=')) {
     const { terminal } = self.stdin;
     yield* self.print('Enter password: ');
     terminal.echo = false;
     password = (yield* self.stdin.read()).replace(/\n$/, '');
     terminal.echo = true;
     yield* self.print('\n');
-  } else if (values.get('p')) yield* self.printError(insecure(self));
+  } else if (options.value('p')) yield* self.printError(insecure(self));
   const from = host === undefined || host === 'localhost' ? 'localhost' : (host ?? '');
   return {
-    values,
-    rest,
     ask: (text, database) => askSql(self, host ?? '127.0.0.1', port, { user, password, database, text }),
     refusal: (fault) =>
       fault === 'password'
@@ -109,14 +97,19 @@ function release({ env }: Process): string {
 }
 
 /** `mysql`: runs `-e` or standard input, or reads from a prompt. */
-export const mysql: Program = function* (self) {
-  if (self.argv.some((word) => word === '--version' || word === '-V')) {
+export const mysql: Program = program(function* (self) {
+  const options = yield* readOptions(
+    self,
+    `${MYSQL_LOGIN} e|execute= D|database= s|silent B|batch t|table N|skip-column-names V|version`,
+    { inert: MYSQL_TRANSPORT },
+  );
+  if (options.has('V')) {
     yield* self.print(release(self));
     return 0;
   }
-  const { values, rest, ask, refusal } = yield* clientOf(self);
-  let database = values.get('D') ?? rest[0] ?? '';
-  const human = self.stdout.terminal !== undefined && !values.has('B') && !values.has('s');
+  const { ask, refusal } = yield* clientOf(self, options);
+  let database = options.value('D') ?? options.operands[0] ?? '';
+  const human = self.stdout.terminal !== undefined && !options.has('B') && !options.has('s');
   function* run(text: string): Co<boolean> {
     const answer = yield* ask(text, database);
     if (typeof answer === 'string' || 'refused' in answer) {
@@ -126,11 +119,13 @@ export const mysql: Program = function* (self) {
       );
       return false;
     }
-    yield* self.print(answer.results.map((result) => table(result, human, !values.has('N'))).join(''));
+    yield* self.print(
+      answer.results.map((result) => table(result, human || options.has('t'), !options.has('N'))).join(''),
+    );
     if (answer.error) yield* self.printError(`${errorText(answer.error, database)}\n`);
     return !answer.error;
   }
-  const command = values.get('e');
+  const command = options.has('e') ? options.values('e').join(';\n') : undefined;
   if (command !== undefined) return (yield* run(command)) ? 0 : 1;
   if (!(yield* run(''))) return 1;
   if (human) yield* self.print('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n');
@@ -145,22 +140,33 @@ export const mysql: Program = function* (self) {
   });
   if (human) yield* self.print('Bye\n');
   return 0;
-};
+});
 
 /** `mysqladmin`: `ping`, which needs no login, `status`, and changes of passwords and databases. */
-export const admin: Program = function* (self) {
-  const { values, rest, ask, refusal } = yield* clientOf(self);
+export const admin: Program = program(function* (self) {
+  // It never asks before it drops a database.
+  const options = yield* readOptions(self, `${MYSQL_LOGIN} s|silent w|wait=?`, { inert: `${MYSQL_TRANSPORT} f|force` });
+  const { ask, refusal } = yield* clientOf(self, options);
   const name = self.argv[0]?.split('/').pop() ?? 'mysqladmin';
-  const [command = '', value = ''] = rest;
+  const [command = '', value = ''] = options.operands;
   const quoted = `'${value.replaceAll("'", "''")}'`;
   const statement = {
     password: `SET PASSWORD = ${quoted}`,
     create: `CREATE DATABASE ${value}`,
     drop: `DROP DATABASE ${value}`,
   }[command];
-  const answer = yield* ask(statement ?? '', '');
+  let answer = yield* ask(statement ?? '', '');
+  for (
+    let left = options.has('w') ? Number(options.value('w') || Infinity) : 0;
+    left > 0 && typeof answer === 'string';
+    left--
+  ) {
+    yield* self.sleep(5 * second);
+    answer = yield* ask(statement ?? '', '');
+  }
   if (typeof answer === 'string') {
-    const host = values.get('h') ?? 'localhost';
+    if (options.has('s')) return 1;
+    const host = options.value('h') ?? 'localhost';
     yield* self.printError(
       `${name}: connect to server at '${host}' failed\nerror: '${refusal(answer).replace(/^\d+ \(\w+\): /, '')}'\n${host === 'localhost' ? `Check that ${name === 'mariadb-admin' ? 'mariadbd' : 'mysqld'} is running and that the socket: '${socket}' exists!\n` : ''}`,
     );
@@ -195,7 +201,7 @@ export const admin: Program = function* (self) {
       'Warning: Since password will be sent to server in plain text, use ssl connection to ensure password safety.\n',
     );
   return 0;
-};
+});
 
 /** MariaDB's `healthcheck.sh`: whether the server accepts connections and its storage is ready. */
 export const healthCheck: Program = function* (self) {

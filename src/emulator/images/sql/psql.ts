@@ -1,8 +1,9 @@
-import type { Process, Program } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows, readLine } from './client.ts';
+import type { Program } from '../../host/index.ts';
+import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
+import { second, within, type Co } from '../../sim/index.ts';
+import { askSql, cellText, converse, isRows } from './client.ts';
 import type { Cell, Result, SqlError } from './engine.ts';
-import { loginOf, refusal, unreachable } from './login.ts';
+import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 
 const socket = '/var/run/postgresql';
 
@@ -93,32 +94,28 @@ function titled([found]: readonly Result[], [, , title, columns, row]: (typeof s
   return `${' '.repeat(Math.max(0, Math.floor((width - title.length) / 2)))}${title}\n${text}`;
 }
 
-const long = {
-  host: 'h',
-  port: 'p',
-  username: 'U',
-  dbname: 'd',
-  command: 'c',
-  list: 'l',
-  file: 'f',
-  set: 'v',
-  variable: 'v',
-  'tuples-only': 't',
-  'no-align': 'A',
-  'field-separator': 'F',
-};
-
 /** `psql`: runs `-c`, `-f` or standard input, or reads from a prompt. */
-export const psql: Program = function* (self) {
-  if (/^(-V|--version)$/.test(self.argv[1] ?? '')) {
+export const psql: Program = program(function* (self) {
+  const options = yield* readOptions(
+    self,
+    `${LOGIN_OPTIONS} c|command= f|file= l|list t|tuples-only A|no-align F|field-separator= q|quiet v|set|variable=
+    V|version`,
+    {
+      // It never asks for a password, and reads no .psqlrc.
+      inert: 'w|no-password X|no-psqlrc',
+    },
+  );
+  const stopsOnError = options.values('v').some((setting) => /^ON_ERROR_STOP=(1|on|true)$/.test(setting));
+  for (const setting of options.values('v')) oneOf(setting.split('=')[0]!, ['ON_ERROR_STOP'], 'the variable ');
+  if (options.has('V')) {
     const version = self.env.get('PG_VERSION') ?? '';
     const packaged = version.includes('-') ? ` (Debian ${version})` : '';
     yield* self.print(`psql (PostgreSQL) ${version.replace(/-.*/, '')}${packaged}\n`);
     return 0;
   }
-  const { values, rest } = readLine(self.argv.slice(1), long, 'hpUdcfvFPRTL');
-  const layout = { bare: values.has('t'), loose: values.has('A'), mark: values.get('F') ?? '|' };
-  const login = loginOf(self, values, rest);
+
+  const layout = { bare: options.has('t'), loose: options.has('A'), mark: options.value('F') ?? '|' };
+  const login = loginOf(self, options);
   const { host, port, user } = login;
   let { database } = login;
 
@@ -140,37 +137,41 @@ export const psql: Program = function* (self) {
     yield* self.print(
       own
         ? titled(answer.results, own)
-        : answer.results.map((result) => (values.has('q') && !isRows(result) ? '' : table(result, layout))).join(''),
+        : answer.results.map((result) => (options.has('q') && !isRows(result) ? '' : table(result, layout))).join(''),
     );
     if (answer.error) yield* self.printError(`ERROR:  ${errorText(answer.error)}\n`);
     return !answer.error;
   }
 
-  const file = values.get('f');
+  const file = options.value('f');
   const text = file === undefined ? undefined : yield* self.readAll(yield* self.open(file, 'r'));
-  const command = values.has('l') ? '\\l' : (values.get('c') ?? text);
+  const command = options.has('l') ? '\\l' : options.has('c') ? options.values('c').join(';\n') : text;
   if (command !== undefined) return (yield* run(command)) ? 0 : 1;
   if (!(yield* run(''))) return 2;
   if (self.stdin.terminal) yield* self.print('psql\nType "help" for help.\n\n');
+  let status = 0;
   yield* converse(self, [`${database}=# `, `${database}-# `], function* (text) {
     if (/^(\\q|exit|quit)/i.test(text)) return false;
     const [, next] = /^\\c\s+(\w+)/.exec(text) ?? [];
     if (next !== undefined) {
       database = next;
       yield* self.print(`You are now connected to database "${next}" as user "${user}".\n`);
-    } else yield* run(text);
-    return true;
+    } else if (!(yield* run(text)) && stopsOnError && !self.stdin.terminal) status = 3;
+    return status === 0;
   });
-  return 0;
-};
+  return status;
+});
 
 /** `pg_isready`: whether the server accepts connections. It needs no login. */
-export const ready: Program = function* (self: Process) {
-  const { values } = readLine(self.argv.slice(1), { host: 'h', port: 'p', username: 'U', dbname: 'd' }, 'hpUdt');
-  const { host, port } = loginOf(self, values);
+export const ready: Program = program(function* (self) {
+  const options = yield* readOptions(self, `${LOGIN_OPTIONS} q|quiet t|timeout=`, { status: 3 });
+  const { host, port } = loginOf(self, options);
   const request = { user: '', password: '', database: '', text: '' };
-  const answer = yield* askSql(self, host ?? '127.0.0.1', port, request);
+  const asking = askSql(self, host ?? '127.0.0.1', port, request);
+  const limit = Number(options.value('t')) * second;
+  const answer = yield* limit > 0 ? within(self.clock, asking, limit, () => 'timed out') : asking;
   const up = typeof answer !== 'string';
-  yield* self.print(`${host ?? socket}:${port} - ${up ? 'accepting connections' : 'no response'}\n`);
+  if (!options.has('q'))
+    yield* self.print(`${host ?? socket}:${port} - ${up ? 'accepting connections' : 'no response'}\n`);
   return up ? 0 : 2;
-};
+});

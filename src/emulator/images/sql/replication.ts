@@ -1,8 +1,8 @@
 import { NetError, type FileSystem, type HttpRequest, type Process, type Program } from '../../host/index.ts';
+import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { readLine } from './client.ts';
 import type { Databases } from './engine.ts';
-import { loginOf, refusal, unreachable } from './login.ts';
+import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 
 /*
  * Standbys of PostgreSQL: `pg_basebackup` copies the primary's files, and the server that starts on them follows it. A
@@ -153,43 +153,34 @@ export function* follow(self: Process, data: string, primary: Primary): Co<strin
   return undefined;
 }
 
-const long = {
-  host: 'h',
-  port: 'p',
-  username: 'U',
-  pgdata: 'D',
-  'write-recovery-conf': 'R',
-  progress: 'P',
-  verbose: 'v',
-  format: 'F',
-  'wal-method': 'X',
-  slot: 'S',
-  'create-slot': 'C',
-  checkpoint: 'c',
-  'no-password': 'w',
-  password: 'W',
-};
-
 /** `pg_basebackup`: copies the files of a running server into an empty folder. */
-export const basebackup: Program = function* (self) {
-  const { values } = readLine(self.argv.slice(1), long, 'hpUDFXSclTZr');
+export const basebackup: Program = program(function* (self) {
+  const options = yield* readOptions(
+    self,
+    `${LOGIN_OPTIONS} D|pgdata= R|write-recovery-conf P|progress F|format= v|verbose`,
+    {
+      // There is no write-ahead log to keep or wait for, and the password always comes from the environment or a file.
+      inert: 'X|wal-method= S|slot= C|create-slot c|checkpoint= l|label= w|no-password W|password',
+    },
+  );
+  oneOf(options.value('F') ?? 'p', ['p', 'plain'], '--format=');
   const { files } = self.space;
   const fail = function* (why: string): Co<number> {
     yield* self.printError(`pg_basebackup: error: ${why}\n`);
     return 1;
   };
-  const data = values.get('D');
+  const data = options.value('D');
   if (data === undefined) return yield* fail('no target directory specified');
   if (files.exists(data) && files.list(data).length > 0)
     return yield* fail(`directory "${data}" exists but is not empty`);
-  const login = loginOf(self, values);
+  const login = loginOf(self, options);
   const { host = '127.0.0.1', port, user, password } = login;
   const answer = yield* askPrimary(self, { host, port, user, password });
   if (typeof answer === 'string') return yield* fail(unreachable(login.host, port, answer));
   if ('refused' in answer) return yield* fail(refusal(login, answer.refused));
   yield* self.sleep(second);
   store(files, data, answer);
-  if (values.has('R')) {
+  if (options.has('R')) {
     const said = `user=${user} password=${password} host=${host} port=${port} sslmode=prefer`;
     const isOld = Number(answer.version) < 12;
     files.writeFile(
@@ -198,6 +189,7 @@ export const basebackup: Program = function* (self) {
     );
     if (!isOld) files.writeFile(`${data}/standby.signal`, '');
   }
-  if (values.has('P')) yield* self.printError('23198/23198 kB (100%), 1/1 tablespace\n');
+  if (options.has('P')) yield* self.printError('23198/23198 kB (100%), 1/1 tablespace\n');
+  if (options.has('v')) yield* self.printError('pg_basebackup: base backup completed\n');
   return 0;
-};
+});

@@ -8,9 +8,12 @@ export const main = program(function* (self) {
     options.operands[0] === undefined || options.last('p', 't', 'tmpdir')
       ? `${options.value('p') || options.value('tmpdir') || self.env.get('TMPDIR') || '/tmp'}/`
       : '';
+  // With fewer than seven digits, base36 has no random bits.
   const path =
     base +
-    template.replace(/X{3,}(?=[^X/]*$)/, (xs) => self.chance.base36('mktemp', self.space.id, xs.length)) +
+    template.replace(/X{3,}(?=[^X/]*$)/, (xs) =>
+      self.chance.base36('mktemp', self.space.id, Math.max(7, xs.length)).slice(-xs.length),
+    ) +
     (options.value('suffix') ?? '');
   const full = self.resolve(path);
   if (!options.has('u')) {

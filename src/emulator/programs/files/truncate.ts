@@ -1,4 +1,5 @@
 import { byteCount } from '../shared/byte-count.ts';
+import { missingOperand } from '../shared/operands.ts';
 import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 
 /** The largest file that `truncate` may create, in bytes. */
@@ -14,6 +15,7 @@ export const main = program(function* (self) {
   const size = byteCount(wanted);
   if (size === undefined) throw new Failure(`Invalid number: ‘${wanted}’`);
   if (size > LARGEST) throw new Failure('files of more than 64 MiB are not emulated by Swarmbox');
+  if (options.operands.length === 0) throw missingOperand('truncate', 'missing file operand');
   const files = self.disk;
   for (const name of options.operands) {
     const path = self.resolve(name);

@@ -1,11 +1,10 @@
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { hunksOf } from '../shared/hunks.ts';
 import { Failure, NotEmulated, readOptions } from '../shared/options.ts';
 import { dateOf, knownPaths, replacing, type Call } from './arguments.ts';
-import { overwritten } from './checkout.ts';
 import { shortStat } from './diff.ts';
 import { dateText } from './format.ts';
+import { applyChange } from './merge.ts';
 import { changed, fatal, Repository, subjectOf } from './repository.ts';
 import { status } from './status.ts';
 
@@ -114,33 +113,6 @@ export function* commit(self: Process, call: Call): Co<number> {
   return 0;
 }
 
-/** Applies the change from `base` to `theirs` to our version of a file. Undefined stands for no file. */
-function merged(
-  path: string,
-  base: string | undefined,
-  ours: string | undefined,
-  theirs: string | undefined,
-): string | undefined {
-  if (ours === base || ours === theirs) return theirs;
-  const conflict = new NotEmulated(
-    `resolving the conflict in ${path}`,
-    'Edit the file, or use git checkout REVISION -- FILE.',
-  );
-  if (base === undefined || ours === undefined || theirs === undefined) throw conflict;
-  const lines = base.split('\n');
-  const edits = [ours, theirs]
-    .map((text) => text.split('\n'))
-    .flatMap((side) => hunksOf(lines, side).map(({ a: [from, to], b }) => ({ from, to, text: side.slice(...b) })))
-    .sort((x, y) => y.from - x.from);
-  for (const [i, edit] of edits.entries()) {
-    const later = edits[i - 1];
-    if (JSON.stringify(edit) === JSON.stringify(later)) continue;
-    if (later && edit.to >= later.from) throw conflict;
-    lines.splice(edit.from, edit.to - edit.from, ...edit.text);
-  }
-  return lines.join('\n');
-}
-
 /** `git revert`: undoes commits with new ones. */
 export function* revert(self: Process, call: Call): Co<number> {
   // No editor opens, so the message is always git's own.
@@ -150,24 +122,20 @@ export function* revert(self: Process, call: Call): Co<number> {
   if (options.operands.some((word) => word.includes('..')))
     throw new NotEmulated('reverting a range', 'Name each commit.');
   for (const id of options.operands.map((word) => repository.find(word) ?? fatal(`bad revision '${word}'`))) {
-    const { index, work, head } = repository;
+    const { index, head } = repository;
     const undone = repository.read(id);
-    const before = repository.read(undone.parent).files;
-    const paths = changed(before, undone.files);
+
     if (!options.has('n') && changed(repository.read(head).files, index).length > 0)
       throw new Failure(
         'error: your local changes would be overwritten by revert.\nhint: commit your changes or stash them to proceed.\nfatal: revert failed',
         128,
       );
-    const edited = paths.filter((path) => work[path] !== index[path]);
-    if (edited.length > 0) throw new Failure(`${overwritten(edited, 'merge', 'merge')}\nfatal: revert failed`, 128);
-    const results: Record<string, string> = {};
-    for (const path of paths) {
-      const text = merged(path, undone.files[path], index[path], before[path]);
-      if (text !== undefined) results[path] = text;
-      if (text !== before[path]) yield* self.print(`Auto-merging ${path}\n`);
-    }
-    repository.checkOut(index, replacing(index, paths, results));
+    yield* applyChange(
+      self,
+      undone.files,
+      repository.read(undone.parent).files,
+      new Failure('fatal: revert failed', 128),
+    );
     if (options.has('n')) continue;
     if (changed(index, repository.index).length === 0) {
       yield* status(self, { args: [] });

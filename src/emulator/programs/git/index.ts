@@ -2,14 +2,16 @@ import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { Exit, Failure, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 import { isDirectory } from '../shared/paths.ts';
-import { commitOf, within, type Call } from './arguments.ts';
+import { commitOf, pathIn, within, type Call } from './arguments.ts';
 import { blame } from './blame.ts';
 import { checkout, reset, restore, switchBranch } from './checkout.ts';
 import { commit, config, revert } from './commit.ts';
 import { diff } from './diff.ts';
+import { isIgnored } from './ignore.ts';
 import { log, reflog, show } from './log.ts';
-import { clone, pull } from './remote.ts';
+import { clone, pull, push } from './remote.ts';
 import { fatal, Repository } from './repository.ts';
+import { stash } from './stash.ts';
 import { status } from './status.ts';
 
 /* The git commands for cloning a repository, committing changes, and reading or undoing its history. */
@@ -30,23 +32,28 @@ function* init(self: Process, call: Call): Co<number> {
 }
 
 function* add(self: Process, call: Call): Co<number> {
-  const { operands, has } = yield* readOptions(self, 'A|all u|update', {
-    ...call,
-    // No file is ignored.
-    inert: 'f|force',
-  });
+  const { operands, has } = yield* readOptions(self, 'A|all u|update f|force', call);
   const repository = Repository.of(self);
   const { index, work, root } = repository;
+  let ignored = '';
   const next = new Map(Object.entries(index));
   for (const operand of operands.length > 0 ? operands : has('A') || has('u') ? [root] : []) {
     const names = Object.keys(within(self, has('u') ? index : { ...index, ...work }, [operand]));
     if (names.length === 0 && !self.space.files.exists(self.resolve(operand)))
       fatal(`pathspec '${operand}' did not match any files`);
-    for (const name of names)
+    const isSkipped = (name: string): boolean => !has('f') && !(name in index) && isIgnored(work, name);
+    const named = pathIn(self, operand);
+    if (named !== '' && names.every(isSkipped) && isSkipped(isDirectory(self, operand) ? `${named}/` : named))
+      ignored += `${named}\n`;
+    for (const name of names.filter((each) => !isSkipped(each)))
       if (work[name] === undefined) next.delete(name);
       else next.set(name, work[name]);
   }
   repository.index = Object.fromEntries(next);
+  if (ignored !== '')
+    throw new Failure(
+      `The following paths are ignored by one of your .gitignore files:\n${ignored}hint: Use -f if you really want to add them.`,
+    );
   return 0;
 }
 
@@ -108,6 +115,7 @@ const commands: Readonly<Record<string, Command>> = {
   init,
   log,
   pull,
+  push,
   reflog,
   remote,
   reset,
@@ -115,6 +123,7 @@ const commands: Readonly<Record<string, Command>> = {
   'rev-parse': revParse,
   revert,
   show,
+  stash,
   status,
   switch: switchBranch,
 };

@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { parseUrl, sendRequest } from '../http/client.ts';
-import { Failure, readOptions } from '../shared/options.ts';
+import { Failure, NotEmulated, readOptions } from '../shared/options.ts';
 import type { Call } from './arguments.ts';
 import { fatal, Repository, type Commit } from './repository.ts';
 
@@ -103,4 +103,15 @@ export function* pull(self: Process, call: Call): Co<number> {
   keep(repository, yield* fetch(self, url));
   if (call.command === 'git pull' && !options.has('q')) yield* self.print('Already up to date.\n');
   return 0;
+}
+
+/** `git push`, which can only fail: the lab's servers are read-only. */
+export function* push(self: Process, call: Call): Co<number> {
+  if (Repository.of(self).get('config')?.includes('[remote ')) throw new NotEmulated('pushing to a server');
+  const [remote] = (yield* readOptions(self, '', { ...call, inert: 'u|set-upstream f|force' })).operands;
+  return fatal(
+    remote === undefined
+      ? 'No configured push destination.\nEither specify the URL from the command-line or configure a remote repository using\n\n    git remote add <name> <url>\n\nand then push using the remote name\n\n    git push <name>\n'
+      : `'${remote}' does not appear to be a git repository\nfatal: Could not read from remote repository.\n\nPlease make sure you have the correct access rights\nand the repository exists.`,
+  );
 }

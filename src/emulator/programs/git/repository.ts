@@ -92,6 +92,15 @@ export class Repository {
       .reverse();
   }
 
+  /** The commits that `git stash` has made, newest first. */
+  get stashes(): string[] {
+    return this.get('stashes')?.match(/\w+/g) ?? [];
+  }
+
+  set stashes(ids: readonly string[]) {
+    this.set('stashes', ids.join('\n'));
+  }
+
   /** A commit and its ancestors, newest first. */
   ancestry(start: string | undefined): string[] {
     const ids = new Set<string>();
@@ -108,6 +117,7 @@ export class Repository {
         : ['heads', 'tags', 'remotes', 'remotes/origin'].map((kind) => this.get(`refs/${kind}/${name}`)).find(Boolean);
     const [, moves] = /^(?:HEAD)?@\{(\d+)\}$/.exec(name) ?? [];
     if (moves !== undefined) id = this.reflog[Number(moves)]?.id;
+    else if (/^stash(@\{\d+\})?$/.test(name)) id = this.stashes[Number(name.replace(/\D/g, ''))];
     else if (/@\{|\^|^ORIG_HEAD$|\.\.\./.test(name)) throw new NotEmulated(`the revision ${word}`);
     if (!id && /^[0-9a-f]{4,40}$/.test(name)) id = this.names('objects').find((known) => known.startsWith(name));
     const steps = [...marks.matchAll(/~(\d*)|\^/g)].reduce((sum, [, n]) => sum + Number(n || 1), 0);

@@ -3,6 +3,7 @@ import type { Co } from '../../sim/index.ts';
 import { readOptions } from '../shared/options.ts';
 import { within, type Call } from './arguments.ts';
 import { statusLetter } from './diff.ts';
+import { isIgnored } from './ignore.ts';
 import { changed, Repository, type Tree } from './repository.ts';
 
 /** How a path has changed, in the words of `git status`. */
@@ -18,8 +19,9 @@ export function* status(self: Process, call: Call): Co<number> {
     (tree) => within(self, tree, options.operands),
   );
   const staged = changed(last, index);
-  const unknown = Object.keys(work).filter((path) => index[path] === undefined);
-  const touched = changed(index, work).filter((path) => !unknown.includes(path));
+  const everything = repository.work;
+  const unknown = Object.keys(work).filter((path) => !(path in index) && !isIgnored(everything, path));
+  const touched = changed(index, work).filter((path) => path in index);
   if (options.has('s')) {
     if (options.has('b')) yield* self.print(`## ${branch ?? 'HEAD (no branch)'}\n`);
     for (const path of [...new Set([...staged, ...touched])].sort())

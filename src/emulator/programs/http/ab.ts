@@ -1,7 +1,7 @@
 import { millisecond, second, type Co } from '../../sim/index.ts';
-import { parseUrl, type Address } from './client.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { headersIn, parseUrl, type Address } from './client.ts';
 import { mean, percentile, sendAll, type Result } from './load.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 
 const TITLE = `This is ApacheBench, Version 2.3 <$Revision: 1903618 $>
 Copyright 1996 Adam Twiss, Zeus Technology Ltd, http://www.zeustech.net/
@@ -76,7 +76,7 @@ function report(address: Address, shots: readonly Result[], took: number, togeth
 
 /** ApacheBench 2.3: sends many requests and measures the answers. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'n:c:t:s:kH:m:p:T:qrldiv:');
+  const options = yield* readOptions(self, 'n= c= t= H= m= p= T= q r i');
   const [url = ''] = options.operands;
   const address = parseUrl(url);
   if (!address || !/^(?:\w+:\/\/)?[^/]+\//.test(url))
@@ -93,6 +93,7 @@ export const main = program(function* (self) {
     'user-agent': 'ApacheBench/2.3',
     accept: '*/*',
     ...(options.has('T') ? { 'content-type': options.value('T') ?? '' } : {}),
+    ...headersIn(options.values('H')),
   };
   const posted = options.value('p');
   const body = posted === undefined ? {} : { body: self.space.files.readFile(self.resolve(posted)) };
@@ -104,7 +105,7 @@ export const main = program(function* (self) {
       address,
       requests,
       together,
-      method: options.value('m') ?? (posted === undefined ? 'GET' : 'POST'),
+      method: options.value('m') ?? (posted === undefined ? (options.has('i') ? 'HEAD' : 'GET') : 'POST'),
       headers,
       ...body,
       ...(limit === undefined ? {} : { until: begun + Number(limit) * second }),

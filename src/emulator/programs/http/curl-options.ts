@@ -1,21 +1,21 @@
 /* The command line of curl 7.88.1. An option is written as `s,silent`: its letter, if it has one, and its long name. */
 
 const switches = `s,silent S,show-error I,head i,include f,fail fail-with-body L,location v,verbose k,insecure G,get
-  O,remote-name no-progress-meter V,version h,help`;
+  O,remote-name no-progress-meter retry-connrefused retry-all-errors V,version h,help`;
 const withValue = `o,output X,request d,data data-ascii data-binary data-raw data-urlencode json H,header w,write-out
-  m,max-time connect-timeout A,user-agent unix-socket u,user cacert resolve url`;
+  m,max-time connect-timeout A,user-agent unix-socket u,user cacert resolve url retry retry-delay retry-max-time D,dump-header`;
 
 /** These are accepted, but change nothing in a lab. */
-const switchesWithoutEffect = '4,ipv4 compressed retry-connrefused retry-all-errors g,globoff 0,http1.0 http1.1 http2';
-const withValueWithoutEffect = 'noproxy retry retry-delay retry-max-time';
+const switchesWithoutEffect = '4,ipv4 compressed g,globoff http1.1 http2';
+const withValueWithoutEffect = 'noproxy';
 
 const notEmulated = `abstract-unix-socket alt-svc anyauth a,append aws-sigv4 basic capath E,cert cert-status cert-type ciphers
   compressed-ssh K,config connect-to C,continue-at b,cookie c,cookie-jar create-dirs create-file-mode crlf crlfile
   curves delegation digest q,disable disable-eprt disable-epsv disallow-username-in-url dns-interface dns-ipv4-addr
-  dns-ipv6-addr dns-servers doh-cert-status doh-insecure doh-url D,dump-header egd-file engine etag-compare
+  dns-ipv6-addr dns-servers doh-cert-status doh-insecure doh-url egd-file engine etag-compare
   etag-save expect100-timeout fail-early false-start F,form form-escape form-string ftp-account
   ftp-alternative-to-user ftp-create-dirs ftp-method ftp-pasv P,ftp-port ftp-pret ftp-skip-pasv-ip ftp-ssl-ccc
-  ftp-ssl-ccc-mode ftp-ssl-control happy-eyeballs-timeout-ms haproxy-protocol hostpubmd5 hostpubsha256 hsts http0.9
+  ftp-ssl-ccc-mode ftp-ssl-control happy-eyeballs-timeout-ms haproxy-protocol hostpubmd5 hostpubsha256 hsts http0.9 0,http1.0
   http2-prior-knowledge http3 http3-only ignore-content-length interface 6,ipv6 j,junk-session-cookies
   keepalive-time key key-type krb libcurl limit-rate l,list-only local-port location-trusted login-options mail-auth
   mail-from mail-rcpt mail-rcpt-allowfails M,manual max-filesize max-redirs metalink negotiate n,netrc netrc-file
@@ -32,7 +32,8 @@ const notEmulated = `abstract-unix-socket alt-svc anyauth a,append aws-sigv4 bas
   ssl-revoke-best-effort 2,sslv2 3,sslv3 stderr styled-output suppress-connect-headers tcp-fastopen tcp-nodelay
   t,telnet-option tftp-blksize tftp-no-options z,time-cond tls-max tls13-ciphers tlsauthtype tlspassword tlsuser
   1,tlsv1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 tr-encoding trace trace-ascii trace-time T,upload-file url-query
-  B,use-ascii xattr`;
+  B,use-ascii xattr
+  eprt epsv ftp-ssl ftp-ssl-reqd`;
 
 interface Option {
   readonly letter: string | undefined;
@@ -126,7 +127,10 @@ export class CurlOptions {
     if (kind === 'not emulated') throw new UsageError(`curl: option --${name} is not emulated by Swarmbox\n`);
     const value = kind === 'value' ? rest.shift() : '';
     if (value === undefined) throw misused(word, 'requires parameter');
-    if (['max-time', 'connect-timeout'].includes(name) && !/^(\d+\.?\d*|\.\d+)$/.test(value))
+    if (
+      ['max-time', 'connect-timeout', 'retry', 'retry-delay', 'retry-max-time'].includes(name) &&
+      !/^(\d+\.?\d*|\.\d+)$/.test(value)
+    )
       throw misused(word, 'expected a proper numerical parameter');
     this.#given.push([name, value]);
   }

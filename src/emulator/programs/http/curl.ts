@@ -4,8 +4,8 @@ import { second, type Co } from '../../sim/index.ts';
 import { encodeUtf8 } from '../../sim/utf8.ts';
 import { encodeBase64 } from '../../text/base64.ts';
 import { headOf } from '../../text/http.ts';
-import { parseUrl, withTimeout, type Address, type Fault } from './client.ts';
-import { program } from '../shared/options.ts';
+import { oneOf, program } from '../shared/options.ts';
+import { headersIn, parseUrl, withTimeout, type Address, type Fault } from './client.ts';
 import { dataOf } from './curl-data.ts';
 import { ask } from './curl-exchange.ts';
 import { CurlOptions, emulatedOptions, HELP_HINT, UsageError } from './curl-options.ts';
@@ -40,10 +40,7 @@ function requestOf(
   else if (hasData) headers['content-type'] = 'application/x-www-form-urlencoded';
   const user = options.value('user');
   if (user !== undefined) headers['authorization'] = `Basic ${encodeBase64(encodeUtf8(user))}`;
-  for (const line of options.values('header')) {
-    const at = line.indexOf(':');
-    if (at > 0) headers[line.slice(0, at).toLowerCase()] = line.slice(at + 1).trim();
-  }
+  Object.assign(headers, headersIn(options.values('header')));
   const method = options.value('request') ?? (options.has('head') ? 'HEAD' : hasData ? 'POST' : 'GET');
   return { method, headers, ...(hasData ? { body } : {}) };
 }
@@ -67,7 +64,42 @@ function addressFor(address: Address, resolve: readonly string[]): Address {
 const METER =
   '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n                                 Dload  Upload   Total   Spent    Left  Speed\n';
 
-function* fetchOne(self: Process, url: string, options: CurlOptions, body: string | undefined): Co<number> {
+/** Repeats a transfer after the errors that curl(1) calls transient, as often as `--retry` allows. */
+function* fetchWithRetries(self: Process, url: string, options: CurlOptions, body: string | undefined): Co<number> {
+  const deadline = self.clock.now + (Number(options.value('retry-max-time')) || Infinity) * second;
+  for (let left = Number(options.value('retry') ?? 0), backoff = 1; ; left--, backoff = Math.min(600, backoff * 2)) {
+    const last = { status: 0 };
+    const code = yield* fetchOne(self, url, options, body, last);
+    const problems = {
+      ': timeout': code === 6 || code === 28,
+      ': connection refused': code === 7 && options.has('retry-connrefused'),
+      ': HTTP error': [408, 429, 500, 502, 503, 504].includes(last.status),
+      '(retrying all errors)': code !== 0 && options.has('retry-all-errors'),
+    };
+    const problem = Object.entries(problems).find(([, applies]) => applies)?.[0];
+    if (problem === undefined || left <= 0 || self.clock.now >= deadline) return code;
+    const seconds = Number(options.value('retry-delay')) || backoff;
+    if (!options.has('silent'))
+      yield* self.printError(`Warning: Problem ${problem}. Will retry in ${seconds} seconds. ${left} retries left.\n`);
+    yield* self.sleep(seconds * second);
+  }
+}
+
+function* save(self: Process, file: string, text: string, mode: 'w' | 'a' = 'w'): Co<void> {
+  if (file === '-') return yield* self.print(text);
+  const out = yield* self.open(file, mode);
+  yield* out.write(text);
+  out.close();
+}
+
+/** Returns curl's exit code, and leaves the HTTP status in `last`. */
+function* fetchOne(
+  self: Process,
+  url: string,
+  options: CurlOptions,
+  body: string | undefined,
+  last: { status: number },
+): Co<number> {
   const quiet = options.has('silent');
   const complain = function* (code: number, words: string): Co<number> {
     if (!quiet || options.has('show-error')) yield* self.printError(`curl: (${code}) ${words}\n`);
@@ -93,12 +125,15 @@ function* fetchOne(self: Process, url: string, options: CurlOptions, body: strin
     const answer = yield* withTimeout(self, limit, (process) => ask(process, to, { ...request, headers }, options));
     const waited = self.clock.now - started;
     if (typeof answer !== 'object') {
-      if (options.has('write-out')) yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, waited));
+      if (options.has('write-out'))
+        yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, waited, hops));
       return yield* complain(...failure(answer ?? 'too slow', to, waited));
     }
     if ('refusal' in answer) return yield* complain(60, `${answer.refusal}\n${DISTRUST}`);
     const { response, text } = answer;
     const head = headOf(response, text);
+    last.status = response.status;
+    for (const file of options.values('dump-header')) yield* save(self, file, head, hops > 0 ? 'a' : 'w');
     if (options.has('verbose'))
       yield* self.printError(
         `${head.replace(/\r\n/g, '\n').replace(/^/gm, '< ').replace(/< $/, '')}* Connection #0 to host ${to.host} left intact\n`,
@@ -121,7 +156,7 @@ function* fetchOne(self: Process, url: string, options: CurlOptions, body: strin
     if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
       if (options.has('fail-with-body') && !options.has('output')) yield* self.print(text);
       if (options.has('write-out'))
-        yield* self.print(writeOut(options.value('write-out') ?? '', response.status, '', url, waited));
+        yield* self.print(writeOut(options.value('write-out') ?? '', response.status, '', url, waited, hops));
       return yield* complain(22, `The requested URL returned error: ${response.status}`);
     }
     const shown = (options.has('head') || options.has('include') ? head : '') + (options.has('head') ? '' : text);
@@ -129,14 +164,9 @@ function* fetchOne(self: Process, url: string, options: CurlOptions, body: strin
     const meter =
       !quiet && !options.has('no-progress-meter') && (file !== undefined || !self.stdout.terminal) && text !== '';
     if (meter) yield* self.printError(METER + progress(utf8Length(text)));
-    if (file === undefined || file === '-') yield* self.print(shown);
-    else {
-      const out = yield* self.open(file, 'w');
-      yield* out.write(shown);
-      out.close();
-    }
+    yield* save(self, file ?? '-', shown);
     if (options.has('write-out'))
-      yield* self.print(writeOut(options.value('write-out') ?? '', response.status, text, url, waited));
+      yield* self.print(writeOut(options.value('write-out') ?? '', response.status, text, url, waited, hops));
     return 0;
   }
 }
@@ -146,16 +176,23 @@ function progress(bytes: number): string {
   return `\r100 ${size}  100 ${size}    0     0   ${String(bytes * 100).padStart(5)}      0 --:--:-- --:--:-- --:--:-- ${String(bytes * 100).padStart(5)}\n`;
 }
 
-function writeOut(format: string, status: number, text: string, url: string, waited: number): string {
+function writeOut(format: string, status: number, text: string, url: string, waited: number, hops: number): string {
   const values: Readonly<Record<string, string>> = {
     http_code: String(status).padStart(3, '0'),
     response_code: String(status).padStart(3, '0'),
     size_download: String(utf8Length(text)),
     time_total: (waited / 1e6).toFixed(6),
     url_effective: url,
-    num_redirects: '0',
+    num_redirects: String(hops),
   };
-  return unescape(format.replace(/%\{(\w+)\}/g, (_, name: string) => values[name] ?? '').replace(/%%/g, '%')).text;
+  return unescape(
+    format
+      .replace(
+        /%\{(\w+)\}/g,
+        (_, name: string) => values[oneOf(name, Object.keys(values), 'the --write-out variable ')]!,
+      )
+      .replace(/%%/g, '%'),
+  ).text;
 }
 
 /** `--get` appends the data to the query of the URL. */
@@ -193,7 +230,7 @@ export const main = program(function* (self) {
   let status = 0;
   for (const url of options.values('url'))
     status = yield* options.has('get')
-      ? fetchOne(self, withQuery(url, data), options, undefined)
-      : fetchOne(self, url, options, data);
+      ? fetchWithRetries(self, withQuery(url, data), options, undefined)
+      : fetchWithRetries(self, url, options, data);
   return status;
 });

@@ -1,12 +1,16 @@
 import { second, type Co } from '../../sim/index.ts';
-import { parseUrl } from './client.ts';
-import { mean, percentile, sendAll } from './load.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 import { parseDuration } from '../shared/duration.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { headersIn, parseUrl } from './client.ts';
+import { mean, percentile, sendAll } from './load.ts';
 
 /** `hey [-n REQUESTS] [-c WORKERS] [-z DURATION] URL`: sends many requests and prints a summary. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'n:c:z:m:H:d:q:t:');
+  // Each request has a connection of its own.
+  const options = yield* readOptions(self, 'n= c= z= m= H= d= T= host=', {
+    inert: 'disable-keepalive',
+    singleDash: true,
+  });
   const [url = ''] = options.operands;
   const address = parseUrl(url);
   if (!address || url === '') throw new Failure('Usage: hey [options...] <url>');
@@ -21,7 +25,12 @@ export const main = program(function* (self) {
       requests: duration === undefined ? Math.floor(Number(options.value('n') ?? 200) / together) * together : Infinity,
       together,
       method: options.value('m') ?? 'GET',
-      headers: { host: address.host, 'user-agent': 'hey/0.0.1' },
+      headers: {
+        host: options.value('host') ?? address.host,
+        'user-agent': 'hey/0.0.1',
+        ...headersIn([...options.values('T').map((type) => `Content-Type: ${type}`), ...options.values('H')]),
+      },
+      ...(options.has('d') ? { body: options.value('d')! } : {}),
       ...(duration === undefined ? {} : { until: begun + duration }),
     },
     function* (): Co<boolean> {

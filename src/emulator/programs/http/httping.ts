@@ -1,14 +1,17 @@
 import { millisecond, second, type Micros } from '../../sim/index.ts';
-import { headOf } from '../../text/http.ts';
-import { sendRequest, parseUrl } from './client.ts';
+import { headOf, reasonOf } from '../../text/http.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
+import { parseUrl, sendRequest } from './client.ts';
 import { mean } from './load.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 
 const ms = (time: Micros, digits: number): string => (time / millisecond).toFixed(digits);
 
 /** `httping [-c COUNT] [-i SECONDS] HOST[:PORT]`: measures the time that a web server takes to answer. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'c:i:g:h:p:t:Gs', { count: 'c', interval: 'i', url: 'g' });
+  const options = yield* readOptions(
+    self,
+    'c|count= i|interval= g|url= h|hostname= p|port= G|get-request s|show-statuscodes',
+  );
   const host = options.value('h');
   const place = options.value('g') ?? (host && `${host}:${options.value('p') ?? '80'}`) ?? options.operands[0];
   const address = parseUrl(place ?? '');
@@ -32,7 +35,7 @@ export const main = program(function* (self) {
       const ip = self.space.lookup(address.host)?.[0] ?? '';
       const size = headOf(answer.response, answer.text).length;
       yield* self.print(
-        `connected to ${ip}:${address.port} (${size} bytes), seq=${sent} time=${ms(took, 2).padStart(6)} ms \n`,
+        `connected to ${ip}:${address.port} (${size} bytes), seq=${sent} time=${ms(took, 2).padStart(6)} ms ${options.has('s') ? `${answer.response.status} ${reasonOf(answer.response.status)}` : ''}\n`,
       );
     } else
       yield* self.printError(

@@ -1,11 +1,12 @@
 import { utf8Length, type Process } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
+import { headOf, reasonOf } from '../../text/http.ts';
 import { strftime } from '../../text/strftime.ts';
-import { reasonOf } from '../../text/http.ts';
-import { sendRequest, parseUrl, withTimeout, type Address, type Answer } from './client.ts';
 import { isBusybox } from '../shared/busybox.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
+import { below } from '../shared/paths.ts';
+import { headersIn, parseUrl, sendRequest, withTimeout, type Address, type Answer } from './client.ts';
 import { authoritiesIn, distrust, greet, mismatch } from './tls.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
 
 /** wget's message for a network error, in which BusyBox and GNU differ. */
 function faultMessage(self: Process, address: Address, ip: string | undefined, fault: string): string {
@@ -53,47 +54,62 @@ function* refusal(self: Process, address: Address, authorities: string | undefin
 
 /** Downloads files over HTTP. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'qO:T:t:Scnv4Y:U:C:', {
-    quiet: 'q',
-    'output-document': 'O',
-    timeout: 'T',
-    tries: 't',
-    spider: 'spider',
-    'no-check-certificate': 'c',
-    'ca-certificate': 'C',
-    'server-response': 'S',
-    proxy: 'proxy',
-    'no-proxy': 'proxy',
-    'no-verbose': 'n',
-    'max-redirect': 'Y',
-    header: 'U',
-    'user-agent': 'U',
-    'inet4-only': '4',
-  });
+  const options = yield* readOptions(
+    self,
+    `q|quiet no-verbose O|output-document= P|directory-prefix= T|timeout= t|tries= spider S|server-response header=
+    U|user-agent= post-data= no-check-certificate ca-certificate=`,
+    {
+      args: self.argv.slice(1).map((word) => (word === '-nv' ? '--no-verbose' : word)),
+      // The lab has only IPv4 and no proxies or caches, and no download stops halfway.
+      inert: '4|inet4-only Y= proxy=? no-proxy no-cache c|continue',
+      status: 2,
+    },
+  );
   const [url] = options.operands;
   if (url === undefined)
     throw new Failure("missing URL\nUsage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.");
   const address = parseUrl(url);
   if (!address) throw new Failure(`${url}: Unsupported scheme.`);
+  if (options.operands.length > 1) throw new NotEmulated('downloading several URLs at once');
+  // BusyBox accepts --no-verbose and --tries, but ignores them.
+  const isBrief = options.has('no-verbose') && !isBusybox(self);
+  const tries = isBusybox(self) ? 1 : Number(options.value('t') ?? 1) || Infinity;
   const quiet = options.has('q');
   // All requests use the same one of the name's addresses.
   const ip = self.space.lookup(address.host)?.[0];
-  if (!quiet && !isBusybox(self))
+  if (!quiet && !isBrief && !isBusybox(self))
     yield* self.printError(
       `--${strftime('%F %T', self.clock.now)}--  ${/^\w+:/.test(url) ? url : `http://${url}`}\nConnecting to ${address.host}:${address.port}... `,
     );
-  else if (!quiet && ip !== undefined) {
+  else if (!quiet && !isBrief && ip !== undefined) {
     const named = /^(?:\w+:\/\/)?(?:[^@/]*@)?([^/?#]+)/.exec(url)?.[1] ?? address.host;
     yield* self.printError(`Connecting to ${named} (${ip}:${address.port})\n`);
   }
   const refused =
-    address.secure && !options.has('c') ? yield* refusal(self, { ...address, ip }, options.value('C')) : undefined;
+    address.secure && !options.has('no-check-certificate')
+      ? yield* refusal(self, { ...address, ip }, options.value('ca-certificate'))
+      : undefined;
   if (refused !== undefined) {
     if (!quiet || isBusybox(self)) yield* self.printError(refused);
     return isBusybox(self) ? 1 : 5;
   }
   const limit = Number(options.value('T') ?? Infinity) * second;
-  const answer = yield* request(self, limit, address, ip);
+  const body = options.value('post-data');
+  const headers = {
+    host: address.port === 80 ? address.host : `${address.host}:${address.port}`,
+    'user-agent': options.value('U') ?? 'Wget',
+    connection: 'close',
+    ...(body === undefined ? {} : { 'content-type': 'application/x-www-form-urlencoded' }),
+    ...headersIn(options.values('header')),
+  };
+  const request = body === undefined ? { method: 'GET', headers } : { method: 'POST', headers, body };
+  const attempt = (): Co<Answer | undefined> =>
+    withTimeout(self, limit, (process) => sendRequest(process, { ...address, ip }, request));
+  let answer = yield* attempt();
+  for (let n = 1; answer === undefined && n < tries; n++) {
+    yield* self.sleep(Math.min(n, 10) * second);
+    answer = yield* attempt();
+  }
   if (answer === undefined || typeof answer === 'string') {
     if (!quiet || isBusybox(self))
       yield* self.printError(
@@ -102,10 +118,11 @@ export const main = program(function* (self) {
     return isBusybox(self) ? 1 : 4;
   }
   const { response, text } = answer;
-  if (!quiet && !isBusybox(self))
+  if (!quiet && !isBrief && !isBusybox(self))
     yield* self.printError(
       `connected.\nHTTP request sent, awaiting response... ${response.status} ${reasonOf(response.status)}\n`,
     );
+  if (options.has('S')) yield* self.printError(`  ${headOf(response, text).trimEnd().replaceAll('\r\n', '\n  ')}\n`);
   if (response.status >= 400) {
     if (isBusybox(self))
       yield* self.printError(`wget: server returned error: HTTP/1.1 ${response.status} ${reasonOf(response.status)}\n`);
@@ -116,7 +133,10 @@ export const main = program(function* (self) {
     return isBusybox(self) ? 1 : 8;
   }
   if (options.has('spider')) return 0;
-  const target = options.value('O') ?? (address.target.split(/[?]/)[0]?.split('/').pop() || 'index.html');
+  const folder = options.value('P');
+  if (folder !== undefined) self.disk.mkdir(self.resolve(folder), { parents: true });
+  const name = address.target.split('?')[0]?.split('/').pop() || 'index.html';
+  const target = options.value('O') ?? (folder === undefined ? name : below(folder, name));
   if (target === '-') yield* self.print(text);
   else {
     const file = yield* self.open(target, 'w');
@@ -131,14 +151,3 @@ export const main = program(function* (self) {
   }
   return 0;
 });
-
-function* request(self: Process, limit: number, address: Address, ip?: string): Co<Answer | undefined> {
-  const headers = {
-    host: address.port === 80 ? address.host : `${address.host}:${address.port}`,
-    'user-agent': 'Wget',
-    connection: 'close',
-  };
-  return yield* withTimeout(self, limit, (process) =>
-    sendRequest(process, { ...address, ip }, { method: 'GET', headers }),
-  );
-}

@@ -1,6 +1,6 @@
 import { Errno, type Process } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { Failure, program } from '../shared/options.ts';
+import { Failure, program, readOptions, type Declared } from '../shared/options.ts';
 import { evaluate, made, type Native, type Scope } from './evaluate.ts';
 import { functions } from './functions/index.ts';
 import { parse } from './parser.ts';
@@ -8,41 +8,24 @@ import { print, type Style } from './print.ts';
 import { JqError, truthy, type Json } from './values.ts';
 
 interface Call {
-  readonly flags: ReadonlySet<string>;
+  readonly has: (name: Declared<typeof OPTIONS>) => boolean;
   readonly indent: number;
   readonly variables: Map<string, Json>;
   readonly filter: string;
   readonly files: readonly string[];
 }
 
-const long: Readonly<Record<string, string>> = {
-  'raw-output': 'r',
-  'compact-output': 'c',
-  'null-input': 'n',
-  slurp: 's',
-  'exit-status': 'e',
-  'join-output': 'j',
-  'monochrome-output': 'M',
-  'color-output': 'C',
-  'sort-keys': 'S',
-  'raw-input': 'R',
-  'ascii-output': 'a',
-  tab: 'T',
-  unbuffered: 'u',
-  version: 'V',
-  help: 'h',
-};
+const OPTIONS = `r|raw-output c|compact-output n|null-input s|slurp e|exit-status j|join-output M|monochrome-output
+  C|color-output S|sort-keys R|raw-input tab indent= V|version h|help`;
 
 const HELP =
   'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq';
 
-function read(argv: readonly string[]): Call {
-  const flags = new Set<string>();
+function* read(self: Process): Co<Call> {
   const variables = new Map<string, Json>();
   const named: Record<string, Json> = {};
-  const operands: string[] = [];
-  let indent = 2;
-  const words = argv.slice(1);
+  const args: string[] = [];
+  const words = self.argv.slice(1);
   const set = (name: string, value: Json): void => {
     variables.set(`$${name}`, value);
     named[name] = value;
@@ -54,20 +37,19 @@ function read(argv: readonly string[]): Call {
       const [value] = documents(text);
       if (value === undefined) throw new Failure(`Invalid JSON text passed to --argjson\n${HELP}`, 2);
       set(name, value);
-    } else if (word === '--indent') indent = Number(words.shift());
-    else if (word === '--args') operands.push(...words.splice(0));
-    else if (/^-[A-Za-z]+$/.test(word)) for (const letter of word.slice(1)) flags.add(letter);
-    else if (word.startsWith('--')) {
-      const letter = long[word.slice(2)];
-      if (letter === undefined) throw new Failure(`Unknown option ${word}\n${HELP}`, 2);
-      flags.add(letter);
-    } else operands.push(word);
+    } else args.push(/^-[^a-z-]/i.test(word) ? ` ${word}` : word);
   }
-  const unknown = [...flags].find((letter) => !Object.values(long).includes(letter));
-  if (unknown !== undefined) throw new Failure(`Unknown option -${unknown}\n${HELP}`, 2);
+  // Each value is written at once.
+  const { has, value, operands } = yield* readOptions(self, OPTIONS, {
+    args,
+    inert: 'unbuffered',
+    exact: true,
+    status: 2,
+    invalid: (option) => new Failure(`Unknown option ${option}\n${HELP}`, 2),
+  });
   variables.set('$__named', named);
   const [filter = '.', ...files] = operands;
-  return { flags, indent, variables, filter, files };
+  return { has, indent: Number(value('indent') ?? 2), variables, filter, files };
 }
 
 /** The JSON values in a text, one after the other. Throws Failure for invalid JSON. */
@@ -151,12 +133,12 @@ function* compiled<T>(source: string, work: () => Co<T>): Co<T> {
 }
 
 export const main = program(function* (self) {
-  const call = read(self.argv);
+  const call = yield* read(self);
   return yield* compiled(call.filter, () => run(self, call));
 });
 
 function* run(self: Process, call: Call): Co<number> {
-  const has = (letter: string): boolean => call.flags.has(letter);
+  const { has } = call;
   if (has('V')) {
     yield* self.print('jq-1.6\n');
     return 0;
@@ -184,7 +166,7 @@ function* run(self: Process, call: Call): Co<number> {
   }
   if (has('s') && !has('R')) values = [values];
   const style: Style = {
-    indent: has('c') ? undefined : has('T') ? '\t' : ' '.repeat(call.indent),
+    indent: has('c') ? undefined : has('tab') ? '\t' : ' '.repeat(call.indent),
     sorted: has('S'),
     coloured: !has('M') && (has('C') || self.stdout.terminal !== undefined),
   };

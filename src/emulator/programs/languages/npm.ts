@@ -42,6 +42,12 @@ const addManager = ({ space: { files } }: Process, name: string): void =>
  */
 export const main: Program = helping(function* (self) {
   const manager = self.argv[0]?.split('/').pop();
+  // Options before the command, such as --prefix and --cwd, would change what it acts on.
+  const [, first = ''] = self.argv;
+  if (/^-(?!v$|-version$)/.test(first)) {
+    yield* self.printError(`${manager}: option ${first} is not emulated by Swarmbox.\n`);
+    return 1;
+  }
   if (manager === 'corepack') {
     for (const name of ['pnpm', 'yarn']) addManager(self, name);
     return 0;

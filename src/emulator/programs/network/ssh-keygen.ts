@@ -1,6 +1,6 @@
 import { Errno, type Process } from '../../host/index.ts';
 import { encodeBase64 } from '../../text/base64.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { readLine, readSecret } from '../shared/prompt.ts';
 
 const KINDS: Readonly<Record<string, readonly [label: string, file: string, name: string]>> = {
@@ -36,13 +36,14 @@ function randomart(hash: Uint8Array, label: string): string {
 
 /** Makes a pair of keys, of random bytes. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 't:b:f:N:qC:P:ylR:');
-  if (options.has('R') || options.has('y') || options.has('l'))
-    throw new Failure('only making keys is emulated by Swarmbox');
+  const options = yield* readOptions(self, 't= b= f= N|P= q C=');
+
   const type = options.value('t') ?? 'rsa';
   const kind = KINDS[type];
+  if (/^dsa$|-sk$/.test(type)) throw new NotEmulated(`the key type ${type}`);
   if (!kind) throw new Failure(`unknown key type ${type}`, 255);
-  const [label, file, name] = kind;
+  const [usualLabel, file, name] = kind;
+  const label = type === 'ed25519' ? usualLabel : usualLabel.replace(/\d+$/, (bits) => options.value('b') ?? bits);
   const quiet = options.has('q');
   const home = self.env.get('HOME') ?? '/root';
   const { files } = self.space;

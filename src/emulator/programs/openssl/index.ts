@@ -3,9 +3,10 @@ import { sha256 } from '../../sim/digest.ts';
 import { second, type Co } from '../../sim/index.ts';
 import { encodeUtf8 } from '../../sim/utf8.ts';
 import { encodeBase64 } from '../../text/base64.ts';
-import { Failure, program } from '../shared/options.ts';
-import { randomDigits, makeKey } from './certificate.ts';
-import { readFlags } from './command.ts';
+import { Failure, oneOf, program, readOptions } from '../shared/options.ts';
+import { makeKey, randomDigits } from './certificate.ts';
+import { client } from './client.ts';
+import { syntaxOf } from './command.ts';
 import { readInput, writeOutput, writeSecret } from './files.ts';
 import { passwd } from './passwd.ts';
 import { req } from './req.ts';
@@ -20,7 +21,7 @@ const bytesOf = (hex: string): Uint8Array =>
 const wrapped = (text: string): string => (text.match(/.{1,64}/g) ?? []).map((line) => `${line}\n`).join('');
 
 const rand: Command = function* (self, words) {
-  const flags = readFlags(words, 'out', 'hex base64');
+  const flags = yield* readOptions(self, 'out= hex base64', syntaxOf('rand', words));
   const count = Number(flags.operands[0]);
   if (!(count > 0)) throw new Failure('Extra arguments given.');
   const hex = randomDigits(self, count);
@@ -34,7 +35,8 @@ const rand: Command = function* (self, words) {
 };
 
 const genrsa: Command = function* (self, words) {
-  const flags = readFlags(words, 'out algorithm pkeyopt passout', 'aes256 verbose');
+  const flags = yield* readOptions(self, 'out= algorithm= pkeyopt=', syntaxOf(self.argv[1]!, words));
+  oneOf(flags.value('algorithm')?.toUpperCase() ?? 'RSA', ['RSA'], '-algorithm ');
   const bits = Number(flags.operands[0] ?? /:(\d+)$/.exec(flags.value('pkeyopt') ?? '')?.[1] ?? 2048);
   yield* self.sleep((0.1 * second * bits) / 2048);
   yield* writeSecret(self, flags.value('out'), makeKey(self, bits));
@@ -42,10 +44,18 @@ const genrsa: Command = function* (self, words) {
 };
 
 const digest: Command = function* (self, words) {
-  const flags = readFlags(words, 'out', 'sha256 r');
+  const flags = yield* readOptions(self, 'out= r', {
+    ...syntaxOf('dgst', words),
+    // These are the defaults.
+    inert: 'sha256 hex',
+  });
   const [path] = flags.operands;
   const sum = sha256(encodeUtf8(yield* readInput(self, path, 'data')));
-  yield* writeOutput(self, flags.value('out'), `SHA2-256(${path ?? 'stdin'})= ${sum}\n`);
+  yield* writeOutput(
+    self,
+    flags.value('out'),
+    flags.has('r') ? `${sum} *${path ?? 'stdin'}\n` : `SHA2-256(${path ?? 'stdin'})= ${sum}\n`,
+  );
   return 0;
 };
 
@@ -56,29 +66,38 @@ const commands: Readonly<Record<string, Command>> = {
   req,
   passwd,
   x509,
+  s_client: client,
   sha256: digest,
   dgst: digest,
   *base64(self, words) {
-    const flags = readFlags(words, 'in out', 'A e');
+    const flags = yield* readOptions(self, 'in= out= A', {
+      ...syntaxOf('base64', words),
+      // Encoding is the default.
+      inert: 'e',
+    });
     const encoded = encodeBase64(encodeUtf8(yield* readInput(self, flags.value('in'), 'data')));
     yield* writeOutput(self, flags.value('out'), flags.has('A') ? encoded : wrapped(encoded));
     return 0;
   },
-  *version(self) {
+  *version(self, words) {
+    yield* readOptions(self, '', syntaxOf('version', words));
     yield* self.print('OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)\n');
     return 0;
   },
 };
 
-const known = 'ca ciphers crl dhparam ec ecparam enc pkcs12 pkey rsa s_client s_server speed verify'.split(' ');
+/** The other commands in openssl(1), digests and ciphers included. */
+const others =
+  /^(asn1parse|ca|ciphers|cm[ps]|crl|dh|dsa|ec|en[cg]|errstr|fips|gendsa|info|kdf|list|mac|nseq|ocsp|pk|prime|rehash|rsa|s_|sess_id|sm|sp|srp|storeutl|ts|verify|sha|md\d|rmd|blake|aes|aria|bf|des|rc\d|seed)/;
 
 /** `openssl COMMAND`: random words, keys and certificates. */
 export const main = program(function* (self) {
-  const [, name = 'help', ...words] = self.argv;
+  const [, first = 'help', ...words] = self.argv;
+  const name = first.replace(/^--?h(elp)?$/, 'help');
   const command = commands[name];
   if (command) return yield* command(self, words);
   yield* self.printError(
-    known.includes(name)
+    others.test(name)
       ? `openssl ${name} is not emulated by Swarmbox.\n`
       : name === 'help'
         ? `help:\n\nStandard commands\n${Object.keys(commands).join('  ')}\n`

@@ -1,13 +1,16 @@
 import type { Process } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { Failure } from '../shared/options.ts';
-import { readLine, readSecret } from '../shared/prompt.ts';
 import { publicKeyOf, type Subject } from '../../text/certificate.ts';
+import { Failure, oneOf, readOptions, type Declared, type Options } from '../shared/options.ts';
+import { readLine, readSecret } from '../shared/prompt.ts';
 import { authority, makeCertificate, makeKey, makeRequest } from './certificate.ts';
-import { readFlags, type Flags } from './command.ts';
+import { syntaxOf } from './command.ts';
 import { extensionsOf, readAdded, readSections, type Sections } from './extensions.ts';
 import { readInput, writeOutput, writeSecret } from './files.ts';
 import { encodeSubject, parseSubject, parts } from './name.ts';
+
+const OPTIONS =
+  'x509 newkey= keyout= key= out= subj= days= addext= config= extensions= reqexts= passout= nodes noenc batch';
 
 const INTRODUCTION = `You are about to be asked to enter information that will be incorporated
 into your certificate request.
@@ -19,7 +22,8 @@ If you enter '.', the field will be left blank.
 `;
 
 /** Asks for each part of the subject, as openssl does without `-subj`. */
-function* askSubject(self: Process): Co<Subject> {
+function* askSubject(self: Process, batch: boolean): Co<Subject> {
+  if (batch) return parts.flatMap(([name, , usual]) => (usual ? [[name, usual] as const] : []));
   yield* self.printError(INTRODUCTION);
   const subject: (readonly [string, string])[] = [];
   for (const [name, question, usual] of parts) {
@@ -52,7 +56,7 @@ function* printDots(self: Process, bits: number): Co<void> {
  * The extensions of `-addext` and of a configuration file. A self-signed certificate may sign others, unless they say
  * otherwise.
  */
-function wishesIn(flags: Flags, sections: Sections): string[] {
+function wishesIn(flags: Options<Declared<typeof OPTIONS>>, sections: Sections): string[] {
   const isCertificate = flags.has('x509');
   const section =
     flags.value('extensions') ??
@@ -73,12 +77,12 @@ function configuredSubject(sections: Sections): Subject | undefined {
 
 /** `openssl req`: a request for a certificate, or with `-x509` a self-signed certificate. */
 export function* req(self: Process, words: readonly string[]): Co<number> {
-  const flags = readFlags(
-    words,
-    'newkey keyout key out subj days addext config extensions reqexts passout passin in set_serial pkeyopt',
-    'x509 new nodes noenc sha256 sha512 batch utf8 verbose text noout verify',
-  );
-  if (flags.has('in')) throw new Failure('reading a request is not emulated by Swarmbox');
+  const flags = yield* readOptions(self, OPTIONS, {
+    ...syntaxOf('req', words),
+    // A request is always new, in UTF-8 and signed with SHA-256, and keys aren't really encrypted.
+    inert: 'new utf8 sha256 passin=',
+  });
+  oneOf(flags.value('newkey')?.split(':')[0] ?? 'rsa', ['rsa'], '-newkey ');
   const given = flags.value('key');
   let key = given === undefined ? undefined : yield* readInput(self, given, 'private key');
   if (key !== undefined && publicKeyOf(key) === undefined)
@@ -94,7 +98,10 @@ export function* req(self: Process, words: readonly string[]): Co<number> {
   const sections = readSections(config === undefined ? '' : yield* readInput(self, config, 'config'));
   const extensions = wishesIn(flags, sections);
   const subj = flags.value('subj');
-  const subject = subj === undefined ? (configuredSubject(sections) ?? (yield* askSubject(self))) : parseSubject(subj);
+  const subject =
+    subj === undefined
+      ? (configuredSubject(sections) ?? (yield* askSubject(self, flags.has('batch'))))
+      : parseSubject(subj);
   if (!subject)
     throw new Failure(
       `subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\. This name is not in that format: '${subj ?? ''}'`,

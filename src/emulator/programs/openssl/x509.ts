@@ -11,25 +11,28 @@ import {
 } from '../../text/certificate.ts';
 import { inside } from '../../text/der.ts';
 import { strftime } from '../../text/strftime.ts';
-import { Failure } from '../shared/options.ts';
+import { Failure, oneOf, readOptions, type Declared, type Options } from '../shared/options.ts';
 import { makeCertificate, readRequest } from './certificate.ts';
-import { readFlags, type Flags } from './command.ts';
+import { syntaxOf } from './command.ts';
 import { extensionsOf, readSections } from './extensions.ts';
 import { readInput, writeOutput } from './files.ts';
 import { subjectText } from './name.ts';
 
+const OPTIONS = `in= out= inform|outform= noout serial subject issuer dates startdate enddate ext= checkend= checkhost= req
+  days= CA= CAkey= signkey= key= extfile= extensions= copy_extensions=`;
+
 /** `Dec 17 06:33:21 2026 GMT`. */
-const dateText = (at: Micros): string => strftime('%b %e %H:%M:%S %Y GMT', at);
+export const dateText = (at: Micros): string => strftime('%b %e %H:%M:%S %Y GMT', at);
 
 /** The parts of a certificate that can be printed, in this order. */
-const lines: Readonly<Record<string, (certificate: Certificate) => string>> = {
-  serial: ({ serial }) => `serial=${serial}\n`,
-  subject: ({ subject }) => `subject=${subjectText(subject)}\n`,
-  issuer: ({ issuer }) => `issuer=${subjectText(issuer)}\n`,
-  dates: ({ from, until }) => `notBefore=${dateText(from)}\nnotAfter=${dateText(until)}\n`,
-  startdate: ({ from }) => `notBefore=${dateText(from)}\n`,
-  enddate: ({ until }) => `notAfter=${dateText(until)}\n`,
-};
+const lines: readonly (readonly [Declared<typeof OPTIONS>, (certificate: Certificate) => string])[] = [
+  ['serial', ({ serial }) => `serial=${serial}\n`],
+  ['subject', ({ subject }) => `subject=${subjectText(subject)}\n`],
+  ['issuer', ({ issuer }) => `issuer=${subjectText(issuer)}\n`],
+  ['dates', ({ from, until }) => `notBefore=${dateText(from)}\nnotAfter=${dateText(until)}\n`],
+  ['startdate', ({ from }) => `notBefore=${dateText(from)}\n`],
+  ['enddate', ({ until }) => `notAfter=${dateText(until)}\n`],
+];
 
 const constraints = (value: string): string => (inside(value)[0]?.content === '' ? 'CA:FALSE' : 'CA:TRUE');
 
@@ -52,7 +55,7 @@ function extensionText({ extensions, names }: Certificate, wanted: readonly stri
 }
 
 /** `-req`: signs a request, with a CA's key or its own. */
-function* sign(self: Process, flags: Flags): Co<number> {
+function* sign(self: Process, flags: Options<Declared<typeof OPTIONS>>): Co<number> {
   const request = readRequest(yield* readInput(self, flags.value('in'), 'certificate request'));
   if (!request) throw new Failure('Unable to load X509 request');
   const ca = flags.value('CA');
@@ -86,22 +89,23 @@ function* sign(self: Process, flags: Flags): Co<number> {
 
 /** `openssl x509`: prints the fields of a certificate, or signs a request. */
 export function* x509(self: Process, words: readonly string[]): Co<number> {
-  const flags = readFlags(
-    words,
-    'in out days CA CAkey CAserial signkey key extfile extensions copy_extensions set_serial inform outform passin checkend checkhost ext',
-    `${Object.keys(lines).join(' ')} noout req text CAcreateserial sha256 sha512 fingerprint`,
-  );
-  if (flags.has('text') || flags.has('fingerprint'))
+  const flags = yield* readOptions(self, `${OPTIONS} text|fingerprint`, {
+    ...syntaxOf('x509', words),
+    // Serial numbers are random, signatures use SHA-256, and keys aren't really encrypted.
+    inert: 'CAcreateserial CAserial= sha256 passin=',
+  });
+  if (flags.has('text'))
     throw new Failure(
       '-text and -fingerprint are not emulated by Swarmbox; use -subject -issuer -dates -ext subjectAltName',
     );
+  for (const format of flags.values('inform')) oneOf(format.toUpperCase(), ['PEM'], 'the format ');
   if (flags.has('req')) return yield* sign(self, flags);
   const path = flags.value('in');
   const text = yield* readInput(self, path, 'certificate');
   const [certificate] = readCertificates(text);
   if (!certificate)
     throw new Failure(`Could not read certificate from ${path ?? '<stdin>'}\nUnable to load certificate`);
-  for (const [name, line] of Object.entries(lines)) if (flags.has(name)) yield* self.print(line(certificate));
+  for (const [name, line] of lines) if (flags.has(name)) yield* self.print(line(certificate));
   const wanted = flags.value('ext')?.split(',');
   const extensions = wanted && extensionText(certificate, wanted);
   if (extensions === '') yield* self.printError('No extensions in certificate\n');

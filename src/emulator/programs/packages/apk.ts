@@ -1,5 +1,6 @@
 import type { FileSystem, Process, Program } from '../../host/index.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
+import { NotEmulated, program, readOptions } from '../shared/options.ts';
 import { alpine } from './alpine.ts';
 import { withNeeds } from './catalogue.ts';
 import { installPrograms } from './install.ts';
@@ -170,13 +171,13 @@ const verbs: Readonly<Record<string, (call: Call) => Co<number>>> = {
 };
 
 /** Alpine's package manager. `DB` lists the installed packages, with the paths that they installed. */
-export const main: Program = function* (self) {
-  const words = self.argv.slice(1);
-  const has = (...flags: string[]): boolean => flags.some((flag) => words.includes(flag));
-  // A virtual package only groups other ones: `--virtual .build-deps gcc`.
-  const virtual = words.findIndex((word) => word === '-t' || word === '--virtual');
-  if (virtual >= 0) words.splice(virtual, 2);
-  const [verb = '', ...names] = words.filter((word) => !word.startsWith('-'));
+export const main: Program = program(function* (self) {
+  const { has, operands } = yield* readOptions(self, 'q|quiet U|update|update-cache no-cache', {
+    // There is no progress bar, and each package has one version and no configuration. A virtual one only groups others.
+    inert: 'no-progress u|upgrade a|available purge t|virtual=',
+  });
+  const [verb = '', ...names] = operands;
+  if (verb === 'info' && names.length > 0) throw new NotEmulated('info about a package');
   const act = verbs[verb];
   if (!act) {
     if (verb === '')
@@ -195,8 +196,8 @@ export const main: Program = function* (self) {
   return yield* act({
     self,
     names,
-    quiet: has('-q', '--quiet'),
-    update: has('-U', '--update', '--update-cache'),
-    cacheless: has('--no-cache'),
+    quiet: has('q'),
+    update: has('U'),
+    cacheless: has('no-cache'),
   });
-};
+});

@@ -1,10 +1,10 @@
 import type { Program } from '../../host/index.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 import type { Package } from './catalogue.ts';
 import { debian } from './debian.ts';
 import { installedOn } from './dpkg-database.ts';
 import { MIRROR } from './mirror.ts';
 import { presentVersion, versionsOf } from './versions.ts';
-import { Failure, program } from '../shared/options.ts';
 
 const originOf = ({ name }: Package): string =>
   /^(docker-|containerd\.io)/.test(name)
@@ -13,7 +13,7 @@ const originOf = ({ name }: Package): string =>
 
 /** Prints the available version of a package, and its source. */
 export const main: Program = program(function* (self) {
-  const [verb = '', ...names] = self.argv.slice(1);
+  const [verb = '', ...names] = (yield* readOptions(self, '', { status: 100 })).operands;
   const here = installedOn(self.space.files, debian);
   if (verb === 'search') {
     const found = [...debian.keys()].filter((name) => names.every((word) => name.includes(word)));

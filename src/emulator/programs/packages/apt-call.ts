@@ -1,4 +1,8 @@
 import type { Process } from '../../host/index.ts';
+import type { Declared, Options } from '../shared/options.ts';
+
+export const APT_OPTIONS = `y|yes|assume-yes|force-yes q|quiet o|option= allow-downgrades allow-change-held-packages no-upgrade
+  only-upgrade upgradable|upgradeable installed a|all-versions`;
 
 /** How apt was called. */
 export interface Call {
@@ -7,6 +11,5 @@ export interface Call {
   readonly yes: boolean;
   /** 1: without progress. 2: only errors and dpkg's output. */
   readonly quiet: number;
-  /** Options such as `--allow-downgrades`. */
-  readonly options: ReadonlySet<string>;
+  readonly options: Options<Declared<typeof APT_OPTIONS>>;
 }

@@ -16,14 +16,14 @@ export function* listPackages({ self, options }: Call, names: readonly string[])
     if (names.length > 0 && !names.some((pattern) => matches(pattern, name))) continue;
     const present = here.has(name) ? presentVersion(files, entry) : undefined;
     const isOld = present !== undefined && present !== newest;
-    if ((options.has('--upgradable') && !isOld) || (options.has('--installed') && present === undefined)) continue;
+    if ((options.has('upgradable') && !isOld) || (options.has('installed') && present === undefined)) continue;
     const row = (version: string): string => {
       const mark = isOld ? `[installed,upgradable to: ${newest}]` : '[installed]';
       const note = version === present ? mark : isOld && version === newest ? `[upgradable from: ${present}]` : '';
       return `${name}/bookworm${version === present ? ',now' : ''} ${version} amd64 ${note}`.trimEnd();
     };
-    const everything = options.has('--all-versions');
-    const shown = everything ? versionsOf(entry) : [options.has('--installed') ? (present ?? newest) : newest];
+    const everything = options.has('a');
+    const shown = everything ? versionsOf(entry) : [options.has('installed') ? (present ?? newest) : newest];
     yield* self.print(`${shown.map(row).join('\n')}\n${everything ? '\n' : ''}`);
   }
   return 0;

@@ -1,11 +1,11 @@
-import { Failure, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 import { debian } from './debian.ts';
 import { hold, installedOn } from './dpkg-database.ts';
 import { isHeld, presentVersion } from './versions.ts';
 
 /** Keeps packages from being upgraded with the others, or lists those that are kept. */
 export const main = program(function* (self) {
-  const [verb = '', ...names] = self.argv.slice(1);
+  const [verb = '', ...names] = (yield* readOptions(self, '', { status: 100 })).operands;
   const { files } = self.space;
   const here = installedOn(files, debian);
   if (verb === 'showhold') {

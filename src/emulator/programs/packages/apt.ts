@@ -1,6 +1,7 @@
 import type { FileSystem, Process, Program } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import type { Call } from './apt-call.ts';
+import { NotEmulated, program, readOptions } from '../shared/options.ts';
+import { APT_OPTIONS, type Call } from './apt-call.ts';
 import { listPackages } from './apt-list.ts';
 import { update } from './apt-update.ts';
 import { sizeText, wrapNames } from './apt-words.ts';
@@ -15,41 +16,33 @@ import { changesOf, isHeld, presentVersion, upgradable, type Changes } from './v
 /** An error that ends apt: `E: …` and status 100. */
 class Refusal extends Error {}
 
-const valued = new Set(['-o', '-c', '-t', '--option', '--config-file', '--target-release']);
-
-const known = new Set(
-  (
-    '--yes --assume-yes --quiet --no-install-recommends --install-recommends --no-install-suggests --fix-missing --fix-broken ' +
-    '--purge --reinstall --allow-unauthenticated --allow-downgrades --force-yes --no-upgrade --only-upgrade ' +
-    '--auto-remove --autoremove --allow-releaseinfo-change --allow-change-held-packages --show-progress ' +
-    '--upgradable --installed --all-versions'
-  ).split(' '),
-);
-
-function read(self: Process): Call {
-  const words: string[] = [];
-  const options = new Set<string>();
-  let [yes, quiet] = [false, 0];
-  const argv = self.argv.slice(1);
-  for (let word = argv.shift(); word !== undefined; word = argv.shift()) {
-    if (valued.has(word)) argv.shift();
-    else if (/^-[yqfmVua]+\d?(=\d)?$/.test(word)) {
-      yes ||= word.includes('y');
-      quiet += word.split('q').length - 1;
-      if (word.includes('a')) options.add('--all-versions');
-    } else if (word.startsWith('--')) {
-      if (!known.has(word.replace(/=.*/, '')))
-        throw new Refusal(`Command line option ${word} is not understood in combination with the other options`);
-      options.add(word);
-      yes ||= word === '--yes' || word === '--assume-yes' || word === '--force-yes';
-      if (word === '--quiet') quiet++;
-    } else if (/^-./.test(word))
-      throw new Refusal(
-        `Command line option '${word.charAt(1)}' [from ${word}] is not understood in combination with the other options.`,
-      );
-    else words.push(word);
-  }
-  return { self, words, yes, quiet, options };
+function* read(self: Process): Co<Call> {
+  const options = yield* readOptions(self, APT_OPTIONS, {
+    args: self.argv
+      .slice(1)
+      .map((word) =>
+        word.replace(
+          /^(?:--quiet|-(y?)q)=?([1-9])$/,
+          (_, yes = '', level) => `-${String(yes)}${'q'.repeat(Number(level))}`,
+        ),
+      ),
+    // The mirror is always intact, and its packages have no recommendations, signatures or configuration files.
+    inert: `no-install-recommends install-recommends no-install-suggests m|fix-missing f|fix-broken purge u|show-upgraded
+      auto-remove|autoremove allow-unauthenticated allow-releaseinfo-change`,
+    exact: true,
+    status: 100,
+    invalid: (option) =>
+      new Refusal(
+        option.startsWith('--')
+          ? `Command line option ${option} is not understood in combination with the other options`
+          : `Command line option '${option.charAt(1)}' [from ${option}] is not understood in combination with the other options.`,
+      ),
+  });
+  for (const setting of options.values('o'))
+    if (!/^(Acquire::|Dpkg::|APT::(Install-|AutoRemove::))/i.test(setting))
+      throw new NotEmulated(`-o ${setting}`, undefined, 100);
+  const quiet = options.values('q').length;
+  return { self, words: options.operands, yes: options.has('y') || quiet > 1, quiet, options };
 }
 
 function* print({ self, quiet }: Call, text: string): Co<void> {
@@ -128,7 +121,9 @@ function* install(call: Call, names: readonly string[]): Co<number> {
   if (has.has('docker-ce')) has.add('docker.io');
   const changes = changesOf(
     files,
-    wanted.map((entry, i) => [names[i] ?? '', entry] as const),
+    wanted
+      .map((entry, i) => [names[i] ?? '', entry] as const)
+      .filter(([, { name }]) => !call.options.has(has.has(name) ? 'no-upgrade' : 'only-upgrade')),
     has,
   );
   if (typeof changes === 'string') throw new Refusal(changes);
@@ -165,9 +160,9 @@ function* change(call: Call, changes: Changes, asks: boolean): Co<number> {
     sizeText(packages.reduce((total, each) => total + each[key], 0));
   yield* print(call, `Need to get ${sum(all, 'size')} of archives.\n`);
   yield* print(call, `After this operation, ${sum(added, 'installed')} of additional disk space will be used.\n`);
-  if (yes && held.length > 0 && !options.has('--allow-change-held-packages'))
+  if (yes && held.length > 0 && !options.has('allow-change-held-packages'))
     throw new Refusal('Held packages were changed and -y was used without --allow-change-held-packages.');
-  if (yes && downgraded.length > 0 && !options.has('--allow-downgrades'))
+  if (yes && downgraded.length > 0 && !options.has('allow-downgrades'))
     throw new Refusal('Packages were downgraded and -y was used without --allow-downgrades.');
   if ((asks || held.length > 0 || downgraded.length > 0) && !(yield* confirm(call))) return 1;
   yield* download(call, all);
@@ -233,7 +228,7 @@ const doNothing = function* (): Co<number> {
 
 const verbs: Readonly<Record<string, (call: Call, names: readonly string[]) => Co<number>>> = {
   install,
-  reinstall: install,
+
   remove,
   purge: remove,
   upgrade,
@@ -262,19 +257,23 @@ const verbs: Readonly<Record<string, (call: Call, names: readonly string[]) => C
 };
 
 /** `apt-get` and `apt`: lists, installs and removes packages. */
-export const main: Program = function* (self) {
-  const name = self.argv[0]?.split('/').pop() ?? '';
+export const main: Program = program(function* (self, name) {
   if (name === 'apt' && !self.stdout.terminal)
     yield* self.printError('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
   try {
-    const call = read(self);
+    const call = yield* read(self);
     const [verb, ...names] = call.words;
     const act = verbs[verb ?? ''];
     if (verb === undefined) {
       yield* self.print(`apt 2.6.1 (amd64)\nUsage: ${name} [options] command\n`);
       return name === 'apt' ? 1 : 0;
     }
-    if (!act && /^(search|show|policy|source|download|build-dep|edit-sources|check)$/.test(verb)) {
+    if (
+      !act &&
+      /^(search|show|policy|source|download|build-dep|edit-sources|check|reinstall|r?depends|showsrc|changelog|satisfy|autopurge|indextargets|dselect-upgrade|help)$/.test(
+        verb,
+      )
+    ) {
       yield* self.printError(`${name} ${verb} is not emulated by Swarmbox.\n`);
       return 100;
     }
@@ -289,4 +288,4 @@ export const main: Program = function* (self) {
     yield* self.printError(`E: ${error.message}\n`);
     return 100;
   }
-};
+});

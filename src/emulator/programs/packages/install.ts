@@ -33,7 +33,9 @@ export function installPrograms(self: Process, name: string): string[] {
   const paths = programPaths(name);
   const added = paths.filter((path) => !files.exists(path));
   for (const path of paths) {
-    files.writeProgram(path, programOf(self, path.slice(path.lastIndexOf('/') + 1)));
+    const program = programOf(self, path.slice(path.lastIndexOf('/') + 1));
+    // An image may have a program that works.
+    if (program !== notEmulated || added.includes(path)) files.writeProgram(path, program);
   }
   return added;
 }

@@ -2,7 +2,8 @@ import type { Process, Program } from '../../host/index.ts';
 import { civil, load, type Co } from '../../sim/index.ts';
 import { helping } from '../languages/help.ts';
 import { serve, standIn, textOf } from '../languages/stand-in.ts';
-import { pipInstall, serverProgram, interpreter, pythonVersion } from './packages.ts';
+import { program } from '../shared/options.ts';
+import { interpreter, pipInstall, pythonVersion, serverProgram } from './packages.ts';
 
 export const main: Program = helping(function* (self) {
   const args = self.argv.slice(1).filter((word) => !/^-[uBEsSO]+$/.test(word));
@@ -10,6 +11,10 @@ export const main: Program = helping(function* (self) {
   if (first === '--version' || first === '-V') {
     yield* self.print(`Python ${pythonVersion(self)}\n`);
     return 0;
+  }
+  if (/^-(?![cm]$)./.test(first ?? '')) {
+    yield* self.printError(`python: option ${first} is not emulated by Swarmbox.\n`);
+    return 2;
   }
   if (first === '-m') return yield* runModule(self, rest);
   self.argv = [self.argv[0] ?? 'python', ...args];
@@ -41,7 +46,7 @@ export const main: Program = helping(function* (self) {
 });
 
 function* runModule(self: Process, [name = '', ...args]: readonly string[]): Co<number> {
-  if (name === 'pip') return yield* pipInstall(self, args);
+  if (name === 'pip') return yield* program(() => pipInstall(self, args))(self);
   if (name === 'http.server' || name === 'SimpleHTTPServer') return yield* fileServer(self, args);
   if (name === 'venv') return 0;
   if (name === 'json.tool') {

@@ -1,6 +1,8 @@
 import type { Process, Program } from '../../host/index.ts';
 import { load, millisecond, type Co } from '../../sim/index.ts';
 import { standIn, textOf } from '../languages/stand-in.ts';
+import { main as notEmulated } from '../not-emulated.ts';
+import { Exit, readOptions } from '../shared/options.ts';
 
 export const interpreter = () => import('./index.ts');
 
@@ -14,6 +16,23 @@ const programsOf: Readonly<Record<string, readonly (readonly [name: string, port
   'uvicorn[standard]': [['uvicorn', 8000]],
   'fastapi[standard]': [['fastapi', 8000]],
 };
+
+/** Programs of popular packages that only say that they aren't emulated. */
+const refusedOf: Readonly<Record<string, string>> = {
+  ansible: 'ansible ansible-playbook ansible-galaxy',
+  awscli: 'aws',
+  django: 'django-admin',
+  httpie: 'http',
+  supervisor: 'supervisord supervisorctl',
+  waitress: 'waitress-serve',
+};
+
+/** The same for packages whose program has their own name. */
+const namesakes =
+  `alembic black celery certbot coverage daphne docker-compose flake8 glances hypercorn ipython jupyter locust
+  mkdocs mypy pipenv pipx poetry pylint pytest rq ruff scrapy streamlit tox uv uwsgi virtualenv yamllint yq`.split(
+    /\s+/,
+  );
 
 /** `gunicorn -b 0.0.0.0:80 app:app`, `flask run --port 80`, `uvicorn main:app --port 80`. */
 export const serverProgram = (name: string, usual?: number): Program =>
@@ -49,21 +68,21 @@ export function* pipInstall(self: Process, [verb, ...args]: readonly string[]): 
     yield* self.printError(`'pip ${verb ?? ''}' is not emulated by Swarmbox\n`);
     return 1;
   }
-  const names: string[] = [];
-  for (let i = 0; i < args.length; i++) {
-    const word = args[i] as string;
-    if (word === '-r' || word === '--requirement') {
-      const path = args[++i] ?? '';
-      const text = textOf(self, path);
-      if (text === undefined) {
-        yield* self.printError(
-          `ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${path}'\n`,
-        );
-        return 1;
-      }
-      names.push(...text.split('\n').map((line) => line.replace(/#.*/, '').trim()));
-    } else if (/^(?:--index-url|-i|--extra-index-url|--trusted-host|--target|-t)$/.test(word)) i++;
-    else if (!word.startsWith('-')) names.push(word);
+  const options = yield* readOptions(self, 'r|requirement= q|quiet', {
+    args,
+    command: 'pip install',
+    status: 2,
+    // Packages have no versions, dependencies or content here, so it doesn't matter where they come from or go.
+    inert: `U|upgrade no-cache-dir|no-cache no-deps user t|target= prefix= i|index-url= extra-index-url= trusted-host= no-index
+      f|find-links= timeout|default-timeout= break-system-packages disable-pip-version-check root-user-action=
+      force-reinstall I|ignore-installed prefer-binary no-compile e|editable`,
+  });
+  const names = options.operands;
+  for (const path of options.values('r')) {
+    const text = textOf(self, path);
+    if (text === undefined)
+      throw new Exit(`ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${path}'\n`);
+    names.push(...text.split('\n').map((line) => line.replace(/#.*/, '').trim()));
   }
   const wanted = names.filter((name) => name !== '' && !name.startsWith('-'));
   if (wanted.length === 0) {
@@ -72,15 +91,19 @@ export function* pipInstall(self: Process, [verb, ...args]: readonly string[]): 
   }
   const bare = wanted.map((name) => name.replace(/\s*(?:[=<>~!;@]).*$/, ''));
   for (const name of wanted) {
-    yield* self.print(`Collecting ${name}\n`);
+    if (!options.has('q')) yield* self.print(`Collecting ${name}\n`);
     yield* self.sleep(150 * millisecond);
   }
   const { files } = self.space;
   for (const name of bare) {
     files.writeFile(`/usr/local/lib/python3/site-packages/${name}/__init__.py`, '', { parents: true });
+    const key = name.toLowerCase().replace(/\[.*/, '');
+    for (const program of refusedOf[key]?.split(' ') ?? namesakes.filter((each) => each === key))
+      files.writeProgram(`/usr/local/bin/${program}`, notEmulated);
     for (const [program, port] of programsOf[name.toLowerCase()] ?? [])
       files.writeProgram(`/usr/local/bin/${program}`, serverProgram(program, port));
   }
-  yield* self.print(`Installing collected packages: ${bare.join(', ')}\nSuccessfully installed ${bare.join(' ')}\n`);
+  if (!options.has('q'))
+    yield* self.print(`Installing collected packages: ${bare.join(', ')}\nSuccessfully installed ${bare.join(' ')}\n`);
   return 0;
 }

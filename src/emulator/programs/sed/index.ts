@@ -288,7 +288,7 @@ function* inPlace(self: Process, operands: readonly string[], suffix: string, ma
 function replace(self: Process, path: string, suffix: string, text: string): void {
   const { disk } = self;
   const [full, busybox] = [self.resolve(path), isBusybox(self)];
-  const random = self.chance.base36('sed', self.space.id, 6);
+  const random = self.chance.hex('sed', self.space.id, 6);
   const name = busybox ? path + random : `${/.*\//.exec(path)?.[0] ?? './'}sed${random}`;
   const temporary = self.resolve(name);
   let step = busybox ? `can't create temp file '${name}'` : `couldn't open temporary file ${name}`;

@@ -1,11 +1,11 @@
 import { Errno, superviseChild, type Process, type Program } from '../../host/index.ts';
+import { program, readOptions } from './options.ts';
 
 /** Runs a command as a container's first process: forwards signals to it and ends with its status. */
 export const init = (complaint: (command: string, why: string) => string, missing: number): Program =>
-  function* (self) {
-    const words = self.argv.slice(1);
-    const end = words.indexOf('--');
-    const argv = words.slice(end < 0 ? words.findIndex((word) => !word.startsWith('-')) : end + 1);
+  program(function* (self) {
+    // Orphans are always reaped, and the command's end is the end of all its children.
+    const argv = (yield* readOptions(self, '', { inert: 's g c|single-child', stop: true })).operands;
     let child: Process;
     try {
       child = self.spawn({ argv });
@@ -15,4 +15,4 @@ export const init = (complaint: (command: string, why: string) => string, missin
       return missing;
     }
     return yield* superviseChild(self, child);
-  };
+  });

@@ -1,4 +1,4 @@
-import type { Process, Space } from '../../host/index.ts';
+import { signalNamed, type Process, type Space } from '../../host/index.ts';
 
 /** The ID of a process in a container or on a host, which number it differently. */
 export const pidIn = (p: Process, space: Space): number => (space === p.space ? p.pid : p.hostPid);
@@ -20,3 +20,15 @@ export const shortName = (p: Process): string =>
 /** All processes that a process can see, by ID. */
 export const processesSeenBy = ({ space }: Process): Process[] =>
   [...space.processes].sort(([a], [b]) => a - b).map(([, process]) => process);
+
+/** Replaces an option such as `-9` or `-HUP` by `--signal`. */
+export function withSignal(args: readonly string[]): string[] {
+  const at = args.findIndex(
+    (word) =>
+      word === '--' ||
+      word === '-s' ||
+      /^-(\d+|[A-Z]{3,}\d?)$/.test(word) ||
+      (word.startsWith('-') && signalNamed(word.slice(1))),
+  );
+  return args.map((word, i) => (i === at && !/^-[-s]$/.test(word) ? `--signal=${word.slice(1)}` : word));
+}

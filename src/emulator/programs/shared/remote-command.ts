@@ -7,10 +7,11 @@ export function* runOn(
   host: string | undefined,
   command: string,
   input = '',
+  sshOptions: readonly string[] = [],
 ): Co<{ text: string; code: number }> {
   const [sent, heard] = [self.pipe(), self.pipe()];
   const child = self.spawn({
-    argv: host === undefined ? ['sh', '-c', command] : ['ssh', host, command],
+    argv: host === undefined ? ['sh', '-c', command] : ['ssh', ...sshOptions, host, command],
     files: new Map([...self.files, [0, sent.reader], [1, heard.writer]]),
   });
   sent.reader.close();

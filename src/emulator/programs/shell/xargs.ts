@@ -22,10 +22,10 @@ function splitWords(text: string): string[] {
 export const main = program(function* (self, name) {
   const options = yield* readOptions(
     self,
-    'n|max-args= L= I= i|replace=? 0|null d|delimiter= r|no-run-if-empty P|max-procs= t|verbose',
+    'n|max-args= L= I= i|replace=? 0|null d|delimiter= r|no-run-if-empty P|max-procs= t|verbose a|arg-file=',
     { stop: true },
   );
-  const text = yield* self.readAll(self.stdin);
+  const text = yield* self.readAll(options.has('a') ? yield* self.open(options.value('a')!, 'r') : self.stdin);
   const command = options.operands.length > 0 ? options.operands : ['echo'];
   const mark = options.value('I') ?? (options.has('i') ? options.value('i') || '{}' : undefined);
   const separator = options.has('0') ? '\0' : options.value('d')?.replace('\\n', '\n').replace('\\t', '\t');

@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../host/index.ts';
 import { civil, minute, type Micros } from '../../sim/index.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** The folder with the tables of all users. Alpine has a second name for it, at which people mount their own folder. */
 const folderOf = ({ space: { files } }: Process): string =>
@@ -54,7 +54,7 @@ function run(self: Process, folder: string): void {
 
 /** `crontab [-u USER] [FILE|-|-l|-r]`: manages the table of commands that `crond` runs for a user. */
 const crontab = program(function* (self) {
-  const options = getopt(self.argv, 'u:lrec:');
+  const options = yield* readOptions(self, 'u= l r e c=');
   const { files } = self.space;
   const user = options.value('u') ?? self.user.name;
   const path = `${options.value('c') ?? folderOf(self)}/${user}`;
@@ -72,11 +72,14 @@ const crontab = program(function* (self) {
 });
 
 /** BusyBox's `crond`, which runs in the foreground with `-f`, and `crontab`. */
-export const main: Program = function* (self) {
+export const main: Program = program(function* (self) {
   if (self.argv[0]?.endsWith('crontab')) return yield* crontab(self);
-  const options = getopt(self.argv, 'fbSl:d:L:c:');
-  if (!options.has('f') && !options.has('d')) {
-    self.spawn({ argv: ['crond', '-f', ...self.argv.slice(1)] });
+  const options = yield* readOptions(self, 'f b l= d= c=', {
+    // It doesn't log the commands that it runs.
+    inert: 'S L=',
+  });
+  if (options.last('f', 'b') !== 'f' && !options.has('d')) {
+    self.spawn({ argv: ['crond', ...self.argv.slice(1), '-f'] });
     return 0;
   }
   if (options.has('d') || options.has('l'))
@@ -85,4 +88,4 @@ export const main: Program = function* (self) {
     yield* self.sleep(minute - (self.clock.now % minute));
     run(self, options.value('c') ?? folderOf(self));
   }
-};
+});

@@ -1,16 +1,18 @@
 import { Errno, signalNamed, signals } from '../../host/index.ts';
-import { Failure, program } from '../shared/options.ts';
+import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
+import { withSignal } from '../shared/processes.ts';
 
 /** Sends signals to processes by number. */
 export const main = program(function* (self) {
-  const words = self.argv.slice(1);
-  let name = 'TERM';
-  if (words[0] === '-l') {
+  // Negative numbers after the signal are process groups.
+  const args = withSignal(self.argv.slice(1)).map((word) => word.replace(/^-\d/, ' $&'));
+  const { operands: words, has, value } = yield* readOptions(self, 's|signal= l|list', { args });
+  const name = value('s') ?? 'TERM';
+  if (has('l')) {
+    if (words.length > 0) throw new NotEmulated('-l with a signal');
     yield* self.print(`${signals.map((signal) => signal.slice(3)).join(' ')}\n`);
     return 0;
   }
-  if (words[0] === '-s') [, name = ''] = words.splice(0, 2);
-  else if (/^-[^-]/.test(words[0] ?? '')) name = (words.shift() ?? '').slice(1);
   const probe = name === '0';
   const signal = signalNamed(name);
   if (!signal && !probe) throw new Failure(`unknown signal ${name}`);

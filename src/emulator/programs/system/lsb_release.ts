@@ -1,15 +1,8 @@
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the name and version of the distribution. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'aidrcsv', {
-    all: 'a',
-    id: 'i',
-    description: 'd',
-    release: 'r',
-    codename: 'c',
-    short: 's',
-  });
+  const options = yield* readOptions(self, 'a|all i|id d|description r|release c|codename s|short');
   const release = self.space.files.exists('/etc/os-release') ? self.space.files.readFile('/etc/os-release') : '';
   const value = (key: string): string => new RegExp(`^${key}="?([^"\n]*)`, 'm').exec(release)?.[1] ?? 'n/a';
   const rows = [

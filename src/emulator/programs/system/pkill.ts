@@ -1,48 +1,84 @@
 import { signalNamed, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
-import { commandLine, processesSeenBy, pidIn, shortName } from '../shared/processes.ts';
+import { Exit, Failure, program, readOptions } from '../shared/options.ts';
+import { uidOf } from '../shared/owners.ts';
+import { commandLine, parentIn, pidIn, processesSeenBy, shortName, withSignal } from '../shared/processes.ts';
 import { posixRegex } from '../shared/regex.ts';
 
 /** `pidof NAME…`: the IDs of running programs, the newest first. */
 function* pidof(self: Process): Co<number> {
-  const options = getopt(self.argv, 'scxqo:');
+  const options = yield* readOptions(self, 's q o=');
   const names = options.operands.map((name) => name.split('/').pop());
   const found = processesSeenBy(self)
     .filter((p) => !p.exit && names.includes(shortName(p)))
     .map((p) => pidIn(p, self.space))
+    .filter(
+      (pid) => !options.values('o').join(',').replace('%PPID', String(self.ppid)).split(',').includes(String(pid)),
+    )
     .reverse();
   if (found.length === 0) return 1;
   if (!options.has('q')) yield* self.print(`${(options.has('s') ? found.slice(0, 1) : found).join(' ')}\n`);
   return 0;
 }
 
+/** Returns what sends a signal to a process. Signal 0 only tests that there is one. */
+function sender(self: Process, name = 'TERM'): (p: Process) => void {
+  const signal = signalNamed(name);
+  if (!signal && name !== '0') throw new Failure(`${name}: unknown signal`, 2);
+  return (p) => {
+    if (signal && !p.exit) self.kill(pidIn(p, self.space), signal);
+  };
+}
+
+const others = (self: Process): Process[] => processesSeenBy(self).filter((p) => p !== self && !p.exit);
+
+function* killall(self: Process): Co<number> {
+  // Names are always compared in full.
+  const options = yield* readOptions(self, 's|signal= q|quiet', {
+    args: withSignal(self.argv.slice(1)),
+    inert: 'e|exact',
+  });
+  if (options.operands.length === 0) throw new Exit('Usage: killall [OPTION]... [--] NAME...\n');
+  const send = sender(self, options.value('s'));
+  let status = 0;
+  for (const name of options.operands) {
+    const found = others(self).filter((p) => shortName(p) === name);
+    found.forEach(send);
+    if (found.length > 0) continue;
+    if (!options.has('q')) yield* self.printError(`${name}: no process found\n`);
+    status = 1;
+  }
+  return status;
+}
+
 /** `killall`, `pkill`, `pgrep` and `pidof`: find processes by name. */
 export const main = program(function* (self, name) {
   if (name === 'pidof') return yield* pidof(self);
-  const signalWord = self.argv.slice(1).find((word) => /^-(\d+|[A-Z]{3,}\d?)$/.test(word));
-  const options = getopt(
-    self.argv.filter((word) => word !== signalWord),
-    'fxs:lanqe',
-    { signal: 's' },
+  if (name === 'killall') return yield* killall(self);
+  const { has, value, values, operands } = yield* readOptions(
+    self,
+    `f|full x|exact i|ignore-case n|newest o|oldest u|U|euid|uid= P|parent= l|list-name a|list-full c|count
+    d|delimiter= e|echo signal=`,
+    { args: withSignal(self.argv.slice(1)), status: 2 },
   );
-  const [pattern] = options.operands;
-  if (pattern === undefined) throw new Failure('no matching criteria specified', 2);
-  const signal = signalNamed(options.value('s') ?? signalWord?.slice(1) ?? 'TERM');
-  if (!signal) throw new Failure(`${signalWord}: unknown signal`, 2);
-  const wanted = posixRegex(name === 'killall' ? '' : pattern, true);
-  const found = processesSeenBy(self).filter((p) => {
-    if (p === self || p.exit) return false;
-    if (name === 'killall' || options.has('x')) return shortName(p) === pattern;
-    return wanted.test(options.has('f') ? commandLine(p) : shortName(p));
+  const [pattern] = operands;
+  if (pattern === undefined && !has('u') && !has('P')) throw new Failure('no matching criteria specified', 2);
+  const wanted = posixRegex(has('x') ? `^(${pattern})$` : (pattern ?? ''), true, has('i') ? 'i' : '');
+  let found = others(self).filter(
+    (p) =>
+      wanted.test(has('f') ? commandLine(p) : shortName(p)) &&
+      values('u').every((list) => list.split(',').some((user) => uidOf(self, user) === p.user.uid)) &&
+      values('P').every((list) => list.split(',').includes(String(parentIn(p, self.space)))),
+  );
+  if (has('n') || has('o')) found = has('n') ? found.slice(-1) : found.slice(0, 1);
+  const lines = found.map((p) => {
+    const pid = pidIn(p, self.space);
+    return name === 'pkill'
+      ? `${shortName(p)} killed (pid ${pid})`
+      : `${pid}${has('a') ? ` ${commandLine(p)}` : has('l') ? ` ${shortName(p)}` : ''}`;
   });
-  if (found.length === 0 && name === 'killall') yield* self.printError(`${pattern}: no process found\n`);
-  for (const p of found) {
-    if (name === 'pgrep')
-      yield* self.print(
-        `${pidIn(p, self.space)}${options.has('l') ? ` ${shortName(p)}` : options.has('a') ? ` ${commandLine(p)}` : ''}\n`,
-      );
-    else self.kill(pidIn(p, self.space), signal);
-  }
+  if (name === 'pkill') found.forEach(sender(self, value('signal')));
+  if (has('c')) yield* self.print(`${found.length}\n`);
+  else if (found.length > 0 && (name === 'pgrep' || has('e'))) yield* self.print(`${lines.join(value('d') ?? '\n')}\n`);
   return Number(found.length === 0);
 });

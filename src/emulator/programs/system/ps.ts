@@ -1,7 +1,10 @@
 import type { Process, Space } from '../../host/index.ts';
-import { day, hour, minute, second, type Co } from '../../sim/index.ts';
+import { day, hour, minute, second } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
-import { commandLine, processesSeenBy, parentIn, pidIn, shortName } from '../shared/processes.ts';
+import { isBusybox } from '../shared/busybox.ts';
+import { Exit, oneOf, program, readOptions } from '../shared/options.ts';
+import { uidOf } from '../shared/owners.ts';
+import { commandLine, parentIn, pidIn, processesSeenBy, shortName } from '../shared/processes.ts';
 
 const elapsed = (span: number): string => {
   const [d, h, m, s] = [
@@ -19,6 +22,8 @@ interface Column {
   left?: boolean;
   width?: number;
   cell: (p: Process, space: Space) => string;
+  /** What `--sort` compares, if not the cell. */
+  order?: (p: Process) => number;
 }
 
 /** The host's name for a container's user, or only the ID if the host has no such user. */
@@ -29,135 +34,154 @@ const pts = (p: Process): string => (p.terminal ? 'pts/0' : '?');
 
 const started = (p: Process): string => strftime(p.clock.now - p.startedAt < day ? '%H:%M' : '%b%d', p.startedAt);
 
-const pid: Column = { title: 'PID', width: 7, cell: (p, space) => String(pidIn(p, space)) };
-
-const tty: Column = { title: 'TTY', left: true, width: 8, cell: pts };
-
-const time: Column = { title: 'TIME', width: 8, cell: () => '00:00:00' };
+const age = (p: Process): number => p.clock.now - p.startedAt;
 
 const columns: Readonly<Record<string, Column>> = {
-  pid,
+  pid: { title: 'PID', width: 7, cell: (p, space) => String(pidIn(p, space)) },
   ppid: { title: 'PPID', width: 7, cell: (p, space) => String(parentIn(p, space)) },
   user: { title: 'USER', left: true, width: 8, cell: userName },
   uid: { title: 'UID', width: 5, cell: (p) => String(p.user.uid) },
-  comm: { title: 'COMMAND', left: true, cell: shortName },
-  cmd: { title: 'CMD', left: true, cell: commandLine },
-  args: { title: 'COMMAND', left: true, cell: commandLine },
-  command: { title: 'COMMAND', left: true, cell: commandLine },
-  stat: { title: 'STAT', left: true, width: 4, cell: (p) => p.state },
+  gid: { title: 'GID', width: 5, cell: (p) => String(p.user.gid) },
+  comm: { title: 'COMMAND', left: true, width: 15, cell: shortName },
+  cmd: { title: 'CMD', left: true, width: 27, cell: commandLine },
+  args: { title: 'COMMAND', left: true, width: 27, cell: commandLine },
+  stat: { title: 'STAT', left: true, width: 4, cell: (p) => p.state + (p.terminal?.foreground === p.pgid ? '+' : '') },
   state: { title: 'S', left: true, cell: (p) => p.state },
-  tty,
-  time,
-  etime: { title: 'ELAPSED', width: 11, cell: (p) => elapsed(p.clock.now - p.startedAt) },
+  tty: { title: 'TTY', left: true, width: 8, cell: pts },
+  stime: { title: 'STIME', left: true, width: 5, cell: started, order: (p) => p.startedAt },
+  lstart: { title: 'STARTED', width: 24, cell: (p) => strftime('%c', p.startedAt), order: (p) => p.startedAt },
+  etime: { title: 'ELAPSED', width: 11, cell: (p) => elapsed(age(p)), order: age },
+  etimes: { title: 'ELAPSED', width: 7, cell: (p) => String(Math.floor(age(p) / second)) },
+  ni: { title: 'NI', width: 3, cell: () => '0' },
+  time: { title: 'TIME', width: 8, cell: () => '00:00:00' },
+  bsdtime: { title: 'TIME', width: 6, cell: () => '0:00' },
+  c: { title: 'C', width: 2, cell: () => '0' },
   pcpu: { title: '%CPU', width: 4, cell: () => '0.0' },
   pmem: { title: '%MEM', width: 4, cell: () => '0.1' },
+  vsz: { title: 'VSZ', width: 6, cell: () => '7236' },
   rss: { title: 'RSS', width: 5, cell: () => '3456' },
 };
 
-const layouts: Readonly<Record<'plain' | 'full' | 'aux' | 'busybox', readonly Column[]>> = {
-  plain: [pid, tty, time, { title: 'CMD', left: true, cell: shortName }],
-  full: [
-    { title: 'UID', left: true, width: 8, cell: userName },
-    pid,
-    { title: 'PPID', width: 7, cell: (p, space) => String(parentIn(p, space)) },
-    { title: 'C', width: 2, cell: () => '0' },
-    { title: 'STIME', left: true, width: 5, cell: started },
-    tty,
-    time,
-    { title: 'CMD', left: true, cell: commandLine },
-  ],
-  aux: [
-    { title: 'USER', left: true, width: 8, cell: userName },
-    pid,
-    { title: '%CPU', width: 4, cell: () => '0.0' },
-    { title: '%MEM', width: 4, cell: () => '0.1' },
-    { title: 'VSZ', width: 6, cell: () => '7236' },
-    { title: 'RSS', width: 5, cell: () => '3456' },
-    { title: 'TTY', left: true, width: 8, cell: pts },
-    { title: 'STAT', left: true, width: 4, cell: (p) => p.state + (p.terminal?.foreground === p.pgid ? '+' : '') },
-    { title: 'START', left: true, width: 5, cell: started },
-    { title: 'TIME', width: 6, cell: () => '0:00' },
-    { title: 'COMMAND', left: true, cell: commandLine },
-  ],
-  // BusyBox aligns its titles to the left.
-  busybox: [
-    { title: 'PID  ', width: 5, cell: (p, space) => String(pidIn(p, space)) },
-    { title: 'USER', left: true, width: 8, cell: userName },
-    { title: 'TIME ', width: 5, cell: () => '0:00' },
-    { title: 'COMMAND', left: true, cell: commandLine },
-  ],
+const synonyms: Readonly<Record<string, string>> = {
+  '%cpu': 'pcpu',
+  '%mem': 'pmem',
+  command: 'args',
+  nice: 'ni',
+  s: 'state',
+  start_time: 'stime',
 };
 
-function table({ space }: Process, processes: readonly Process[], layout: readonly Column[], head: boolean): string {
-  const rows = processes.map((p) => layout.map((column) => column.cell(p, space)));
-  const all = head ? [layout.map((column) => column.title), ...rows] : rows;
-  return all
-    .map((row) => {
-      const cells = row.map((text, i) => {
-        const { left, width = 0 } = layout[i] as Column;
-        const last = i === row.length - 1;
-        return left ? (last ? text : text.padEnd(width)) : text.padStart(width);
-      });
-      return `${cells.join(' ')}\n`;
-    })
-    .join('');
+/** The other format specifiers in ps(1). */
+const OTHER_COLUMNS = `ag_id ag_nice blocked bsdstart caught cgname cgroup cgroupns class cls cp cputime cputimes cuc cuu
+  drs egid egroup eip esp euid euser exe f fgid fgroup flag flags fname fuid fuser group ignored ipcns label lsession luid
+  lwp lxc machine maj_flt min_flt mntns netns nlwp numa nwchan oom oomadj ouid pending pgid pgrp pidns policy pri psr pss
+  rbytes rchars rgid rgroup rops rssize rsz rtprio ruid ruser sched seat sess sgi_p sgid sgroup sid sig sigcatch sigignore
+  sigmask size slice spid stackp start suid supgid supgrp suser svgid svuid sz tgid thcount tid timens times tname tpgid
+  trs tt ucmd ucomm uname unit userns uss utsns uunit vsize wbytes wcbytes wchan wchars wops`;
+
+const layouts = {
+  plain: 'pid,tty,time,comm=CMD',
+  full: 'user=UID,pid,ppid,c,stime,tty,time,cmd',
+  bsd: 'pid,tty,stat,bsdtime,args',
+  user: 'user,pid,pcpu,pmem,vsz,rss,tty,stat,stime=START,bsdtime,args',
+  // BusyBox aligns its titles to the left.
+  busybox: 'pid:5=PID  ,user,bsdtime:5=TIME ,args',
+};
+
+/** Reads `NAME[:WIDTH][=TITLE]`. */
+function columnOf(text: string): Column {
+  const [, name = '', width, title] = /^(.*?)(?::(\d+))?(?:=(.*))?$/.exec(text) ?? [];
+  const column =
+    columns[
+      oneOf(synonyms[name] ?? name, Object.keys(columns), 'the column ', {
+        others: OTHER_COLUMNS,
+        invalid: new Exit(`error: unknown user-defined format specifier "${name}"\n`),
+      })
+    ]!;
+  return { ...column, title: title ?? column.title, width: Number(width ?? (title === '' ? 0 : column.width) ?? 0) };
 }
 
-/** Lists processes. */
-export function* main(self: Process): Co<number> {
-  // `-q1,2` is a faster `-p 1,2`.
-  const words = self.argv.slice(1).flatMap((word) => {
-    const [, list] = /^(?:-?q|--quick-pid=?)(\d[\d,]*)?$/.exec(word) ?? [];
-    return list === undefined ? [/^(-q|--quick-pid)$/.test(word) ? '-p' : word] : ['-p', list];
-  });
-  const all = processesSeenBy(self);
-  const format = words.findIndex((word) => /^-?[a-zA-Z]*o$/.test(word) || word.startsWith('-o'));
-  const flags = words.filter((word) => !/^\d|,/.test(word)).join('');
-  if (format >= 0) {
-    const word = words[format] ?? '';
-    const names = (word.startsWith('-o') && word.length > 2 ? word.slice(2) : (words[format + 1] ?? '')).split(',');
-    const layout = names.map((name) => {
-      const [key = '', title] = name.split('=');
-      const column = columns[key.replace('%', 'p')];
-      return (
-        column && (title === undefined ? column : { ...column, title, width: title === '' ? 0 : (column.width ?? 0) })
-      );
-    });
-    const unknown = names.find((_, i) => !layout[i]);
-    if (unknown !== undefined) {
-      yield* self.printError(`error: unknown user-defined format specifier "${unknown}"\n`);
-      return 1;
-    }
-    const of = words.indexOf('-p');
-    const named = of < 0 ? undefined : (words[of + 1] ?? '').split(',');
-    const wanted = named
-      ? all.filter((p) => named.includes(String(pidIn(p, self.space))))
-      : /[eAax]/.test(flags.replace(/o.*/, ''))
-        ? all
-        : all.filter((p) => p.terminal === self.terminal);
-    const known = layout.filter((column) => column !== undefined);
-    yield* self.print(table(self, wanted, known, !known.every((column) => column.title === '')));
-    return 0;
+/** @param keys such as `user` and `-rss`, the most important first */
+function sort(processes: Process[], space: Space, keys: readonly string[]): void {
+  for (const key of keys.toReversed()) {
+    const { cell, order, left } = columnOf(key.replace(/^[-+]/, ''));
+    const rank = (p: Process): number | string => order?.(p) ?? (left ? cell(p, space) : Number(cell(p, space)));
+    processes.sort((a, b) => (key.startsWith('-') ? -1 : 1) * (rank(a) < rank(b) ? -1 : Number(rank(a) > rank(b))));
   }
-  const byPid = words.indexOf('-p');
-  const chosen =
-    byPid >= 0 ? all.filter((p) => (words[byPid + 1] ?? '').split(',').includes(String(pidIn(p, self.space)))) : all;
-  // BusyBox has a short table and no options.
-  if (self.space.files.exists('/bin/busybox')) yield* self.print(table(self, all, layouts.busybox, true));
-  else if (/u/.test(flags) && !flags.startsWith('-u')) yield* self.print(table(self, chosen, layouts.aux, true));
-  else if (/f/.test(flags))
-    yield* self.print(
-      table(self, /[eA]/.test(flags) ? chosen : chosen.filter((p) => p.terminal === self.terminal), layouts.full, true),
-    );
-  else if (/[eAax]/.test(flags) || byPid >= 0) yield* self.print(table(self, chosen, layouts.plain, true));
-  else
-    yield* self.print(
-      table(
-        self,
-        chosen.filter((p) => p.terminal !== undefined && p.terminal === self.terminal),
-        layouts.plain,
-        true,
-      ),
-    );
-  return 0;
 }
+
+/** Puts each process after its parent, with the lines that are drawn before its command. */
+function forest(processes: readonly Process[], space: Space): (readonly [Process, string])[] {
+  const isChild = (p: Process, parent: Process): boolean =>
+    parentIn(p, space) > 1 && parentIn(p, space) === pidIn(parent, space);
+  const descendants = (parent: Process, lead: string): (readonly [Process, string])[] =>
+    processes
+      .filter((p) => isChild(p, parent))
+      .flatMap((p, i, { length }) => [
+        [p, `${lead} \\_ `] as const,
+        ...descendants(p, lead + (i < length - 1 ? ' |  ' : '    ')),
+      ]);
+  return processes
+    .filter((p) => !processes.some((parent) => isChild(p, parent)))
+    .flatMap((p) => [[p, ''] as const, ...descendants(p, '')]);
+}
+
+function line(layout: readonly Column[], textOf: (column: Column) => string): string {
+  const cells = layout.map((column, i) => {
+    const [text, { left, width = 0 }] = [textOf(column), column];
+    if (!left) return text.padStart(width);
+    return i === layout.length - 1
+      ? text
+      : text.padEnd(width).slice(0, column.cell === commandLine && width > 0 ? width : undefined);
+  });
+  return `${cells.join(' ')}\n`;
+}
+
+/** Lists processes. Options without a dash are BSD's, and mean something else. Lines are never cut, as with `w`. */
+export const main = program(function* (self) {
+  const { space } = self;
+  const unix = yield* readOptions(
+    self,
+    'e|A a p|pid= q|quick-pid= ppid= C= u|U|user= f o|format= sort= forest no-headers|no-heading',
+    {
+      args: self.argv.slice(1).map((word) => word.replace(/^-(?=[auwf]*x)/, '')),
+      inert: 'w',
+    },
+  );
+  const bsd = yield* readOptions(self, 'a x u f h o= k= p=', {
+    args: unix.operands.map((word, i) =>
+      /^\d/.test(word) || /^[a-z]*[okp]$/.test(unix.operands[i - 1] ?? '') ? word : `-${word}`,
+    ),
+    command: 'BSD ps',
+    inert: 'w',
+  });
+  const items = (...lists: (readonly string[])[]): string[] =>
+    lists.flat().flatMap((list) => list.trim().split(/[,\s]+/));
+  const pids = items(unix.values('p'), unix.values('q'), bsd.values('p'), bsd.operands).map(Number);
+  const isNamed = (p: Process): boolean =>
+    pids.includes(pidIn(p, space)) ||
+    items(unix.values('ppid')).includes(String(parentIn(p, space))) ||
+    items(unix.values('C')).includes(shortName(p)) ||
+    items(unix.values('u')).some((user) => uidOf(self, user) === p.user.uid);
+  const [busybox, isBsd, anyUser] = [isBusybox(self), unix.operands.length > 0, bsd.has('a') || unix.has('a')];
+  const isShown = (p: Process): boolean => {
+    if (!unix.has('q') && (unix.has('e') || (anyUser && bsd.has('x')))) return true;
+    if (pids.length > 0 || unix.last('ppid', 'C', 'u')) return isNamed(p);
+    if (busybox) return true;
+    if (!anyUser && p.user.uid !== self.user.uid) return false;
+    return isBsd || anyUser ? bsd.has('x') || p.terminal !== undefined : p.terminal === self.terminal;
+  };
+  const processes = processesSeenBy(self).filter(isShown);
+  sort(processes, space, items(unix.values('sort'), bsd.values('k')));
+
+  const asked = items(unix.values('o'), bsd.values('o'));
+  const usual = layouts[busybox ? 'busybox' : bsd.has('u') ? 'user' : unix.has('f') ? 'full' : isBsd ? 'bsd' : 'plain'];
+  const layout = (asked.length > 0 ? asked : usual.split(',')).map(columnOf);
+  const rows = unix.has('forest') || bsd.has('f') ? forest(processes, space) : processes.map((p) => [p, ''] as const);
+  const hasHead = !unix.has('no-headers') && !bsd.has('h') && layout.some(({ title }) => title !== '');
+  const lines = rows.map(([p, lead]) =>
+    line(layout, ({ cell }) => (cell === commandLine || cell === shortName ? lead : '') + cell(p, space)),
+  );
+  yield* self.print((hasHead ? line(layout, ({ title }) => title) : '') + lines.join(''));
+  return Number(rows.length === 0);
+});

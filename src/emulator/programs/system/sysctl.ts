@@ -1,7 +1,9 @@
 import { Errno, sysctlFiles, sysctlSettings, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program, type Options } from '../shared/options.ts';
+import { Failure, program, readOptions, type Declared, type Options } from '../shared/options.ts';
+
+const OPTIONS = 'a|A|all e|ignore N|names n|values p|f|load q|quiet system w|write';
 
 const pathOf = (key: string): string => `/proc/sys/${key.replaceAll('.', '/')}`;
 
@@ -16,7 +18,7 @@ function problemWith(self: Process, key: string, { code, message }: Errno): stri
 }
 
 /** Sets a key, or without a value prints it or all keys below it. Returns whether this worked. */
-function* handle(self: Process, options: Options, key: string, value?: string): Co<boolean> {
+function* handle(self: Process, options: Options<Declared<typeof OPTIONS>>, key: string, value?: string): Co<boolean> {
   const { disk } = self;
   const line = (name: string, text: string): string =>
     options.has('N') ? `${name}\n` : options.has('n') ? `${text}\n` : `${name} = ${text}\n`;
@@ -44,7 +46,7 @@ function* handle(self: Process, options: Options, key: string, value?: string): 
 }
 
 /** `sysctl -p` and `--system`: sets the keys of configuration files. */
-function* applyFiles(self: Process, options: Options): Co<boolean> {
+function* applyFiles(self: Process, options: Options<Declared<typeof OPTIONS>>): Co<boolean> {
   const named = options.operands.length > 0 ? options.operands : ['/etc/sysctl.conf'];
   let ok = true;
   for (const path of options.has('system') ? sysctlFiles(self.space.files) : named) {
@@ -61,12 +63,14 @@ function* applyFiles(self: Process, options: Options): Co<boolean> {
 
 /** Prints and sets kernel parameters, through their files in /proc/sys. */
 export const main = program(function* (self) {
-  const long = { all: 'a', ignore: 'e', load: 'p', names: 'N', quiet: 'q', system: 'system', values: 'n', write: 'w' };
-  const options = getopt(self.argv, 'aeNnpqw', long);
+  const options = yield* readOptions(self, OPTIONS, {
+    args: self.argv.slice(1).flatMap((word) => word.split(/(?<=^--load)=|(?<=^-p)(?=\/)/)),
+  });
   if (options.has('p') || options.has('system')) return (yield* applyFiles(self, options)) ? 0 : 1;
   let status = 0;
   for (const word of options.has('a') ? [''] : options.operands) {
     const [key = '', value] = word.split(/=(.*)/s);
+    if (options.has('w') && value === undefined) throw new Failure(`"${word}" must be of the form name=value`);
     if (!(yield* handle(self, options, key.trim().replaceAll('/', '.'), value?.trim()))) status = 1;
   }
   return status;

@@ -2,8 +2,9 @@ import type { Process } from '../../host/index.ts';
 import { day, hour, minute, second, type Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, getopt, program } from '../shared/options.ts';
-import { processesSeenBy, parentIn, pidIn } from '../shared/processes.ts';
+import { Failure, program, readOptions, type Options } from '../shared/options.ts';
+import { uidOf } from '../shared/owners.ts';
+import { commandLine, parentIn, pidIn, processesSeenBy } from '../shared/processes.ts';
 
 const MIB = 1_048_576;
 
@@ -17,8 +18,9 @@ function uptime(self: Process): string {
   return days + (h > 0 ? `${String(h)}:${String(m).padStart(2, '0')}` : `${String(m)} min`);
 }
 
-function procps(self: Process): string[] {
-  const all = processesSeenBy(self);
+function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c'>, 'has' | 'values'>): string[] {
+  const pids = values('p').join(',').split(',');
+  const all = processesSeenBy(self).filter((p) => !has('p') || pids.includes(String(pidIn(p, self.space))));
   const of = (...states: string[]): string =>
     String(all.filter(({ state }) => states.includes(state)).length).padStart(3);
   const total = self.host.memory / MIB;
@@ -31,10 +33,14 @@ function procps(self: Process): string[] {
     `MiB Swap:      0.0 total,      0.0 free,      0.0 used. ${mib(1 - USED)} avail Mem `,
     '',
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
-    ...all.map((p) => {
-      const name = (p.argv[0] ?? '').replace(/^-/, '').split('/').pop()?.split(' ')[0] ?? '';
-      return `${String(pidIn(p, self.space)).padStart(7)} ${p.user.name.slice(0, 8).padEnd(8)}  20   0    7236   3456   3136 ${p.state}   0.0   0.1   0:00.00 ${name}`;
-    }),
+    ...all
+      .filter((p) => values('u').every((user) => uidOf(self, user) === p.user.uid))
+      .map((p) => {
+        const name = has('c')
+          ? commandLine(p)
+          : ((p.argv[0] ?? '').replace(/^-/, '').split('/').pop()?.split(' ')[0] ?? '');
+        return `${String(pidIn(p, self.space)).padStart(7)} ${p.user.name.slice(0, 8).padEnd(8)}  20   0    7236   3456   3136 ${p.state}   0.0   0.1   0:00.00 ${name}`;
+      }),
   ];
 }
 
@@ -86,10 +92,13 @@ function* screen(self: Process, span: number, frame: () => string[]): Co<void> {
 /** Prints the processes once (`-n 1`), repeatedly into a file (`-b`), or on a screen that is redrawn until `q`. */
 export const main = program(function* (self) {
   // `top b` has the same effect as `top -b`.
-  const argv = self.argv.map((word, n) => (n > 0 && /^[a-z]/i.test(word) ? `-${word}` : word));
-  const options = getopt(argv, 'bn:d:p:u:cHiSo:w');
+  const args = self.argv.slice(1).map((word, n) => (n === 0 ? word.replace(/^(?=[a-z])/i, '-') : word));
+  const options = yield* readOptions(self, 'b|batch n|iterations= d|delay= p|pid= u|U= c|cmdline-toggle', {
+    args,
+    notInBusybox: 'p u c',
+  });
   const small = isBusybox(self);
-  const frame = (): string[] => (small ? busybox(self) : procps(self));
+  const frame = (): string[] => (small ? busybox(self) : procps(self, options));
   const span = Number(options.value('d') ?? (small ? 5 : 3)) * second;
   const times = Number(options.value('n') ?? Infinity);
   if (!options.has('b') && self.stdout.terminal && self.stdin.terminal && times > 1) {

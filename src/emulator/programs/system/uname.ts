@@ -1,8 +1,12 @@
-import { getopt, program } from '../shared/options.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Prints the name and version of the kernel. */
 export const main = program(function* (self) {
-  const options = getopt(self.argv, 'asnrvmpio', { all: 'a' });
+  const options = yield* readOptions(
+    self,
+    `a|all s|kernel-name n|nodename r|kernel-release v|kernel-version m|machine p|processor i|hardware-platform
+    o|operating-system`,
+  );
   const parts: Readonly<Record<string, string>> = {
     s: 'Linux',
     n: self.space.hostname,
@@ -14,7 +18,9 @@ export const main = program(function* (self) {
     o: 'GNU/Linux',
   };
   const all = options.has('a');
-  const wanted = Object.keys(parts).filter((letter) => (all ? !'pi'.includes(letter) : options.has(letter)));
+  const wanted = (['s', 'n', 'r', 'v', 'm', 'p', 'i', 'o'] as const).filter((letter) =>
+    all ? !'pi'.includes(letter) : options.has(letter),
+  );
   yield* self.print(`${(wanted.length > 0 ? wanted : ['s']).map((letter) => parts[letter]).join(' ')}\n`);
   return 0;
 });

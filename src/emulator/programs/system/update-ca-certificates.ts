@@ -1,8 +1,10 @@
-import { program } from '../shared/options.ts';
 import { AUTHORITIES } from '../http/tls.ts';
+import { program, readOptions } from '../shared/options.ts';
 
 /** Combines all authorities that the machine trusts in one file. */
 export const main = program(function* (self) {
+  // The file is always written anew.
+  yield* readOptions(self, '', { inert: 'f|fresh' });
   const { files } = self.space;
   const folder = '/usr/local/share/ca-certificates';
   const own = files.exists(folder) ? files.list(folder).filter((name) => name.endsWith('.crt')) : [];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Errno, installService, type Program, type Service } from '../../../../src/emulator/host/index.ts';
 import { main as service } from '../../../../src/emulator/programs/systemd/service.ts';
 import { main as systemctl } from '../../../../src/emulator/programs/systemd/systemctl.ts';
-import { ssh } from '../../../../src/emulator/host/ssh.ts';
+import { main as ssh } from '../../../../src/emulator/programs/network/ssh.ts';
 import type { HttpHandler, HttpResponse } from '../../../../src/emulator/net/index.ts';
 import { Channel, second, sleep, wait } from '../../../../src/emulator/sim/index.ts';
 import { startProgram, testHost, type RunResult } from './test-host.ts';

@@ -1,0 +1,111 @@
+import { NetError, type Process } from '../../host/index.ts';
+import { SSH_PORT, type FromShell, type ToShell } from '../../host/ssh-protocol.ts';
+import { Channel, second, within, type Co } from '../../sim/index.ts';
+import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
+
+type Connection = ReturnType<Process['connect']> extends Co<infer Made> ? Made : never;
+
+const USAGE = 'usage: ssh [-t] [-l login_name] [-o option] [-p port] destination [command [argument ...]]\n';
+const FAILED = 255;
+
+interface Call {
+  name: string;
+  port: number;
+  command: string | undefined;
+  terminal: boolean;
+  quiet: boolean;
+}
+
+/** Settings about keys and prompts, which the hosts of a lab don't need. */
+const INERT_SETTINGS =
+  /^(batchmode|checkhostip|compression|identit\w+|loglevel|\w+authentications?|stricthostkeychecking|user(knownhostsfile)?)$/;
+
+/** The ssh client. It asks for no password and shows no host key, because the hosts of a lab trust each other. */
+export const main = program(function* (self) {
+  const read = (args: readonly string[]) =>
+    readOptions(self, 'p= o= t T n q V', {
+      // Every login is root's, over IPv4, and needs neither a key nor an agent.
+      inert: 'l= i= A a C x 4',
+      args,
+      stop: true,
+      status: FAILED,
+    });
+  const { operands } = yield* read(self.argv.slice(1));
+  const [destination] = operands;
+  // Options may also follow the destination.
+  const options = yield* read(self.argv.toSpliced(self.argv.length - operands.length, 1).slice(1));
+  if (options.has('V')) {
+    yield* self.printError('OpenSSH_9.2p1 Debian-2+deb12u7, OpenSSL 3.0.17 1 Jul 2025\n');
+    return 0;
+  }
+  let [port, seconds] = [Number(options.value('p') ?? SSH_PORT), 0];
+  for (const setting of options.values('o')) {
+    const [key = '', value] = setting.toLowerCase().split(/[= ]+/);
+    if (key === 'port') port = Number(value);
+    else if (key === 'connecttimeout') seconds = Number(value);
+    else if (!INERT_SETTINGS.test(key)) throw new NotEmulated(`-o ${setting}`, undefined, FAILED);
+  }
+  if (destination === undefined || !(port > 0)) throw new Exit(USAGE, FAILED);
+  if (options.has('n')) self.setFile(0, yield* self.open('/dev/null', 'r'));
+  const name = destination.slice(destination.lastIndexOf('@') + 1);
+  const command = options.operands.join(' ') || undefined;
+  const terminal = self.stdin.terminal !== undefined && (options.last('t', 'T') ?? (command ? 'T' : 't')) === 't';
+  const call = { name, port, command, terminal, quiet: options.has('q') };
+  let connection: Connection;
+  try {
+    const connecting = self.connect(name, port);
+    connection = yield* seconds > 0
+      ? within(self.clock, connecting, seconds * second, () => {
+          throw new NetError('connection timed out');
+        })
+      : connecting;
+  } catch (error) {
+    if (!(error instanceof NetError)) throw error;
+    throw new Exit(call.quiet ? '' : `ssh: ${problem(call, error)}\n`, FAILED);
+  }
+  return yield* session(self, call, connection);
+});
+
+function problem({ name, port }: Call, { fault }: NetError): string {
+  if (fault === 'no such host') return `Could not resolve hostname ${name}: Name or service not known`;
+  return `connect to host ${name} port ${port}: ${fault.charAt(0).toUpperCase()}${fault.slice(1)}`;
+}
+
+function* session(self: Process, call: Call, connection: Connection): Co<number> {
+  const { terminal } = self.stdin;
+  const send = (message: ToShell): void => connection.send(message);
+  const events = new Channel<FromShell>();
+  connection.onMessage((message) => events.push(message as FromShell));
+  connection.onClose(() => events.close());
+  const { cols, rows } = terminal?.size ?? { cols: 80, rows: 24 };
+  send({ open: { cols, rows, command: call.command, terminal: call.terminal } });
+  const mode = terminal?.mode;
+  if (terminal && call.terminal) {
+    terminal.mode = 'raw';
+    self.trap('SIGWINCH', () => send({ size: [terminal.size.cols, terminal.size.rows] }));
+  }
+  const endReading = self.thread(forwardInput(self, send));
+  try {
+    for (;;) {
+      const event = yield* events.receive();
+      if (!event) {
+        yield* self.printError(`Connection to ${call.name} closed by remote host.\r\n`);
+        return FAILED;
+      }
+      if ('exit' in event) {
+        if (call.terminal && !call.quiet) yield* self.printError(`Connection to ${call.name} closed.\r\n`);
+        return event.exit;
+      }
+      yield* (event.stream === 'stdout' ? self.stdout : self.stderr).write(event.data);
+    }
+  } finally {
+    endReading();
+    if (terminal && mode) terminal.mode = mode;
+    connection.close();
+  }
+}
+
+function* forwardInput(self: Process, send: (message: ToShell) => void): Co<void> {
+  for (let data = yield* self.stdin.read(); data !== ''; data = yield* self.stdin.read()) send({ data });
+  send({ end: true });
+}
