@@ -5,7 +5,7 @@ import { simpleCommands } from './simple-commands.ts';
 const list = (names: string): Set<string> => new Set(names.split(' '));
 
 const alwaysChanges = list(
-  'addgroup adduser chmod chown chpasswd cp deluser groupadd gunzip halt install kill killall ln mkdir mv passwd pkill ' +
+  'addgroup adduser chmod chown chpasswd cp deluser groupadd gunzip halt install iptables-restore kill killall ln mkdir mv passwd pkill ' +
     'poweroff reboot rm rmdir scp shutdown touch truncate umount update-ca-certificates useradd userdel usermod',
 );
 
@@ -16,9 +16,11 @@ const changesWith: Readonly<Record<string, RegExp>> = {
   date: /(^| )(-s|--set)/,
   dd: /(^| )of=(?!\/dev\/null)/,
   curl: /(^| )(-\w*X ?|--request[ =])(POST|PUT|PATCH|DELETE)/i,
+  ethtool: /(^| )(-K|--(features|offload))( |$)/,
+  'conntrack ipvsadm': /(^| )(-[DF]|--set)( |$)/,
   find: /(^| )(-delete|-exec rm)( |$)/,
   'firewall-cmd': /--(add|remove|set|reload)/,
-  git: /^(checkout|clone|commit|merge|pull|reset|restore|revert|switch)/,
+  git: /^(-C \S+ )?(checkout|clone|commit|merge|pull|reset|restore|revert|switch)/,
   'hostnamectl timedatectl': /(^| )set-/,
   ifconfig: /^\S+ \S/,
   'ip route': /(^| )(add|change|del|delete|flush|replace|set)( |$)/,
@@ -31,7 +33,7 @@ const changesWith: Readonly<Record<string, RegExp>> = {
   'redis-cli': /(^| )(set|del|flushall|flushdb|shutdown)( |$)/i,
   sed: /(^| )(-[a-zA-Z]*i|--in-place)/,
   'service systemctl':
-    /(^| )(daemon-reload|disable|enable|kill|mask|poweroff|reboot|reload|restart|start|stop|unmask)( |$)/,
+    /(^| )(daemon-reload|disable|edit|enable|kill|mask|poweroff|reboot|reload|restart|revert|start|stop|unmask)( |$)/,
   sysctl: /=|(^| )(-p|--system)/,
   tar: /^-?[a-z]*x|(^| )(-[a-z]*x|--extract)/,
   tee: /(^| )(?!-|\/tmp\/|\/dev\/)\S/,
@@ -55,6 +57,7 @@ const prefixes: Readonly<Record<string, RegExp | undefined>> = {
     [...list('! { do elif else if then until while busybox command exec nohup time')].map((word) => [word, undefined]),
   ),
   env: /^-u$/,
+  nsenter: /^(-t|--target)$/,
   sudo: /^-[ug]$/,
   timeout: /^-[sk]$/,
   xargs: /^-[ILnPd]$/,
@@ -68,8 +71,11 @@ const deepest = 8;
 export const effectOf = (commandLine: string): 'changed' | 'looked' =>
   lineChanges(commandLine, 0) ? 'changed' : 'looked';
 
+/** With and without its substitutions, which would otherwise cut `docker exec $(…) rm FILE` in two. */
+const commandsIn = (text: string) => [...new Set([text, text.replace(/\$\([^()]*\)/g, '_')])].flatMap(simpleCommands);
+
 const lineChanges = (text: string, depth: number): boolean =>
-  simpleCommands(text).some(({ words, writes }) => writes.some((path) => !scratch.test(path)) || changes(words, depth));
+  commandsIn(text).some(({ words, writes }) => writes.some((path) => !scratch.test(path)) || changes(words, depth));
 
 /** The words from the first one that is neither an option nor an option's value. */
 function operands(words: readonly string[], takesValue?: RegExp): readonly string[] {
@@ -110,7 +116,12 @@ function dockerCommandChanges(args: readonly string[], depth: number): boolean {
   const [verb = '', ...rest] = dockerGroups.has(first)
     ? operands(others, /^(-[fp]|--(file|project-name|env-file))$/)
     : [first, ...others];
-  if (verb === 'exec') return changes(operands(rest, /^(-[euw]|--(env|user|workdir))$/).slice(1), depth);
+  if (verb === 'exec') {
+    const command = operands(rest, /^(-[euw]|--(env|user|workdir))$/).slice(1);
+    // A database client that gets its statements from a pipe or a file is restoring a backup.
+    const restores = rest[0] === '-i' && /^(mariadb|mysql|psql)\b(?!.* -\w*[ce] )/.test(command.join(' '));
+    return restores || changes(command, depth);
+  }
   // A container that is removed afterwards is a tool for looking, unless its command changes something.
   if (verb === 'run') return !rest.includes('--rm') || changes(operands(rest, runOptionWithValue).slice(1), depth);
   if (verb === 'cp') return rest.at(-1)?.includes(':') ?? false;

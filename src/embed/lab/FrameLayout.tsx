@@ -63,12 +63,13 @@ export function FrameLayout(props: Props): JSX.Element {
   if (now) palette.learn(now);
   // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
   const [isMapOpen, setMapOpen] = useState(false);
-  const map = shown === 'map' || roomy || isMapOpen;
+  const cover = page.layout.mapCover.value;
+  const map = !cover && (shown === 'map' || roomy || isMapOpen);
   const classes = [`view-${shown}`, roomy && 'roomy', map && 'with-map', hasLongText && 'with-text', isFree && 'free'];
   return (
     <>
       <Header title={title} w={w} isFullSize={isDraft || parent === self} onFullSize={onFullSize}>
-        {shown === 'split' && !roomy && (
+        {shown === 'split' && !roomy && !cover && (
           <button type="button" class="btn quiet s" aria-pressed={isMapOpen} onClick={() => setMapOpen(!isMapOpen)}>
             <Icon name="map" size={14} />
             {t.map}
@@ -77,7 +78,9 @@ export function FrameLayout(props: Props): JSX.Element {
       </Header>
       <section class={['lab', ...classes].filter(Boolean).join(' ')} aria-label={t.lab}>
         <div class={isFree ? 'vh' : 'side'}>{children}</div>
-        {map ? (
+        {cover ? (
+          <div class="summary">{cover}</div>
+        ) : map ? (
           <MapView hosts={hosts} view={now} palette={palette} t={t} />
         ) : (
           <div class="summary">

@@ -32,6 +32,7 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   if (now) palette.learn(now);
   const shown = now ? upperView.value : 'map';
   const table = showTable.value && now !== undefined;
+  const cover = layout.mapCover.value;
   return (
     <section
       class={layers.shown.value.length > 0 ? 'upper layered' : 'upper'}
@@ -53,7 +54,7 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
           panel="upper-pane"
           onSelect={(id) => (upperView.value = id as UpperView)}
         />
-        {shown === 'map' && (
+        {shown === 'map' && !cover && (
           <span class="end needs-js">
             {/* The front page has a map that nothing is added to. */}
             {!table && !picture && <LayerButtons t={t} />}
@@ -77,6 +78,8 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
           <BrowserPane view={now} t={t} />
         ) : now && shown === 'editor' ? (
           <EditorPane hosts={hosts} t={t} />
+        ) : cover ? (
+          cover
         ) : table ? (
           <ClusterTable view={now} palette={palette} t={t} />
         ) : (

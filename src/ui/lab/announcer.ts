@@ -18,12 +18,12 @@ export class Announcer {
   /** The view whose changes were announced last, and the newest one. */
   #views: { announced: View; latest: View } | undefined;
 
-  constructor(lab: LabController, lesson: LessonRunner | undefined, t: () => Messages) {
+  constructor(lab: LabController, lesson: LessonRunner | undefined, t: () => Messages, isMapClosed = () => false) {
     this.#t = t;
     lab.eachRun((run) => {
       this.#views = undefined;
-      run.on('view', (view) => lab.isReplaying || this.#noteView(view));
-      run.on('ready', () => run.view && this.#noteView(run.view));
+      run.on('view', (view) => lab.isReplaying || isMapClosed() || this.#noteView(view));
+      run.on('ready', () => run.view && !isMapClosed() && this.#noteView(run.view));
     });
     let before: StepResults | undefined;
     if (lesson)

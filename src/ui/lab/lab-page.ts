@@ -117,7 +117,7 @@ export class LabPage {
         lesson.first,
         this.timeline,
       );
-    this.announcer = new Announcer(lab, this.lesson, t);
+    this.announcer = new Announcer(lab, this.lesson, t, () => Boolean(this.layout.mapCover.peek()));
     this.fastForward = new FastForward(lab, (settled) => this.announcer.say(settled ? t().settled : t().notSettled));
     this.transcript = new Transcript(lab, this.terminals);
     // The map must not lag behind what the terminal says.

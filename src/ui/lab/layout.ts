@@ -23,6 +23,9 @@ export class Layout {
   /** A dialog that a button in the time bar's menu has opened. The bar shows it, because the menu closes. */
   readonly dialog = signal<ComponentChild>(undefined);
 
+  /** Takes the place of the map while it's closed. Screen readers then aren't told what the map would show either. */
+  readonly mapCover = signal<ComponentChild>(undefined);
+
   showView(view: PhoneView): void {
     this.phoneView.value = view;
     document.documentElement.dataset['view'] = view;
@@ -39,7 +42,8 @@ export class Layout {
   watchMap(run: LabRun): void {
     let before: unknown;
     run.on('view', ({ swarm }) => {
-      const isUnseen = before !== undefined && before !== swarm && this.phoneView.value !== 'map';
+      const isUnseen =
+        before !== undefined && before !== swarm && this.phoneView.value !== 'map' && !this.mapCover.peek();
       if (isUnseen && !this.unseen.value.has('map')) this.unseen.value = new Set([...this.unseen.value, 'map']);
       before = swarm;
     });
