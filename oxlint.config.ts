@@ -53,7 +53,8 @@ export default defineConfig({
       files: ['{src/{emulator,lab,lessons,features/on-call/model},content}/**/*.ts'],
       excludeFiles: [
         'src/lab/{checkpoint-pool,pace,worker,worker-lab,open}.ts',
-        'src/features/on-call/model/shift/grader.ts',
+        'src/features/on-call/model/shift/{grader,verify-attempt}.ts',
+        'src/features/on-call/model/debrief/loose-ends.ts',
       ],
       env: { browser: true, node: true, worker: true },
       rules: {

@@ -46,6 +46,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
     { name: 'real-client', command: 'node tests/differential/run.ts' },
     { name: 'incidents', command: 'node tests/on-call/run.ts' },
+    { name: 'blind-repairs', command: 'node tests/on-call/blind.ts' },
     { name: 'seeds', command: 'node tests/conformance/seeds.ts' },
     { name: 'planted-faults', command: 'node tests/conformance/faults.ts' },
     { name: 'long-fuzz', command: 'node tests/fuzz/run.ts --minutes 10' },

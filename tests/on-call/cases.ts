@@ -21,6 +21,9 @@ export interface Case {
 
 export const catalogue = catalogueOf(generatorVersion);
 
+/** Those of every version. */
+export const allCauses = [...new Set([...catalogueOf(1).causes, ...catalogue.causes])];
+
 const describe = ({ app, causes }: IncidentPlan): string => `${causes.map(({ id }) => id).join(' + ')} in ${app.name}`;
 
 export function caseOf(id: IncidentId): Case {
@@ -29,15 +32,19 @@ export function caseOf(id: IncidentId): Case {
 }
 
 /** The incident of a seed. The difficulties take turns. */
-export const seedCase = (seed: number): Case =>
-  caseOf({ version: generatorVersion, difficulty: difficulties[seed % difficulties.length]!, seed });
+export const seedCase = (seed: number, version = generatorVersion): Case =>
+  caseOf({ version, difficulty: difficulties[seed % difficulties.length]!, seed });
 
-export const appsFor = (causes: readonly Cause[]): App[] =>
-  catalogue.apps.filter((app) => causes.every((cause) => fits(cause, app)));
+export const appsFor = (causes: readonly Cause[], version = generatorVersion): App[] =>
+  catalogueOf(version).apps.filter((app) => causes.every((cause) => fits(cause, app)));
 
-/** Chosen causes in an application. A single cause also has its other repairs proved. */
+/** Chosen causes in an application, under the rules of its version. A single cause also has its other repairs proved. */
 export function chosenCase(causes: readonly Cause[], app: App, seed = 1): Case {
-  const id: IncidentId = { version: generatorVersion, difficulty: 'easy', seed };
+  const id: IncidentId = {
+    version: app.records ? generatorVersion : 1,
+    difficulty: 'easy',
+    seed,
+  };
   const plan = { app, causes: inRequestOrder(causes), oddities: [], dbHost: workers[seed % workers.length]! };
   return {
     name: describe(plan),

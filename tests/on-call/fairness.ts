@@ -21,16 +21,20 @@ function ordersOf<T>(items: readonly T[]): T[][] {
 }
 
 /** The users were served until the faults began, and now run into what the message says. */
-async function checkSymptom(lab: IncidentLab, { app, causes }: IncidentPlan): Promise<void> {
+async function checkSymptom(lab: IncidentLab, id: IncidentId, { app, causes }: IncidentPlan): Promise<void> {
   const traffic = lab.view.traffic!;
   if (traffic.periods.some(({ from, failed }) => failed > 0 && from + 5_000_000 <= brokenAt(traffic)))
     throw new Unfair('requests fail before the faults begin');
-  const { requests, failed, kinds } = await lab.watchTraffic(healthySeconds);
+  const { requests, failed, kinds, paths } = await lab.watchTraffic(healthySeconds);
   const seen = `${failed} of ${requests} requests fail (${[...kinds].join(', ')})`;
   if (failed < requests / 10) throw new Unfair(`the symptom is too faint: ${seen}`);
-  const symptom = reportedSymptom(causes.map((cause) => cause.details(app)));
+  const symptom = reportedSymptom(
+    id,
+    causes.map((cause) => cause.details(app)),
+  );
   if (symptom && (!kinds.has(symptom.failure) || (symptom.extent === 'all') !== (failed === requests)))
     throw new Unfair(`the message says "${symptom.failure}" for ${symptom.extent} requests, but ${seen}`);
+  if (symptom?.isOnlyRecords && paths.has('/')) throw new Unfair('the message says that the front page works');
 }
 
 /** Runs the diagnosis, and returns whether its last command printed the evidence. */
@@ -58,9 +62,9 @@ async function expectRecovery(lab: IncidentLab, after: string): Promise<void> {
  */
 async function proveSlowSolution(incident: Incident, plan: IncidentPlan): Promise<void> {
   const lab = await IncidentLab.open(incident);
-  await checkSymptom(lab, plan);
+  await checkSymptom(lab, incident.id, plan);
   if (await lab.isResolvedWithin(waitingSeconds.eachIncident)) throw new Unfair('waiting resolves it');
-  await checkSymptom(lab, plan);
+  await checkSymptom(lab, incident.id, plan);
   for (const [i, fault] of incident.faults.entries()) {
     // A deployment may undo more than one fault.
     if (i > 0 && (await lab.isResolvedWithin(60))) return;

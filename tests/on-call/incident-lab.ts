@@ -73,17 +73,23 @@ export class IncidentLab {
   }
 
   /** Lets time pass, and counts the users' requests. */
-  async watchTraffic(seconds: number): Promise<{ requests: number; failed: number; kinds: Set<TrafficFailure> }> {
+  async watchTraffic(
+    seconds: number,
+  ): Promise<{ requests: number; failed: number; kinds: Set<TrafficFailure>; paths: Set<string> }> {
     const { lab } = this.#local;
     const began = lab.now;
     const kinds = new Set<TrafficFailure>();
+    const urls = new Set<string>();
     await advanceTo(lab, began + seconds * second, () => {
       const last = lab.traffic?.view.lastFailure;
-      if (last && last.at > began) kinds.add(last.kind);
+      if (!last || last.at <= began) return false;
+      kinds.add(last.kind);
+      urls.add(last.url);
       return false;
     });
     const periods = (lab.traffic?.view.periods ?? []).filter(({ from }) => from >= began);
     const sum = (key: 'requests' | 'failed'): number => periods.reduce((total, period) => total + period[key], 0);
-    return { requests: sum('requests'), failed: sum('failed'), kinds };
+    const paths = new Set([...urls].map((url) => new URL(url).pathname));
+    return { requests: sum('requests'), failed: sum('failed'), kinds, paths };
   }
 }

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { dailyIncident, scheduleStart } from '../../src/features/on-call/model/daily.ts';
 import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { parseIncidentId } from '../../src/features/on-call/model/id.ts';
 import { namesOf } from '../../src/features/on-call/model/names.ts';
@@ -8,9 +9,10 @@ import { IncidentLab } from './incident-lab.ts';
 
 const usage = `Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
 
-  npx node tests/on-call/run.ts                    every cause in every application, then seeds 1 to 2000
+  npx node tests/on-call/run.ts                    every cause in every application, all 371 days, and 2,000 seeds of version 1
   npx node tests/on-call/run.ts --seeds 1-100      a range of seeds
-  npx node tests/on-call/run.ts 1-hard-77          one incident
+  npx node tests/on-call/run.ts --days 1-31        a range of days in the schedule of daily incidents
+  npx node tests/on-call/run.ts 2-hard-77          one incident
   npx node tests/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
 
 --app NAME keeps one application, and --shard 1/2 every second case. --run '[HOST:] COMMAND', which may be repeated,
@@ -23,6 +25,7 @@ const { values, positionals } = parseArgs({
   options: {
     help: { type: 'boolean' },
     seeds: { type: 'string' },
+    days: { type: 'string' },
     app: { type: 'string' },
     shard: { type: 'string', default: '1/1' },
     run: { type: 'string', multiple: true },
@@ -34,10 +37,13 @@ if (values.help) {
   process.exit(0);
 }
 
-function seedCases(range: string): Case[] {
+function numbersIn(range: string | undefined): number[] {
+  if (range === undefined) return [];
   const [from = 1, to = from] = range.split('-').map(Number);
-  return Array.from({ length: to - from + 1 }, (_, i) => seedCase(from + i));
+  return Array.from({ length: to - from + 1 }, (_, i) => from + i);
 }
+
+const dayCase = (n: number): Case => caseOf(dailyIncident(scheduleStart + n - 1));
 
 function namedCases(name: string): Case[] {
   const id = parseIncidentId(name);
@@ -64,8 +70,16 @@ async function show({ name, id, plan }: Case, lines: readonly string[]): Promise
   console.log(`# ${failed} of the next ${requests} requests fail (${[...kinds].join(', ')})\n`);
 }
 
-const chosen = [...positionals.flatMap(namedCases), ...(values.seeds ? seedCases(values.seeds) : [])];
-const everything = (): Case[] => [...catalogue.causes.flatMap(({ id }) => namedCases(id)), ...seedCases('1-2000')];
+const chosen = [
+  ...positionals.flatMap(namedCases),
+  ...numbersIn(values.seeds).map((seed) => seedCase(seed)),
+  ...numbersIn(values.days).map(dayCase),
+];
+const everything = (): Case[] => [
+  ...catalogue.causes.flatMap(({ id }) => namedCases(id)),
+  ...numbersIn('1-371').map(dayCase),
+  ...numbersIn('1-2000').map((seed) => seedCase(seed, 1)),
+];
 const [shard = 1, shards = 1] = values.shard.split('/').map(Number);
 const cases = (chosen.length > 0 ? chosen : everything())
   .filter(({ plan }) => (values.app ?? plan.app.name) === plan.app.name)

@@ -43,5 +43,5 @@ test('the review quotes the evidence, can be saved and shared, and leads back in
   await button('Back to the review').click();
 
   await button('Next incident').click();
-  await expect(page).toHaveURL(/#incident=1-easy-(?!1$)\d+$/);
+  await expect(page).toHaveURL(/#incident=2-easy-\d+$/);
 });

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { generateIncident } from '../../../src/features/on-call/model/generate.ts';
-import { incidentWords } from '../../../src/features/on-call/words/index.ts';
+import { planIncident } from '../../../src/features/on-call/model/plan.ts';
+import { incidentDebriefWords, incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -67,4 +68,39 @@ test('an incident is resolved by keyboard after a reload, and the page follows t
 
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
+});
+
+test('a hard incident closes the map, tests the repair, and asks for the cause', async ({ page }) => {
+  const id = Array.from({ length: 200 }, (_, i) => ({ version: 2, difficulty: 'hard', seed: i + 1 }) as const).find(
+    (each) => planIncident(each).causes[0]!.id === 'idle-connections',
+  )!;
+  const [fault] = generateIncident(id).faults;
+  const { question, events, looseEnds } = incidentDebriefWords.en;
+  await page.goto(`/en/on-call/#incident=2-hard-${id.seed}`);
+  await new HostTerminal(page, 'swarm-manager').expectPrompt(120_000);
+  const map = page.locator('#upper-pane');
+  await expect(map).toHaveText(w.map.closed + w.map.open);
+  await button(page, w.map.open).press('Enter');
+  await expect(map).toContainText('swarm-worker1');
+
+  /** Runs a command, and waits until no request fails any more. */
+  async function repairWith(line: string): Promise<void> {
+    await (await enter(page, 'swarm-manager')).type(`${line}\n`);
+    for (let i = 0; i < 3; i++) await button(page, w.time.wait).press('Enter');
+  }
+  const { app } = planIncident(id);
+  await repairWith(`docker service update -d --force ${app.name}_${app.services.web}`);
+  await expect(page.locator('.incident-goal')).toContainText('Not yet.', { timeout: 60_000 });
+  await repairWith(fault.repairs[0].commands.map(({ line }) => line).join('; '));
+  await button(page, w.goal.review).press('Enter', { timeout: 60_000 });
+
+  await page.getByRole('radio', { name: fault.title.en }).press('Space');
+  expect(await violations(page)).toEqual([]);
+  await button(page, question.answer).press('Enter');
+  await expect(page.getByRole('heading', { name: fault.title.en })).toBeFocused();
+  await page.reload();
+  await expect(page.getByText(question.right)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(events.map)).toBeVisible();
+  await expect(page.getByText(looseEnds.checking)).toBeHidden({ timeout: 60_000 });
+  await expect(page.getByText(looseEnds.failed)).toBeHidden();
 });

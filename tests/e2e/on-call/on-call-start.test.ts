@@ -31,7 +31,7 @@ test("the start screen offers today's incident with the streak, one by its numbe
   const another = page.getByRole('region', { name: 'A new incident' });
   await expect(another).toContainText("You haven't finished a lesson yet");
   await another.getByRole('button', { name: 'Easy' }).click();
-  await expect(page).toHaveURL(/#incident=1-easy-\d+$/);
+  await expect(page).toHaveURL(/#incident=2-easy-\d+$/);
   await page.getByRole('button', { name: 'Show hint 1' }).click();
   await expect(page.locator('[data-hint]')).toBeVisible();
   const { hash } = new URL(page.url());

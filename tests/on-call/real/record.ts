@@ -4,7 +4,7 @@ import { fail, readOptions } from '../../../src/bin/options.ts';
 import { recorderFolders } from '../../recorder/folders.ts';
 import { hasIpvs, record } from '../../recorder/record.ts';
 import { clientProblem, engineProblem, machineProblem } from '../../recorder/requirements.ts';
-import { catalogue } from '../cases.ts';
+import { allCauses } from '../cases.ts';
 import { adaptations } from './adaptations.ts';
 import { imagesFor } from './images.ts';
 import { differenceOf, resultOf, saveResult } from './results.ts';
@@ -29,7 +29,7 @@ const folders = recorderFolders();
 const problem = machineProblem() ?? engineProblem(folders.engine) ?? clientProblem();
 if (problem) fail(problem);
 
-const subjects = catalogue.causes.map(subjectOf);
+const subjects = allCauses.map(subjectOf);
 const chosen = positionals.map(
   (id) => subjects.find(({ cause }) => cause.id === id) ?? fail(`There is no cause ${id}.`),
 );

@@ -1,5 +1,6 @@
 import type { App } from '../../../src/features/on-call/model/app.ts';
 import type { Cause } from '../../../src/features/on-call/model/cause.ts';
+import { causesOfVersion1 } from '../../../src/features/on-call/model/causes/index.ts';
 import { incidentFrom } from '../../../src/features/on-call/model/generate.ts';
 import type { Incident } from '../../../src/features/on-call/model/incident.ts';
 import { manager, namesOf } from '../../../src/features/on-call/model/names.ts';
@@ -21,11 +22,13 @@ export interface Subject {
 }
 
 export function subjectOf(cause: Cause): Subject {
-  const apps = appsFor([cause]);
+  const apps = appsFor([cause], causesOfVersion1.includes(cause) ? 1 : 2);
   // The news site needs the least rewriting without the routing mesh.
   const chosen = apps.find(({ name }) => name === (adaptations[cause.id]?.app ?? 'news')) ?? apps[0]!;
   // All recordings share one registry, so each cause's next release gets a tag of its own.
-  const app = { ...chosen, image: { ...chosen.image, nextTag: `${chosen.image.nextTag}-${cause.id}` } };
+  const { tag, nextTag } = chosen.image;
+  const image = { ...chosen.image, tag: chosen.records ? `${tag}-records` : tag, nextTag: `${nextTag}-${cause.id}` };
+  const app = { ...chosen, image };
   const { id, plan } = chosenCase([cause], app);
   const incident = incidentFrom(id, plan);
   const evidence = adaptations[cause.id]?.evidence ?? incident.faults[0].evidence;
@@ -43,12 +46,14 @@ s/- "(\d+):(\d+)"/- { published: $1, target: $2, mode: host }/ and s/replicas: 2
 
 const deployment = /docker stack deploy ((?:-\S+ )*)-c (\S+)/g;
 
-/** Prints a line for each of nine requests, three to each node: `ok`, or how it failed. */
+/** Prints a line for each of nine requests, three to each node: `ok`, or how it failed. The last three list any records. */
 const requests = ({ url, app }: Subject): string => `#!/bin/bash
 for node in 101 102 103 101 102 103 101 102 103; do
-  page=$(curl -sfm 5 ${url.replace('.101', '.$node')})
+  path=; expected='${app.items[0]}'
+  ${app.records ? `((++n > 6)) && path=/${app.image.webApp.records} expected=R-` : ''}
+  page=$(curl -sfm 5 ${url.replace('.101', '.$node')}$path)
   case $? in
-    0) [[ $page == *"${app.items[0]}"* ]] && echo ok || echo wrong page ;;
+    0) [[ $page == *"$expected"* ]] && echo ok || echo wrong page ;;
     22) echo error ;;
     28) echo timed out ;;
     60) echo certificate ;;
@@ -85,9 +90,12 @@ export function scenarioOf(subject: Subject, mesh: boolean): Scenario {
     line: 0,
   });
   const perform = (actions: readonly Action[] = []): ScenarioStep[] =>
-    actions.flatMap((action) => {
+    actions.flatMap((action): ScenarioStep | [] => {
       if (typeof action === 'string') return run({ line: action });
-      if ('line' in action) return run(action);
+      // The hosts can't install packages.
+      if ('line' in action) return run({ ...action, line: action.line.replace(/^(apt-get [^&]*&& )+/, '') });
+      if ('mtu' in action)
+        return { kind: 'link', host: manager, action: 'mtu', between: [...action.between], mtu: action.mtu, line: 0 };
       return 'path' in action ? write(action.path, rewrite(action.content), action.host) : [];
     });
   const untilServed: ScenarioStep = { kind: 'until', host: manager, cmd: allSucceed, limit: mesh ? 600 : 180, line: 0 };

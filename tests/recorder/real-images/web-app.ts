@@ -4,7 +4,7 @@ import { setOf, type Programs } from './programs.ts';
 
 /*
  * The web application of incidents (`src/emulator/images/hub/web-app.ts`) as a real program, which talks to the real Redis
- * and PostgreSQL. It uses none of Perl's modules, so the socket constants are numbers.
+ * and PostgreSQL. It uses none of Perl's modules, so the socket constants are numbers. It lists records, but doesn't store any.
  */
 
 const server = String.raw`#!/usr/bin/perl
@@ -51,15 +51,18 @@ sub count_visit {
   ask($socket, "$_\r\n") =~ /^-([^\r]*)/ and die "$1\n" for @commands;
 }
 
-sub read_items {
-  my ($host) = @_;
+sub query {
+  my ($host, $sql) = @_;
   close dial $host, 5432;
   my $user = $ENV{DB_USER} // 'postgres';
   my $database = $ENV{DB_NAME} // $user;
-  my $rows = qx{psql -Atw -h $host -U $user -d $database -c 'SELECT name FROM $ENV{APP_TABLE}' 2>&1};
+  my $rows = qx{psql -Atw -h $host -U $user -d $database -c "$sql" 2>&1};
   die $rows =~ s/.*?failed: //r if $?;
-  return join(', ', split /\n/, $rows) || 'nothing to show';
+  return split /\n/, $rows;
 }
+
+sub read_items { join(', ', query $_[0], "SELECT name FROM $ENV{APP_TABLE}") || 'nothing to show' }
+sub read_records { join("\n", query $_[0], "SELECT reference FROM $ENV{APP_RECORDS}") || 'nothing to show' }
 
 sub call {
   my ($host, $port, $target) = $_[0] =~ m{^http://([\w.-]+)(?::(\d+))?(/\S*)?$} or die "not an http:// address\n";
@@ -70,12 +73,13 @@ sub call {
 sub answer {
   my ($path) = @_;
   return 200, 'ok' if $path eq '/health';
-  return 404, 'Not Found' if $path ne '/';
+  return 404, 'Not Found' if $path ne '/' and $path ne "/$ENV{APP_RECORDS}";
   my $instance = $ENV{INSTANCE} // $ENV{HOSTNAME};
   my $page = eval {
     die "$ENV{APP_BUG}\n" if $ENV{APP_BUG};
     write_session $ENV{SESSION_DIR} if $ENV{SESSION_DIR};
     use_dependency 'cache', 'CACHE_HOST', \&count_visit;
+    return use_dependency 'database', 'DB_HOST', \&read_records if $path ne '/';
     my $items = use_dependency 'database', 'DB_HOST', \&read_items;
     use_dependency 'payments', 'PAYMENTS_URL', \&call;
     "$ENV{APP_TITLE}: " . ($items // 'ok') . " ($instance)";
@@ -129,9 +133,11 @@ export function webAppImages(
     { path: '/usr/local/bin/server', content: server, mode: 0o755 },
   ];
   return [...releases].map(([name, { webApp, startsIn = 0 }]) => {
-    const { title, table = 'items', requires = [], megabytes = 0, bug = '' } = webApp;
+    const { title, table = 'items', records = '', requires = [], megabytes = 0, bug = '' } = webApp;
     const settings = { TITLE: title, TABLE: table, REQUIRES: requires.join(' '), MEGABYTES: megabytes, BUG: bug };
-    const Env = Object.entries({ ...settings, STARTS_IN: startsIn }).map(([key, value]) => `APP_${key}=${value}`);
+    const Env = Object.entries({ ...settings, RECORDS: records, STARTS_IN: startsIn }).map(
+      ([key, value]) => `APP_${key}=${value}`,
+    );
     const config = { Cmd: ['server'], Env: [defaultPath, ...Env], ExposedPorts: setOf('8080/tcp') };
     return { name, files, config, preloaded: false };
   });

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLab } from '../../../ui/lab/context.tsx';
 import { formatIncidentId } from '../model/id.ts';
 import type { LabPort } from '../../../lab/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
@@ -23,16 +24,14 @@ interface Props {
 export function FramedDebrief({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
   const w = embedWords[locale];
   const dialog = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => {
-    // A lesson must not replace the frame.
-    for (const link of dialog.current!.querySelectorAll('a')) link.target = '_blank';
-    dialog.current!.showModal();
-  }, []);
+  const { store } = useLab();
+  useLayoutEffect(() => dialog.current!.showModal(), []);
   const titles = JSON.parse(document.getElementById(lessonTitlesId)!.textContent) as Record<string, Text>;
+  // A lesson must not replace the frame.
   const lessons = Object.fromEntries(
     Object.entries(titles).map(([id, title]) => [
       id,
-      { title: title[locale], href: new URL(`../${id}/`, onCallPage).href },
+      { title: title[locale], target: '_blank', href: new URL(`../${id}/`, onCallPage).href },
     ]),
   );
   const link = new URL(`#incident=${formatIncidentId(ended.incident.id)}`, onCallPage).href;
@@ -44,7 +43,7 @@ export function FramedDebrief({ locale, ended, connect, onCallPage = location.hr
           {w.backToLab}
         </button>
       </div>
-      <IncidentDebrief {...{ locale, ended, link, lessons, connect }} />
+      <IncidentDebrief {...{ locale, ended, link, lessons, connect, store }} />
     </dialog>
   );
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { announceIncident } from '../ui/announce-incident.ts';
+import { useClosedMap } from '../ui/ClosedMap.tsx';
 import { HintBox } from '../ui/HintBox.tsx';
 import { IncidentGoal } from '../ui/IncidentGoal.tsx';
 import { IncidentPanel } from '../ui/IncidentPanel.tsx';
@@ -22,6 +23,7 @@ interface Props extends Pick<LabOptions, 'locale' | 'controls' | 'lessonPage'> {
 export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrief }: Props): JSX.Element {
   const page = useLab();
   const { ended, status, incident } = attempt;
+  useClosedMap(page, attempt, true);
   const { goal } = incidentWords[locale];
   const [wantsDebrief, setWantsDebrief] = useState(false);
   useEffect(() => announceIncident(page, attempt), [page, attempt, locale]);
@@ -49,6 +51,7 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrie
           <IncidentGoal
             attempt={attempt}
             canStartOver
+            hasHints
             labels={{ onward: goal.review, giveUp: goal.giveUp }}
             onGiveUp={giveUp}
             onContinue={showDebrief}

@@ -26,6 +26,8 @@ export interface App {
   readonly images?: Readonly<Record<string, OwnImage>>;
   /** The rows of its table. Users expect the first one on the front page. */
   readonly items: readonly [string, ...string[]];
+  /** What users store in it, in the plural: "orders". `image.webApp.records` is their table and their page. */
+  readonly records?: Text;
   /** `stack.yml`, and the files that it names. They may contain the placeholders of `names.ts`. */
   readonly files: Readonly<Record<string, string>>;
   /** Commands that run in its folder before the first deployment. */

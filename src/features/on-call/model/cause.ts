@@ -1,4 +1,4 @@
-import type { OwnRegistries, TrafficFailure } from '../../../lab/index.ts';
+import type { Input, OwnRegistries, TrafficFailure } from '../../../lab/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import type { App, Role } from './app.ts';
 
@@ -14,6 +14,9 @@ export type Area = (typeof areas)[number];
 /** A command line. A plain string runs on the manager. */
 export type Line = string | { readonly host: string; readonly line: string };
 
+/** Something that happens to the hardware or the date, which no command can bring about. */
+export type Happening = Extract<Input, { type: 'skip' | 'nic' | 'link.quality' }>;
+
 /** Replaces the first occurrence of a text in one of the application's files. */
 export interface Edit {
   /** `stack.yml` by default. */
@@ -27,13 +30,15 @@ export interface Edit {
 /** Something that is done to the system: first the edits, then a deployment if there were any, then the commands. */
 export interface Change {
   readonly edits?: readonly Edit[];
-  readonly commands?: readonly Line[];
+  readonly commands?: readonly (Line | Happening)[];
 }
 
 /** What users run into, and whether that happens to all of their requests. */
 export interface Symptom {
   readonly failure: TrafficFailure;
   readonly extent: 'all' | 'some';
+  /** The front page works, and only storing or listing records fails. */
+  readonly isOnlyRecords?: true;
 }
 
 export interface CauseDetails {
@@ -42,6 +47,10 @@ export interface CauseDetails {
   /** How the system differs from the usual one while it still works. The edits are part of the first deployment. */
   readonly before?: Change;
   readonly inject: Change;
+  /** The message with which the changes to the application's folder are committed. It gives the intention, not the flaw. */
+  readonly commit?: string;
+  /** What the change leaves in the hosts' shell histories. These lines aren't run. */
+  readonly history?: readonly Line[];
   readonly symptom: Symptom;
   /** True remarks, such as "There was a release earlier." The colleague's message has one. They never name the cause. */
   readonly remarks?: readonly Text[];
@@ -77,6 +86,8 @@ export interface Cause {
   readonly id: string;
   /** 1: the first usual commands show it. 2: it takes logs, or a look at one host. 3: the usual commands mislead. */
   readonly level: 1 | 2 | 3;
+  /** No general remedy undoes it: rolling back, reverting and redeploying, restarting, or flushing the firewall. */
+  readonly isStubborn?: true;
   /** The ID of the lesson that explains it. */
   readonly lesson: string;
   readonly area: Area;

@@ -1,7 +1,8 @@
 import type { Text } from '../../../lessons/model/text.ts';
 import type { App, Role } from './app.ts';
 import { healthCheck } from './apps/parts.ts';
-import type { Edit, Line } from './cause.ts';
+import type { Edit, Happening, Line } from './cause.ts';
+import { manager, workers } from './names.ts';
 
 /* Changes that several causes make. */
 
@@ -55,3 +56,10 @@ export function paymentsImage({ name, services, images = {} }: App) {
   if (tag === undefined || webApp === undefined) throw new Error(`${name} has no image ${repository}`);
   return { repository, tag, webApp };
 }
+
+/** Runs `psql` in the database's container. It works on `{dbHost}`. */
+export const psql = 'docker exec $(docker ps -qf name={db}) psql -h 127.0.0.1 -U {stack}';
+
+export const onEveryHost = (line: string): Line[] => [manager, ...workers].map((host) => ({ host, line }));
+
+export const skipMinutes = (minutes: number): Happening => ({ type: 'skip', span: minutes * 60_000_000 });

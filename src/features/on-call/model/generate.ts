@@ -6,7 +6,8 @@ import { incidentStep, type Fault, type Incident } from './incident.ts';
 import { namesOf, type Names } from './names.ts';
 import { planIncident, type IncidentPlan } from './plan.ts';
 import { briefingOf, reportOf } from './report.ts';
-import { actionsFor, commandOf, registriesFor } from './setup.ts';
+import { commandOf, registriesFor, setupFor } from './setup.ts';
+import { suspectsOf } from './suspects.ts';
 
 const goal: Text = { en: 'Restore the service.', ko: '서비스를 복구하세요.' };
 
@@ -17,12 +18,17 @@ const goal: Text = { en: 'Restore the service.', ko: '서비스를 복구하세�
 export const generateIncident = (id: IncidentId): Incident => incidentFrom(id, planIncident(id));
 
 /** The incident for a plan. Tests use this to try a combination of causes that they have chosen. */
-export function incidentFrom(id: IncidentId, { app, causes, oddities, dbHost }: IncidentPlan): Incident {
+export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
+  const { app, causes, oddities, dbHost } = plan;
   const names = namesOf(app, dbHost);
   const details = causes.map((cause) => cause.details(app));
-  const faults = nonEmpty(causes.map((cause, i) => faultOf(cause, details[i]!, names)));
+  const { deploy, inject, starts } = setupFor(id, app, details, oddities, names);
+  const startedBy = starts.map((index) => `${incidentStep}.setup.${index}`);
+  const faults = nonEmpty(
+    causes.map((cause, i) => ({ ...faultOf(cause, details[i]!, names), startedBy: startedBy[i] })),
+  );
+  const suspects = id.version > 1 ? suspectsOf(id, plan) : [];
   const { title, report } = reportOf(id, app, details, names);
-  const { deploy, inject } = actionsFor(app, details, oddities, names);
   const conditions = conditionsFor(app);
   return {
     id,
@@ -30,6 +36,7 @@ export function incidentFrom(id: IncidentId, { app, causes, oddities, dbHost }: 
     report,
     briefing: briefingOf(app, names),
     faults,
+    suspects: suspects.map((cause) => ({ cause: cause.id, title: say(cause.details(app).title, names) })),
     oddities: oddities.map(({ note }) => say(note, names)),
     bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
     deployment: commandOf('{deploy}', names),

@@ -4,10 +4,13 @@ export const difficulties = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof difficulties)[number];
 
 /** The version of the generator that new incidents get. Earlier versions stay available: see `versions.ts`. */
-export const generatorVersion = 1;
+export const generatorVersion = 2;
 
 /** Seeds are whole numbers from 1 to this. Learners see the seed as the incident's number. */
 export const maxSeed = 999_999;
+
+/** From version 2 on, seeds that are this far apart have the same application and causes. The daily schedule uses that. */
+export const mixtures = 5_000;
 
 export interface IncidentId {
   readonly version: number;

@@ -29,6 +29,8 @@ export interface Fault {
   readonly title: Text;
   /** The event, for the timeline: "A firewall rule on swarm-worker2 starts to drop UDP port 4789." */
   readonly event: Text;
+  /** The ID of the set-up's command at which it begins. Undefined if all faults begin together. */
+  readonly startedBy?: string | undefined;
   /** Why that leads to the symptom. */
   readonly explanation: Text;
   readonly prevention: Text;
@@ -57,6 +59,8 @@ export interface Incident {
   readonly briefing: Text;
   /** One to three, in the order in which a request meets them. */
   readonly faults: readonly [Fault, ...Fault[]];
+  /** The answers to "What was the cause?", including those of `faults`. Empty in version 1, which doesn't ask. */
+  readonly suspects: readonly Pick<Fault, 'cause' | 'title'>[];
   /** What looked suspicious but was harmless, for the debrief. */
   readonly oddities: readonly Text[];
   /** The services outside the application that have nothing to do with a fault, so that no repair removes them. */

@@ -28,6 +28,7 @@ export function namesOf({ name, port, caFile, services, image }: App, dbHost: Wo
     image: image.name,
     tag: image.tag,
     nextTag: image.nextTag,
+    ...(image.webApp.records !== undefined && { records: image.webApp.records }),
     manager,
     dbHost,
     dbHostAddress: addresses[dbHost],

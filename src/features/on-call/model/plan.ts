@@ -15,24 +15,6 @@ export interface IncidentPlan {
   readonly dbHost: Worker;
 }
 
-type Levels = readonly Cause['level'][];
-
-/** For each difficulty, the equally likely recipes, each with the levels that its causes may have. */
-const recipes: Readonly<Record<Difficulty, readonly (readonly Levels[])[]>> = {
-  easy: [[[1]]],
-  medium: [[[2]], [[2]], [[2, 3]], [[1], [1]]],
-  hard: [
-    [[3]],
-    [[3], [1, 2]],
-    [[2], [2]],
-    [
-      [2, 3],
-      [1, 2],
-      [1, 2],
-    ],
-  ],
-};
-
 const oddityCounts: Readonly<Record<Difficulty, number>> = { easy: 1, medium: 2, hard: 3 };
 
 /** Chooses one of several things. The same incident and purpose always give the same choice. */
@@ -40,7 +22,7 @@ export const pick = <T>(id: IncidentId, purpose: string, options: readonly T[]):
   options[mix(formatIncidentId(id), purpose)[0]! % options.length]!;
 
 /** Shuffles by a hash of each thing's ID, so that the order doesn't depend on that of the list. */
-function shuffled<T extends { readonly id: string }>(id: IncidentId, purpose: string, all: readonly T[]): T[] {
+export function shuffled<T extends { readonly id: string }>(id: IncidentId, purpose: string, all: readonly T[]): T[] {
   const ranked = all.map((item) => ({ item, rank: mix(formatIncidentId(id), purpose, item.id)[0]! }));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
@@ -61,18 +43,19 @@ export const inRequestOrder = (causes: readonly Cause[]): Cause[] =>
  */
 export function planIncident(id: IncidentId): IncidentPlan {
   const catalogue = catalogueOf(id.version);
-  const [firstLevels, ...otherLevels] = pick(id, 'recipe', recipes[id.difficulty]);
+  const mixture = { ...id, seed: id.seed % catalogue.mixtures };
+  const [firstSlot, ...otherSlots] = pick(mixture, 'recipe', catalogue.recipes[id.difficulty]);
   // The first cause chooses the application, so that causes that fit only one are as frequent as the others.
-  const first = shuffled(id, 'first cause', catalogue.causes).find(({ level }) => firstLevels!.includes(level))!;
+  const first = shuffled(mixture, 'first cause', catalogue.causes).find((cause) => firstSlot!(cause))!;
   const app = pick(
-    id,
+    mixture,
     'app',
     catalogue.apps.filter((each) => fits(first, each)),
   );
   const causes = [first];
-  for (const [i, levels] of otherLevels.entries()) {
-    const next = shuffled(id, `cause ${i}`, catalogue.causes).find(
-      (cause) => levels.includes(cause.level) && fits(cause, app) && causes.every((other) => canCombine(cause, other)),
+  for (const [i, slot] of otherSlots.entries()) {
+    const next = shuffled(mixture, `cause ${i}`, catalogue.causes).find(
+      (cause) => fits(cause, app) && slot(cause, app) && causes.every((other) => canCombine(cause, other)),
     );
     if (next) causes.push(next);
   }

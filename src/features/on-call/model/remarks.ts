@@ -36,6 +36,10 @@ export const remarks = {
     { en: 'We had a security review this week.', ko: '이번 주에 보안 점검이 있었어요.' },
     { en: 'People have been working through the audit findings.', ko: '요즘 보안 감사 지적 사항을 처리하고 있대요.' },
   ],
+  migration: [
+    { en: 'Our hosting provider moved some servers today.', ko: '오늘 호스팅 업체가 서버 몇 대를 옮겼대요.' },
+    { en: 'The data center announced some work for today.', ko: '오늘 데이터 센터에서 작업이 있다는 공지를 봤어요.' },
+  ],
   testing: [
     { en: 'The developers have been testing something today.', ko: '오늘 개발팀에서 뭔가 테스트하고 있대요.' },
     { en: 'A developer was trying something out earlier.', ko: '아까 개발자 한 분이 뭔가 시험해 보고 있었어요.' },

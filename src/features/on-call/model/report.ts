@@ -177,6 +177,34 @@ const mixed: readonly Wording[] = [
   },
 ];
 
+/** True of any outage. One fault can hide or change the symptom of another, so nothing more is certain for several. */
+const general: readonly Wording[] = [
+  {
+    title: { en: '{app} is failing for many {users}', ko: '많은 {users|이/가} {app|을/를} 쓰지 못해요' },
+    text: {
+      en: "Complaints about {app} are pouring in. I haven't had time to read them, but many {users} can't use it.",
+      ko: '{app|이/가} 안 된다는 {users} 문의가 쏟아지고 있어요. 아직 하나하나 읽어 보지는 못했어요.',
+    },
+  },
+  {
+    title: { en: 'The alert for {app} is firing', ko: '{app}에 장애 알림이 울렸어요' },
+    text: {
+      en: 'Our monitoring says that requests to {app} are failing, and {users} have started to write in.',
+      ko: '{app} 요청이 실패하고 있다는 모니터링 알림이 왔어요. {users} 문의도 들어오기 시작했고요.',
+    },
+  },
+];
+
+const onlyRecords: readonly Wording[] = [
+  {
+    title: { en: '{users} have trouble with their {stored}', ko: '{stored} 내역이 제대로 보이지 않아요' },
+    text: {
+      en: "The front page of {app} looks fine to me, but {users} say they can't always get to their {stored}.",
+      ko: '{app} 첫 페이지는 멀쩡해 보이는데, {stored} 내역이 안 보인다는 {users} 문의가 들어오고 있어요.',
+    },
+  },
+];
+
 const colleagues: readonly Omit<Report, 'text'>[] = [
   { author: { en: 'Alex Example', ko: '김예시' }, team: { en: 'Support', ko: '고객지원팀' } },
   { author: { en: 'Sam Sample', ko: '이보기' }, team: { en: 'Product', ko: '기획팀' } },
@@ -190,18 +218,25 @@ const closings: readonly Text[] = [
 ];
 
 /**
- * The symptom that the message describes; undefined if it only says that requests fail. Several causes have one symptom
- * if the first fails all requests, or if all of them fail requests in the same way.
+ * The symptom that the message describes; undefined if it only says that requests fail. In version 1, several causes have
+ * one symptom if the first fails all requests, or if all of them fail requests in the same way.
  */
-export function reportedSymptom(causes: readonly CauseDetails[]): Symptom | undefined {
+export function reportedSymptom({ version }: IncidentId, causes: readonly CauseDetails[]): Symptom | undefined {
   const [first, ...others] = causes.map(({ symptom }) => symptom);
   if (others.length === 0) return first;
+  if (version > 1) return undefined;
   if (first?.extent === 'all') {
     // A fault in the network or the swarm only shows as an error page if some server accepts the connection.
     const refusal = others.find(({ failure, extent }) => failure === 'refused' && extent === 'all');
     return (first.failure === 'error' && refusal) || first;
   }
   return others.find(({ extent }) => extent === 'all' && others.every(({ failure }) => failure === first?.failure));
+}
+
+function wordingsFor(id: IncidentId, causes: readonly CauseDetails[]): readonly Wording[] {
+  const symptom = reportedSymptom(id, causes);
+  if (!symptom) return id.version > 1 ? general : mixed;
+  return symptom.isOnlyRecords ? onlyRecords : wordings[symptom.failure][symptom.extent];
 }
 
 const capitalized = ({ en, ko }: Text): Text => ({ en: en.charAt(0).toUpperCase() + en.slice(1), ko });
@@ -217,9 +252,8 @@ export function reportOf(
   causes: readonly CauseDetails[],
   names: Names,
 ): { readonly title: Text; readonly report: Report } {
-  const symptom = reportedSymptom(causes);
-  const { title, text } = pick(id, 'wording', symptom ? wordings[symptom.failure][symptom.extent] : mixed);
-  const values = { ...names, app: app.title, users: app.users, item: app.items[0] };
+  const { title, text } = pick(id, 'wording', wordingsFor(id, causes));
+  const values = { ...names, app: app.title, users: app.users, item: app.items[0], stored: app.records ?? '' };
   const remarks = causes.find((cause) => cause.remarks)?.remarks;
   const remark = remarks ? [pick(id, 'remark', remarks)] : [];
   return {
@@ -239,7 +273,10 @@ export function briefingOf(app: App, names: Names): Text {
     en: '{app} is the stack `{stack}`, deployed from `{file}` on {manager}. It usually runs {services}. {users} connect to port {port} on all three nodes, and the front page lists “{item}” from the database.',
     ko: '{app|은/는} `{stack}` 스택이고, {manager}의 `{file}` 파일로 배포해요. 평소에는 {services} 구성으로 실행돼요. {users|은/는} 세 노드 모두의 {port}번 포트로 접속하고, 첫 페이지에는 데이터베이스에서 읽은 “{item}” 항목이 나와요.',
   };
-  return capitalized(
-    say(text, { ...names, app: app.title, users: capitalized(app.users), item: app.items[0], services }),
-  );
+  const records: Text = {
+    en: 'They also save {stored} with a POST to `/{records}`, and a GET lists those. The folder `{folder}` is a Git repository.',
+    ko: '{stored} 내역은 `/{records}` 경로에 POST로 저장하고 GET으로 조회해요. `{folder}` 폴더는 Git으로 관리해요.',
+  };
+  const values = { app: app.title, users: capitalized(app.users), item: app.items[0], stored: app.records ?? '' };
+  return capitalized(say(joined(app.records ? [text, records] : [text]), { ...names, ...values, services }));
 }

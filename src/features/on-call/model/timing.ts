@@ -5,6 +5,9 @@ import type { TrafficView } from '../../../lab/index.ts';
 /** How long the users are served before the faults begin. */
 export const calmSeconds = 20;
 
+/** How long it takes from one fault to the next. */
+export const secondsBetweenFaults = 35;
+
 /** How long it takes from the last fault until the learner is paged. */
 export const pagedAfterSeconds = 45;
 

@@ -3,16 +3,22 @@ import { clinic } from './apps/clinic.ts';
 import { news } from './apps/news.ts';
 import { shop } from './apps/shop.ts';
 import { tickets } from './apps/tickets.ts';
+import { withRecords } from './apps/with-records.ts';
 import type { Cause } from './cause.ts';
-import { causes } from './causes/index.ts';
+import { causesOfVersion1, causesOfVersion2 } from './causes/index.ts';
+import { mixtures } from './id.ts';
 import { oddities } from './oddities.ts';
 import type { Oddity } from './oddity.ts';
+import { recipesOfVersion1, recipesOfVersion2, type Recipes } from './recipes.ts';
 
 /** What one version of the generator chooses from. */
 export interface Catalogue {
   readonly apps: readonly App[];
   readonly causes: readonly Cause[];
   readonly oddities: readonly Oddity[];
+  readonly recipes: Recipes;
+  /** The number of seeds after which the applications and causes repeat. */
+  readonly mixtures: number;
 }
 
 /**
@@ -21,7 +27,25 @@ export interface Catalogue {
  * `generatorVersion`. Texts and repairs may be corrected at any time.
  */
 const versions: Readonly<Record<number, Catalogue>> = {
-  1: { apps: [shop, tickets, news, clinic], causes, oddities },
+  1: {
+    apps: [shop, tickets, news, clinic],
+    causes: causesOfVersion1,
+    oddities,
+    recipes: recipesOfVersion1,
+    mixtures: Infinity,
+  },
+  2: {
+    apps: [
+      withRecords(shop, { en: 'orders', ko: '주문' }),
+      withRecords(tickets, { en: 'reservations', ko: '예매' }),
+      withRecords(news, { en: 'comments', ko: '댓글' }),
+      withRecords(clinic, { en: 'bookings', ko: '예약' }),
+    ],
+    causes: causesOfVersion2,
+    oddities,
+    recipes: recipesOfVersion2,
+    mixtures,
+  },
 };
 
 /** @throws RangeError if there is no such version */

@@ -11,15 +11,19 @@ import { ConfirmButton } from './ConfirmButton.tsx';
 interface Props {
   attempt: IncidentAttempt;
   canStartOver: boolean;
+  hasHints: boolean;
   labels: { readonly onward: string; readonly giveUp: string };
   onGiveUp: () => void;
   onContinue: () => void;
 }
 
+/** In a low window, the hints are out of sight below the graph. */
+const goToHints = (): void => document.querySelector<HTMLElement>('.incident-hints :is([data-hint], button)')?.focus();
+
 /** Pinned below the panel: the conditions for resolving the incident, and the ways to leave it. */
-export function IncidentGoal({ attempt, canStartOver, labels, onGiveUp, onContinue }: Props): JSX.Element {
+export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp, onContinue }: Props): JSX.Element {
   const { lab, lesson, locale } = useLab();
-  const { goal: w, confirm } = incidentWords[locale];
+  const { goal: w, confirm, hints } = incidentWords[locale];
   const { ended, status, incident } = attempt;
   const verdicts = lesson?.results?.verdicts ?? [];
   const count = { n: verdicts.filter(({ met }) => met).length, all: incident.conditions.length };
@@ -29,6 +33,12 @@ export function IncidentGoal({ attempt, canStartOver, labels, onGiveUp, onContin
       <header class="row">
         <Icon name={status === 'resolved' ? 'check' : 'flag'} />
         <h2 class="grow">{title}</h2>
+        {!ended && hasHints && (
+          <button type="button" class="btn quiet s" onClick={goToHints}>
+            <Icon name="bulb" size={14} />
+            {hints.title}
+          </button>
+        )}
         {!ended && <small class="num">{fill(w.count, count)}</small>}
       </header>
       {!ended && (

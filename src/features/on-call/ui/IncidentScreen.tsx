@@ -86,7 +86,10 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
         .then(() => go({}));
     const onWatch = (): void => go({ isReview: true, isWatching: true }, 'pushState');
     return (
-      <DebriefScreen {...{ locale, played, lessons, lessonTitles, onReplay, onWatch, onRetry }} ended={debriefed} />
+      <DebriefScreen
+        {...{ locale, store, played, lessons, lessonTitles, onReplay, onWatch, onRetry }}
+        ended={debriefed}
+      />
     );
   }
 

@@ -7,6 +7,7 @@ import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
 import { announceIncident } from './announce-incident.ts';
+import { useClosedMap } from './ClosedMap.tsx';
 import { HintBox } from './HintBox.tsx';
 import { IncidentGoal } from './IncidentGoal.tsx';
 import { IncidentLayout } from './IncidentLayout.tsx';
@@ -37,6 +38,7 @@ interface Props {
 export function IncidentWorkbench(props: Props): JSX.Element {
   const { locale, incident, hints, store, name = incident.lesson.id, canStartOver = true } = props;
   const { page, attempt } = useIncidentLab(incident, { locale, name, store });
+  useClosedMap(page, attempt, hints);
   const { goal } = incidentWords[locale];
   const labels = { onward: goal.review, giveUp: goal.giveUp, ...props.labels };
   const { ended } = attempt;
@@ -75,7 +77,7 @@ export function IncidentWorkbench(props: Props): JSX.Element {
       <IncidentPanel {...{ attempt, time }} eyebrow={labels.eyebrow} hasHints={hints}>
         {hints && <HintBox attempt={attempt} />}
       </IncidentPanel>
-      <IncidentGoal {...{ attempt, canStartOver, labels }} onGiveUp={giveUp} onContinue={goOn} />
+      <IncidentGoal {...{ attempt, canStartOver, labels }} hasHints={hints} onGiveUp={giveUp} onContinue={goOn} />
     </IncidentLayout>
   );
 }

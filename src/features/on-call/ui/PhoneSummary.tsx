@@ -4,6 +4,8 @@ import type { IncidentAttempt } from './state/incident.ts';
 import { incidentWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { fill } from '../../../ui/words/index.ts';
+import { richText } from '../../../ui/controls/RichText.tsx';
+import { trialMessage } from './state/trial-message.ts';
 import { clockTime } from './traffic-graph.ts';
 import { Clock, RecentFailures } from './IncidentPanel.tsx';
 
@@ -16,8 +18,9 @@ interface Props {
 
 /** On a phone, the incident in two lines above the terminal and the map. */
 export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
-  const { locale, layout } = useLab();
+  const { locale, layout, lesson } = useLab();
   const { ended } = attempt;
+  const trial = trialMessage(attempt, lesson);
   return (
     <div class="sticky-step">
       <div class="row">
@@ -35,6 +38,7 @@ export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
         </button>
         {children}
       </div>
+      {trial && <p class="trial-message">{richText(trial[locale])}</p>}
     </div>
   );
 }

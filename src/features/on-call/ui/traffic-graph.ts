@@ -57,10 +57,11 @@ export const percent = (share: number): number =>
   share === 0 || share === 1 ? share * 100 : Math.min(99, Math.max(1, Math.round(share * 100)));
 
 /** The markers that give nothing away: the report, and what the learner did. */
-export const markersOf = ({ pagedAt, activities, hints }: ActivityRecord): TrafficMarker[] => [
+export const markersOf = ({ pagedAt, activities, hints, mapOpenedAt }: ActivityRecord): TrafficMarker[] => [
   ...(pagedAt === undefined ? [] : [{ at: pagedAt, kind: 'report' } as const]),
   ...activities.map(({ at, effect }) => ({ at, kind: effect })),
   ...hints.map(({ at }) => ({ at, kind: 'hint' }) as const),
+  ...(mapOpenedAt === undefined ? [] : [{ at: mapOpenedAt, kind: 'hint' } as const]),
 ];
 
 /** @param origin time 0:00 */
@@ -74,7 +75,7 @@ export function trafficChart(
   const barTime = Math.ceil((last - from) / period / maxBars) * period;
   // There is room for the bar that is still being counted, since markers come before their bar.
   const to = from + (Math.floor((last - from) / barTime) + 1) * barTime;
-  const x = (at: Micros): number => Math.min(1, (at - from) / (to - from));
+  const x = (at: Micros): number => Math.max(0, Math.min(1, (at - from) / (to - from)));
 
   const groups = new Map<Micros, TrafficPeriod[]>();
   for (const each of periods) {

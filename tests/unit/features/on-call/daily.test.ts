@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { dailyIncident, isDailyIncident } from '../../../../src/features/on-call/model/daily.ts';
+import { dailyIncident, isDailyIncident, scheduleStart } from '../../../../src/features/on-call/model/daily.ts';
 import { formatIncidentId, parseIncidentId } from '../../../../src/features/on-call/model/id.ts';
+import { planIncident } from '../../../../src/features/on-call/model/plan.ts';
 import type { IncidentResult } from '../../../../src/features/on-call/model/result.ts';
 import { countedDay, streakOf } from '../../../../src/features/on-call/model/streak.ts';
 
@@ -24,13 +25,28 @@ test('the incidents of past dates never change', () => {
 
 test('every date has a valid incident of its own, even if the clock is decades off', () => {
   const ids = Array.from({ length: 50_000 }, (_, i) => dailyIncident(i - 1_000));
-  expect(new Set(ids.map(({ seed }) => seed)).size).toBe(ids.length);
+  expect(new Set(ids.map(formatIncidentId)).size).toBe(ids.length);
   expect(ids.filter((id) => typeof parseIncidentId(formatIncidentId(id)) === 'string')).toEqual([]);
 });
 
 test("a day's incident is recognized whichever version generated it", () => {
-  expect(isDailyIncident({ ...dailyIncident(today), version: 2 }, today)).toBe(true);
+  expect(isDailyIncident(dailyIncident(today), today)).toBe(true);
+  expect(isDailyIncident({ version: 1, difficulty: 'medium', seed: 216636 }, today)).toBe(true);
+  expect(isDailyIncident({ ...dailyIncident(today), version: 1 }, today)).toBe(false);
   expect(isDailyIncident({ ...dailyIncident(today), difficulty: 'hard' }, today)).toBe(false);
+});
+
+test('no cause comes back within three weeks, even where the schedule begins or starts over', () => {
+  const days = Array.from({ length: 800 }, (_, i) => planIncident(dailyIncident(scheduleStart - 21 + i)).causes);
+  const repeated = days.slice(21).flatMap((causes, i) =>
+    causes.filter((cause) =>
+      days
+        .slice(i, i + 21)
+        .flat()
+        .includes(cause),
+    ),
+  );
+  expect(repeated.map(({ id }) => id)).toEqual([]);
 });
 
 function resolvedOn(day: number, changes: Partial<IncidentResult> = {}): IncidentResult {

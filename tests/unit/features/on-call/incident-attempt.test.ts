@@ -26,7 +26,14 @@ const scaledToZero = (service: string): Fault => ({
 /** Much cheaper to set up than a generated incident. */
 const incident: Incident = {
   id: { version: 1, difficulty: 'hard', seed: 1 },
-  ...{ title: text, briefing: text, report: { author: text, team: text, text }, oddities: [], conditions: [text] },
+  ...{
+    title: text,
+    briefing: text,
+    report: { author: text, team: text, text },
+    oddities: [],
+    suspects: [],
+    conditions: [text],
+  },
   bystanders: [],
   deployment: { host, line: 'true' },
   faults: [scaledToZero(services[0]), scaledToZero(services[1])],

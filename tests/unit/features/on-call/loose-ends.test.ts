@@ -4,9 +4,8 @@ import { tickets } from '../../../../src/features/on-call/model/apps/tickets.ts'
 import { wrongDatabaseHost } from '../../../../src/features/on-call/model/causes/wrong-database-host.ts';
 import { incidentFrom } from '../../../../src/features/on-call/model/generate.ts';
 import { oddities } from '../../../../src/features/on-call/model/oddities.ts';
-import type { LooseEnd } from '../../../../src/features/on-call/model/debrief/loose-ends.ts';
+import { findLooseEnds, type LooseEnd } from '../../../../src/features/on-call/model/debrief/loose-ends.ts';
 import { postMortem } from '../../../../src/features/on-call/ui/debrief/post-mortem.ts';
-import { findLooseEnds } from '../../../../src/features/on-call/ui/debrief/loose-ends.ts';
 import { chosenCase } from '../../../on-call/cases.ts';
 import { IncidentLab } from '../../../on-call/incident-lab.ts';
 import { connect, stopEmulator } from '../../../lesson-page/page.ts';
@@ -31,11 +30,10 @@ test.each<[string, LooseEnd[]]>([
   await lab.run({ host: 'swarm-manager', line });
   expect(await lab.isResolvedWithin(120)).toBe(true);
   const attempt = { ...lab.script, now: lab.view.clock.now };
-  const found = await new Promise((resolve) => findLooseEnds({ incident, lab: attempt }, connect, resolve));
-  expect(found).toEqual(expected);
+  expect(await findLooseEnds({ incident, lab: attempt, resolved: true }, connect())).toEqual(expected);
 });
 
 test('the post-mortem lists them', () => {
   const text = postMortem(exampleDebrief({}), { incident: '', lessons: {} }, 'en', [relapse, removed]);
-  expect(text).toMatch(/## Loose ends\n\n- The next deployment .*\n- You removed `tickets-legacy`/);
+  expect(text).toMatch(/## Side effects and loose ends\n\n- The next deployment .*\n- You removed `tickets-legacy`/);
 });

@@ -10,7 +10,7 @@ const causes = [
 const plan: Planner = ({ seed, difficulty }) => ({
   causes: [seed, ...(difficulty === 'hard' ? [seed + 1] : [])].map((n) => causes[(n - 1) % 3]!),
 });
-const easy = (seed: number): IncidentId => ({ version: 1, difficulty: 'easy', seed });
+const easy = (seed: number): IncidentId => ({ version: 2, difficulty: 'easy', seed });
 const next = (wishes: Partial<Wishes>, random = 0): number | undefined =>
   nextIncident({ difficulty: 'easy', lessons: undefined, played: [], ...wishes }, plan, random)?.seed;
 

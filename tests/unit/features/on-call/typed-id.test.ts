@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { typedIncident } from '../../../../src/features/on-call/model/typed-id.ts';
 
 test.each(['4127', ' #4127 ', '4,127', '４１２７', '04127'])('%j is a number, with the chosen difficulty', (text) => {
-  expect(typedIncident(text, 'easy')).toEqual({ version: 1, difficulty: 'easy', seed: 4127 });
+  expect(typedIncident(text, 'easy')).toEqual({ version: 2, difficulty: 'easy', seed: 4127 });
 });
 
 test.each(['1-Hard-4127', 'Resolved in 6:35 (https://swarmbox.example/ko/on-call/#incident=1-hard-4127).'])(

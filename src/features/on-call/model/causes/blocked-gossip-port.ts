@@ -17,6 +17,11 @@ export const blockedGossipPort: Cause = {
   details: () => ({
     // Open connections need no name, so nothing fails until the application restarts.
     inject: { commands: [onDbHost('-A'), 'sleep 15; docker service update -d --force {web}'] },
+    history: [
+      { host: '{dbHost}', line: 'ss -ltnu' },
+      { host: '{dbHost}', line: 'sh /tmp/close-unused-ports.sh' },
+      { host: '{dbHost}', line: 'rm /tmp/close-unused-ports.sh' },
+    ],
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.security,
     title: {

@@ -14,6 +14,7 @@ export const blockedManagerPort: Cause = {
         { host: '{dbHost}', line: 'systemctl restart docker' },
       ],
     },
+    history: ['ufw allow 22/tcp', 'ufw enable'],
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.security,
     title: { en: "The manager's firewall locked a worker out", ko: '매니저의 방화벽이 워커의 재접속을 막았어요' },

@@ -15,6 +15,7 @@ const settings = [
 export const brokenDaemonJson: Cause = {
   id: 'broken-daemon-json',
   level: 2,
+  isStubborn: true,
   lesson: 'node-failure',
   area: 'node',
   details: () => ({
@@ -24,6 +25,10 @@ export const brokenDaemonJson: Cause = {
         { host: '{worker}', line: 'systemctl restart docker || true' },
       ],
     },
+    history: [
+      { host: '{worker}', line: 'vi /etc/docker/daemon.json' },
+      { host: '{worker}', line: 'systemctl restart docker' },
+    ],
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.maintenance,
     title: {

@@ -16,6 +16,7 @@ export const cachePassword: Cause = {
       edits: [addToService('cache', `    command: redis-server --requirepass ${password}\n`)],
       commands: [laterUpdate('cache')],
     },
+    commit: 'Address the audit findings for the cache',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.security,
     title: {

@@ -5,6 +5,7 @@ import { remarks } from '../remarks.ts';
 export const containerHoldsHostPort: Cause = {
   id: 'container-holds-host-port',
   level: 2,
+  isStubborn: true,
   lesson: 'ingress',
   area: 'entry',
   excludes: ['swarm', 'node'],

@@ -15,6 +15,7 @@ export const databaseOnAnotherNetwork: Cause = {
       ],
       commands: ['docker service update -d --label-add reviewed=true {db}'],
     },
+    commit: 'Isolate the database',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.security,
     title: {

@@ -5,6 +5,7 @@ const emptyLogs = { host: '{worker}', line: 'truncate -s 0 /var/lib/docker/conta
 export const diskFullOfLogs: Cause = {
   id: 'disk-full-of-logs',
   level: 2,
+  isStubborn: true,
   lesson: 'watching',
   area: 'node',
   details: () => ({

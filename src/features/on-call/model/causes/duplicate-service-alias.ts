@@ -16,6 +16,7 @@ const deployStaging = 'docker stack deploy -d -c /root/staging/stack.yml staging
 export const duplicateServiceAlias: Cause = {
   id: 'duplicate-service-alias',
   level: 3,
+  isStubborn: true,
   lesson: 'service-discovery',
   area: 'web',
   // nginx looks the name up again and again. The application would keep its open connections.
@@ -27,6 +28,7 @@ export const duplicateServiceAlias: Cause = {
         deployStaging,
       ],
     },
+    history: ['mkdir staging', 'vi staging/stack.yml', 'docker stack deploy -d -c staging/stack.yml staging'],
     symptom: { failure: 'wrong page', extent: 'some' },
     remarks: remarks.testing,
     title: { en: 'Two services answered to the same name', ko: '두 서비스가 같은 이름에 응답했어요' },

@@ -4,6 +4,7 @@ import { remarks } from '../remarks.ts';
 export const emptyDatabase: Cause = {
   id: 'empty-database',
   level: 3,
+  isStubborn: true,
   lesson: 'volumes',
   area: 'database',
   excludes: ['node'],

@@ -4,6 +4,7 @@ import { remarks } from '../remarks.ts';
 export const exhaustedSubnet: Cause = {
   id: 'exhausted-subnet',
   level: 3,
+  isStubborn: true,
   lesson: 'overlay-networks',
   area: 'database',
   excludes: ['swarm', 'node', 'web', 'cache', 'payments'],
@@ -16,6 +17,7 @@ export const exhaustedSubnet: Cause = {
         'docker service scale -d {db}=1',
       ],
     },
+    history: ['docker service scale -d {db}=0', 'docker service scale -d {db}=1'],
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.maintenance,
     title: { en: 'The overlay network ran out of addresses', ko: '오버레이 네트워크의 IP 주소가 바닥났어요' },
@@ -57,7 +59,7 @@ export const exhaustedSubnet: Cause = {
         },
       },
     ],
-    evidence: '({db}|mailer)\\.\\d+ .* New ',
+    evidence: '({db}|mailer)\\.\\d+ .* New |could not find an available IP',
     repairs: [
       {
         name: {

@@ -4,6 +4,7 @@ import type { Cause } from '../cause.ts';
 export const expiredCertificate: Cause = {
   id: 'expired-certificate',
   level: 2,
+  isStubborn: true,
   lesson: 'secrets',
   area: 'entry',
   fits: ({ name }) => name === 'clinic',
@@ -16,6 +17,7 @@ export const expiredCertificate: Cause = {
         `cd {folder} && {deploy} && sleep 5 && ${issueCertificate(90)}`,
       ],
     },
+    history: ['cd {folder}', 'openssl x509 -in tls/site.crt -noout -dates'],
     symptom: { failure: 'certificate', extent: 'all' },
     title: { en: 'The renewed certificate never reached the proxy', ko: '갱신한 인증서가 프록시에 반영되지 않았어요' },
     event: {

@@ -9,6 +9,7 @@ export const forgottenDrain: Cause = {
   excludes: ['node', 'network'],
   details: () => ({
     inject: { commands: ['docker node update --availability drain {dbHost}'] },
+    history: ['docker node update --availability drain {dbHost}', 'ssh {dbHost}'],
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.maintenance,
     title: { en: "The database's node was left drained", ko: '데이터베이스 노드를 드레인한 채로 두었어요' },
@@ -44,7 +45,7 @@ export const forgottenDrain: Cause = {
         purpose: { en: 'Find the node that is not available.', ko: '태스크를 받지 않는 노드를 찾아요.' },
       },
     ],
-    evidence: '{dbHost} .*Drain|Availability"?:\\s+"?[Dd]rain',
+    evidence: '{dbHost} .*Drain|Availability"?:\\s+"?[Dd]rain|availability[.]new=drain',
     repairs: [
       {
         name: {

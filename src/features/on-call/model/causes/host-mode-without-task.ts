@@ -15,6 +15,7 @@ export const hostModeWithoutTask: Cause = {
       edits: [{ service: 'proxy', from: '"{port}:{port}"', to: '{ target: {port}, published: {port}, mode: host }' }],
       commands: ['docker service update -d --label-add client-ip=preserved {proxy}'],
     },
+    commit: 'Preserve client addresses',
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.release,
     title: {

@@ -6,6 +6,7 @@ const keyFile = '{folder}/swarm.key';
 export const lockedManager: Cause = {
   id: 'locked-manager',
   level: 3,
+  isStubborn: true,
   lesson: 'operations',
   area: 'swarm',
   excludes: 'all',
@@ -13,6 +14,7 @@ export const lockedManager: Cause = {
     before: { commands: [`docker swarm update --autolock=true && docker swarm unlock-key -q > ${keyFile}`] },
     inject: { commands: ['systemctl restart docker'] },
     // The cache runs on the manager, and every request needs it.
+    history: ['systemctl restart docker'],
     symptom: services.cache ? { failure: 'error', extent: 'all' } : { failure: 'refused', extent: 'some' },
     remarks: remarks.updates,
     title: { en: 'The manager stayed locked after a restart', ko: '재시작한 매니저가 잠긴 채로 남았어요' },

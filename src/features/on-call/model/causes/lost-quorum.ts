@@ -7,6 +7,7 @@ const newCluster = 'docker swarm init --force-new-cluster';
 export const lostQuorum: Cause = {
   id: 'lost-quorum',
   level: 3,
+  isStubborn: true,
   lesson: 'quorum',
   area: 'swarm',
   excludes: 'all',
@@ -14,6 +15,11 @@ export const lostQuorum: Cause = {
     inject: {
       commands: ['docker node promote {worker} && sleep 5', { host: '{worker}', line: 'docker swarm leave --force' }],
     },
+    history: [
+      'docker node promote {worker}',
+      { host: '{worker}', line: 'docker swarm leave' },
+      { host: '{worker}', line: 'docker swarm leave --force' },
+    ],
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.maintenance,
     title: {
@@ -58,7 +64,7 @@ export const lostQuorum: Cause = {
         },
       },
     ],
-    evidence: 'does not have a leader|too few managers',
+    evidence: 'does not have a leader|too few managers|quorum is not active',
     repairs: [
       {
         name: {

@@ -15,6 +15,7 @@ export const lowMemoryLimit: Cause = {
         edits: [addToDeploy('payments', '      resources:\n        limits:\n          memory: 32M\n')],
         commands: [laterUpdate('payments')],
       },
+      commit: 'Add resource limits',
       symptom: { failure: 'error', extent: 'all' },
       remarks: [
         {
@@ -62,7 +63,7 @@ export const lowMemoryLimit: Cause = {
           purpose: { en: 'Find the memory limit.', ko: '메모리 제한을 찾아요.' },
         },
       ],
-      evidence: 'OOMKilled\\W+true|container oom|[Mm]emory:\\s+32M|MemoryBytes": ?33554432',
+      evidence: 'OOMKilled\\W+true|container oom|cgroup out of memory|[Mm]emory:\\s+32M|MemoryBytes": ?33554432',
       repairs: [
         {
           name: { en: 'Raise the limit and deploy the stack.', ko: '제한을 높여서 배포하세요.' },

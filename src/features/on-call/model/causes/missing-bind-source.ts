@@ -18,6 +18,7 @@ export const missingBindSource: Cause = {
       commands: onEveryNode(`mkdir -p ${folder}`),
     },
     inject: { commands: [...onEveryNode(`rm -r ${folder}`), 'docker service update -d --force {proxy}'] },
+    history: ['du -sh /var/cache/*', 'rm -r /var/cache/{stack}'],
     symptom: { failure: 'refused', extent: 'all' },
     remarks: remarks.cleanUp,
     title: { en: "A bind mount's folder had been deleted", ko: '바인드 마운트할 폴더가 삭제됐어요' },

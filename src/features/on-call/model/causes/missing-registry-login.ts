@@ -17,6 +17,7 @@ export const missingRegistryLogin: Cause = {
     },
     before: { commands: [`echo ${password} | docker login -u deploy --password-stdin ${registry}`] },
     inject: { edits: [{ service: 'web', from: '{image}:{tag}', to: release }] },
+    commit: 'Release {nextTag} from the company registry',
     symptom: webIsDown(app),
     remarks: remarks.release,
     title: {

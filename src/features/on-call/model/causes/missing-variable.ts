@@ -11,6 +11,7 @@ export const missingVariable: Cause = {
     own: { images: { '{image}:{nextTag}': { webApp: { ...app.image.webApp, requires: ['PUBLIC_URL'] } } } },
     before: { edits: [updateOneAtATime('web', '        failure_action: continue\n')] },
     inject: { edits: [releaseNextTag] },
+    commit: 'Release {nextTag}',
     symptom: webIsDown(app),
     remarks: remarks.release,
     title: { en: 'A new release needed a variable that was not set', ko: '새 버전에 필요한 환경 변수가 없었어요' },

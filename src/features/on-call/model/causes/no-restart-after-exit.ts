@@ -55,7 +55,7 @@ export const noRestartAfterExit: Cause = {
         },
       },
     ],
-    evidence: '{cache}\\.1 .*Complete',
+    evidence: '{cache}\\.1 .*Complete|Received SIGTERM|User requested shutdown|Redis is now ready to exit',
     repairs: [
       {
         name: {

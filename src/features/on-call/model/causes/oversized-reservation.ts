@@ -15,6 +15,7 @@ export const oversizedReservation: Cause = {
         },
       ],
     },
+    commit: 'Give the database room to grow',
     symptom: { failure: 'error', extent: 'all' },
     remarks: [{ en: 'I heard someone was working on performance.', ko: '누가 성능 개선 작업을 했다고 들었어요.' }],
     title: {

@@ -14,6 +14,7 @@ export const overwrittenRollback: Cause = {
       edits: [releaseNextTag],
       commands: ['sleep 30; docker service update -d --env-add LOG_LEVEL=debug {web}'],
     },
+    commit: 'Release {nextTag}',
     symptom: { failure: 'error', extent: 'all' },
     remarks: [
       {

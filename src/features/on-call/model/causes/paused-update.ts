@@ -26,6 +26,7 @@ export const pausedUpdate: Cause = {
         })),
       ],
     },
+    commit: 'Release {nextTag}',
     symptom: { failure: 'error', extent: 'some' },
     remarks: remarks.release,
     title: {

@@ -7,6 +7,7 @@ const previewStack = 'services:\\n  site:\\n    image: nginx:1.27\\n    ports:\\
 export const portTakenByAnotherStack: Cause = {
   id: 'port-taken-by-another-stack',
   level: 2,
+  isStubborn: true,
   lesson: 'ingress',
   area: 'entry',
   // Until it's repaired, every deployment of the stack fails, and the repairs of other causes deploy it.
@@ -21,6 +22,7 @@ export const portTakenByAnotherStack: Cause = {
           `docker service rm ${service} && docker stack deploy -d -c /root/preview/stack.yml preview`,
         ],
       },
+      history: ['vi preview/stack.yml', 'docker stack deploy -d -c preview/stack.yml preview'],
       symptom: { failure: 'wrong page', extent: 'all' },
       remarks: remarks.testing,
       title: { en: 'Another stack took the published port', ko: '다른 스택이 공개 포트를 차지했어요' },

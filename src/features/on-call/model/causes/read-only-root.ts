@@ -14,6 +14,7 @@ export const readOnlyRoot: Cause = {
   fits: ({ services }) => services.proxy !== undefined,
   details: () => ({
     inject: { edits: [addToService('proxy', '    read_only: true\n')], commands: [laterUpdate('proxy')] },
+    commit: 'Harden the proxy',
     symptom: { failure: 'refused', extent: 'all' },
     remarks: remarks.security,
     title: {

@@ -8,10 +8,15 @@ const entry = (status: 'Ready' | 'Down'): string => `$(docker node ls | awk '/{d
 export const rejoinedWithoutLabel: Cause = {
   id: 'rejoined-without-label',
   level: 2,
+  isStubborn: true,
   lesson: 'nodes',
   area: 'database',
   details: () => ({
     inject: { commands: [{ host: '{dbHost}', line: 'docker swarm leave' }, rejoin('{dbHost}')] },
+    history: [
+      { host: '{dbHost}', line: 'docker info' },
+      { host: '{dbHost}', line: 'docker swarm leave' },
+    ],
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.maintenance,
     title: {

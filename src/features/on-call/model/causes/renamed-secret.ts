@@ -18,6 +18,7 @@ export const renamedSecret: Cause = {
         { from: '\nsecrets:\n', to: `\nsecrets:\n  ${secret}:\n    external: true\n` },
       ],
     },
+    commit: 'Follow the naming convention for secrets',
     symptom: webIsDown(app),
     remarks: remarks.cleanUp,
     title: {

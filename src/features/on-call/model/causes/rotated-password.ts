@@ -16,6 +16,7 @@ export const rotatedPassword: Cause = {
       edits: [{ from: '\n  db_password:\n', to: '\n  db_password:\n    name: db_password_v2\n' }],
       commands: [laterUpdate('web')],
     },
+    commit: 'Rotate credentials',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.security,
     title: {

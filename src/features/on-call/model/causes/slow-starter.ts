@@ -14,6 +14,7 @@ export const slowStarter: Cause = {
     return {
       own: { images: { [next]: { webApp, startsIn: 30 } } },
       inject: { edits: [{ service: 'payments', from: current, to: next }] },
+      commit: 'Upgrade {paymentsKey}',
       symptom: { failure: 'error', extent: 'all' },
       remarks: remarks.release,
       title: {

@@ -19,6 +19,7 @@ export const staleHostsEntry: Cause = {
       ],
       commands: ['docker service update -d --label-add owner=backend-team {web}'],
     },
+    commit: 'Merge the settings from the old server',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.release,
     title: {

@@ -8,6 +8,10 @@ export const stoppedEngine: Cause = {
   area: 'node',
   details: () => ({
     inject: { commands: [{ host: '{worker}', line: 'systemctl stop docker docker.socket' }] },
+    history: [
+      { host: '{worker}', line: 'systemctl stop docker docker.socket' },
+      { host: '{worker}', line: 'du -sh /var/lib/docker' },
+    ],
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.maintenance,
     title: { en: 'Docker was left stopped on a worker', ko: '워커의 Docker를 멈춘 채로 두었어요' },

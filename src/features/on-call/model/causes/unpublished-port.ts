@@ -18,6 +18,7 @@ export const unpublishedPort: Cause = {
         edits: [{ service: role, from: 'ports:\n      - "{port}:{port}"', to: 'expose:\n      - "{port}"' }],
         commands: [`docker service update -d --label-add reviewed=true ${service}`],
       },
+      commit: 'Tidy up the stack file',
       symptom: { failure: 'refused', extent: 'all' },
       remarks: remarks.security,
       title: { en: "The site's port was no longer published", ko: '사이트의 포트가 더는 공개되지 않았어요' },

@@ -5,10 +5,15 @@ import { remarks } from '../remarks.ts';
 export const workerLeftSwarm: Cause = {
   id: 'worker-left-swarm',
   level: 2,
+  isStubborn: true,
   lesson: 'nodes',
   area: 'node',
   details: () => ({
     inject: { commands: [{ host: '{worker}', line: 'docker swarm leave' }] },
+    history: [
+      { host: '{worker}', line: 'docker ps' },
+      { host: '{worker}', line: 'docker swarm leave' },
+    ],
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.cleanUp,
     title: { en: 'A worker left the swarm', ko: '워커 한 대가 스웜에서 빠졌어요' },

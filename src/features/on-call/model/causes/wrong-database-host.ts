@@ -10,6 +10,7 @@ export const wrongDatabaseHost: Cause = {
   excludes: ['cache'],
   details: () => ({
     inject: { edits: [{ service: 'web', from: 'DB_HOST: {dbKey}', to: 'DB_HOST: localhost' }] },
+    commit: 'Sync the settings with development',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.smallChange,
     title: {

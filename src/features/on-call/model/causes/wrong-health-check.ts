@@ -15,6 +15,7 @@ export const wrongHealthCheck: Cause = {
       ],
       commands: [laterUpdate('web')],
     },
+    commit: 'Use the standard health check',
     symptom: webIsDown(app),
     remarks: remarks.smallChange,
     title: { en: 'The health check used the wrong port', ko: '헬스 체크가 엉뚱한 포트를 확인했어요' },

@@ -16,6 +16,7 @@ export const wrongProxyUpstream: Cause = {
         { from: '_site_v1', to: '_site_v2' },
       ],
     },
+    commit: 'Adopt the shared nginx template',
     symptom: { failure: 'error', extent: 'all' },
     remarks: remarks.release,
     title: { en: 'The proxy forwarded requests to the wrong port', ko: '프록시가 요청을 엉뚱한 포트로 전달했어요' },

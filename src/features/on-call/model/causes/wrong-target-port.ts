@@ -14,6 +14,7 @@ export const wrongTargetPort: Cause = {
     const [from, to] = usesHostMode ? ['target: {port}', 'target: 3000'] : ['{port}:{port}', '{port}:3000'];
     return {
       inject: { edits: [{ service: role, from, to }] },
+      commit: 'Prepare for the new base image',
       symptom: { failure: 'refused', extent: 'all' },
       remarks: remarks.release,
       title: {

@@ -1,7 +1,7 @@
 import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { FromLab, Input } from '../../../../lab/index.ts';
 import { incidentStep, type Fault } from '../incident.ts';
-import type { Activity, ActivityRecord, OpenedHint } from './activity.ts';
+import { mapMark, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
 import { effectOf } from '../../../../text/command-effect.ts';
 import { EvidenceSearch } from './evidence.ts';
 import { TerminalReader } from './terminal-reader.ts';
@@ -19,12 +19,16 @@ export class ActivityLog {
   readonly #indexes = new Map<number | string, number>();
   /** What was typed while a command was running, by the index of its activity. */
   readonly #keys = new Map<number, string>();
+  readonly #startedBy: readonly (string | undefined)[];
+  readonly #brokeAt: (Micros | undefined)[] = [];
+  #mapOpenedAt: Micros | undefined;
   #pagedAt: Micros | undefined;
   #end: ActivityRecord['end'];
   #now: Micros = 0;
   #record: ActivityRecord | undefined;
 
-  constructor(faults: readonly Pick<Fault, 'evidence'>[]) {
+  constructor(faults: readonly Pick<Fault, 'evidence' | 'startedBy'>[]) {
+    this.#startedBy = faults.map(({ startedBy }) => startedBy);
     this.#searches = faults.map(({ evidence }) => new EvidenceSearch(evidence));
   }
 
@@ -37,6 +41,8 @@ export class ActivityLog {
       end: this.#end,
       activities: [...this.#activities],
       hints: [...this.#hints],
+      mapOpenedAt: this.#mapOpenedAt,
+      brokeAt: [...this.#brokeAt],
       sightings: this.#searches.map((search) => search.first(commands, this.#keys)),
     });
   }
@@ -48,6 +54,8 @@ export class ActivityLog {
       const { at, input } = message.line;
       this.#now = at;
       if (input.type === 'mark') this.#mark(input.name);
+      else if (input.type === 'exec' && this.#startedBy.includes(input.id))
+        this.#brokeAt[this.#startedBy.indexOf(input.id)] = at;
       else this.#input(input);
     } else if (message.type === 'command') {
       const { id, at, terminal, host, container, text } = message;
@@ -92,6 +100,7 @@ export class ActivityLog {
     if (name === `step ${incidentStep}`) this.#pagedAt ??= at;
     if (this.#pagedAt === undefined) return;
     if (name === `goal ${incidentStep}` || name === 'gave up') this.#end = { at, resolved: name !== 'gave up' };
+    if (name === mapMark) this.#mapOpenedAt ??= at;
     const [fault, level] = /^hint (\d)\.([123])$/.exec(name)?.slice(1).map(Number) ?? [];
     if (fault === undefined || level === undefined) return;
     if (!this.#hints.some((hint) => hint.fault === fault && hint.level === level))

@@ -47,6 +47,16 @@ export interface ActivityRecord {
   readonly end: { readonly at: Micros; readonly resolved: boolean } | undefined;
   readonly activities: readonly Activity[];
   readonly hints: readonly OpenedHint[];
+  /** When the learner opened a map that was closed. */
+  readonly mapOpenedAt?: Micros | undefined;
+  /** When each fault began, unless they all began together. */
+  readonly brokeAt?: readonly (Micros | undefined)[];
   /** One for each fault; undefined if no output revealed it. It gives the cause away, so it's for the debrief only. */
   readonly sightings: readonly (Sighting | undefined)[];
 }
+
+/** The mark with which a closed map is opened. */
+export const mapMark = 'hint map';
+
+export const hintCount = ({ hints, mapOpenedAt }: ActivityRecord): number =>
+  hints.length + (mapOpenedAt === undefined ? 0 : 1);

@@ -2,7 +2,7 @@ import type { Micros } from '../../../../emulator/sim/index.ts';
 import type { TrafficPeriod, TrafficView } from '../../../../lab/index.ts';
 import type { Fault, GuidedCommand, Incident } from '../incident.ts';
 import { brokenAt } from '../timing.ts';
-import type { Activity, ActivityRecord, OpenedHint } from './activity.ts';
+import { hintCount, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
 import { impactsOf, periodLength, type Impact } from './impact.ts';
 
 /* The debrief of an incident that has ended, as data. Times are the lab's. */
@@ -20,7 +20,7 @@ export type DebriefEvent =
   | ActivityEvent
   | { readonly kind: 'broke'; readonly at: Micros; readonly fault: Fault }
   | ({ readonly kind: 'hint' } & OpenedHint)
-  | { readonly kind: 'paged' | 'resolved' | 'gaveUp'; readonly at: Micros };
+  | { readonly kind: 'paged' | 'map' | 'resolved' | 'gaveUp'; readonly at: Micros };
 
 /** A row of the timeline: an event, or a run of looks that revealed nothing. */
 export type DebriefRow =
@@ -55,7 +55,7 @@ const mostLooksInARow = 3;
 
 /** Undefined until the incident has ended. */
 export function debriefOf(incident: Incident, record: ActivityRecord, traffic: TrafficView): Debrief | undefined {
-  const { pagedAt, end, activities, hints, sightings } = record;
+  const { pagedAt, end, activities, hints, sightings, mapOpenedAt } = record;
   if (pagedAt === undefined || !end) return undefined;
   const brokeAt = brokenAt(traffic);
   // The lab may have run on. Without later periods, the debrief is the same whenever it's made.
@@ -68,6 +68,8 @@ export function debriefOf(incident: Incident, record: ActivityRecord, traffic: T
     const revealed = sightings.flatMap((seen, fault) => (seen?.activity === index ? [{ fault, line: seen.line }] : []));
     return { kind: 'activity', at: activity.at, activity, impact: impacts.get(activity), revealed };
   });
+  const help = hints.map((hint): DebriefEvent => ({ kind: 'hint', ...hint }));
+  if (mapOpenedAt !== undefined) help.push({ kind: 'map', at: mapOpenedAt });
   const shown = sightings.filter((sighting) => sighting !== undefined);
   return {
     incident,
@@ -77,13 +79,15 @@ export function debriefOf(incident: Incident, record: ActivityRecord, traffic: T
     shownAt: shown.length === incident.faults.length ? Math.max(...shown.map(({ at }) => at)) : undefined,
     counts: {
       commands: activities.filter(({ kind }) => kind === 'command').length,
-      hints: hints.length,
+      hints: hintCount(record),
       shown: shown.length,
     },
     events: [
-      ...incident.faults.map((fault): DebriefEvent => ({ kind: 'broke', at: brokeAt, fault })),
+      ...incident.faults
+        .map((fault, i): DebriefEvent => ({ kind: 'broke', at: record.brokeAt?.[i] ?? brokeAt, fault }))
+        .sort((a, b) => a.at - b.at),
       { kind: 'paged', at: pagedAt },
-      ...[...actions, ...hints.map((hint): DebriefEvent => ({ kind: 'hint', ...hint }))].sort((a, b) => a.at - b.at),
+      ...[...actions, ...help].sort((a, b) => a.at - b.at),
       { kind: end.resolved ? 'resolved' : 'gaveUp', at: end.at },
     ],
     paths: incident.faults.map((fault, index) => pathOf(fault, sightings[index] !== undefined)),

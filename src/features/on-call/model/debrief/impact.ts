@@ -23,7 +23,7 @@ const [noise, spike] = [0.15, 0.25];
 export const wasRefused = (activity: Activity): boolean =>
   activity.kind === 'command' && !!activity.end && activity.end.exit !== 0 && activity.end.at - activity.at < second;
 
-function shareOf(periods: readonly TrafficPeriod[]): number {
+export function shareOf(periods: readonly TrafficPeriod[]): number {
   const sum = (key: 'requests' | 'failed'): number => periods.reduce((total, period) => total + period[key], 0);
   return sum('failed') / Math.max(1, sum('requests'));
 }

@@ -1,45 +1,88 @@
-import type { Micros } from '../../../../emulator/sim/index.ts';
-import type { ScriptLine, View } from '../../../../lab/index.ts';
+import { replay } from '../../../../client/grading/replay.ts';
+import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
+import { second } from '../../../../emulator/sim/time.ts';
+import type { Input, LabPort, View } from '../../../../lab/index.ts';
 import type { Incident } from '../incident.ts';
+import { manager, workers } from '../names.ts';
+import { protectiveRule } from '../past.ts';
+import { isStart } from '../shift/attempt.ts';
+import type { AddedOutage } from './added-outage.ts';
 
 /*
- * What a resolution left behind. A fault can be repaired in many ways, so the files' text can't tell whether it would come
- * back. A copy of the learner's lab can: the stack is deployed there once more.
+ * What an attempt cost and left behind. There are many ways to do the same thing, so this doesn't read the learner's
+ * commands. It compares a copy of their lab at the report and at the end, and then deploys the stack there once more.
  */
 
 export type LooseEnd =
+  | AddedOutage
   /** The learner removed a service that had nothing to do with the outage. */
   | { readonly kind: 'removed'; readonly service: string }
-  /** Requests keep failing after this command has deployed the application again. */
-  | { readonly kind: 'relapse'; readonly command: string };
+  /** After this command has deployed the application again, requests keep failing; or the command itself fails. */
+  | { readonly kind: 'relapse' | 'undeployable'; readonly command: string }
+  /** Records that users saved are gone. */
+  | { readonly kind: 'lost'; readonly n: number }
+  /** The hosts' firewalls have lost a rule that did no harm; or the hosts take no tasks. */
+  | { readonly kind: 'firewall' | 'drained'; readonly hosts: string }
+  /** The swarm was destroyed, and another one created. */
+  | { readonly kind: 'rebuilt' };
 
-/** A lab's script, up to a time. */
-interface Attempt {
-  readonly lines: readonly ScriptLine[];
-  readonly now: Micros;
-}
-
-const second: Micros = 1_000_000;
 /** A deployment may restart tasks, so requests may fail for this long without a fault. */
 const settlingTime = 70 * second;
 const watchedTime = 20 * second;
 
-/** Extends an attempt's script with a deployment, and with the time that it takes to see the result. */
-export function withNextDeployment(
-  { deployment }: Incident,
-  { lines, now }: Attempt,
-): { lines: ScriptLine[]; now: Micros } {
-  const input = { type: 'exec', id: 'next-deployment', host: deployment.host, command: deployment.line } as const;
-  return { lines: [...lines, { at: now, seq: lines.length, input }], now: now + settlingTime + watchedTime };
+/**
+ * @param port of a lab that has no other user
+ * @throws Error if the emulator fails
+ */
+export async function findLooseEnds(
+  {
+    incident,
+    lab,
+    resolved,
+  }: { incident: Incident; lab: Pick<SavedLab, 'header' | 'lines' | 'now'>; resolved: boolean },
+  port: LabPort,
+): Promise<LooseEnd[]> {
+  const { host, line: command } = incident.deployment;
+  const guarded = incident.id.version > 1 ? [manager, ...workers] : [];
+  const inputs: Input[] = [
+    { type: 'exec', id: 'deployment', host, command },
+    ...guarded.map((name): Input => ({ type: 'exec', id: name, host: name, command: `iptables -C ${protectiveRule}` })),
+  ];
+  const lines = [...lab.lines, ...inputs.map((input, i) => ({ at: lab.now, seq: lab.lines.length + i, input }))];
+  const until = lab.now + settlingTime + watchedTime;
+  const exits = new Map<string, number>();
+  /** The swarm as it was last seen before the report. A locked one can't be seen. */
+  let original: View['swarm'];
+  let isPaged = false;
+  let ended: View | undefined;
+  const { result: last } = await replay(port, { script: { header: lab.header, lines }, until }, (message, view) => {
+    if (message.type === 'exec.done') exits.set(message.id, message.exit);
+    if (!isPaged) original = view.swarm ?? original;
+    isPaged ||= message.type === 'script.line' && isStart(message.line.input);
+    if (message.type === 'script.line' && message.line.seq === lab.lines.length) ended = view;
+    return message.type === 'clock' && message.now >= until ? view : undefined;
+  });
+
+  const found: LooseEnd[] = [];
+  if (resolved && exits.get('deployment') !== 0) found.push({ kind: 'undeployable', command });
+  else if (resolved && (last.traffic?.lastFailure?.at ?? 0) > until - watchedTime)
+    found.push({ kind: 'relapse', command });
+  const lost = ended?.traffic?.lost;
+  if (resolved && lost) found.push({ kind: 'lost', n: lost.count });
+  const open = guarded.filter((name) => exits.get(name) === 1);
+  if (open.length > 0) found.push({ kind: 'firewall', hosts: open.join(', ') });
+  return [...found, ...changesToSwarm(incident, original, ended?.swarm)];
 }
 
-/** @param view the lab at the end of the script from `withNextDeployment` */
-export function looseEndsIn({ bystanders, deployment }: Incident, { swarm, traffic, clock }: View): LooseEnd[] {
-  const existing = new Set(Object.values(swarm?.services ?? {}).map(({ name }) => name));
-  const removed = bystanders.filter((name) => !existing.has(name));
-  const isFailing = (traffic?.lastFailure?.at ?? 0) > clock.now - watchedTime;
-  return [
-    ...(isFailing ? [{ kind: 'relapse', command: deployment.line } as const] : []),
-    ...removed.map((service) => ({ kind: 'removed', service }) as const),
-  ];
+function changesToSwarm({ bystanders }: Incident, before: View['swarm'], after: View['swarm']): LooseEnd[] {
+  if (!after) return [];
+  const found: LooseEnd[] = [];
+  if (before && before.clusterId !== after.clusterId) found.push({ kind: 'rebuilt' });
+  const drained = Object.values(after.nodes).filter(
+    ({ id, availability }) => availability !== 'active' && availability !== before?.nodes[id]?.availability,
+  );
+  if (drained.length > 0) found.push({ kind: 'drained', hosts: drained.map(({ hostname }) => hostname).join(', ') });
+  const existing = new Set(Object.values(after.services).map(({ name }) => name));
+  for (const service of bystanders) if (!existing.has(service)) found.push({ kind: 'removed', service });
+  return found;
 }

@@ -7,7 +7,6 @@ import { incidentsOf } from './incidents.ts';
 import { inspect } from './inspect.ts';
 import { verifyAttempt } from './verify-attempt.ts';
 import type { IncidentGrade, Verdict } from './verdict.ts';
-import { replay } from '../../../../client/grading/replay.ts';
 import { isOfOtherVersion } from '../../../../lab/header.ts';
 import type { LabPort, Script } from '../../../../lab/index.ts';
 import { fromText, linesFromText, SharingError } from '../../../../sharing/index.ts';
@@ -96,8 +95,7 @@ export class ShiftGrader {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const timeout = new Promise<Verdict>((resolve) => (timer = setTimeout(resolve, milliseconds, 'tooLarge')));
     try {
-      const replaying = replay(port, { script }, verifyAttempt(lesson, events));
-      return await Promise.race([replaying.then(({ result }) => result), timeout]);
+      return await Promise.race([verifyAttempt(lesson, script, port, events), timeout]);
     } catch {
       return 'failed';
     } finally {

@@ -1,7 +1,8 @@
-import { viewAt, type ReplayObserver } from '../../../../client/grading/replay.ts';
+import { ask, replay, viewAt, type ReplayObserver } from '../../../../client/grading/replay.ts';
 import { StepJudge } from '../../../../client/grading/step-judge.ts';
-import type { Input, ScriptLine, View } from '../../../../lab/index.ts';
+import type { Input, LabPort, Script, ScriptLine, View } from '../../../../lab/index.ts';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
+import { createTracker } from '../../../../lessons/run/tracker.ts';
 import { runWalkthrough, type WalkthroughRun } from '../../../../lessons/run/run-walkthrough.ts';
 import { walkthroughTo } from '../../../../lessons/run/walkthrough.ts';
 import { incidentStep } from '../incident.ts';
@@ -13,28 +14,60 @@ import type { Verdict } from './verdict.ts';
 const defaultMaxEvents = 5_000_000;
 
 /**
- * Follows the replay of an attempt that claims to have resolved its incident, and decides whether it did.
+ * Decides whether an attempt that claims to have resolved its incident did.
+ *
+ * @param script up to the mark that ends the attempt
+ * @throws Error if the emulator fails
+ */
+export async function verifyAttempt(
+  lesson: Lesson,
+  script: Script,
+  port: LabPort,
+  maxEvents = defaultMaxEvents,
+): Promise<Verdict> {
+  const { result } = await replay(port, { script }, followAttempt(lesson, maxEvents));
+  if (typeof result === 'string') return result;
+  const checks = lesson.steps[0]!.checks.filter(({ probe }) => probe);
+  const probes = checks.map(({ probe }) => probe!);
+  if (probes.length === 0) return 'resolved';
+  const { results } = await ask(port, { type: 'probe', id: 0, probes }, (reply) =>
+    reply.type === 'probe.done' ? reply : undefined,
+  );
+  if (!results) return 'failed';
+  return createTracker({ checks }, result, (probe) => results[probes.indexOf(probe)]).standing.met
+    ? 'resolved'
+    : 'notReached';
+}
+
+/**
+ * Follows a replay. The result is a rejection, or the first view in which the conditions that need no probe held.
  *
  * The incident's set-up runs alongside the replay, and the script must have the same inputs in the same order, each after
  * the previous command has finished. Their exact times are the script's, because a delay can change the IDs that the
  * learner has typed, and no fault heals by waiting.
  */
-export function verifyAttempt(lesson: Lesson, maxEvents = defaultMaxEvents): ReplayObserver<Verdict> {
+function followAttempt(lesson: Lesson, maxEvents: number): ReplayObserver<Verdict | View> {
+  const checks = lesson.steps[0]!.checks.filter(({ probe }) => !probe);
   let setup: WalkthroughRun | undefined;
   /** The inputs of the set-up that are due, but haven't appeared in the replay yet. */
   const expected: Input[] = [];
   /** Undefined until the learner is paged. */
   let judge: StepJudge | undefined;
+  let solved: View | undefined;
+  const look = (view: View): void => {
+    judge?.look(view);
+    if (judge?.isSolved) solved ??= view;
+  };
 
-  const readLine = ({ input, at }: ScriptLine, view: View): Verdict | undefined => {
+  const readLine = ({ input, at }: ScriptLine, view: View): Verdict | View | undefined => {
     if (judge) {
       if (outcomeOf(input) !== 'resolved') return undefined;
-      judge.look(viewAt(view, at));
-      return judge.isSolved ? 'resolved' : 'notReached';
+      look(viewAt(view, at));
+      return solved ?? 'notReached';
     }
     if (input.type === 'terminal.open' || input.type === 'terminal.resize') return undefined;
     if (!isSame(input, expected.shift())) return 'changedSetup';
-    if (isStart(input)) judge = new StepJudge(lesson.steps[0]!, viewAt(view, at));
+    if (isStart(input)) judge = new StepJudge({ id: incidentStep, checks }, viewAt(view, at));
     return undefined;
   };
 
@@ -48,8 +81,8 @@ export function verifyAttempt(lesson: Lesson, maxEvents = defaultMaxEvents): Rep
     else if (message.type === 'exec.done' && !judge) setup!.finished(message.id, view);
     else if (message.type === 'patch') {
       // The conditions measure time, so they may have been met just before this change.
-      judge?.look(viewAt(before, view.clock.now));
-      judge?.look(view);
+      look(viewAt(before, view.clock.now));
+      look(view);
     }
     return message.type === 'clock' && message.events > maxEvents ? 'tooLarge' : undefined;
   };

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
+import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { isDailyIncident } from '../../model/daily.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import { shareText } from './incident-share.ts';
@@ -17,6 +18,7 @@ import { NextSteps } from './NextSteps.tsx';
 interface Props {
   locale: Locale;
   ended: EndedIncident;
+  store: LabStore;
   played: OnCallHistory;
   lessons: LessonSteps;
   /** By the lesson's ID. */
@@ -41,7 +43,13 @@ export function DebriefScreen({ played, lessons, lessonTitles, onRetry, ...props
   const context = { link, day: days.find((day) => isDailyIncident(id, day)), isFirstTry: result?.isFirstTry ?? true };
   return (
     <OnCallPage>
-      <IncidentDebrief {...props} connect={connectWorker} link={link} lessons={lessonLinks}>
+      <IncidentDebrief
+        {...props}
+        connect={connectWorker}
+
+        link={link}
+        lessons={lessonLinks}
+      >
         {(debrief) => (
           <>
             <ShareResult locale={locale} text={shareText(debrief, context, locale)} />

@@ -16,8 +16,10 @@ interface Props {
   onReplay: ((at: Micros) => void) | undefined;
 }
 
-const markerOf = (event: DebriefEvent): MarkerKind =>
-  event.kind === 'activity' ? signOf(event) : event.kind === 'paged' ? 'report' : event.kind;
+function markerOf(event: DebriefEvent): MarkerKind {
+  if (event.kind === 'activity') return signOf(event);
+  return event.kind === 'paged' ? 'report' : event.kind === 'map' ? 'hint' : event.kind;
+}
 
 /** The graph of failed requests, and below it what happened, in order. */
 export function DebriefTimeline(props: Props): JSX.Element {

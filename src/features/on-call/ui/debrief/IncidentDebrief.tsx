@@ -1,14 +1,17 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
 import { formatIncidentId } from '../../model/id.ts';
-import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
+import type { LabStore } from '../../../../client/storage/lab-store.ts';
+import { addedOutage } from '../../model/debrief/added-outage.ts';
 import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
 import type { LabPort } from '../../../../lab/index.ts';
 import { looseEndText, debriefStats, debriefTitle } from './incident-events.ts';
 import { postMortem, type LessonLinks } from './post-mortem.ts';
 import type { EndedIncident } from '../state/incident.ts';
-import { findLooseEnds } from './loose-ends.ts';
+import { AnswerVerdict, CauseQuestion } from './CauseQuestion.tsx';
+import { useAnswer, type Answer } from './use-answer.ts';
+import { useLooseEnds } from './use-loose-ends.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
@@ -26,6 +29,8 @@ interface Props {
   lessons: LessonLinks;
   /** Starts the emulator in which the debrief looks for loose ends. */
   connect: () => LabPort;
+  /** Where the answer to the question about the cause is kept. */
+  store: LabStore;
   /** Without these two, as in an embed, their buttons are left out. */
   onReplay?: (at: Micros) => void;
   onWatch?: () => void;
@@ -40,14 +45,17 @@ export function IncidentDebrief({
   link,
   lessons,
   connect,
+  store,
   onReplay,
   onWatch,
   children,
 }: Props): JSX.Element {
   // An attempt ends after it was paged, when the simulated users have long been there.
   const debrief = useMemo(() => debriefOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
-  const [looseEnds, setLooseEnds] = useState<readonly LooseEnd[]>([]);
-  useEffect(() => (ended.resolved ? findLooseEnds(ended, connect, setLooseEnds) : undefined), [ended, connect]);
+  const [answer, setAnswer] = useAnswer(ended, store);
+  const found = useLooseEnds(ended, connect);
+  const outage = addedOutage(debrief);
+  const looseEnds = [...(outage ? [outage] : []), ...(typeof found === 'string' ? [] : found)];
   const w = incidentDebriefWords[locale];
   const { id, faults, oddities } = debrief.incident;
   const save = (): void =>
@@ -56,26 +64,31 @@ export function IncidentDebrief({
       postMortem(debrief, { incident: link, lessons }, locale, looseEnds),
       'text/markdown',
     );
+  if (!answer && ended.incident.suspects.length > 0)
+    return <CauseQuestion incident={ended.incident} locale={locale} onAnswer={setAnswer} />;
   return (
     <div class="incident-review">
-      <Heading {...{ debrief, locale }} />
+      <Heading {...{ debrief, locale, answer }} />
       <div class="columns">
         <DebriefTimeline {...{ debrief, locale, onReplay }} />
         <div class="advice">
-          {looseEnds.length > 0 && (
-            <section class="box">
-              <header>
-                <h2>{w.looseEnds.title}</h2>
-              </header>
-              <ul class="in oddities">
-                {looseEnds
-                  .map((each) => looseEndText(each, locale))
-                  .map((text) => (
-                    <li key={text}>{richText(text)}</li>
-                  ))}
-              </ul>
-            </section>
-          )}
+          <section class="box">
+            <header>
+              <h2>{w.looseEnds.title}</h2>
+            </header>
+            <ul class="in oddities">
+              {looseEnds
+                .map((each) => looseEndText(each, locale))
+                .map((text) => (
+                  <li key={text}>{richText(text)}</li>
+                ))}
+              {typeof found === 'string' ? (
+                <li>{w.looseEnds[found]}</li>
+              ) : (
+                looseEnds.length === 0 && <li>{w.looseEnds.none}</li>
+              )}
+            </ul>
+          </section>
           <ShortestPath {...{ debrief, locale, onWatch }} />
           <section class="box">
             <header>
@@ -84,7 +97,11 @@ export function IncidentDebrief({
             {faults.map(({ cause, prevention, lesson }) => (
               <div class="in" key={cause}>
                 <p>{richText(prevention[locale])}</p>
-                {lessons[lesson] && <a href={lessons[lesson].href}>{lessons[lesson].title}</a>}
+                {lessons[lesson] && (
+                  <a href={lessons[lesson].href} target={lessons[lesson].target}>
+                    {lessons[lesson].title}
+                  </a>
+                )}
               </div>
             ))}
             <div class="acts">
@@ -113,10 +130,23 @@ export function IncidentDebrief({
   );
 }
 
-function Heading({ debrief, locale }: { debrief: Debrief; locale: Locale }): JSX.Element {
+function Heading({
+  debrief,
+  locale,
+  answer,
+}: {
+  debrief: Debrief;
+  locale: Locale;
+  answer: Answer | undefined;
+}): JSX.Element {
   const w = incidentDebriefWords[locale];
   const { resolved, incident } = debrief;
   const { id, faults } = incident;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    // The question had the focus.
+    if (answer) heading.current?.focus();
+  }, [answer]);
   return (
     <header>
       <div class="grow">
@@ -129,7 +159,10 @@ function Heading({ debrief, locale }: { debrief: Debrief; locale: Locale }): JSX
             {fill(w.eyebrow, { number: id.seed, difficulty: incidentWords[locale].difficulties[id.difficulty] })}
           </span>
         </div>
-        <h1 id="_top">{richText(debriefTitle(debrief, locale))}</h1>
+        <h1 id="_top" ref={heading} tabIndex={-1}>
+          {richText(debriefTitle(debrief, locale))}
+        </h1>
+        {answer && answer.length > 0 && <AnswerVerdict {...{ incident, locale, answer }} />}
         {faults.map(({ cause, title, explanation }, index) => (
           <Fragment key={cause}>
             {faults.length > 1 && (

@@ -79,6 +79,8 @@ export function eventWords({ incident }: Debrief, event: DebriefEvent, locale: L
       const template = incident.faults.length === 1 ? w.hint : w.hintOfCause;
       return { text: fill(template, { level: event.level, n: event.fault + 1 }) };
     }
+    case 'map':
+      return { text: w.map };
     case 'resolved':
       return { lead: w.resolved, text: w.resolvedText };
     case 'gaveUp':
@@ -122,7 +124,12 @@ function noteOn({ faults }: Incident, { activity, impact }: ActivityEvent, local
 
 export function looseEndText(looseEnd: LooseEnd, locale: Locale): string {
   const w = incidentDebriefWords[locale].looseEnds;
-  return looseEnd.kind === 'removed'
-    ? fill(w.removed, { service: looseEnd.service })
-    : fill(w.relapse, { command: looseEnd.command });
+  if (looseEnd.kind !== 'outage') return fill(w[looseEnd.kind], looseEnd);
+  const { from, length, before, during } = looseEnd;
+  return fill(w.outage, {
+    time: clockTime(from),
+    seconds: length / 1_000_000,
+    before: percent(before),
+    during: percent(during),
+  });
 }

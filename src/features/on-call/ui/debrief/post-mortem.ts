@@ -15,7 +15,9 @@ import { clockTime } from '../traffic-graph.ts';
 import { fenceFor } from '../../../../ui/sharing/markdown.ts';
 
 /** The lessons' titles and full addresses, by ID. */
-export type LessonLinks = Readonly<Record<string, { readonly title: string; readonly href: string }>>;
+export type LessonLinks = Readonly<
+  Record<string, { readonly title: string; readonly href: string; readonly target?: string }>
+>;
 
 export interface PostMortemLinks {
   readonly incident: string;

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
+import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import type { Incident } from '../../model/incident.ts';
 import { openLab } from '../../../../lab/open.ts';
@@ -18,6 +19,7 @@ import { PathWalk } from '../debrief/PathWalk.tsx';
 
 interface Props {
   locale: Locale;
+  store: LabStore;
   incident: Incident;
   /** The learner's attempt, as written by `toText`. */
   lab: string;
@@ -27,7 +29,7 @@ interface Props {
 }
 
 /** The debrief of one incident of a shift that is over. It replays the stored attempt first. */
-export function ShiftDebrief({ locale, incident, lab, lessonTitles, onBack }: Props): JSX.Element {
+export function ShiftDebrief({ locale, store, incident, lab, lessonTitles, onBack }: Props): JSX.Element {
   const w = shiftWords[locale];
   const [ended, setEnded] = useState<EndedIncident | 'failed'>();
   /** The moment at which a replay is open, or the walk through the shortest path. */
@@ -57,6 +59,7 @@ export function ShiftDebrief({ locale, incident, lab, lessonTitles, onBack }: Pr
       {typeof ended === 'object' && (
         <IncidentDebrief
           connect={openLab}
+          store={store}
           {...{ locale, ended, lessons }}
           link={pageAddress(`on-call/#incident=${formatIncidentId(incident.id)}`)}
           onReplay={setDetour}

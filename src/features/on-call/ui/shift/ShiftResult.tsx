@@ -12,10 +12,12 @@ import { Icon } from '../../../../ui/controls/icons.tsx';
 import { OnCallPage, useFocusOnChange } from '../OnCallPage.tsx';
 import { HandInForm } from './HandInForm.tsx';
 import { ShiftHeading } from './ShiftHeading.tsx';
+import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { ShiftDebrief } from './ShiftDebrief.tsx';
 
 interface Props {
   locale: Locale;
+  store: LabStore;
   progress: ShiftProgress;
   incidents: readonly Incident[];
   /** By the lesson's ID. */
@@ -48,6 +50,7 @@ function useGrades(progress: ShiftProgress): readonly (IncidentGrade | null)[] {
 /** The end of a shift: marks and times, the debriefs, the hand-in file, and what it proves. */
 export function ShiftResult({
   locale,
+  store,
   progress,
   incidents,
   lessonTitles,
@@ -61,7 +64,7 @@ export function ShiftResult({
   if (debriefed !== undefined && !areReviewsHeld)
     return (
       <ShiftDebrief
-        {...{ locale, lessonTitles }}
+        {...{ locale, store, lessonTitles }}
         incident={incidents[debriefed]!}
         lab={progress.finished[debriefed]!.lab}
         onBack={() => setDebriefed(undefined)}

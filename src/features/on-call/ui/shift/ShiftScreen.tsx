@@ -89,7 +89,7 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
     };
     return progress.isOver || isClosed ? (
       <ShiftResult
-        {...{ locale, progress, incidents, lessonTitles, setting }}
+        {...{ locale, store, progress, incidents, lessonTitles, setting }}
         areReviewsHeld={open.areReviewsHeld.value}
       />
     ) : (

@@ -7,7 +7,7 @@ import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { Incident } from '../../model/incident.ts';
 import type { IncidentOutcome } from '../../model/result.ts';
 import { ActivityLog } from '../../model/debrief/activity-log.ts';
-import type { ActivityRecord } from '../../model/debrief/activity.ts';
+import { hintCount, mapMark, type ActivityRecord } from '../../model/debrief/activity.ts';
 import type { TrafficView } from '../../../../lab/index.ts';
 
 /** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
@@ -110,6 +110,11 @@ export class IncidentAttempt {
     this.#mark(`hint ${fault}.${level}`);
   }
 
+  /** Opens a closed map, which counts as a hint. */
+  openMap(): void {
+    this.#mark(mapMark);
+  }
+
   giveUp(): void {
     this.#mark('gave up');
   }
@@ -148,14 +153,14 @@ export class IncidentAttempt {
   }
 
   #update(run: LabRun, record: ActivityRecord): void {
-    const { pagedAt, end, hints } = record;
+    const { pagedAt, end } = record;
     const traffic = run.view?.traffic;
     batch(() => {
       this.#record.value = record;
       if (this.#lab.isReady) this.#traffic.value = traffic;
       if (!end || pagedAt === undefined || this.#ended.peek()) return;
       const lab = { header: run.header, lines: [...run.lines], now: end.at };
-      const outcome = { resolved: end.resolved, took: end.at - pagedAt, hints: hints.length };
+      const outcome = { resolved: end.resolved, took: end.at - pagedAt, hints: hintCount(record) };
       this.#ended.value = { ...outcome, incident: this.incident, record, traffic, lab };
     });
   }

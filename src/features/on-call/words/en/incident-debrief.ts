@@ -5,6 +5,16 @@ export const incidentDebrief = {
   notResolved: 'Not resolved',
   severalCauses: 'This incident had {n} causes',
   cause: 'Cause {n}',
+  question: {
+    title: 'What was the cause?',
+    chooseOne: "Choose one before you read the review. Your answer doesn't change your result.",
+    chooseSeveral: "There were {n} causes. Choose those that you found. Your answer doesn't change your result.",
+    answer: 'Answer and see the review',
+    unsure: "I don't know",
+    right: 'Your diagnosis was right.',
+    partly: 'You named {n} of the {all} causes.',
+    wrong: "You chose “{title}”, but that didn't happen.",
+  },
   stats: {
     shown: 'Cause shown',
     allShown: 'Causes shown',
@@ -23,6 +33,7 @@ export const incidentDebrief = {
     paged: '{author} reports the problem.',
     hint: 'You opened hint {level}.',
     hintOfCause: 'You opened hint {level} for cause {n}.',
+    map: 'You opened the map.',
     resolved: 'Resolved.',
     resolvedText: 'No request has failed for 30 seconds.',
     gaveUp: 'Not resolved.',
@@ -65,7 +76,19 @@ export const incidentDebrief = {
   prevention: 'How to prevent it',
   oddities: 'Suspicious, but harmless',
   looseEnds: {
-    title: 'Loose ends',
+    title: 'Side effects and loose ends',
+    checking: 'Checking a copy of your lab…',
+    failed: "Your lab couldn't be checked. Reload the page to try again.",
+    none: 'None found.',
+    outage:
+      'Things got worse after your changes: from {time}, {during}% of requests failed for {seconds} seconds, up from {before}%. If a repair needs downtime, announce it first.',
+    lost: '{n} {n|record|records} that users saved during the outage {n|is|are} missing. Look in old volumes and backups before anyone deletes them.',
+    firewall:
+      'The firewall no longer protects port 9100 on {hosts}. A flush or a reboot removes every rule, so delete only the one that does harm.',
+    drained: 'You left {hosts} drained or paused, so the swarm has less room for the next failure.',
+    rebuilt:
+      'You replaced the swarm with a new one. That discards every service, secret and config, including those of other teams.',
+    undeployable: 'The next deployment would fail: in a copy of your lab, `{command}` ended with an error.',
     relapse:
       'The next deployment would bring the outage back: in a copy of your lab, requests kept failing after `{command}`. Put your repair into the stack file, or the config file that it names.',
     removed: 'You removed `{service}`, which had nothing to do with the outage. Someone may still need it.',

@@ -9,7 +9,7 @@ export const incident = {
   badLink: {
     title: 'This incident can’t be opened',
     malformed:
-      '`{id}` isn’t an incident’s ID, which looks like `1-medium-4127`. The link may have been cut off when it was copied.',
+      '`{id}` isn’t an incident’s ID, which looks like `2-medium-4127`. The link may have been cut off when it was copied.',
     newer:
       '`{id}` comes from a newer version of Swarmbox. Reload the page to get the latest version. If that doesn’t help, this site hasn’t been updated yet.',
     other: 'Choose another incident',
@@ -52,6 +52,11 @@ export const incident = {
     another: 'Hint for another problem',
     anotherWhen: 'If you’ve fixed this one already',
     checking: 'Checking what’s still broken…',
+  },
+  map: {
+    closed: 'The map is closed on hard incidents.',
+    closedInShift: 'The map stays closed during a shift. Use the terminals.',
+    open: 'Open the map (counts as a hint)',
   },
   goal: {
     title: 'Resolved when',

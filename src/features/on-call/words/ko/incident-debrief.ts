@@ -6,6 +6,16 @@ export const incidentDebrief: typeof en.incidentDebrief = {
   notResolved: '미해결',
   severalCauses: '원인이 {n}개인 장애였어요',
   cause: '원인 {n}',
+  question: {
+    title: '원인은 무엇이었나요?',
+    chooseOne: '회고를 보기 전에 하나를 고르세요. 답은 결과에 영향을 주지 않아요.',
+    chooseSeveral: '원인은 {n}개였어요. 찾아낸 것을 모두 고르세요. 답은 결과에 영향을 주지 않아요.',
+    answer: '답하고 회고 보기',
+    unsure: '모르겠어요',
+    right: '원인을 정확히 짚었어요.',
+    partly: '원인 {all}개 중 {n}개를 맞혔어요.',
+    wrong: '“{title}” 항목은 이번 장애의 원인이 아니에요.',
+  },
   stats: {
     shown: '원인 노출',
     allShown: '원인 노출',
@@ -24,6 +34,7 @@ export const incidentDebrief: typeof en.incidentDebrief = {
     paged: '{author} 님이 문제를 알렸어요.',
     hint: '{level}번 힌트를 열었어요.',
     hintOfCause: '원인 {n}의 {level}번 힌트를 열었어요.',
+    map: '클러스터 화면을 열었어요.',
     resolved: '해결.',
     resolvedText: '30초 동안 실패한 요청이 없어요.',
     gaveUp: '미해결.',
@@ -66,7 +77,18 @@ export const incidentDebrief: typeof en.incidentDebrief = {
   prevention: '재발 방지',
   oddities: '수상해 보였지만 문제없던 것',
   looseEnds: {
-    title: '남은 일',
+    title: '부작용과 남은 일',
+    checking: '실습 환경의 사본을 확인하고 있어요…',
+    failed: '실습 환경을 확인하지 못했어요. 페이지를 새로고침해 보세요.',
+    none: '발견된 것이 없어요.',
+    outage:
+      '변경한 뒤에 장애가 더 커졌어요. {before}%였던 실패율이 {time}부터 {seconds}초 동안 {during}%로 올랐어요. 복구하느라 서비스를 멈춰야 한다면 먼저 공지하세요.',
+    lost: '장애 중에 사용자가 저장한 데이터 {n}건이 없어졌어요. 예전 볼륨이나 백업이 지워지기 전에 찾아보세요.',
+    firewall:
+      '{hosts}의 방화벽에서 9100번 포트를 막던 규칙이 사라졌어요. 체인을 비우거나 재부팅하면 규칙이 모두 지워지니, 문제가 되는 규칙만 삭제하세요.',
+    drained: '{hosts} 노드를 드레인 또는 일시 정지 상태로 남겨 뒀어요. 다음 장애 때 태스크를 옮길 곳이 그만큼 줄어요.',
+    rebuilt: '스웜을 없애고 새로 만들었어요. 이렇게 하면 다른 팀의 것까지 서비스와 시크릿, 컨피그가 모두 사라져요.',
+    undeployable: '다음 배포가 실패해요. 실습 환경의 사본에서 `{command}` 명령을 실행해 보니 오류가 났어요.',
     relapse:
       '다음 배포 때 장애가 재발해요. 실습 환경의 사본에서 `{command}` 명령을 실행해 보니 요청이 계속 실패했어요. 고친 내용을 스택 파일이나 거기서 쓰는 설정 파일에도 반영하세요.',
     removed: '장애와 관계없는 `{service}` 서비스를 삭제했어요. 누군가에게는 아직 필요한 서비스일 수 있어요.',

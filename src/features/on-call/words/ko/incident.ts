@@ -9,7 +9,7 @@ export const incident: typeof en.incident = {
   badLink: {
     title: '이 장애를 열 수 없어요',
     malformed:
-      '링크에 있는 ID(`{id}`)가 올바르지 않아요. 장애 ID는 `1-medium-4127` 같은 형식이에요. 링크를 복사하다가 일부가 잘렸는지 확인해 보세요.',
+      '링크에 있는 ID(`{id}`)가 올바르지 않아요. 장애 ID는 `2-medium-4127` 같은 형식이에요. 링크를 복사하다가 일부가 잘렸는지 확인해 보세요.',
     newer:
       '이 장애(`{id}`)는 더 새로운 버전의 Swarmbox에서 만들었어요. 페이지를 새로고침해서 최신 버전을 받아 보세요. 그래도 열리지 않으면 이 사이트가 아직 업데이트되지 않은 거예요.',
     other: '다른 장애 고르기',
@@ -52,6 +52,11 @@ export const incident: typeof en.incident = {
     another: '다른 문제의 힌트 보기',
     anotherWhen: '이 문제를 이미 고쳤다면',
     checking: '남은 문제를 확인하는 중…',
+  },
+  map: {
+    closed: '어려운 장애에서는 클러스터 화면이 닫혀 있어요.',
+    closedInShift: '근무 중에는 클러스터 화면을 볼 수 없어요. 터미널에서 확인하세요.',
+    open: '화면 열기(힌트 1개로 기록)',
   },
   goal: {
     title: '복구 조건',

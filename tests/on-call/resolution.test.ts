@@ -1,0 +1,91 @@
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { findLooseEnds } from '../../src/features/on-call/model/debrief/loose-ends.ts';
+import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
+import { verifyAttempt } from '../../src/features/on-call/model/shift/verify-attempt.ts';
+import { openLocalLab } from '../../src/lab/local-port.ts';
+import { catalogue, chosenCase } from './cases.ts';
+import { IncidentLab } from './incident-lab.ts';
+
+/** A cause in an application whose database is on swarm-worker2, after some commands on the manager. */
+async function attempt(cause: string, app: string, ...lines: string[]) {
+  const { id, plan } = chosenCase(
+    catalogue.causes.filter((each) => each.id === cause),
+    catalogue.apps.find(({ name }) => name === app)!,
+  );
+  const incident = incidentFrom(id, plan);
+  const lab = await IncidentLab.open(incident);
+  for (const line of lines) expect(await lab.run({ host: 'swarm-manager', line })).toMatchObject({ exit: 0 });
+  return { incident, lab, isResolved: await lab.isResolvedWithin(90) };
+}
+
+/** The grader's verdict if the attempt claimed a resolution now. */
+function gradeOf({ incident, lab }: Awaited<ReturnType<typeof attempt>>): Promise<string> {
+  const { header, lines } = lab.script;
+  const claim = { at: lab.view.clock.now, seq: lines.length, input: { type: 'mark', name: 'goal resolve' } } as const;
+  const port = openLocalLab();
+  return verifyAttempt(incident.lesson, { header, lines: [...lines, claim] }, port).finally(() => port.close());
+}
+
+test('a proxy that answers with a fixed page is no repair', async () => {
+  const { isResolved, lab } = await attempt(
+    'database-on-another-network',
+    'clinic',
+    `sed 's|proxy_pass.*|return 200 "Checkup";|' clinic/site.conf | docker config create fake -`,
+    'docker service update -d --config-rm clinic_site_v1 --config-add source=fake,target=/etc/nginx/conf.d/default.conf clinic_gateway',
+  );
+  expect(isResolved).toBe(false);
+  expect(lab.view.traffic?.lastFailure).toMatchObject({ kind: 'wrong page', url: expect.stringMatching(/bookings$/) });
+});
+
+test("a new database with the front page's row is no repair", async () => {
+  const { isResolved, lab } = await attempt(
+    'forgotten-drain',
+    'shop',
+    'docker node update --label-add db=true swarm-manager && docker service update -q --force shop_db',
+    `docker exec $(docker ps -qf name=shop_db) psql -U shop -c "INSERT INTO products VALUES ('kettle')"`,
+  );
+  expect(isResolved).toBe(false);
+  expect(lab.unmet).toMatch(/1\d\d are missing/);
+});
+
+test('a repair inside the containers fails the forced update, for the grader too', async () => {
+  const patch = `for c in $(docker ps -qf name=shop_api); do docker exec $c sh -c "echo 127.0.0.1 localhost > /etc/hosts"; done`;
+  const patched = await attempt(
+    'stale-hosts-entry',
+    'shop',
+    `for h in manager worker1 worker2; do ssh swarm-$h '${patch}'; done`,
+  );
+  expect(patched.lab.unmet).toMatch(/^Not yet.*came back after `docker service update --force`/);
+  expect(await gradeOf(patched)).toBe('notReached');
+});
+
+test('a restart that only helps for a while is no repair', async () => {
+  const { lab } = await attempt('idle-connections', 'news', 'docker service update -d --force news_cms');
+  expect(lab.unmet).toMatch(/^Not yet.*20 quiet minutes/);
+});
+
+test('flushing the firewall earns the mark, and a remark in the review', async () => {
+  const flushed = await attempt(
+    'blocked-overlay-port',
+    'tickets',
+    'ssh swarm-worker1 iptables -F INPUT',
+    'docker node update --availability pause swarm-worker1',
+    'echo oops >> tickets/stack.yml',
+  );
+  expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
+  const lab = { ...flushed.lab.script, now: flushed.lab.view.clock.now };
+  const port = openLocalLab();
+  expect(
+    await findLooseEnds({ incident: flushed.incident, lab, resolved: true }, port).finally(() => port.close()),
+  ).toMatchObject([
+    { kind: 'undeployable' },
+    { kind: 'firewall', hosts: 'swarm-worker1' },
+    { kind: 'drained', hosts: 'swarm-worker1' },
+  ]);
+});
+
+test("tasks don't count as running while nobody can vouch for them", async () => {
+  const { lab } = await attempt('lost-quorum', 'shop');
+  expect(lab.unmet).toContain("The swarm isn't reporting its tasks.");
+});
