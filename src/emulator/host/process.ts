@@ -110,6 +110,7 @@ export class LinuxProcess implements Process, Owner {
   #watchers = new Set<{ untraced: boolean; resume: Resume<ExitStatus> }>();
   #threads = new Set<Routine>();
   held = 0;
+  computed = 0;
   #debt: Micros = 0;
   #computing = false;
   readonly #routine: Routine;
@@ -298,6 +299,7 @@ export class LinuxProcess implements Process, Owner {
     this.#debt += span;
     if (this.#debt < COSTS.quantum) return;
     const due = this.#debt;
+    this.computed += due;
     this.space.computed += due;
     this.#debt = 0;
     this.#computing = true;

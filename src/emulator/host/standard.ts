@@ -3,6 +3,7 @@ import type { Files } from './files.ts';
 import { treeOf, type Body, type Disk, type DiskTree } from './inode.ts';
 import { namespaceFiles } from './network-files.ts';
 import type { Host } from './types.ts';
+import { memoryShares } from './usage.ts';
 
 const folder = { directory: true } as const;
 
@@ -123,7 +124,10 @@ function procTree(host: Host, disk: Disk, files: Files): DiskTree {
         (_, i) => `processor\t: ${i}\nmodel name\t: Virtual CPU\ncpu cores\t: ${host.cpus}\n\n`,
       ).join(''),
     loadavg: () => `0.00 0.00 0.00 1/${host.root.processes.size} ${Math.max(...host.root.processes.keys())}\n`,
-    meminfo: () => memory('MemTotal', 1) + memory('MemFree', 0.6) + memory('MemAvailable', 0.8),
+    meminfo: () => {
+      const [used, cached] = memoryShares(host);
+      return memory('MemTotal', 1) + memory('MemFree', 1 - used - cached) + memory('MemAvailable', 1 - used);
+    },
     mounts: () =>
       files.mounts
         .map((m) => `${m.source} ${m.target} ${m.type} ${m.readOnly ? 'ro' : 'rw'},${m.options ?? 'relatime'} 0 0\n`)

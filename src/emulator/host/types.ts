@@ -329,6 +329,8 @@ export interface Process {
   hold: (length: number) => Co<void>;
   /** The most that it has asked to hold. */
   readonly held: number;
+  /** The time that it has spent computing. */
+  readonly computed: Micros;
   /** Makes a path absolute, starting from cwd; links are not resolved. */
   resolve: (path: string) => string;
   pipe: () => { reader: OpenFile; writer: OpenFile };
@@ -450,6 +452,8 @@ export interface Unit {
   readonly active: boolean;
   /** Whether it starts at boot. */
   enabled: boolean;
+  /** For older scripts: a failed start isn't retried, and a reload is a restart. */
+  isLegacy: boolean;
   /** Its file and drop-ins, as they were when they were loaded. */
   readonly files: readonly UnitFile[];
   readonly loadState: 'loaded' | 'not-found' | 'masked' | 'bad-setting';

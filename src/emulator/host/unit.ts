@@ -8,9 +8,9 @@ const POLL = 10 * millisecond;
 
 /** The ways of ending that lead to a restart, by the value of `Restart=`. */
 const restartsAfter = new Map([
-  ['always', ['success', 'exit-code', 'signal']],
+  ['always', ['success', 'exit-code', 'signal', 'resources']],
   ['on-success', ['success']],
-  ['on-failure', ['exit-code', 'signal']],
+  ['on-failure', ['exit-code', 'signal', 'resources']],
   ['on-abnormal', ['signal']],
   ['on-abort', ['signal']],
 ]);
@@ -35,6 +35,7 @@ class SystemdUnit implements Unit {
   readonly id: string;
   readonly service: Service;
   enabled = true;
+  isLegacy = false;
   files: readonly UnitFile[] = [];
   loadState: Unit['loadState'] = 'not-found';
   phase: Unit['phase'];
@@ -191,12 +192,13 @@ class SystemdUnit implements Unit {
 
   /** Handles an end that nobody asked systemd for. There is no status if the program couldn't even be run. */
   #ended(exit: ExitStatus | undefined): void {
+    const mayRestart = !(this.isLegacy && this.phase === 'start');
     this.exit = exit;
     this.result = !exit ? 'resources' : exit.signal ? 'signal' : exit.code ? 'exit-code' : 'success';
     if (exit?.code) this.log(`${this.id}: Main process exited, ${exitText(exit)}`, exit.signal ? 'warning' : 'notice');
     if (this.result === 'success') this.log(`${this.id}: Deactivated successfully.`);
     else this.fail(this.result);
-    const again = restartsAfter.get(this.values('Restart').at(-1) ?? '')?.includes(this.result);
+    const again = mayRestart && restartsAfter.get(this.values('Restart').at(-1) ?? '')?.includes(this.result);
     this.#enter(again ? 'auto-restart' : undefined);
     if (!again) return;
     const host = this.#host;

@@ -1,5 +1,5 @@
 import { second, type Micros } from '../sim/index.ts';
-import type { Process, Space } from './types.ts';
+import type { Host, Process, Space } from './types.ts';
 
 /* Estimates of the memory and processor time that real programs would use. They never affect what runs, or how fast. */
 
@@ -53,4 +53,20 @@ export function processorTimeOf(space: Space, packets: number): Micros {
   if (!main) return space.computed;
   const [, , idle, perPacket] = profileOf(main);
   return space.computed + (idle * (main.clock.now - main.startedAt)) / second + perPacket * packets;
+}
+
+/** The percentage of one processor that a process has used for computing since it started. */
+export const processorShare = ({ computed, clock, startedAt }: Process): number =>
+  Math.min(100, (100 * computed) / Math.max(second, clock.now - startedAt));
+
+/** What the kernel and the daemons that aren't emulated take. */
+const SYSTEM = 250 * 2 ** 20;
+
+/** The fractions of a host's memory that are used and cached. */
+export function memoryShares({ root, memory }: Host): readonly [used: number, cached: number] {
+  const used = Math.min(
+    0.97,
+    [...root.processes.values()].reduce((sum, process) => sum + memoryOf(process), SYSTEM) / memory,
+  );
+  return [used, (1 - used) / 4];
 }

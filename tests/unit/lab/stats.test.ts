@@ -32,3 +32,9 @@ test.each([
   const { cpu } = await statsAfter(`docker run -d --name it ${limit} alpine sh -c 'while :; do :; done'`);
   expect(cpu).toBeCloseTo(percent, 0);
 });
+
+test('ps and top find the busiest and the largest process', async () => {
+  const lab = createLab(headerOf({ hosts: [{ name: 'node1', address: '192.168.99.101' }] }, 'stats'));
+  const line = `timeout 2 sh -c 'while :; do :; done' & sleep 1; top -bn1 | sed -n 8p; ps -eo comm= --sort=-rss | head -1`;
+  expect((await runCommand(lab, 'node1', line)).stdout).toMatch(/ R +(99|100)\.\d .* sh\ndockerd\n$/);
+});

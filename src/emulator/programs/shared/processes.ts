@@ -1,4 +1,5 @@
 import { signalNamed, type Process, type Space } from '../../host/index.ts';
+import { memoryOf, processorShare } from '../../host/usage.ts';
 
 /** The ID of a process in a container or on a host, which number it differently. */
 export const pidIn = (p: Process, space: Space): number => (space === p.space ? p.pid : p.hostPid);
@@ -32,3 +33,14 @@ export function withSignal(args: readonly string[]): string[] {
   );
   return args.map((word, i) => (i === at && !/^-[-s]$/.test(word) ? `--signal=${word.slice(1)}` : word));
 }
+
+/** The figures that `ps` and `top` show for a process. Sizes are in KiB. */
+export const figures = {
+  cpu: (p: Process): string => processorShare(p).toFixed(1),
+  memory: (p: Process): string => ((100 * memoryOf(p)) / p.host.memory).toFixed(1),
+  resident: (p: Process): string => String(Math.round(memoryOf(p) / 1024)),
+  virtual: (p: Process): string => String(Math.round((4 * memoryOf(p)) / 1024)),
+  /** `1:02.50`. */
+  time: ({ computed }: Process): string =>
+    `${Math.floor(computed / 60e6)}:${((computed / 1e6) % 60).toFixed(2).padStart(5, '0')}`,
+};

@@ -1,3 +1,4 @@
+import { memoryShares } from '../../host/usage.ts';
 import { human } from '../../text/size.ts';
 import { program, readOptions } from '../shared/options.ts';
 
@@ -5,8 +6,7 @@ import { program, readOptions } from '../shared/options.ts';
 export const main = program(function* (self) {
   const options = yield* readOptions(self, 'h|human b|bytes k|kibi m|mebi g|gibi t|total');
   const total = self.host.memory;
-  const used = Math.floor(total * 0.18);
-  const cache = Math.floor(total * 0.22);
+  const [used = 0, cache = 0] = memoryShares(self.host).map((share) => Math.floor(total * share));
   const show = (n: number): string => {
     if (options.has('h')) return `${human(n)}${n > 0 ? 'i' : 'B'}`;
     return String(Math.floor(n / 1024 ** 'bkmg'.indexOf(options.last('b', 'k', 'm', 'g') ?? 'k')));

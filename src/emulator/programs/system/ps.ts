@@ -1,10 +1,11 @@
 import type { Process, Space } from '../../host/index.ts';
+import { processorShare } from '../../host/usage.ts';
 import { day, hour, minute, second } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { Exit, oneOf, program, readOptions } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
-import { commandLine, parentIn, pidIn, processesSeenBy, shortName } from '../shared/processes.ts';
+import { commandLine, figures, parentIn, pidIn, processesSeenBy, shortName } from '../shared/processes.ts';
 
 const elapsed = (span: number): string => {
   const [d, h, m, s] = [
@@ -53,13 +54,13 @@ const columns: Readonly<Record<string, Column>> = {
   etime: { title: 'ELAPSED', width: 11, cell: (p) => elapsed(age(p)), order: age },
   etimes: { title: 'ELAPSED', width: 7, cell: (p) => String(Math.floor(age(p) / second)) },
   ni: { title: 'NI', width: 3, cell: () => '0' },
-  time: { title: 'TIME', width: 8, cell: () => '00:00:00' },
-  bsdtime: { title: 'TIME', width: 6, cell: () => '0:00' },
-  c: { title: 'C', width: 2, cell: () => '0' },
-  pcpu: { title: '%CPU', width: 4, cell: () => '0.0' },
-  pmem: { title: '%MEM', width: 4, cell: () => '0.1' },
-  vsz: { title: 'VSZ', width: 6, cell: () => '7236' },
-  rss: { title: 'RSS', width: 5, cell: () => '3456' },
+  time: { title: 'TIME', width: 8, cell: (p) => strftime('%T', p.computed), order: (p) => p.computed },
+  bsdtime: { title: 'TIME', width: 6, cell: (p) => figures.time(p).slice(0, -3), order: (p) => p.computed },
+  c: { title: 'C', width: 2, cell: (p) => String(Math.min(99, Math.floor(processorShare(p)))) },
+  pcpu: { title: '%CPU', width: 4, cell: figures.cpu },
+  pmem: { title: '%MEM', width: 4, cell: figures.memory },
+  vsz: { title: 'VSZ', width: 6, cell: figures.virtual },
+  rss: { title: 'RSS', width: 5, cell: figures.resident },
 };
 
 const synonyms: Readonly<Record<string, string>> = {

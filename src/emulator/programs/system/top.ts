@@ -1,15 +1,20 @@
 import type { Process } from '../../host/index.ts';
+import { memoryShares, processorShare } from '../../host/usage.ts';
 import { day, hour, minute, second, type Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { Failure, program, readOptions, type Options } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
-import { commandLine, parentIn, pidIn, processesSeenBy } from '../shared/processes.ts';
+import { commandLine, figures, parentIn, pidIn, processesSeenBy } from '../shared/processes.ts';
 
 const MIB = 1_048_576;
 
-/** The shares of the memory that are used and cached, as in `free`. */
-const [USED, CACHED] = [0.18, 0.22];
+/** The percentage of the host's processors that is in use. */
+const busy = ({ host }: Process): number =>
+  Math.min(100, [...host.root.processes.values()].reduce((sum, p) => sum + processorShare(p), 0) / host.cpus);
+
+const busiestFirst = (self: Process): Process[] =>
+  processesSeenBy(self).sort((a, b) => Math.floor(processorShare(b)) - Math.floor(processorShare(a)));
 
 function uptime(self: Process): string {
   const up = self.clock.now - (self.host.root.processes.get(1)?.startedAt ?? self.clock.now);
@@ -20,17 +25,18 @@ function uptime(self: Process): string {
 
 function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c'>, 'has' | 'values'>): string[] {
   const pids = values('p').join(',').split(',');
-  const all = processesSeenBy(self).filter((p) => !has('p') || pids.includes(String(pidIn(p, self.space))));
+  const all = busiestFirst(self).filter((p) => !has('p') || pids.includes(String(pidIn(p, self.space))));
   const of = (...states: string[]): string =>
     String(all.filter(({ state }) => states.includes(state)).length).padStart(3);
+  const [used, cached] = memoryShares(self.host);
   const total = self.host.memory / MIB;
   const mib = (share: number): string => (total * share).toFixed(1).padStart(8);
   return [
     `top - ${strftime('%H:%M:%S', self.clock.now)} up ${uptime(self)},  0 user,  load average: 0.00, 0.00, 0.00`,
     `Tasks: ${String(all.length).padStart(3)} total, ${of('R')} running, ${of('S')} sleeping, ${of('T')} stopped, ${of('Z')} zombie`,
-    '%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,100.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st ',
-    `MiB Mem : ${mib(1)} total, ${mib(1 - USED - CACHED)} free, ${mib(USED)} used, ${mib(CACHED)} buff/cache     `,
-    `MiB Swap:      0.0 total,      0.0 free,      0.0 used. ${mib(1 - USED)} avail Mem `,
+    `%Cpu(s):${busy(self).toFixed(1).padStart(5)} us,  0.0 sy,  0.0 ni,${(100 - busy(self)).toFixed(1).padStart(5)} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st `,
+    `MiB Mem : ${mib(1)} total, ${mib(1 - used - cached)} free, ${mib(used)} used, ${mib(cached)} buff/cache     `,
+    `MiB Swap:      0.0 total,      0.0 free,      0.0 used. ${mib(1 - used)} avail Mem `,
     '',
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
     ...all
@@ -39,22 +45,26 @@ function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c'>, '
         const name = has('c')
           ? commandLine(p)
           : ((p.argv[0] ?? '').replace(/^-/, '').split('/').pop()?.split(' ')[0] ?? '');
-        return `${String(pidIn(p, self.space)).padStart(7)} ${p.user.name.slice(0, 8).padEnd(8)}  20   0    7236   3456   3136 ${p.state}   0.0   0.1   0:00.00 ${name}`;
+        const sizes = `${figures.virtual(p).padStart(7)} ${figures.resident(p).padStart(6)}    384`;
+        const load = `${figures.cpu(p).padStart(5)} ${figures.memory(p).padStart(5)} ${figures.time(p).padStart(9)}`;
+        return `${String(pidIn(p, self.space)).padStart(7)} ${p.user.name.slice(0, 8).padEnd(8)}  20   0 ${sizes} ${p.state} ${load} ${name}`;
       }),
   ];
 }
 
 function busybox(self: Process): string[] {
-  const all = processesSeenBy(self);
+  const all = busiestFirst(self);
+  const [used, cached] = memoryShares(self.host);
+  const percent = (n: number): string => `${n.toFixed(0).padStart(3)}%`;
   const kib = (share: number): string => `${String(Math.floor((self.host.memory / 1024) * share))}K`;
   return [
-    `Mem: ${kib(USED + CACHED)} used, ${kib(1 - USED - CACHED)} free, 1024K shrd, 20480K buff, ${kib(CACHED)} cached`,
-    'CPU:   0% usr   0% sys   0% nic 100% idle   0% io   0% irq   0% sirq',
+    `Mem: ${kib(used + cached)} used, ${kib(1 - used - cached)} free, 1024K shrd, 20480K buff, ${kib(cached)} cached`,
+    `CPU: ${percent(busy(self))} usr   0% sys   0% nic ${percent(100 - busy(self))} idle   0% io   0% irq   0% sirq`,
     `Load average: 0.00 0.00 0.00 1/${String(self.host.root.processes.size)} ${String(Math.max(...self.space.processes.keys()))}`,
     '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND',
     ...all.map(
       (p) =>
-        `${String(pidIn(p, self.space)).padStart(5)} ${String(parentIn(p, self.space)).padStart(5)} ${p.user.name.slice(0, 8).padEnd(8)} ${p.state}     1624   0%   0   0% ${p.argv.join(' ')}`,
+        `${String(pidIn(p, self.space)).padStart(5)} ${String(parentIn(p, self.space)).padStart(5)} ${p.user.name.slice(0, 8).padEnd(8)} ${p.state} ${figures.virtual(p).padStart(8)} ${percent(4 * Number(figures.memory(p)))}   0 ${percent(processorShare(p) / self.host.cpus)} ${p.argv.join(' ')}`,
     ),
   ];
 }
