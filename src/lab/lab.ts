@@ -11,6 +11,7 @@ import type { Traffic } from './traffic.ts';
 import { isInput, isLine } from './valid.ts';
 import type { View } from './view.ts';
 import type { Visitors } from './visitors.ts';
+import { applyOlderRules } from './older-rules.ts';
 
 export interface LabOptions {
   /** The catalogue of images; by default the emulator's own. */
@@ -63,6 +64,7 @@ export class Lab {
     this.#options = options;
     this.#publishes = options.publishes ?? true;
     this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub);
+    applyOlderRules(this.cluster, header);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
     });

@@ -1,5 +1,13 @@
 import { incidentStep, type Incident } from '../../src/features/on-call/model/incident.ts';
-import { advanceTo, createLab, runCommand, type Script, type TrafficFailure, type View } from '../../src/lab/index.ts';
+import {
+  advanceTo,
+  createLab,
+  emulatorVersion,
+  runCommand,
+  type Script,
+  type TrafficFailure,
+  type View,
+} from '../../src/lab/index.ts';
 import { LocalLab, type LabWork } from '../../src/lessons/run/local-lab.ts';
 import type { Command } from '../../src/lessons/model/schema.ts';
 import { headerFor } from '../../src/lessons/model/starts.ts';
@@ -30,8 +38,8 @@ export class IncidentLab {
   }
 
   /** @param options.injects false leaves the faults out */
-  static async open({ lesson }: Incident, { injects = true } = {}): Promise<IncidentLab> {
-    const local = new LocalLab(createLab(headerFor(lesson), { publishes: false }));
+  static async open({ lesson }: Incident, { injects = true, emulator = emulatorVersion } = {}): Promise<IncidentLab> {
+    const local = new LocalLab(createLab({ ...headerFor(lesson), emulator }, { publishes: false }));
     const steps = lesson.steps.map((step) => (injects ? step : { ...step, setup: [] }));
     const results = await finish(local.run(walkthroughTo({ ...lesson, steps }, incidentStep, local.view)));
     // A page stops at a set-up command that fails.

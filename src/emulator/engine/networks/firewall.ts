@@ -46,6 +46,7 @@ export function bridgeRules(network: NodeNetwork): string[] {
 }
 
 export class DockerFirewall {
+  forwardPolicy: 'DROP' | 'ACCEPT' = 'DROP';
   readonly #plug: Netns;
   readonly #wanted = new Set<readonly string[]>();
   #isOn = false;
@@ -62,7 +63,8 @@ export class DockerFirewall {
   start(isOn: boolean): void {
     const { netfilter, sysctls } = this.#plug;
     // The engine only sets the policy when it has to turn forwarding on, as it does after each boot.
-    if (isOn && sysctls.get('net.ipv4.ip_forward') !== '1') netfilter.table('filter').get('FORWARD')!.policy = 'DROP';
+    if (isOn && sysctls.get('net.ipv4.ip_forward') !== '1')
+      netfilter.table('filter').get('FORWARD')!.policy = this.forwardPolicy;
     sysctls.set('net.ipv4.ip_forward', '1');
     this.#isOn = isOn;
     if (!isOn) return;

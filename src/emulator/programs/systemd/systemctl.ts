@@ -49,7 +49,8 @@ const starting = (verb: 'start' | 'restart'): Action =>
 const [start, restart] = [starting('start'), starting('restart')];
 const stop: Action = (self, unit, options) => runJob(self, unit, options, unit.stop());
 
-function* reload(_: Process, unit: Unit): Co<number> {
+function* reload(self: Process, unit: Unit, options: Given): Co<number> {
+  if (unit.isLegacy) return yield* restart(self, unit, options);
   const { id, service, title } = unit;
   if (!service.reload) throw failure(`Failed to reload ${id}: Job type reload is not applicable for unit ${id}.`, 3);
   if (!unit.active) throw failure(`${id} is not active, cannot reload.`);
@@ -60,7 +61,7 @@ function* reload(_: Process, unit: Unit): Co<number> {
 }
 
 const reloadOrRestart: Action = (self, unit, options) =>
-  unit.active && unit.service.reload ? reload(self, unit) : restart(self, unit, options);
+  unit.active && unit.service.reload ? reload(self, unit, options) : restart(self, unit, options);
 
 const ifActive = (action: Action): Action =>
   function* (self, unit, options) {

@@ -1,0 +1,28 @@
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { generateIncident } from '../../src/features/on-call/model/generate.ts';
+import type { Incident } from '../../src/features/on-call/model/incident.ts';
+import { emulatorVersion } from '../../src/lab/index.ts';
+import { IncidentLab } from '../on-call/incident-lab.ts';
+
+function brokenEngine(): Incident {
+  for (let seed = 1; seed < 2000; seed++) {
+    const incident = generateIncident({ version: 1, difficulty: 'medium', seed });
+    if (incident.faults.every((fault) => fault.cause === 'broken-daemon-json')) return incident;
+  }
+  throw new Error('No incident has a broken daemon.json');
+}
+
+test.each(['docker ps', 'systemctl reload docker', 'systemctl start docker; sleep 20; iptables -F'])(
+  '"%s" completes a repair only in scripts from before 0.4.0',
+  async (rest) => {
+    const incident = brokenEngine();
+    const line = `sleep 10; rm /etc/docker/daemon.json; ${rest}`;
+    const { host } = incident.faults[0].repairs[0].commands[0]!;
+    for (const emulator of ['0.3.3', emulatorVersion]) {
+      const lab = await IncidentLab.open(incident, { emulator });
+      const { output } = await lab.run({ host, line });
+      expect(await lab.isResolvedWithin(150), `${emulator}: ${output}${lab.unmet}`).toBe(emulator === '0.3.3');
+    }
+  },
+);
