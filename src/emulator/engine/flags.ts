@@ -17,7 +17,7 @@ export function readFlags(args: readonly string[]): Settings | string {
   const words = [...args];
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, long, attached, letter, rest] = /^--([^=]+)(?:=(.*))?$|^-([^-])=?(.+)?$/s.exec(word) ?? [];
-    if (long === undefined && letter === undefined) return '"dockerd" accepts no argument(s).';
+    if (long === undefined && letter === undefined) return `\n"dockerd" accepts no argument(s).`;
     const flag = long ?? letters[letter!];
     if (flag === undefined) return `Status: unknown shorthand flag: '${letter}' in ${word}`;
     // A flag that can be repeated is the singular of its setting: --label, --insecure-registry, --add-runtime.

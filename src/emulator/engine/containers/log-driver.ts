@@ -32,6 +32,7 @@ function journalWriter({ host, pid }: Daemon, { id, name, config, hostConfig }: 
     (_, key: keyof typeof values) => values[key],
   );
   const fields = {
+    _COMM: 'dockerd',
     CONTAINER_ID: short,
     CONTAINER_ID_FULL: id,
     CONTAINER_NAME: name,

@@ -57,6 +57,9 @@ export function version({ host, version: engineVersion }: Daemon): Record<string
   };
 }
 
+/** A proxy's URL without its credentials (recording 137). */
+const masked = (url: unknown): string => (typeof url === 'string' ? url.replace(/\/\/[^/]*@/, '//xxxxx:xxxxx@') : '');
+
 /** GET /info. */
 export function* info(daemon: Daemon): Co<Record<string, unknown>> {
   const { host, containers, images, settings, swarm } = daemon;
@@ -110,8 +113,8 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
     MemTotal: host.memory,
     GenericResources: null,
     DockerRootDir: '/var/lib/docker',
-    HttpProxy: settings['http-proxy'] ?? '',
-    HttpsProxy: settings['https-proxy'] ?? '',
+    HttpProxy: masked(settings['http-proxy']),
+    HttpsProxy: masked(settings['https-proxy']),
     NoProxy: settings['no-proxy'] ?? '',
     Name: host.root.hostname,
     Labels: listed(settings, 'labels'),

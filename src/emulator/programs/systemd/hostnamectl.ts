@@ -41,7 +41,7 @@ export const main = program(function* (self) {
     Chassis: 'vm',
     'Machine ID': machineId(host),
     'Boot ID': bootId(host, host.journal.boot),
-    Virtualization: 'kvm',
+    Virtualization: host.plug.card.driver === 'vmxnet3' ? 'vmware' : 'kvm',
     'Operating System': 'Debian GNU/Linux 12 (bookworm)',
     Kernel: `Linux ${host.kernelRelease}`,
     Architecture: 'x86-64',

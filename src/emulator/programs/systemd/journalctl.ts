@@ -91,9 +91,11 @@ function matchFilter({ host, disk }: Process, words: readonly string[]): Filter 
 }
 
 function filterOf(self: Process, options: Given): Filter {
-  const [since, until] = readPeriod([options.value('S'), options.value('U')], self.clock.now, (text) =>
-    failure(`Failed to parse timestamp: ${text}`),
-  );
+  const times = [options.value('S'), options.value('U')];
+  // Unlike dmesg and last, journalctl 252 doesn't accept the T of ISO 8601.
+  const iso = times.find((text) => /\dT\d/.test(text ?? ''));
+  if (iso) throw failure(`Failed to parse timestamp: ${iso}`);
+  const [since, until] = readPeriod(times, self.clock.now, (text) => failure(`Failed to parse timestamp: ${text}`));
   if (since > until) throw failure('--since= must be before --until=.');
   const filters: Filter[] = [({ at }) => since <= at && at <= until];
   const units = options.values('u').map((word) => wholePattern(unitId(word)));
@@ -170,7 +172,7 @@ export function* journalctl(self: Process, args: readonly string[]): Co<number> 
   const [filter, limit, { entries }] = [filterOf(self, options), lineLimit(options), host.journal];
   const found = entries.filter(filter);
   // A search for a limited number of lines runs backwards. Otherwise, --since makes them count from there.
-  const reverses = options.has('r') || (options.has('g') && options.has('n') && limit < Infinity && !options.has('f'));
+  const reverses = options.has('r') || (options.has('g') && limit < Infinity && !options.has('f'));
   if (reverses) found.reverse();
   const shown = reverses || options.has('S') ? found.slice(0, limit) : found.slice(Math.max(0, found.length - limit));
   yield* self.print(format(shown) || (isQuiet || options.has('f') ? '' : '-- No entries --\n'));
