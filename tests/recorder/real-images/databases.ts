@@ -79,6 +79,7 @@ function postgres(programs: Programs): Image[] {
       programs.unpacked(`${home}/${file}`),
     ),
     ...programs.unpacked(`${home}/bin/psql`, '/usr/bin/psql'),
+    ...programs.unpacked(`${home}/bin/pg_dump`, '/usr/bin/pg_dump'),
     programs.data('/usr/share/postgresql/15'),
     { path: '/usr/share/zoneinfo', folder: true },
     { path: '/var/run/postgresql', folder: true, mode: 0o1777 },
