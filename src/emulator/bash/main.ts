@@ -204,7 +204,7 @@ class Prompt {
       sh.firstLine = line;
       line += text.split('\n').length;
       const [terminal, { host, space }] = [this.#terminal, sh.self];
-      const container = space === host.root ? undefined : space.hostname;
+      const container = space.base === host.root ? undefined : space.hostname;
       const keys = this.#editor?.keys.typed ?? '';
       if (terminal) host.reportCommand({ terminal, command: text, keys, container });
       yield* this.#runCommand(text);

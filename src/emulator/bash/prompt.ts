@@ -5,7 +5,7 @@ const colour = (code: string, text: string): string => `\\[\\e[${code}m\\]${text
 /** The prompt without PS1: Debian's for bash (in colour on a host), the defaults of ash and dash. */
 export function defaultPrompt(sh: Shell): string {
   if (sh.flavour === 'bash')
-    return sh.self.space === sh.self.host.root ? `${colour('36', '\\u@\\h')}:\\w\\$ ` : '\\u@\\h:\\w\\$ ';
+    return sh.self.space.base === sh.self.host.root ? `${colour('36', '\\u@\\h')}:\\w\\$ ` : '\\u@\\h:\\w\\$ ';
   return sh.flavour === 'ash' ? '\\w \\$ ' : '\\$ ';
 }
 

@@ -1,14 +1,21 @@
 import type { Counter, Netns } from '../net/index.ts';
 import type { Directory, Disk, Inode } from './inode.ts';
+import { Errno } from './types.ts';
 
 /* The files in which the kernel shows its network namespaces. */
 
 /** An interface's bytes as the kernel reports them, with the Ethernet headers. */
 export const frameBytes = ({ packets, bytes }: Counter): number => bytes + 14 * packets;
 
-/** A directory whose entries are made anew whenever it's read. */
+function busy(): never {
+  throw new Errno('EBUSY');
+}
+
+/** A directory whose entries are made anew whenever it's read, and can't be changed. */
 const live = (disk: Disk, entries: () => (readonly [string, Inode])[]): Directory =>
-  Object.defineProperty(disk.directory(), 'entries', { get: () => new Map(entries()) });
+  Object.defineProperty(disk.directory(), 'entries', {
+    get: () => Object.assign(new Map(entries()), { set: busy, delete: busy }),
+  });
 
 /** /run/docker, with a file in netns for each namespace that the engine has created. */
 export function namespaceFiles(disk: Disk, host: Netns): Directory {

@@ -38,8 +38,7 @@ export class LinuxSpace implements SpaceOfProcess {
   /** Whether the network namespace ends with this space. */
   readonly #own: boolean;
   #lastPid = 0;
-  /** The space whose processes and files it shares; usually itself. */
-  readonly #base: LinuxSpace;
+  readonly base: LinuxSpace;
 
   constructor(options: {
     id: string;
@@ -55,7 +54,7 @@ export class LinuxSpace implements SpaceOfProcess {
     this.host = options.host;
     this.files = options.files;
     const { network, base } = options;
-    this.#base = base ?? this;
+    this.base = base ?? this;
     this.processes = base?.processes ?? new Map<number, LinuxProcess>();
     this.#plug = network?.plug ?? (options.id === '' || options.hostNetwork ? this.host.plug : undefined);
     this.#own = this.#plug === undefined;
@@ -79,7 +78,7 @@ export class LinuxSpace implements SpaceOfProcess {
     const proc = this.files.disk.directory(0o555);
     for (const [name, node] of (this.files.node('/proc') as Directory).entries) proc.entries.set(name, node);
     const files = this.files.withMount('/proc', treeOf(proc));
-    const space = new LinuxSpace({ id, hostname, host, files, network: { plug }, base: this.#base });
+    const space = new LinuxSpace({ id, hostname, host, files, network: { plug }, base: this.base });
     return Object.assign(space, { capabilities, limits, mayChown, memory, resolver: undefined });
   }
 
@@ -88,7 +87,7 @@ export class LinuxSpace implements SpaceOfProcess {
   }
 
   get isRoot(): boolean {
-    return this.host.root === this.#base;
+    return this.host.root === this.base;
   }
 
   get users(): readonly User[] {
@@ -180,7 +179,7 @@ export class LinuxSpace implements SpaceOfProcess {
   /** Creates a process. */
   fork({ newGroup, isAside, ...start }: Fork): LinuxProcess {
     const hostPid = isAside ? this.host.root.#freePid(FIRST_ASIDE) : this.host.root.#nextPid();
-    const pid = this.isRoot ? hostPid : this.#base.#nextPid();
+    const pid = this.isRoot ? hostPid : this.base.#nextPid();
     const pgid = newGroup ? pid : (start.parent?.pgid ?? pid);
     const process = new LinuxProcess({ ...start, space: this, pid, hostPid, pgid });
     this.processes.set(pid, process);

@@ -1,7 +1,7 @@
 import type { Connection } from '../net/index.ts';
-import { load, run, type Co } from '../sim/index.ts';
+import { load, run, wait, type Co } from '../sim/index.ts';
 import { SSH_PORT, SSHD } from './ssh-protocol.ts';
-import type { Host, Service } from './types.ts';
+import type { Host, Process, Service } from './types.ts';
 
 /** What serves clients is loaded with the first one. */
 export const sshSessions = () => import('./ssh-sessions.ts');
@@ -26,35 +26,46 @@ WantedBy=multi-user.target
 
 /** The OpenSSH server of a host, as a service. */
 export function sshServer(host: Host): Service {
-  let stop: (() => void) | undefined;
+  let sshd: Process | undefined;
+  const reload = (): void => host.journal.write(SSHD, 'Received SIGHUP; restarting.');
   const clients = new Set<Connection>();
   return {
     name: 'ssh',
     unitFile,
     get active() {
-      return stop !== undefined;
+      return sshd !== undefined;
     },
 
     *start(): Co<number> {
-      stop ??= host.plug.listen(
+      if (sshd) return 0;
+      const close = host.plug.listen(
         SSH_PORT,
         (connection) => void run(host.clock, accept(host, connection, clients), () => undefined),
       );
+      sshd = host.root.start({
+        argv: ['/usr/sbin/sshd', '-D'],
+        program: () => wait<number>(() => undefined),
+        isAside: true,
+        onExit: () => {
+          close();
+          sshd = undefined;
+        },
+      });
+      sshd.trap('SIGHUP', reload);
       host.journal.write(SSHD, `Server listening on 0.0.0.0 port ${SSH_PORT}.`);
       return 0;
     },
 
     *stop(): Co<void> {
-      stop?.();
-      stop = undefined;
+      sshd?.signal('SIGKILL');
     },
-    reload: () => host.journal.write(SSHD, 'Received SIGHUP; restarting.'),
+    reload,
     shutDown: () => {
       for (const client of clients) client.close();
     },
     powerLost: () => {
       clients.clear();
-      stop = undefined;
+      sshd = undefined;
     },
   };
 }

@@ -396,6 +396,8 @@ export interface Space {
   capabilities?: readonly string[] | undefined;
   /** The same files and processes in another network namespace. */
   inNetwork: (plug: Netns) => Space;
+  /** The space that `inNetwork` made this one from, or else itself. */
+  readonly base: Space;
   /** Resolves a name like a process here (address, /etc/hosts, resolver); undefined if it does not exist. */
   lookup: (name: string) => string[] | undefined;
   /** The name server; the engine sets that of a container. */

@@ -25,6 +25,7 @@ import {
 
 /** The result for an unused address in the machine's own network: ARP gives up after this time. */
 export const NO_NEIGHBOUR: Step = { fault: 'no route to host', after: 3_000_000 };
+const NO_ROUTE: Step = { fault: 'network is unreachable', after: 0 };
 /** The source ports of clients (`net.ipv4.ip_local_port_range`). */
 const EPHEMERAL = { first: 32_768, count: 28_232 };
 
@@ -90,7 +91,7 @@ export class Namespace implements PathNode {
     this.machine = outer?.machine ?? name;
     this.address = address;
     this.#outer = outer;
-    this.route = outer ? () => ({ fault: 'network is unreachable', after: 0 }) : (to, port) => this.#physical(to, port);
+    this.route = outer ? () => NO_ROUTE : (to, port) => this.#physical(to, port);
     this.root = outer ?? this;
     this.card = outer?.card ?? { driver: 'virtio_net', disabled: new Set() };
     for (const letter of name) this.#lastPort = (this.#lastPort * 31 + 2 * letter.charCodeAt(0)) % EPHEMERAL.count;
@@ -272,7 +273,7 @@ export class Namespace implements PathNode {
   }
 
   leave(address: string, port: number): Step {
-    if (!isLoopback(address)) return this.route(address, port);
+    if (!isLoopback(address)) return this.closed ? NO_ROUTE : this.route(address, port);
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
 

@@ -161,3 +161,17 @@ it('looks up the type of record that was asked for', async () => {
     /^web\.1\.\w+\.app\.\nweb has no MX record\n;web\.\s+IN\tA\ndig: option \+trace is not emulated by Swarmbox\.\n$/,
   );
 });
+
+it('moves a published port when its container changes networks', async () => {
+  await manager(
+    'docker run -d --name site -p 8085:80 nginx; docker network create other; docker network connect other site',
+  );
+  await manager('docker network disconnect bridge site; docker run -d alpine sleep 1d');
+  expect(await worker('curl -sI swarm-manager:8085')).toContain('200 OK');
+});
+
+it('names the process that listens on each port', async () => {
+  await manager('docker run -d -p 8085:80 nginx');
+  const line = 'timeout 2 nc -l 9000 & sleep 1; for port in 22 8080 8085 9000; do lsof -i :$port | tail -1; done';
+  expect(await manager(`${line} | cut -d' ' -f1 | xargs`)).toBe('sshd dockerd docker-pr nc\n');
+});

@@ -39,8 +39,8 @@ export class PortTable {
   readonly #host: Host;
   readonly #networks: NetworkStore;
   #bindings: Binding[] = [];
-  /** Functions that close a container's listening ports, by container ID. */
-  readonly #listeners = new Map<string, Cancel[]>();
+  /** By container ID: the address that its ports lead to, and the functions that close them. */
+  readonly #listeners = new Map<string, { address: string | undefined; listeners: Cancel[] }>();
   readonly #listeningPorts = new Map<number, ListeningPort>();
   /** The last port that `-P` assigned, by protocol. A port that was just released is not assigned next. */
   readonly #last = new Map<string, number>();
@@ -79,8 +79,20 @@ export class PortTable {
           );
       }
     }
+    this.#openAll(container, mine);
+  }
+
+  /** Moves a running container's ports to its new address, after it has joined or left a network. */
+  follow(container: Container): void {
+    const mine = this.of(container);
+    if (mine.length === 0 || this.#listeners.get(container.id)?.address === this.#place(container)?.address) return;
+    this.release(container);
+    this.#openAll(container, mine);
+  }
+
+  #openAll(container: Container, mine: readonly Binding[]): void {
     const listeners: Cancel[] = [];
-    this.#listeners.set(container.id, listeners);
+    this.#listeners.set(container.id, { address: this.#place(container)?.address, listeners });
     for (const binding of mine.toSorted((a, b) => a.containerPort - b.containerPort)) {
       try {
         const close = binding.protocol === 'tcp' ? this.#forward(container, binding) : () => undefined;
@@ -97,7 +109,7 @@ export class PortTable {
   }
 
   release(container: Container): void {
-    for (const close of this.#listeners.get(container.id) ?? []) close();
+    for (const close of this.#listeners.get(container.id)?.listeners ?? []) close();
     this.#listeners.delete(container.id);
     this.#bindings = this.#bindings.filter((binding) => binding.containerId !== container.id);
   }

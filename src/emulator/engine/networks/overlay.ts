@@ -50,7 +50,9 @@ export class Overlay implements LoadBalancer {
     this.#network = network;
     this.#node = node;
     this.#id = [...mix(id, machine), ...mix(machine, id)].map((word) => word.toString(16).padStart(8, '0')).join('');
-    const namespace = (key: string): Netns => Object.assign(host.namespace(key), { key });
+    // Networks of drivers that aren't emulated, such as macvlan, work the same way but have no files.
+    const namespace = (key: string): Netns =>
+      Object.assign(host.namespace(key), network.driver === 'overlay' && { key });
     const inner = namespace(`1-${id.slice(0, 10)}`);
     const common = { mac: randomMac(this.#id), mtu: mtuOf(network) };
     const master = (this.bridge = inner.addDevice({

@@ -41,6 +41,7 @@ export function plugIn(daemon: Daemon, container: Container, space: Space): void
   plug.route = routeOf(daemon, plug, places, way);
   space.resolver = resolverOf(daemon, container);
   occupy(container, plug, places);
+  daemon.ports.follow(container);
 }
 
 function placesOf(daemon: Daemon, container: Container): Port[] {

@@ -9,7 +9,7 @@ const OSC = 7700;
  */
 export const main = program(function* (self, name) {
   const file = (yield* readOptions(self, '')).operands.find((word) => !word.startsWith('+'));
-  const onHost = self.space === self.host.root;
+  const onHost = self.space.base === self.host.root;
   if (file !== undefined && onHost && self.terminal) {
     const path = self.resolve(file);
     yield* self.print(`\x1b]${OSC};edit;${self.host.name};${path}\x07`);

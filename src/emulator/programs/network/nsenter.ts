@@ -62,6 +62,9 @@ export const main = program(function* (self) {
     : options.has('n') || options.has('a')
       ? target('net').plug
       : self.space.plug;
-  const argv = options.operands.length > 0 ? options.operands : [self.env.get('SHELL') ?? '/bin/sh'];
+  const argv =
+    options.operands.length > 0
+      ? options.operands
+      : [self.env.get('SHELL') ?? (self.space.base === self.host.root ? '/bin/bash' : '/bin/sh')];
   return yield* runIn(self, plug === base.plug ? base : base.inNetwork(plug), argv);
 });

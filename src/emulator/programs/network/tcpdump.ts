@@ -44,7 +44,7 @@ function timestamps(style: number): (at: Micros) => string {
 export const main = program(function* (self) {
   const { has, value, values, operands } = yield* readOptions(
     self,
-    'i|interface= c= n v e q t A S|absolute-tcp-sequence-numbers s|snapshot-length= Q|direction= D|list-interfaces p|no-promiscuous-mode',
+    'i|interface= c= n v e q t A T= S|absolute-tcp-sequence-numbers s|snapshot-length= Q|direction= D|list-interfaces p|no-promiscuous-mode',
     // Output is never buffered, names have no domains, and no file is written as any user.
     { inert: 'l U|packet-buffered immediate-mode N Z|relinquish-privileges=' },
   );
@@ -66,6 +66,9 @@ export const main = program(function* (self) {
   const test = readPacketFilter(filter, (host) => self.space.lookup(host));
   if (/\b(arp|port (53|domain))\b/.test(filter) && !/not|!/.test(filter))
     yield* self.printError('tcpdump: Swarmbox does not emulate the packets of ARP and DNS.\n');
+  // Packets for the usual port are decoded as VXLAN anyway.
+  for (const type of values('T'))
+    oneOf(type, filter.includes('4789') ? ['vxlan'] : [], 'decoding other ports with -T ');
   const isAny = name === 'any';
   const style: Style = {
     verbosity: values('v').length,

@@ -183,7 +183,7 @@ function* remove(call: Call, names: readonly string[]): Co<number> {
   yield* readLists(call);
   const asked = find(self, names);
   const has = installedOn(self.space.files, debian);
-  const isOnHost = self.space === self.host.root;
+  const isOnHost = self.space.base === self.host.root;
 
   const gone = asked.filter(({ name }) => has.has(name));
   if (isOnHost && gone.some(({ name }) => name.startsWith('docker-ce')))

@@ -41,7 +41,7 @@ export const hold = (files: FileSystem, installed: Package, held: boolean): void
 /** Installing Docker's engine restarts it. */
 function* restartOf({ host, space }: Process, { name }: Package): Co<void> {
   const service = host.services.get(name === 'docker-ce' ? 'docker' : '');
-  if (!service || space !== host.root) return;
+  if (!service || space.base !== host.root) return;
   yield* host.detached(service.stop());
   yield* host.detached(service.start());
 }
@@ -64,7 +64,7 @@ export function* dpkgInstall(
   present: ReadonlyMap<string, string>,
 ): Co<void> {
   const { files } = self.space;
-  if (!files.exists('/usr/bin/apt-extracttemplates') && self.space !== self.host.root)
+  if (!files.exists('/usr/bin/apt-extracttemplates') && self.space.base !== self.host.root)
     yield* self.printError('debconf: delaying package configuration, since apt-utils is not installed\n');
   const width = String(packages.length - 1).length;
   for (const [n, { name, version }] of packages.entries()) {

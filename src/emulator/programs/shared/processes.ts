@@ -2,11 +2,11 @@ import { signalNamed, type Process, type Space } from '../../host/index.ts';
 import { memoryOf, processorShare } from '../../host/usage.ts';
 
 /** The ID of a process in a container or on a host, which number it differently. */
-export const pidIn = (p: Process, space: Space): number => (space === p.space ? p.pid : p.hostPid);
+export const pidIn = (p: Process, space: Space): number => (space.base === p.space.base ? p.pid : p.hostPid);
 
 /** The ID of its parent there. The parent of a container's first process belongs to the host. */
 export function parentIn(p: Process, space: Space): number {
-  if (space === p.space) return p.ppid;
+  if (space.base === p.space.base) return p.ppid;
   return p.space.processes.get(p.ppid)?.hostPid ?? 1;
 }
 

@@ -275,6 +275,8 @@ describe('programs', () => {
       const nothing = yield* self.open('/dev/null', 'w');
       for (;;) yield* nothing.write('y\n'.repeat(1000));
     });
+    // The host's own services start first.
+    clock.advance(clock.now + second / 10);
     const steps = clock.steps;
     clock.advance(clock.now + second);
     expect(clock.steps - steps).toBeLessThan(2_000);
