@@ -104,6 +104,12 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'chance',
+    steps: { '140': [21, 22] },
+    reason:
+      'A task on two overlay networks can get either one as `eth0`. Another recording of this scenario had the same order as Swarmbox.',
+  },
+  {
+    cause: 'chance',
     steps: { '26': [11, 40, 47, 50], '23': [29] },
     reason: 'A rollback takes the slots in the order of a Go map, which decides which tasks fail before their turn.',
   },

@@ -12,7 +12,7 @@ import { CurlOptions, emulatedOptions, HELP_HINT, UsageError } from './curl-opti
 import { authoritiesIn } from './tls.ts';
 
 /** curl's exit codes and messages. */
-function failure(fault: Fault | 'too slow', address: Address, waited: number): [number, string] {
+function failure(fault: Fault | 'too slow' | 'no answer', address: Address, waited: number): [number, string] {
   const after = `after ${Math.round(waited / 1000)} ms`;
   switch (fault) {
     case 'no such host':
@@ -23,12 +23,17 @@ function failure(fault: Fault | 'too slow', address: Address, waited: number): [
       return [35, 'OpenSSL/3.0.17: error:0A00010B:SSL routines::wrong version number'];
     case 'too slow':
       return [28, `Connection timed out after ${Math.round(waited / 1000)} milliseconds`];
+    case 'no answer':
+      return [28, `Operation timed out after ${Math.round(waited / 1000)} milliseconds with 0 bytes received`];
     case 'connection timed out':
       return [28, `Failed to connect to ${address.host} port ${address.port} ${after}: Couldn't connect to server`];
     default:
       return [7, `Failed to connect to ${address.host} port ${address.port} ${after}: Couldn't connect to server`];
   }
 }
+
+const hasConnected = ({ space: { plug }, hostPid }: Process): boolean =>
+  plug.flows.some(({ pid, legs, ends }) => pid === hostPid && legs[0]?.from === plug && ends.length > 0);
 
 function requestOf(
   options: CurlOptions,
@@ -122,12 +127,15 @@ function* fetchOne(
       host: to.port === (to.secure ? 443 : 80) ? to.host : `${to.host}:${to.port}`,
       ...request.headers,
     };
-    const answer = yield* withTimeout(self, limit, (process) => ask(process, to, { ...request, headers }, options));
+    let client = self;
+    const answer = yield* withTimeout(self, limit, (process) =>
+      ask((client = process), to, { ...request, headers }, options),
+    );
     const waited = self.clock.now - started;
     if (typeof answer !== 'object') {
       if (options.has('write-out'))
         yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, waited, hops));
-      return yield* complain(...failure(answer ?? 'too slow', to, waited));
+      return yield* complain(...failure(answer ?? (hasConnected(client) ? 'no answer' : 'too slow'), to, waited));
     }
     if ('refusal' in answer) return yield* complain(60, `${answer.refusal}\n${DISTRUST}`);
     const { response, text } = answer;
