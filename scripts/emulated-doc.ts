@@ -27,6 +27,7 @@ These simplifications come without a message:
 - BusyBox accepts most of the GNU options that we emulate, even where the real one doesn't.
 - \`git\` has different object IDs, and doesn't track renames or file modes.
 - \`ulimit\` stores limits, but nothing enforces them.
+- \`openssl\` never really encrypts a private key.
 `;
 
 function line({ path: command, also, emulated, flags, idle, refused }: CommandRow): string {

@@ -44,6 +44,10 @@ it.each([
   ],
   ['A=1 sudo printenv A; A=2 sudo -E printenv A', /^2\n$/],
   ['mktemp a.XXXXXX; mktemp a.XXXXXX; ls a.* | wc -l', /\n2\n$/],
+  [
+    'yes abcd | openssl genrsa -aes256 -out key; openssl req -new -x509 -key key -subj /CN=a',
+    /^-----BEGIN CERTIFICATE/,
+  ],
   ['df -i /', /IUse% Mounted on\n\/dev\/sda1 +1310720 /],
   ['du -xd1 / | grep -c /proc; du -d1 / | grep -c /proc', /^0\n1\n$/],
 ])('%s', async (line, expected) => {

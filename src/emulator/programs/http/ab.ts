@@ -76,7 +76,7 @@ function report(address: Address, shots: readonly Result[], took: number, togeth
 
 /** ApacheBench 2.3: sends many requests and measures the answers. */
 export const main = program(function* (self) {
-  const options = yield* readOptions(self, 'n= c= t= H= m= p= T= q r i');
+  const options = yield* readOptions(self, 'n= c= t= H= m= p= T= q r i k');
   const [url = ''] = options.operands;
   const address = parseUrl(url);
   if (!address || !/^(?:\w+:\/\/)?[^/]+\//.test(url))
@@ -105,6 +105,7 @@ export const main = program(function* (self) {
       address,
       requests,
       together,
+      keepAlive: options.has('k'),
       method: options.value('m') ?? (posted === undefined ? (options.has('i') ? 'HEAD' : 'GET') : 'POST'),
       headers,
       ...body,

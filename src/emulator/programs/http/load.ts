@@ -17,6 +17,8 @@ interface Load {
   readonly requests: number;
   /** The number of requests that are sent at the same time. */
   readonly together: number;
+  /** Whether connections are used again. */
+  readonly keepAlive?: boolean;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
@@ -24,7 +26,7 @@ interface Load {
   readonly until?: Micros;
 }
 
-/** Sends requests, `together` at a time, each over its own connection, and calls `tell` for each. */
+/** Sends requests, `together` at a time, by default each over its own connection, and calls `tell` for each. */
 export function* sendAll(
   self: Process,
   load: Load,
@@ -42,7 +44,7 @@ export function* sendAll(
         address,
         { method, headers, ...(body === undefined ? {} : { body }) },
         undefined,
-        false,
+        load.keepAlive ?? false,
       );
       const [size, head] =
         typeof answer === 'object' ? [utf8Length(answer.text), headOf(answer.response, answer.text)] : [0, ''];

@@ -9,7 +9,8 @@ export function* readInput(self: Process, path: string | undefined, what: string
     const file = yield* self.open(path, 'r');
     const text = yield* self.readAll(file);
     file.close();
-    return text;
+    // An encrypted key differs only in its label.
+    return what.endsWith('key') ? text.replaceAll('ENCRYPTED PRIVATE KEY', 'PRIVATE KEY') : text;
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     throw new Failure(`Could not open file or uri for loading ${what} from ${path}: ${error.message}`);

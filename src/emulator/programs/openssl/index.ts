@@ -9,7 +9,7 @@ import { client } from './client.ts';
 import { syntaxOf } from './command.ts';
 import { readInput, writeOutput, writeSecret } from './files.ts';
 import { passwd } from './passwd.ts';
-import { req } from './req.ts';
+import { askPassPhrase, req } from './req.ts';
 import { x509 } from './x509.ts';
 
 type Command = (self: Process, words: readonly string[]) => Co<number>;
@@ -35,11 +35,17 @@ const rand: Command = function* (self, words) {
 };
 
 const genrsa: Command = function* (self, words) {
-  const flags = yield* readOptions(self, 'out= algorithm= pkeyopt=', syntaxOf(self.argv[1]!, words));
+  const flags = yield* readOptions(
+    self,
+    'out= algorithm= pkeyopt= aes256|aes128|des3 passout=',
+    syntaxOf(self.argv[1]!, words),
+  );
   oneOf(flags.value('algorithm')?.toUpperCase() ?? 'RSA', ['RSA'], '-algorithm ');
   const bits = Number(flags.operands[0] ?? /:(\d+)$/.exec(flags.value('pkeyopt') ?? '')?.[1] ?? 2048);
   yield* self.sleep((0.1 * second * bits) / 2048);
-  yield* writeSecret(self, flags.value('out'), makeKey(self, bits));
+  const key = makeKey(self, bits);
+  const asks = flags.has('aes256') && !flags.has('passout');
+  yield* writeSecret(self, flags.value('out'), asks ? yield* askPassPhrase(self, key) : key);
   return 0;
 };
 

@@ -35,7 +35,7 @@ function* askSubject(self: Process, batch: boolean): Co<Subject> {
 }
 
 /** Asks twice for the pass phrase that encrypts a key. */
-function* askPassPhrase(self: Process, key: string): Co<string> {
+export function* askPassPhrase(self: Process, key: string): Co<string> {
   const phrase = yield* readSecret(self, 'Enter PEM pass phrase:');
   const again = yield* readSecret(self, 'Verifying - Enter PEM pass phrase:');
   if (phrase !== again || phrase.length < 4) throw new Failure('Verify failure');

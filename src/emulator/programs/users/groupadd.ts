@@ -3,7 +3,10 @@ import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** `groupadd` and `addgroup`. The latter also adds a user to a group. */
 export const main = program(function* (self, program) {
-  const options = yield* readOptions(self, 'g|gid= r|S|system f|force');
+  const options = yield* readOptions(self, 'g|gid= r|S|system f|force', {
+    // IDs needn't be unique.
+    inert: 'o|non-unique',
+  });
   mustBeRoot(self, 'Permission denied.');
   const { files } = self.space;
   const [name = '', group] = options.operands;
