@@ -84,7 +84,7 @@ export const incidentDebrief = {
       'Things got worse after your changes: from {time}, {during}% of requests failed for {seconds} seconds, up from {before}%. If a repair needs downtime, announce it first.',
     lost: '{n} {n|record|records} that users saved during the outage {n|is|are} missing. Look in old volumes and backups before anyone deletes them.',
     firewall:
-      'The firewall no longer protects port 9100 on {hosts}. A flush or a reboot removes every rule, so delete only the one that does harm.',
+      'The firewall no longer protects port 9100 on {hosts}. Flushing a chain removes every rule, so delete only the one that does harm.',
     drained: 'You left {hosts} drained or paused, so the swarm has less room for the next failure.',
     rebuilt:
       'You replaced the swarm with a new one. That discards every service, secret and config, including those of other teams.',
