@@ -22,7 +22,7 @@ For most programs, \`--help\` lists the options that work. An option is also acc
 
 These simplifications come without a message:
 
-- \`ssh\` and \`scp\` always log in as root, without a key or password.
+- \`ssh\` and \`scp\` need no key or password. A user name that has no account on the other host logs in as root.
 - \`pip\`, \`npm\`, \`node\` and \`go\` are stand-ins that let a Dockerfile build. Packages have no content, and the last three skip most options.
 - BusyBox accepts most of the GNU options that we emulate, even where the real one doesn't.
 - \`git\` has different object IDs, and doesn't track renames or file modes.

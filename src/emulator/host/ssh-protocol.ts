@@ -6,6 +6,7 @@ export interface ShellRequest {
   rows: number;
   command: string | undefined;
   terminal: boolean;
+  user?: string | undefined;
 }
 
 export type ToShell =

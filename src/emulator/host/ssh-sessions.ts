@@ -2,7 +2,7 @@ import { serveHttp, type Connection } from '../net/index.ts';
 import { run, sleep, type Co } from '../sim/index.ts';
 import { createPipe } from './pipe.ts';
 import { SSHD, type FromShell, type ShellRequest, type ToCaller, type ToShell } from './ssh-protocol.ts';
-import type { Host, OpenFile, Process } from './types.ts';
+import type { Host, OpenFile, Process, SpawnOptions } from './types.ts';
 
 /* A remote shell over typed messages, without keys or passwords: all hosts of a lab trust each other. */
 
@@ -15,6 +15,19 @@ interface Session {
   end: () => void;
   resize: (cols: number, rows: number) => void;
   hangUp: () => void;
+}
+
+/** Guides log in with names such as `ubuntu` and `ec2-user`, so a name without an account stands for root. */
+function loginOf({ root }: Host, name: string | undefined): Partial<SpawnOptions> {
+  const user = root.users.find((each) => each.name === name);
+  if (!user || user.uid === 0) return {};
+  const entry = root.files
+    .readFile('/etc/passwd')
+    .split('\n')
+    .find((line) => line.startsWith(`${user.name}:`));
+  const home = entry?.split(':')[5] ?? '/';
+  const env = { PATH: '/usr/local/bin:/usr/bin:/bin', HOME: home, USER: user.name, TERM: 'xterm-256color' };
+  return { user, cwd: root.files.exists(home) ? home : '/', env: new Map(Object.entries(env)) };
 }
 
 /** Serves a client that has connected. It's in `clients` while it has a shell. */
@@ -66,6 +79,7 @@ export function serveClient(host: Host, connection: Connection, clients: Set<Con
       host.root.start({
         argv,
         program,
+        ...loginOf(host, request.user),
         files: new Map(files.map((file, fd) => [fd, file])),
         onExit: ({ code }) => finish(code),
       });

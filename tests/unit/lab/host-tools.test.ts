@@ -48,6 +48,11 @@ it.each([
     'yes abcd | openssl genrsa -aes256 -out key; openssl req -new -x509 -key key -subj /CN=a',
     /^-----BEGIN CERTIFICATE/,
   ],
+  [
+    'ssh two useradd -m bob; ssh bob@two pwd; ssh -l bob two "whoami; sudo sysctl -N vm.swappiness"; ssh ubuntu@two whoami',
+    /^\/home\/bob\nbob\nvm.swappiness\nroot\n$/,
+  ],
+  ['ps -eo comm= --sort=-rss | head -1', /^dockerd\n$/],
   ['df -i /', /IUse% Mounted on\n\/dev\/sda1 +1310720 /],
   ['du -xd1 / | grep -c /proc; du -d1 / | grep -c /proc', /^0\n1\n$/],
 ])('%s', async (line, expected) => {

@@ -14,18 +14,19 @@ interface Call {
   command: string | undefined;
   terminal: boolean;
   quiet: boolean;
+  user: string | undefined;
 }
 
 /** Settings about keys and prompts, which the hosts of a lab don't need. */
 const INERT_SETTINGS =
-  /^(batchmode|checkhostip|compression|identit\w+|loglevel|\w+authentications?|stricthostkeychecking|user(knownhostsfile)?)$/;
+  /^(batchmode|checkhostip|compression|identit\w+|loglevel|\w+authentications?|stricthostkeychecking|userknownhostsfile)$/;
 
 /** The ssh client. It asks for no password and shows no host key, because the hosts of a lab trust each other. */
 export const main = program(function* (self) {
   const read = (args: readonly string[]) =>
-    readOptions(self, 'p= o= t T n q V', {
-      // Every login is root's, over IPv4, and needs neither a key nor an agent.
-      inert: 'l= i= A a C x 4',
+    readOptions(self, 'l= p= o= t T n q V', {
+      // Every login is over IPv4, and needs neither a key nor an agent.
+      inert: 'i= A a C x 4',
       args,
       stop: true,
       status: FAILED,
@@ -39,9 +40,11 @@ export const main = program(function* (self) {
     return 0;
   }
   let [port, seconds] = [Number(options.value('p') ?? SSH_PORT), 0];
+  let user = options.value('l') ?? /(.*)@/.exec(destination ?? '')?.[1];
   for (const setting of options.values('o')) {
     const [key = '', value] = setting.toLowerCase().split(/[= ]+/);
     if (key === 'port') port = Number(value);
+    else if (key === 'user') user = value;
     else if (key === 'connecttimeout') seconds = Number(value);
     else if (!INERT_SETTINGS.test(key)) throw new NotEmulated(`-o ${setting}`, undefined, FAILED);
   }
@@ -50,7 +53,7 @@ export const main = program(function* (self) {
   const name = destination.slice(destination.lastIndexOf('@') + 1);
   const command = options.operands.join(' ') || undefined;
   const terminal = self.stdin.terminal !== undefined && (options.last('t', 'T') ?? (command ? 'T' : 't')) === 't';
-  const call = { name, port, command, terminal, quiet: options.has('q') };
+  const call = { name, port, user, command, terminal, quiet: options.has('q') };
   let connection: Connection;
   try {
     const connecting = self.connect(name, port);
@@ -78,7 +81,7 @@ function* session(self: Process, call: Call, connection: Connection): Co<number>
   connection.onMessage((message) => events.push(message as FromShell));
   connection.onClose(() => events.close());
   const { cols, rows } = terminal?.size ?? { cols: 80, rows: 24 };
-  send({ open: { cols, rows, command: call.command, terminal: call.terminal } });
+  send({ open: { cols, rows, user: call.user, command: call.command, terminal: call.terminal } });
   const mode = terminal?.mode;
   if (terminal && call.terminal) {
     terminal.mode = 'raw';

@@ -25,6 +25,8 @@ export const main = program(function* (self) {
   }
   const user = self.space.users.find((u) => u.name === (options.value('u') ?? 'root'));
   if (!user) throw new Failure(`unknown user ${options.value('u')}`);
+  // Debian's secure_path.
+  self.env.set('PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin');
   if (!argv[0]?.includes('/') && self.which(argv[0] ?? '') === undefined)
     throw new Failure(`${argv[0]}: command not found`);
   // Debian's sudoers has env_reset.
