@@ -166,10 +166,20 @@ function* expandPart(sh: Shell, part: WordPart, io: Io, fields: Fields, quoted: 
   }
 }
 
+/** Removes an arithmetic expression's own quotes, but not those of the commands in it. */
+function withoutQuotes(source: string): string {
+  let depth = 0;
+  return source.replace(/\$\(|[()"']/g, (token) => {
+    if (token === '$(' || (token === '(' && depth > 0)) depth++;
+    else if (token === ')' && depth > 0) depth--;
+    return depth === 0 && /["']/.test(token) ? '' : token;
+  });
+}
+
 /** Expands the parameters in an arithmetic expression and evaluates it. */
 export function* calculate(sh: Shell, source: string, io: Io): Co<bigint> {
   const plain = !/[$`"'\\]/.test(source);
-  const text = plain ? source : yield* expandText(sh, wordOf(`"${source.replace(/["']/g, '')}"`), io);
+  const text = plain ? source : yield* expandText(sh, wordOf(`"${withoutQuotes(source)}"`), io);
   return arithmetic(text, sh, sh.options.has('nounset') ? 'error' : 'zero');
 }
 

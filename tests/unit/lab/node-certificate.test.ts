@@ -11,7 +11,10 @@ it("a node's certificate shows its role and until when it is valid", async () =>
   expect(await run('swarm-worker1', show)).toBe(
     `subject=O = ${cluster}, OU = swarm-worker, CN = ${node}\nissuer=CN = swarm-ca\nnotBefore=Nov  2 07:59:00 2026 GMT\nnotAfter=Jan 31 08:59:00 2027 GMT\n`,
   );
-  await run('swarm-manager', 'docker swarm update --cert-expiry 48h; docker node promote swarm-worker1; sleep 20');
+  await run(
+    'swarm-manager',
+    'docker swarm update --cert-expiry 48h; docker swarm ca --rotate -q; docker node promote swarm-worker1; sleep 20',
+  );
   const renewed = await run('swarm-worker1', show);
   expect(renewed).toContain('OU = swarm-manager');
   expect(renewed).toContain('notAfter=Nov  4 09:00:00 2026 GMT');

@@ -35,7 +35,7 @@ function date(at: Micros): string {
   return `${name('SunMonTueWedThuFriSat', weekday)}, ${text.slice(8, 10)} ${name('JanFebMarAprMayJunJulAugSepOctNovDec', month - 1)} ${year} ${text.slice(11, 19)} UTC`;
 }
 
-/** Why a node can't start with its certificate (recording 130). Undefined while it's valid. */
+/** Why a node can't start with its certificate, in the words of Engine 28.5.2. Undefined while it's valid. */
 export function expiryError(nodeId: string, { issued, expiry }: Validity, now: Micros): string | undefined {
   const until = issued + expiry - ((issued + expiry) % minute);
   return now > until

@@ -29,6 +29,8 @@ const UNACKNOWLEDGED = 20 * second;
 
 /** The leader's part of the sessions with all agents (models moby/swarmkit manager/dispatcher). */
 export class Dispatcher {
+  /** How long new certificates are valid. The CA only reads that setting with a new leader or root (recording 138). */
+  certificateExpiry: Micros;
   #logs: LogBroker | undefined;
   readonly #leader: Leader;
   readonly #managers: () => readonly Peer[];
@@ -46,6 +48,7 @@ export class Dispatcher {
 
   constructor(leader: Leader, managers: () => readonly Peer[]) {
     this.#leader = leader;
+    this.certificateExpiry = expiryOf(leader.store.cluster);
     this.#began = leader.scope.clock.steady;
     this.#managers = managers;
     this.#liveness = new Liveness(leader, (nodeId) => {
@@ -63,7 +66,11 @@ export class Dispatcher {
       } else if (change.kind === 'task') {
         const { before: old, after } = change;
         this.#sessions.get((after ?? old)?.nodeId ?? '')?.changed((after ?? old)?.id ?? '', after);
-      } else if (change.kind === 'cluster') for (const session of this.#sessions.values()) session.describe();
+      } else if (change.kind === 'cluster') {
+        if (change.before?.nextRootCa !== change.after?.nextRootCa)
+          this.certificateExpiry = expiryOf(leader.store.cluster);
+        this.describe();
+      }
     });
   }
 
@@ -79,7 +86,7 @@ export class Dispatcher {
     if (!this.#admit(nodeId)) return connection.close();
     this.#silent.get(nodeId)?.end();
     this.#close(nodeId);
-    const session = new Session(this.#leader, nodeId, connection, this.#managers);
+    const session = new Session(this.#leader, nodeId, connection, this.#managers, () => this.certificateExpiry);
     this.#sessions.set(nodeId, session);
     this.#leader.scope.log('info', `worker ${nodeId} was successfully registered`, {
       method: '(*Dispatcher).register',
@@ -218,8 +225,16 @@ export class Session {
   #armed = false;
   /** When the last change arrived that has not been sent yet. */
   #changedAt: Micros = 0;
+  readonly #expiry: () => Micros;
 
-  constructor(leader: Leader, nodeId: string, connection: Connection, managers: () => readonly Peer[]) {
+  constructor(
+    leader: Leader,
+    nodeId: string,
+    connection: Connection,
+    managers: () => readonly Peer[],
+    expiry: () => Micros,
+  ) {
+    this.#expiry = expiry;
     this.#leader = leader;
     this.#connection = connection;
     this.#managers = managers;
@@ -246,7 +261,7 @@ export class Session {
       networks,
       tls: clusterTls(store.cluster),
       managers: this.#managers(),
-      expiry: expiryOf(store.cluster),
+      expiry: this.#expiry(),
     });
   }
 

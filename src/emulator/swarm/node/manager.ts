@@ -184,7 +184,7 @@ export class Manager {
     const { role } = need(store, 'node', nodeId);
     const { cluster } = store;
     const managers = [...this.raft.members.values()];
-    const expiry = expiryOf(cluster);
+    const expiry = this.#dispatcher?.certificateExpiry ?? expiryOf(cluster);
     return { nodeId, clusterId: cluster.id, role, tls: clusterTls(cluster), expiry, managers };
   }
 
