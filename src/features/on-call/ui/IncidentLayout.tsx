@@ -20,11 +20,12 @@ interface Props {
 /** A lesson's layout, with an incident's panel in place of the text. */
 export function IncidentLayout({ page, summary, timeBar, children }: Props): JSX.Element {
   const { t, locale, layout } = page;
+  const isMapClosed = layout.mapCover.value && layout.upperView.value === 'map';
   return (
     <LabContext.Provider value={page}>
       <div class="work incident">
         <main>{children}</main>
-        <section class="lab" aria-label={t.lab}>
+        <section class={isMapClosed ? 'lab without-map' : 'lab'} aria-label={t.lab}>
           <TextSplitter t={t} />
           {layout.phoneView.value !== 'text' && summary}
           <LabPanes t={t} notices={<Tip t={t} />}>
