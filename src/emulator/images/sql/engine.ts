@@ -106,7 +106,10 @@ export class Session {
     const [, whole, verb = '', noun = ''] = idle.exec(flat) ?? [];
     if (whole !== undefined || noun !== '') return done((whole ?? `${verb} ${noun}`).toUpperCase());
     const [first = ''] = flat.split(' ');
-    const known = /^(select|insert|create|drop|delete|update|show|use|alter|grant|begin|commit)$/i.test(first);
+    const known =
+      /^(select|insert|create|drop|delete|update|show|use|alter|grant|begin|commit|rollback|truncate|with|explain|copy|savepoint)$/i.test(
+        first,
+      );
     throw new SqlError(known ? 'beyond' : 'syntax', known ? flat : first);
   }
 
@@ -145,7 +148,7 @@ export class Session {
 
 /** Statements about features that these tables lack: rights, indexes, transactions. They succeed without any effect. */
 const idle =
-  /^(?:(grant|revoke|comment|set|begin|commit|rollback|start transaction|flush|analyze|vacuum|alter \w+|lock tables|unlock tables)|(create|drop) (?:or replace |unique |if exists )*(index|extension|type|role|user|view|materialized view|function|trigger|sequence|procedure|policy|domain|aggregate|cast|rule))\b/i;
+  /^(?:(grant|revoke|comment|set|begin|commit|start transaction|flush|analyze|vacuum|alter \w+|lock tables|unlock tables)|(create|drop) (?:or replace |unique |if exists )*(index|extension|type|role|user|view|materialized view|function|trigger|sequence|procedure|policy|domain|aggregate|cast|rule))\b/i;
 
 const done = (what: string, count = 0): Result => ({ done: what, count });
 const list = (header: string, values: readonly string[]): Result => ({
@@ -272,6 +275,7 @@ const statements: readonly Statement[] = [
   [
     /^select (.*)$/i,
     ({ facts }, [what = '']) => {
+      if (/ from /i.test(what.replace(/'[^']*'/g, ''))) throw new SqlError('beyond', what);
       const texts = parts(what);
       return {
         columns: texts.map((text) => (/^[\w@]+(\(\))?$/.test(text) && !/^\d/.test(text) ? text : '?column?')),

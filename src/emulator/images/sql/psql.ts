@@ -65,29 +65,33 @@ const shorthands: readonly (readonly [
   text: string,
   title: string,
   columns: readonly string[],
-  row: (name: Cell) => readonly Cell[],
+  row: (name: Cell, owner: string) => readonly Cell[],
 ])[] = [
   [
     /^\\l\+?$/,
     'show databases',
     'List of databases',
     ['Name', 'Owner', 'Encoding', 'Collate', 'Ctype'],
-    (name) => [name, 'postgres', 'UTF8', 'en_US.utf8', 'en_US.utf8'],
+    (name, owner) => [name, owner, 'UTF8', 'en_US.utf8', 'en_US.utf8'],
   ],
   [
     /^\\dt?\+?$/,
     'show tables',
     'List of relations',
     ['Schema', 'Name', 'Type', 'Owner'],
-    (name) => ['public', name, 'table', 'postgres'],
+    (name, owner) => ['public', name, 'table', owner],
   ],
 ];
 
-function titled([found]: readonly Result[], [, , title, columns, row]: (typeof shorthands)[number]): string {
+function titled(
+  [found]: readonly Result[],
+  [, , title, columns, row]: (typeof shorthands)[number],
+  owner: string,
+): string {
   if (!found || !isRows(found)) return '';
   if (found.rows.length === 0) return 'Did not find any relations.\n';
   const text = table(
-    { columns, rows: found.rows.map(([name]) => row(name ?? null)) },
+    { columns, rows: found.rows.map(([name]) => row(name ?? null, owner)) },
     { bare: false, loose: false, mark: '|' },
   );
   const width = text.indexOf('\n');
@@ -119,7 +123,14 @@ export const psql: Program = program(function* (self) {
   const { host, port, user } = login;
   let { database } = login;
 
-  function* run(text: string): Co<boolean> {
+  /** @param goesOn whether to run the statements after one that fails, as psql does in a script */
+  function* run(text: string, goesOn = !stopsOnError): Co<boolean> {
+    let outcome = yield* send(text);
+    while (goesOn && outcome.rest) outcome = yield* send(outcome.rest);
+    return outcome.ok;
+  }
+
+  function* send(text: string): Co<{ ok: boolean; rest?: string | undefined }> {
     const own = shorthands.find(([pattern]) => pattern.test(text.replace(/;$/, '')));
     const unknown = own ? undefined : /^\\.*$/.exec(text.trim())?.[0];
     const query = own?.[1] ?? (unknown === undefined ? text : '');
@@ -128,25 +139,30 @@ export const psql: Program = program(function* (self) {
       const why =
         typeof answer === 'string' ? unreachable(host, port, answer) : refusal({ ...login, database }, answer.refused);
       yield* self.printError(`psql: error: ${why}\n`);
-      return false;
+      return { ok: false };
     }
     if (unknown !== undefined) {
       yield* self.printError(`psql: ${unknown} is not emulated by Swarmbox. \\l and \\dt are.\n`);
-      return false;
+      return { ok: false };
     }
     yield* self.print(
       own
-        ? titled(answer.results, own)
+        ? titled(answer.results, own, user)
         : answer.results.map((result) => (options.has('q') && !isRows(result) ? '' : table(result, layout))).join(''),
     );
     if (answer.error) yield* self.printError(`ERROR:  ${errorText(answer.error)}\n`);
-    return !answer.error;
+    if (answer.results.some((result) => !isRows(result) && /^(BEGIN|START)/.test(result.done)))
+      yield* self.printError(
+        'psql: transactions are not emulated by Swarmbox, so each statement takes effect at once.\n',
+      );
+    return { ok: !answer.error, rest: answer.rest };
   }
 
   const file = options.value('f');
-  const text = file === undefined ? undefined : yield* self.readAll(yield* self.open(file, 'r'));
+  const text =
+    file === undefined ? undefined : yield* self.readAll(file === '-' ? self.stdin : yield* self.open(file, 'r'));
   const command = options.has('l') ? '\\l' : options.has('c') ? options.values('c').join(';\n') : text;
-  if (command !== undefined) return (yield* run(command)) ? 0 : 1;
+  if (command !== undefined) return (yield* run(command, command === text && !stopsOnError)) ? 0 : 1;
   if (!(yield* run(''))) return 2;
   if (self.stdin.terminal) yield* self.print('psql\nType "help" for help.\n\n');
   let status = 0;

@@ -19,6 +19,8 @@ export type SqlAnswer =
       readonly results: readonly Result[];
       readonly left?: readonly string[];
       readonly error?: { kind: SqlError['kind']; subject: string };
+      /** The statements after the one that failed. */
+      readonly rest?: string;
     };
 
 /** The properties in which database servers differ. */
@@ -75,8 +77,9 @@ export function serveSql(self: Process, server: DatabaseServer): void {
     const session = new Session(all, database, facts());
     const results: Result[] = [];
     const left: string[] = [];
+    const statements = statementsOf(text);
     try {
-      for (const statement of statementsOf(text)) {
+      for (const statement of statements) {
         if (follow && changing.test(statement)) throw new SqlError('standby', statement.split(/\s/)[0] ?? '');
         const change = accountChange(statement);
         if (change) account(change.user ?? user, change.password);
@@ -90,7 +93,8 @@ export function serveSql(self: Process, server: DatabaseServer): void {
       return reply({ results, left });
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;
-      return reply({ results, error: { kind: error.kind, subject: error.subject } });
+      const rest = statements.slice(results.length + left.length + 1).join(';\n');
+      return reply({ results, ...(rest && { rest }), error: { kind: error.kind, subject: error.subject } });
     } finally {
       if (!files.exists(file) || results.some((result) => 'done' in result))
         files.writeFile(file, JSON.stringify(all), { parents: true });
