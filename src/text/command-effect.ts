@@ -118,7 +118,7 @@ function dockerCommandChanges(args: readonly string[], depth: number): boolean {
     : [first, ...others];
   if (verb === 'exec') {
     const command = operands(rest, /^(-[euw]|--(env|user|workdir))$/).slice(1);
-    // A database client that gets its statements from a pipe or a file is restoring a backup.
+    // A database client that gets its statements from a pipe or a file is usually restoring a backup.
     const restores = rest[0] === '-i' && /^(mariadb|mysql|psql)\b(?!.* -\w*[ce] )/.test(command.join(' '));
     return restores || changes(command, depth);
   }

@@ -71,6 +71,7 @@ test('flushing the firewall earns the mark, and a remark in the review', async (
     'tickets',
     'ssh swarm-worker1 iptables -F INPUT',
     'docker node update --availability pause swarm-worker1',
+    'ip link set eth0 mtu 1400',
     'echo oops >> tickets/stack.yml',
   );
   expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
@@ -81,6 +82,7 @@ test('flushing the firewall earns the mark, and a remark in the review', async (
   ).toMatchObject([
     { kind: 'undeployable' },
     { kind: 'firewall', hosts: 'swarm-worker1' },
+    { kind: 'volatile', hosts: 'swarm-manager' },
     { kind: 'drained', hosts: 'swarm-worker1' },
   ]);
 });

@@ -17,6 +17,7 @@ const messages = {
   tooFew: { en: '{have} of {n} tasks {have:is/are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
   tooMany: { en: 'A service runs more tasks than it should.', ko: '태스크가 지나치게 많은 서비스가 있어요.' },
   leaderless: { en: "The swarm isn't reporting its tasks.", ko: '스웜이 태스크 상태를 알려 주지 않아요.' },
+  unknown: { en: 'This is checked once requests succeed.', ko: '요청이 정상으로 돌아오면 확인해요.' },
   lost: { en: '{n} {n:is/are} missing.', ko: '{n}건이 없어졌어요.' },
 } as const satisfies Readonly<Record<string, Text>>;
 
@@ -37,7 +38,7 @@ const dataSurvives: Predicate = stateless('records=kept', ({ clock, traffic }) =
   const { lost, lastFailure } = traffic;
   if (lost && lost.oldest < brokenAt(traffic)) return unmet(messages.lost, { n: lost.count });
   // While requests fail, users may not get as far as their records.
-  return { met: !lastFailure || lastFailure.at <= clock.now - 10 * second };
+  return lastFailure && lastFailure.at > clock.now - 10 * second ? unmet(messages.unknown) : met;
 });
 
 /**

@@ -22,7 +22,10 @@ const updateSeconds = 150;
 const settlingSeconds = 15;
 
 const messages = {
-  testing: { en: 'Testing it in a copy of your cluster…', ko: '클러스터 사본에서 확인하고 있어요…' },
+  testing: {
+    en: 'Testing your repair in a copy of your cluster…',
+    ko: '재발하지 않는지 클러스터 사본에서 확인하고 있어요…',
+  },
   returns: {
     en: 'Not yet. In a copy of your cluster, requests failed again after 20 quiet minutes and 3 busy ones.',
     ko: '아직이에요. 클러스터 사본에서 요청 없이 20분, 요청을 받으며 3분을 기다렸더니 다시 실패했어요.',

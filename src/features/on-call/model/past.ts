@@ -100,6 +100,11 @@ export function tracesOf(id: IncidentId, { inject, commit: message, history = []
   const linesOn = (host: string): string[] => typed.filter((each) => each.host === host).map(({ line }) => line);
   return [
     ...(message === undefined ? [] : [commit(id, message)]),
-    ...[...new Set(typed.map(({ host }) => host))].map((host) => remember(host, linesOn(host))),
+    ...[...new Set(typed.map(({ host }) => host))].map((host) =>
+      remember(host, [
+        ...linesOn(host),
+        ...pick(id, `later on ${host}`, host === manager ? routines.manager : routines.worker),
+      ]),
+    ),
   ];
 }

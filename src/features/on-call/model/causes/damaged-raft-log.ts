@@ -23,7 +23,6 @@ export const damagedRaftLog: Cause = {
       ],
     },
     history: [
-      'docker node promote {worker} {dbHost}',
       { host: '{worker}', line: 'du -sh /var/lib/docker/*' },
       { host: '{worker}', line: freeSpace },
     ],
@@ -31,8 +30,8 @@ export const damagedRaftLog: Cause = {
     remarks: remarks.cleanUp,
     title: { en: "A manager's Raft log was damaged", ko: '매니저 하나의 Raft 로그가 손상됐어요' },
     event: {
-      en: '{worker}, now one of three managers, restarts after someone has truncated its Raft log to save space.',
-      ko: '매니저 셋 중 하나가 된 {worker|이/가} 재시작돼요. 그 전에 누군가 공간을 아끼려고 Raft 로그를 잘라 냈어요.',
+      en: '{worker}, now one of three managers, restarts after someone has truncated its Raft log, taking it for an ordinary log.',
+      ko: '매니저 셋 중 하나가 된 {worker|이/가} 재시작돼요. 그 전에 누군가 Raft 로그를 일반 로그로 착각해서 잘라 냈어요.',
     },
     explanation: {
       en: "A manager rebuilds the swarm's state from its write-ahead log (WAL) when it starts. The log of {worker} was cut off, so Docker crashed as soon as the leader referred to a missing entry. The other two managers kept the quorum and a full copy of the state, so nothing was lost.",

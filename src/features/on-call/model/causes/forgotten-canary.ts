@@ -14,7 +14,7 @@ export const forgottenCanary: Cause = {
     own: { images: { 'labs/checkout': { tags: ['0.3'], webApp: { title: 'Checkout', bug } } } },
     inject: {
       commands: [
-        'docker service create -d --name checkout-trial --network name={stack}_backend,alias={paymentsKey} labs/checkout:0.3',
+        'docker service create -d --name checkout-trial --network name={stack}_backend,alias={paymentsKey},alias=checkout labs/checkout:0.3',
       ],
     },
     symptom: { failure: 'error', extent: 'some' },
@@ -55,7 +55,7 @@ export const forgottenCanary: Cause = {
         purpose: { en: 'Find out who else has that name.', ko: '같은 이름을 쓰는 서비스를 찾아요.' },
       },
     ],
-    evidence: 'checkout-trial.*Aliases|sandbox key',
+    evidence: '"checkout"|{paymentsKey} checkout|sandbox key',
     repairs: [
       {
         name: { en: 'Take the experiment off the network.', ko: '실험용 서비스를 네트워크에서 분리하세요.' },

@@ -69,8 +69,8 @@ export const overlayMtu: Cause = {
     repairs: [
       {
         name: {
-          en: 'Create the overlay networks again with a smaller MTU.',
-          ko: 'MTU를 줄여서 오버레이 네트워크를 다시 만드세요.',
+          en: 'Create the overlay networks again with a smaller MTU. The site is down in the meantime.',
+          ko: 'MTU를 줄여서 오버레이 네트워크를 다시 만드세요. 그동안에는 사이트가 멈춰요.',
         },
         commands: [
           String.raw`sed -i -E 's/^  (front|back)end:$/&\n    driver_opts:\n      ${option}: 1350/' {file}`,

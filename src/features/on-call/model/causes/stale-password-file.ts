@@ -69,7 +69,7 @@ export const stalePasswordFile: Cause = {
         purpose: { en: "Compare the nodes' files, and read the error.", ko: '노드의 파일을 비교하고 오류를 읽어요.' },
       },
     ],
-    evidence: 'password authentication failed',
+    evidence: '@{worker} .*password authentication failed|^\\S+ ERROR .*password authentication failed',
     repairs: [
       {
         name: {

@@ -13,6 +13,13 @@ import type { AddedOutage } from './added-outage.ts';
  * commands. It compares a copy of their lab at the report and at the end, and then deploys the stack there once more.
  */
 
+/** Commands that exit with 1 if the firewall has lost a harmless rule, or the card has a setting that a reboot resets. */
+const hostChecks = {
+  firewall: `iptables -C ${protectiveRule}`,
+  volatile: "ip link show eth0 | grep -q 'mtu 1500' && ethtool -k eth0 | grep -q 'tx-checksumming: on'",
+};
+type HostCheck = keyof typeof hostChecks;
+
 export type LooseEnd =
   | AddedOutage
   /** The learner removed a service that had nothing to do with the outage. */
@@ -21,13 +28,15 @@ export type LooseEnd =
   | { readonly kind: 'relapse' | 'undeployable'; readonly command: string }
   /** Records that users saved are gone. */
   | { readonly kind: 'lost'; readonly n: number }
-  /** The hosts' firewalls have lost a rule that did no harm; or the hosts take no tasks. */
-  | { readonly kind: 'firewall' | 'drained'; readonly hosts: string }
+  /** The hosts fail one of `hostChecks`; take no tasks; or are still listed as nodes that are down. */
+  | { readonly kind: HostCheck | 'drained' | 'down'; readonly hosts: string }
   /** The swarm was destroyed, and another one created. */
   | { readonly kind: 'rebuilt' };
 
 /** A deployment may restart tasks, so requests may fail for this long without a fault. */
-const settlingTime = 70 * second;
+const settlingTime = 120 * second;
+/** A deployment that only drops a constraint leaves the tasks where they are, until something replaces them. */
+const replaceTasks = 'docker service ls -q | xargs -n 1 docker service update -d --force';
 const watchedTime = 20 * second;
 
 /**
@@ -44,9 +53,12 @@ export async function findLooseEnds(
 ): Promise<LooseEnd[]> {
   const { host, line: command } = incident.deployment;
   const guarded = incident.id.version > 1 ? [manager, ...workers] : [];
+  const checks = Object.keys(hostChecks) as HostCheck[];
   const inputs: Input[] = [
-    { type: 'exec', id: 'deployment', host, command },
-    ...guarded.map((name): Input => ({ type: 'exec', id: name, host: name, command: `iptables -C ${protectiveRule}` })),
+    { type: 'exec', id: 'deployment', host, command: `${command} && { sleep 30; ${replaceTasks}; true; }` },
+    ...checks.flatMap((kind) =>
+      guarded.map((name): Input => ({ type: 'exec', id: `${kind} ${name}`, host: name, command: hostChecks[kind] })),
+    ),
   ];
   const lines = [...lab.lines, ...inputs.map((input, i) => ({ at: lab.now, seq: lab.lines.length + i, input }))];
   const until = lab.now + settlingTime + watchedTime;
@@ -69,8 +81,12 @@ export async function findLooseEnds(
     found.push({ kind: 'relapse', command });
   const lost = ended?.traffic?.lost;
   if (resolved && lost) found.push({ kind: 'lost', n: lost.count });
-  const open = guarded.filter((name) => exits.get(name) === 1);
-  if (open.length > 0) found.push({ kind: 'firewall', hosts: open.join(', ') });
+  for (const kind of checks) {
+    const hosts = guarded.filter((name) => exits.get(`${kind} ${name}`) === 1).join(', ');
+    if (hosts) found.push({ kind, hosts });
+  }
+  const down = Object.values(ended?.swarm?.nodes ?? {}).filter(({ state }) => state === 'down');
+  if (resolved && down.length > 0) found.push({ kind: 'down', hosts: down.map(({ hostname }) => hostname).join(', ') });
   return [...found, ...changesToSwarm(incident, original, ended?.swarm)];
 }
 

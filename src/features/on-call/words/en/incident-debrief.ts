@@ -85,12 +85,15 @@ export const incidentDebrief = {
     lost: '{n} {n|record|records} that users saved during the outage {n|is|are} missing. Look in old volumes and backups before anyone deletes them.',
     firewall:
       'The firewall no longer protects port 9100 on {hosts}. Flushing a chain removes every rule, so delete only the one that does harm.',
+    volatile:
+      'Your change to the network card on {hosts} lasts only until the next reboot. On a real server, add it to the network configuration.',
+    down: '`docker node ls` still has an entry for {hosts} that is down. Remove it, and demote it first if it was a manager, because it counts toward the quorum.',
     drained: 'You left {hosts} drained or paused, so the swarm has less room for the next failure.',
     rebuilt:
       'You replaced the swarm with a new one. That discards every service, secret and config, including those of other teams.',
     undeployable: 'The next deployment would fail: in a copy of your lab, `{command}` ended with an error.',
     relapse:
-      'The next deployment would bring the outage back: in a copy of your lab, requests kept failing after `{command}`. Put your repair into the stack file, or the config file that it names.',
+      'The next deployment would bring the outage back: in a copy of your lab, requests kept failing after `{command}` and a restart of the tasks. Put your repair into the stack file, or the config file that it names.',
     removed: 'You removed `{service}`, which had nothing to do with the outage. Someone may still need it.',
   },
   share: {
