@@ -72,6 +72,8 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
   'host-mode-without-task': {
     rewrite: (text) => text.replace('s/mode: host/mode: ingress/', 's/replicas: 2/replicas: 3/'),
   },
+  // Without IPVS, nothing answers at a virtual IP.
+  'forgotten-canary': { rewrite: (text) => text.replace('--name checkout-trial', '$& --endpoint-mode dnsrr') },
   'port-taken-by-another-stack': { mesh: true },
 };
 

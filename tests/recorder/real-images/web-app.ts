@@ -16,7 +16,9 @@ sub fatal { say_log 'FATAL', @_; exit 1 }
 
 sub dial {
   my ($host, $port) = @_;
-  my $address = gethostbyname $host or die "no such host\n";
+  my (undef, undef, undef, undef, @addresses) = gethostbyname $host or die "no such host\n";
+  # Docker shuffles its answers. Alpine's C library keeps that order, but this one sorts them.
+  my $address = $addresses[rand @addresses];
   socket my $socket, $AF_INET, $SOCK_STREAM, 0;
   connect $socket, pack('S n a4 x8', $AF_INET, $port, $address) or die lcfirst "$!\n";
   return $socket;

@@ -69,10 +69,12 @@ export const overlayMtu: Cause = {
     repairs: [
       {
         name: {
-          en: 'Create the overlay networks again with a smaller MTU. The site is down in the meantime.',
-          ko: 'MTU를 줄여서 오버레이 네트워크를 다시 만드세요. 그동안에는 사이트가 멈춰요.',
+          en: 'Lower the MTU of that node, and create the overlay networks again with a smaller one. The site is down in the meantime.',
+          ko: '그 노드의 MTU를 낮추고, 오버레이 네트워크도 더 작은 MTU로 다시 만드세요. 그동안에는 사이트가 멈춰요.',
         },
         commands: [
+          // On a real swarm, the manager's larger messages are lost too, so the node would never get its new tasks.
+          { host: '{dbHost}', line: 'ip link set eth0 mtu 1400' },
           String.raw`sed -i -E 's/^  (front|back)end:$/&\n    driver_opts:\n      ${option}: 1350/' {file}`,
           'docker stack rm --detach=false {stack} && sleep 30',
           ...(entryOf(app).usesHostMode
