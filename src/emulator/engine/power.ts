@@ -35,6 +35,7 @@ export function losePower(daemon: Daemon): void {
 
 /** The daemon starts: restarts the containers whose policy says so. */
 export function restartContainers(daemon: Daemon): void {
+  daemon.swarm.attachments.clear();
   for (const container of daemon.containers.all) {
     if (container.status === 'exited') container.finishedAt ??= daemon.clock.now;
     daemon.containers.touched.add(container.id);

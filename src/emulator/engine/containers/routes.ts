@@ -130,9 +130,15 @@ export function routes(daemon: Daemon): Route[] {
       yield* stopContainer(daemon, container, { timeout: whole(query, 't'), signal: query.get('signal') });
       return done;
     }),
-    on('POST', '/restart', function* (container, { query }) {
+    on('POST', '/restart', function* (container, { id, query }) {
       yield* stopContainer(daemon, container, { timeout: whole(query, 't'), signal: query.get('signal') });
-      yield* startContainer(daemon, container);
+      try {
+        yield* startContainer(daemon, container);
+      } catch (error) {
+        throw error instanceof ApiError
+          ? new ApiError(error.status, `Cannot restart container ${id}: ${error.message}`)
+          : error;
+      }
       daemon.events.emit('container', 'restart', container.id, container.attributes());
       return done;
     }),

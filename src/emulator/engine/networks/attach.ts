@@ -89,10 +89,12 @@ export const conflicts = {
 
 /** Attaches a container without a task to the swarm's networks, which happens each time the container starts. */
 export function* attachAll(daemon: Daemon, container: Container): Co<void> {
-  if (container.task || daemon.swarm.member.state !== 'active') return;
+  if (container.task) return;
   const endpoints = [...container.endpoints.values()];
   for (const endpoint of endpoints) {
     if (daemon.networks.byId(endpoint.networkId)?.scope === 'local') continue;
+    yield* daemon.swarm.attachments.untilReady();
+    if (daemon.swarm.member.state !== 'active') return;
     try {
       yield* attachContainer(daemon, container, endpoint);
     } catch (error) {

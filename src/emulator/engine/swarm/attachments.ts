@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/index.ts';
 import { NetError } from '../../net/index.ts';
-import { run, second, wait, type Clock, type Co } from '../../sim/index.ts';
+import { run, second, sleep, wait, type Clock, type Co } from '../../sim/index.ts';
 import { SwarmError } from '../../swarm/control.ts';
 import { ControllerError } from '../../swarm/executor.ts';
 import type { Member } from '../../swarm/member.ts';
@@ -21,6 +21,8 @@ interface Attachment {
   /** The network as it was asked for, by ID or name. */
   readonly target: string;
   attached: Attached | undefined;
+  /** The task that brought `attached`. */
+  taskId?: string;
   /** Called at the next event of this attachment. */
   onEvent: (() => void) | undefined;
 }
@@ -57,13 +59,34 @@ export class Attachments {
     );
   }
 
+  /** While no manager can be reached, the request waits for one (recording 151). */
   *#ask(attachment: Attachment, addresses: readonly string[]): Co<string> {
-    try {
-      return yield* this.#member.attachNetwork(attachment.containerId, attachment.target, addresses);
-    } catch (error) {
-      this.#attachments.delete(attachment);
-      throw new ApiError(500, `Could not attach to network ${attachment.target}: ${toApiError(error).message}`);
-    }
+    let problem = 'context deadline exceeded';
+    for (
+      const deadline = this.#clock.steady + TIMEOUT;
+      this.#clock.steady < deadline;
+      yield* sleep(this.#clock, second)
+    )
+      try {
+        return yield* this.#member.attachNetwork(attachment.containerId, attachment.target, addresses);
+      } catch (error) {
+        if (error instanceof NetError) continue;
+        problem = toApiError(error).message;
+        break;
+      }
+    this.#attachments.delete(attachment);
+    throw new ApiError(500, `Could not attach to network ${attachment.target}: ${problem}`);
+  }
+
+  /** Waits until a node that is starting is ready in the swarm, or the request's time is up. */
+  *untilReady(): Co<void> {
+    const deadline = this.#clock.steady + TIMEOUT;
+    while (this.#member.state === 'pending' && this.#clock.steady < deadline) yield* sleep(this.#clock, second / 10);
+  }
+
+  /** A daemon that starts knows of no attachments, so their old tasks fail and give up their addresses. */
+  clear(): void {
+    this.#attachments.clear();
   }
 
   /** The container has left the network: gives its attachment back to the swarm. */
@@ -75,25 +98,28 @@ export class Attachments {
   }
 
   /** The task of an attachment was assigned to this node. Throws ControllerError if nobody waits for it any more. */
-  assign(containerId: string, attached: Attached): void {
+  assign(containerId: string, attached: Attached, taskId: string): void {
     const attachment = this.#need(containerId, attached.network);
     attachment.attached = attached;
+    attachment.taskId = taskId;
     attachment.onEvent?.();
   }
 
-  /** Waits until a container has left the network, then removes the attachment. */
-  *untilDetached(containerId: string, network: Network, taskId: string): Co<void> {
-    const attachment = this.#need(containerId, network);
+  /** Waits until a container has left the network, then removes the attachment. False if no manager did that. */
+  *untilDetached(containerId: string, network: Network, taskId: string): Co<boolean> {
+    const attachment = this.#need(containerId, network, taskId);
     while (this.#attachments.has(attachment)) yield* this.#nextEvent(attachment, Infinity);
-    yield* this.#release(taskId);
+    return yield* this.#release(taskId);
   }
 
-  *#release(taskId: string): Co<void> {
+  *#release(taskId: string): Co<boolean> {
     try {
       yield* this.#member.detachNetwork(taskId);
+      return true;
     } catch (error) {
       // The daemon only logs this; the task then stays.
       if (!(error instanceof SwarmError || error instanceof NetError)) throw error;
+      return false;
     }
   }
 
@@ -116,9 +142,9 @@ export class Attachments {
     );
   }
 
-  #need(containerId: string, network: Network): Attachment {
+  #need(containerId: string, network: Network, taskId?: string): Attachment {
     const attachment = this.#find(containerId, [network.id, network.spec.Name]);
-    if (attachment) return attachment;
+    if (attachment && (taskId === undefined || attachment.taskId === taskId)) return attachment;
     throw new ControllerError(`could not find attacher for container ${containerId} to network ${network.id}`);
   }
 }

@@ -262,11 +262,15 @@ class AttachmentController implements Controller {
   }
 
   *start(): Co<void> {
-    this.#daemon.swarm.attachments.assign(this.#containerId, this.#place);
+    this.#daemon.swarm.attachments.assign(this.#containerId, this.#place, this.#task.id);
   }
 
   *wait(): Co<void> {
-    yield* this.#daemon.swarm.attachments.untilDetached(this.#containerId, this.#place.network, this.#task.id);
+    const { swarm, networks } = this.#daemon;
+    const { network } = this.#place;
+    const isRemoved = yield* swarm.attachments.untilDetached(this.#containerId, network, this.#task.id);
+    // The host has the network for as long as it has the task (recording 151).
+    if (!isRemoved) networks.adopt(network);
   }
 
   *shutdown(): Co<void> {

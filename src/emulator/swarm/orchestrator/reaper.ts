@@ -12,8 +12,11 @@ const DEFAULT_HISTORY = 5;
 
 const atAgent = ({ status }: Task): boolean => !before(status.state, 'assigned');
 
-/** Whether a task is to go, and no agent runs it. */
-const removed = (task: Task): boolean => task.desiredState === 'remove' && (terminal(task) || !atAgent(task));
+/** Whether a task is to go, and no agent runs it. A complete attachment is one that its node couldn't give back. */
+const removed = (task: Task): boolean =>
+  task.desiredState === 'remove'
+    ? terminal(task) || !atAgent(task)
+    : task.serviceId === '' && task.status.state === 'complete';
 
 /** Deletes the tasks of removed services and slots, and those that are too many for a place's history. */
 export function reap(leader: Leader): void {
