@@ -28,6 +28,8 @@ export interface JoinOptions {
   isDetected?: boolean;
   token: string;
   remoteAddresses: readonly string[];
+  /** The first of them before its name was resolved. */
+  remoteName?: string;
   availability: 'active' | 'pause' | 'drain';
 }
 

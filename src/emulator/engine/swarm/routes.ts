@@ -103,6 +103,7 @@ export function routes(daemon: Daemon): Route[] {
       listenAddress,
       ...advertised,
       token,
+      remoteName: remotes[0]!.replace(/^[^:]*$/, '$&:2377'),
       remoteAddresses: remotes.map((remote) => resolveRemote(daemon.host, remote)),
       availability: availability(body.Availability),
     });

@@ -17,6 +17,7 @@ const state = `${folder}/worker/tasks.db`;
 /** Follows the key while the daemon runs. */
 const open = ' open';
 const raft = `${folder}/raft`;
+const snapshots = `${raft}/snap-v3-encrypted`;
 const wal = `${raft}/wal-v3-encrypted`;
 
 /** What the daemon remembers of the request that made it a node. */
@@ -25,7 +26,7 @@ function dockerState(hostAddress: string, { origin }: Backup): string {
   const created = origin && 'subnetSize' in origin ? origin : undefined;
   return JSON.stringify({
     LocalAddr: joined ? '' : hostAddress,
-    RemoteAddr: joined?.remoteAddresses[0] ?? '',
+    RemoteAddr: joined?.remoteName ?? joined?.remoteAddresses[0] ?? '',
     ListenAddr: origin?.listenAddress,
     AdvertiseAddr: joined?.isDetected ? '' : origin?.advertiseAddress,
     DataPathAddr: '',
@@ -68,10 +69,10 @@ export class StateFolder {
     const { files } = host.root;
     if (swarm.member.isManager === this.#hasLog) return;
     if (!swarm.member.isManager) {
-      if (files.exists(raft)) files.remove(raft, { recursive: true });
+      for (const path of [snapshots, wal]) if (files.exists(path)) files.remove(path, { recursive: true });
       this.#hasLog = false;
     } else if (!host.diskFull) {
-      for (const name of [raft, `${raft}/snap-v3-encrypted`, wal]) {
+      for (const name of [raft, snapshots, wal]) {
         files.mkdir(name, { parents: true });
         files.chmod(name, 0o700);
       }

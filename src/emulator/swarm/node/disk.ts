@@ -15,7 +15,7 @@ export interface ManagerDisk {
 }
 
 type Origin = { readonly listenAddress: string; readonly advertiseAddress: string } & (
-  | { readonly remoteAddresses: readonly string[]; readonly isDetected?: boolean }
+  | { readonly remoteAddresses: readonly string[]; readonly remoteName?: string; readonly isDetected?: boolean }
   | { readonly defaultAddressPool: readonly string[]; readonly subnetSize: number; readonly dataPathPort: number }
 );
 

@@ -37,6 +37,8 @@ interface ManagerOptions {
   readonly scope: Scope;
   readonly chance: Chance;
   readonly caller: Caller;
+  /** Whether the node joined without `--advertise-addr`. */
+  readonly isAddressDetected: boolean;
   readonly nodeId: string;
   /** The port on which other nodes reach this manager. */
   readonly port: number;
@@ -163,7 +165,10 @@ export class Manager {
   /** Handles an agent's session: the leader accepts it; any other manager forwards it to the leader, but only once. */
   #session(connection: Connection, registration: Registration, from: ReturnType<Caller['identity']>): void {
     const { scope, caller } = this.#o;
-    if (this.#dispatcher) this.#dispatcher.accept(connection, registration, from);
+    // The leader's own agent uses a local socket, so it only has an address if one was configured (recording 155).
+    const isUnknown = this.#o.isAddressDetected && from?.nodeId === caller.identity()?.nodeId;
+    if (this.#dispatcher)
+      this.#dispatcher.accept(connection, isUnknown ? { ...registration, addr: '0.0.0.0' } : registration, from);
     else if (this.#leaderAddress === undefined || registration.addr !== undefined)
       connection.close(new SwarmError('Unknown', NO_LEADER).text);
     else {

@@ -446,6 +446,7 @@ class SwarmNode implements Member {
     if (!disk?.manager || !this.#scope) return;
     const scope = this.#scope.child();
     const manager = new Manager({
+      isAddressDetected: disk.origin !== undefined && 'isDetected' in disk.origin && disk.origin.isDetected,
       scope,
       chance: this.#o.chance,
       caller: this.#caller,

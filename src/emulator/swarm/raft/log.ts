@@ -8,7 +8,8 @@ const FIRST_BATCH = 40;
 
 /** A member's log and vote, as they are on disk. Entries up to `offset` remain only in the store. */
 export class RaftLog {
-  term = 0;
+  /** A new group starts in term 1, so its first leader has term 2 (recording 155). */
+  term = 1;
   vote: string | undefined;
   offset = 0;
   offsetTerm = 0;
