@@ -32,6 +32,13 @@ export function readFlags(args: readonly string[]): Settings | string {
       if (!/^([01tf]|true|false)$/i.test(value))
         return `Status: invalid argument "${value}" for "--${flag}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`;
       settings[name] = /^[1t]/i.test(value);
+    } else if (name === 'default-ulimits') {
+      const [, Name, soft, hard = soft] = /^(\w+)=(-?\d+)(?::(-?\d+))?$/.exec(value) ?? [];
+      if (!Name) return `Status: invalid argument "${value}" for "--${flag}" flag: invalid ulimit argument: ${value}`;
+      settings[name] = {
+        ...(settings[name] as object | undefined),
+        [Name]: { Name, Hard: Number(hard), Soft: Number(soft) },
+      };
     } else if (type === 'map[string]string') {
       const [key = '', ...parts] = value.split('=');
       settings[name] = { ...(settings[name] as object | undefined), [key]: parts.join('=') };

@@ -25,6 +25,7 @@ export function losePower(daemon: Daemon): void {
     // The container counts as finished at the next boot, when the daemon finds it dead.
     container.finishedAt = undefined;
     daemon.ports.release(container);
+    daemon.volumes.release(container.id);
     for (const network of daemon.networks.all) {
       const here = network.endpoints.get(container.id);
       if (here) daemon.networks.release(container.id, here.endpoint);

@@ -26,8 +26,20 @@ const SWARM_TIMEOUT = 20 * second;
 const POLL = 10 * millisecond;
 /** The exit status of a Go program that panics. */
 const PANIC = 2;
-/** The folders that a daemon creates when it starts, where they are missing. */
-const folders = 'buildkit containers image network overlay2 plugins runtimes swarm tmp volumes'.split(' ');
+/** The folders that a daemon creates when it starts, where they are missing, with their modes (recording 159). */
+const folders = {
+  '': 0o710,
+  buildkit: 0o711,
+  containers: 0o710,
+  image: 0o700,
+  network: 0o750,
+  overlay2: 0o710,
+  plugins: 0o700,
+  runtimes: 0o700,
+  swarm: 0o700,
+  tmp: 0o700,
+  volumes: 0o701,
+};
 
 /** dockerd as a systemd service. */
 export class DockerService implements Service {
@@ -69,7 +81,7 @@ export class DockerService implements Service {
       printLine(daemon, settings);
       return 1;
     }
-    for (const name of folders) files.mkdir(`/var/lib/docker/${name}`, { parents: true });
+    for (const [name, mode] of Object.entries(folders)) files.mkdir(`/var/lib/docker/${name}`, { parents: true, mode });
     daemon.settings = settings;
     const installed = listedVersion(files, 'docker-ce');
     daemon.version = installed?.replace(/^5:|-.*/g, '') ?? engineVersion;
@@ -176,6 +188,7 @@ export class DockerService implements Service {
     };
     const process = daemon.host.root.start({ argv: launch.argv, program: (self) => this.#run(self, launch), onExit });
     this.#process = process;
+    process.limits = launch.limits;
     daemon.pid = process.pid;
     if (daemon.settings['metrics-addr']) process.thread(serveMetrics(daemon, process));
     return process;

@@ -36,6 +36,7 @@ export function openDevice(name: string, chance: Chance, owner?: Owner): OpenFil
   if (!behaviour) throw new Errno('ENXIO');
   const stream: Stream = {
     kind: 'device',
+    name: `/dev/${name}`,
     handles: 0,
 
     *read(max): Co<string> {

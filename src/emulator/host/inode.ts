@@ -1,6 +1,6 @@
 import type { HttpHandler } from '../net/index.ts';
 import { Budget, utf8Length, type Clock, type Micros } from '../sim/index.ts';
-import type { FileKind, Generated, LockKind, Program, Stat, Tree } from './types.ts';
+import type { FileKind, Generated, LockKind, OpenFile, Program, Stat, Tree } from './types.ts';
 
 /** The attributes of every file. */
 export interface Attributes {
@@ -19,8 +19,9 @@ export type Body =
   | { readonly kind: 'directory'; readonly entries: Map<string, Inode> }
   | { readonly kind: 'file'; content: string }
   | ({ readonly kind: 'generated' } & Generated)
-  | { readonly kind: 'symlink'; readonly target: string }
-  | { readonly kind: 'device'; readonly device: string }
+  // A link in /proc leads straight to an inode, whatever its text says.
+  | { readonly kind: 'symlink'; readonly target: string; readonly leadsTo?: Inode }
+  | { readonly kind: 'device'; readonly device: string | OpenFile }
   | { readonly kind: 'program'; readonly program: Program }
   | { readonly kind: 'socket'; handler: HttpHandler | undefined };
 

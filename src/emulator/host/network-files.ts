@@ -12,7 +12,7 @@ function busy(): never {
 }
 
 /** A directory whose entries are made anew whenever it's read, and can't be changed. */
-const live = (disk: Disk, entries: () => (readonly [string, Inode])[]): Directory =>
+export const live = (disk: Disk, entries: () => (readonly [string, Inode])[]): Directory =>
   Object.defineProperty(disk.directory(), 'entries', {
     get: () => Object.assign(new Map(entries()), { set: busy, delete: busy }),
   });

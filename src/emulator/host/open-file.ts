@@ -1,11 +1,16 @@
 import type { Co, Micros } from '../sim/index.ts';
 import { COSTS } from './costs.ts';
+import type { Inode } from './inode.ts';
 import { Errno, type LockKind, type OpenFile, type Terminal } from './types.ts';
 
 /** An open file description, which handles share. Closing the last handle calls `release`. */
 export interface Stream {
   readonly kind: OpenFile['kind'];
   readonly terminal?: Terminal | undefined;
+  /** What /proc/PID/fd calls it. */
+  name?: string;
+  /** Set for a regular file. */
+  readonly node?: Inode;
   handles: number;
   read: (max: number) => Co<string>;
   write: (data: string, times?: number) => Co<void>;
@@ -37,6 +42,10 @@ export class Handle implements OpenFile {
     this.#owner = owner;
     stream.handles++;
     owner?.opened.add(this);
+  }
+
+  get stream(): Stream {
+    return this.#stream;
   }
 
   get kind(): OpenFile['kind'] {

@@ -3,7 +3,7 @@ import { openDevice } from './device.ts';
 import { permits } from './execute.ts';
 import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
-import { Handle, type Owner, type Stream } from './open-file.ts';
+import { adopt, Handle, type Owner, type Stream } from './open-file.ts';
 import { roomFor } from './tmpfs.ts';
 import { Errno, type LockKind, type MountEntry, type OpenFile, type Process } from './types.ts';
 
@@ -31,12 +31,16 @@ export function openPath(self: Opener, path: string, mode: keyof typeof RIGHTS):
   if (node.kind === 'directory') throw new Errno('EISDIR');
   if (mode === 'w' && node.kind === 'file')
     Object.assign(node, { content: '', mtime: self.clock.now, ctime: self.clock.now });
-  return new Handle(new FileStream(node, files.disk, mount, { append: mode === 'a', mayWrite: mode !== 'r' }), self);
+  return new Handle(
+    new FileStream(node, files.disk, mount, { name: spot.path, append: mode === 'a', mayWrite: mode !== 'r' }),
+    self,
+  );
 }
 
 const STANDARD: Readonly<Record<string, number>> = { stdin: 0, stdout: 1, stderr: 2 };
 
-function device(self: Opener, name: string): OpenFile {
+function device(self: Opener, name: string | OpenFile): OpenFile {
+  if (typeof name !== 'string') return adopt(name, self);
   const fd = STANDARD[name];
   if (fd !== undefined) return (self.files.get(fd) ?? closedFile).dup();
   if (name !== 'tty') return openDevice(name, self.chance, self);
@@ -66,15 +70,22 @@ const FILE_LIMIT = 16_777_216;
 class FileStream implements Stream {
   readonly kind = 'file';
   handles = 0;
-  readonly #node: Inode;
+  name: string;
+  readonly node: Inode;
   readonly #disk: Disk;
   readonly #mount: MountEntry;
   readonly #append: boolean;
   readonly #mayWrite: boolean;
   #at = 0;
 
-  constructor(node: Inode, disk: Disk, mount: MountEntry, options: { append: boolean; mayWrite: boolean }) {
-    this.#node = node;
+  constructor(
+    node: Inode,
+    disk: Disk,
+    mount: MountEntry,
+    options: { name: string; append: boolean; mayWrite: boolean },
+  ) {
+    this.name = options.name;
+    this.node = node;
     this.#disk = disk;
     this.#mount = mount;
     this.#append = options.append;
@@ -82,13 +93,13 @@ class FileStream implements Stream {
   }
 
   *read(max: number): Co<string> {
-    const data = contentOf(this.#node).slice(this.#at, this.#at + max);
+    const data = contentOf(this.node).slice(this.#at, this.#at + max);
     this.#at += data.length;
     return data;
   }
 
   *write(data: string): Co<void> {
-    const node = this.#node;
+    const node = this.node;
     if (this.#mayWrite && node.kind === 'generated' && node.store) return node.store(data);
     if (!this.#mayWrite || node.kind !== 'file') throw new Errno('EBADF');
     const at = this.#append ? node.content.length : this.#at;
@@ -106,9 +117,9 @@ class FileStream implements Stream {
     locks.delete(this);
     if (kind === undefined) return true;
     const isFree = [...locks.values()].every(
-      (held) => held.node !== this.#node || (held.kind === 'shared' && kind === 'shared'),
+      (held) => held.node !== this.node || (held.kind === 'shared' && kind === 'shared'),
     );
-    if (isFree) locks.set(this, { node: this.#node, kind });
+    if (isFree) locks.set(this, { node: this.node, kind });
     return isFree;
   }
 

@@ -229,6 +229,7 @@ export class LinuxProcess implements Process, Owner {
     for (const part of (path.startsWith('/') ? path : `${this.cwd}/${path}`).split('/'))
       if (part === '..') parts.pop();
       else if (part !== '' && part !== '.') parts.push(part);
+    if (parts[0] === 'proc' && parts[1] === 'self') parts[1] = String(this.pid);
     return `/${parts.join('/')}`;
   }
 

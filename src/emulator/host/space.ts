@@ -6,6 +6,7 @@ import { findProgram } from './execute.ts';
 import type { Files } from './files.ts';
 import { rootOf, treeOf, type Directory } from './inode.ts';
 import { interfaceFiles, procNet } from './network-files.ts';
+import { showProcesses } from './process-files.ts';
 import { LinuxProcess, type Fork, type SpaceOfProcess } from './process.ts';
 import { Sysctls } from './sysctls.ts';
 import type { ExitStatus, Host, Space, User } from './types.ts';
@@ -67,8 +68,9 @@ export class LinuxSpace implements SpaceOfProcess {
     });
     const plug = (): Netns => this.plug;
     this.sysctls = base?.sysctls.inNetwork(this.plug) ?? new Sysctls(files.disk, facts, plug);
-    const { entries } = files.node('/proc') as Directory;
-    entries.set('sys', rootOf(this.sysctls.tree())).set('net', procNet(files.disk, plug));
+    const proc = files.node('/proc') as Directory;
+    showProcesses(files.disk, proc, this, this.processes);
+    proc.entries.set('sys', rootOf(this.sysctls.tree())).set('net', procNet(files.disk, plug));
     // Unlike /proc, /sys keeps showing the network namespace in which it was mounted.
     if (!base) (files.node('/sys/class') as Directory).entries.set('net', interfaceFiles(files.disk, plug));
   }

@@ -105,6 +105,9 @@ export interface OpenFile {
   close: () => void;
 }
 
+/** A limit on a resource. -1 means unlimited. */
+export type Limit = readonly [soft: number, hard: number];
+
 export type LockKind = 'shared' | 'exclusive';
 
 /** A pseudo-terminal: line discipline, window size, foreground process group. */
@@ -403,7 +406,9 @@ export interface Space {
   /** The name server; the engine sets that of a container. */
   resolver?: ((name: string) => string[] | undefined) | undefined;
   /** Soft and hard limits of its processes, by ulimit name; the engine sets those of a container. */
-  limits?: Readonly<Record<string, readonly [soft: number, hard: number]>>;
+  limits?: Readonly<Record<string, Limit>>;
+  /** `capabilities` as bits. */
+  capabilityMask?: number;
   /** False if root may not give files away, because the container lacks CAP_CHOWN. */
   mayChown?: boolean;
   /** Bytes that one of its processes may hold; absent: the host's memory. The engine sets those of a container. */
@@ -438,6 +443,7 @@ export interface UnitFile {
 
 /** How systemd runs a service: the command line and environment from its unit files. */
 export interface Launch {
+  readonly limits: Space['limits'];
   readonly argv: readonly string[];
   readonly env: ReadonlyMap<string, string>;
   /** To be called if the service's process ends by itself, or is killed. */

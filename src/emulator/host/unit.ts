@@ -1,5 +1,6 @@
 import { millisecond, run, second, sleep, type Cancel, type Co, type Micros } from '../sim/index.ts';
 import type { Priority } from './journal.ts';
+import { unitLimits } from './limits.ts';
 import { signalNumber } from './signals.ts';
 import type { ExitStatus, Host, Launch, Service, Unit, UnitFile } from './types.ts';
 import { directivesIn, PACKAGED_UNITS, parseSpan, unitFiles, wordsIn, type Directive } from './unit-file.ts';
@@ -187,7 +188,7 @@ class SystemdUnit implements Unit {
     const onExit = (exit: ExitStatus): void => {
       if (this.phase !== 'stop-sigterm') this.#ended(exit);
     };
-    return { argv, env, onExit };
+    return { argv, env, limits: unitLimits(this), onExit };
   }
 
   /** Handles an end that nobody asked systemd for. There is no status if the program couldn't even be run. */

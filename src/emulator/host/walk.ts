@@ -85,6 +85,10 @@ export function walk(
       return { node: undefined, directory: top.node, name, mount: top.mount, path: pathTo(name) };
     }
     if (child.kind === 'symlink' && (followLast || todo.length > 0)) {
+      if (child.leadsTo) {
+        levels.push({ node: child.leadsTo, name, mount: top.mount });
+        continue;
+      }
       if (++links > MAX_LINKS) throw new Errno('ELOOP');
       todo.push(...split(child.target).reverse());
       if (child.target.startsWith('/')) levels = levels.slice(0, 1);

@@ -23,7 +23,7 @@ export const unemulated = {
   debian: 'dpkg-query findmnt groupdel groupmod join ldd locale lsblk lscpu numfmt perl runuser stdbuf tput zgrep',
   machines: `blkid busctl chage chattr containerd crontab ctr docker-init docker-proxy dpkg-reconfigure fdisk fsck fuser
     getconf gpasswd hexdump hwclock ionice ldconfig loginctl logrotate losetup lsattr lsipc lslocks lsmod lsns man mkfs
-    mkfs.ext4 mkswap modinfo modprobe namei networkctl nft nstat pmap prlimit pstree resize2fs rmmod runc script sftp
+    mkfs.ext4 mkswap modinfo modprobe namei networkctl nft nstat pmap pstree resize2fs rmmod runc script sftp
     ssh-add ssh-agent ssh-keyscan sshd swapoff swapon systemd-analyze systemd-cgls systemd-cgtop systemd-detect-virt
     systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless`,
 };
@@ -192,6 +192,7 @@ export const table = {
     newgrp: () => import('./users/newgrp.ts'),
     nsenter: () => import('./network/nsenter.ts'),
     openssl: () => import('./openssl/index.ts'),
+    prlimit: () => import('./system/prlimit.ts'),
     python3: () => import('./python/command.ts'),
     scp: () => import('./network/scp.ts'),
     ss: () => import('./network/ss.ts'),

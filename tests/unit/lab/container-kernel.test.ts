@@ -1,5 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
+import { parseLimit } from '../../../src/emulator/host/limits.ts';
+import { Chance } from '../../../src/emulator/sim/index.ts';
 
 /* Tests what the kernel shows and refuses a container: its parameters, the size of a tmpfs, a read-only root. */
 
@@ -116,4 +118,44 @@ it('refuses chown without CAP_CHOWN', async () => {
   const script = 'touch /x; chown root /x; chown nobody /x';
   expect(await inside('--cap-drop CHOWN', script)).toBe('chown: /x: Operation not permitted\n');
   expect(await inside('', script)).toBe('');
+});
+
+describe('/proc', () => {
+  it('has a folder for a process only while it lives', async () => {
+    expect(await inside('', 'sleep 1 & cat /proc/$!/comm; wait; test -e /proc/$! || echo gone')).toBe('sleep\ngone\n');
+  });
+
+  it("names a process's redirections", async () => {
+    expect(await inside('', 'readlink /proc/self/fd/0 < /etc/passwd')).toBe('/etc/passwd\n');
+  });
+
+  it.each(['du -a /proc', 'find /proc', 'ls -lR /proc', 'grep -r Max /proc/1'])(
+    'can be walked by %s',
+    async (command) => {
+      expect(await typed(`${command} > /dev/null; echo $?`)).toBe('0\n');
+    },
+  );
+});
+
+describe('limits', () => {
+  it("are read from a unit's settings", () => {
+    const chance = new Chance('limits');
+    for (let i = 0; i < 100; i++) {
+      const n = Number.parseInt(chance.hex('limit', '', 5), 16);
+      expect([`${n}`, `${n}K:infinity`, `${n}x`, `${n}:`].map(parseLimit)).toEqual([
+        [n, n],
+        [n * 1024, -1],
+        undefined,
+        undefined,
+      ]);
+    }
+  });
+
+  it("come from dockerd's flag, unless the container has its own", async () => {
+    await typed(
+      "sed -i 's/-H fd/--default-ulimit nproc=70:80 &/' /lib/systemd/system/docker.service; systemctl daemon-reload; systemctl restart docker",
+    );
+    expect(await inside('', 'ulimit -u; ulimit -n')).toBe('70\n1048576\n');
+    expect(await inside('--ulimit nproc=60', 'ulimit -u')).toBe('60\n');
+  });
 });

@@ -19,9 +19,11 @@ describe("a container with the host's own folders", () => {
   );
 
   it('leaves its limits out of them', async () => {
-    const before = (await run('find /sys /proc')).stdout;
+    // The shell and find have new PIDs each time.
+    const list = "find /sys /proc | sed -E 's#^/proc/[0-9]+#/proc/PID#'";
+    const before = (await run(list)).stdout;
     await run('docker run --rm -m 64m --sysctl net.core.somaxconn=9 -v /sys:/sys -v /proc:/proc alpine true');
-    expect((await run('find /sys /proc')).stdout).toBe(before);
+    expect((await run(list)).stdout).toBe(before);
   });
 
   it('sees what is mounted below them', async () => {

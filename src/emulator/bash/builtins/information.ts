@@ -1,3 +1,4 @@
+import { limitOf } from '../../host/limits.ts';
 import { load, type Co } from '../../sim/index.ts';
 import { matches } from '../../text/pattern.ts';
 import { shellQuote } from '../../text/quote.ts';
@@ -70,19 +71,19 @@ export function* lookUp(sh: Shell, mode: string, names: readonly string[], io: I
   return status;
 }
 
-/** By option of ulimit: the limit's name, its default, and the size of the displayed unit. */
-const limits: Readonly<Record<string, readonly [name: string, usual?: string, unit?: number]>> = {
-  n: ['nofile', '1024'],
-  u: ['nproc', '15459'],
-  p: ['nproc', '15459'],
-  s: ['stack', '8192', 1024],
-  l: ['memlock', '505648', 1024],
-  q: ['msgqueue', '819200'],
-  c: ['core', '0', 512],
-  f: ['fsize', 'unlimited', 512],
-  d: ['data', 'unlimited', 1024],
+/** By option of ulimit: the limit's name, and the size of the displayed unit. */
+const limits: Readonly<Record<string, readonly [name: string, unit?: number]>> = {
+  n: ['nofile'],
+  u: ['nproc'],
+  p: ['nproc'],
+  s: ['stack', 1024],
+  l: ['memlock', 1024],
+  q: ['msgqueue'],
+  c: ['core', 512],
+  f: ['fsize', 512],
+  d: ['data', 1024],
   t: ['cpu'],
-  i: ['sigpending', '15459'],
+  i: ['sigpending'],
 };
 
 export const information: Readonly<Record<string, Builtin>> = {
@@ -157,9 +158,9 @@ export const information: Readonly<Record<string, Builtin>> = {
     } = yield* readFlags('ulimit', args, `HS${Object.keys(limits).join('')}`);
     const [letter = 'f', other] = Object.keys(limits).filter((each) => flags.has(each));
     if (other !== undefined) throw notEmulated('naming several limits');
-    const [name, usual = 'unlimited', unit = 1] = limits[letter]!;
+    const [name, unit = 1] = limits[letter]!;
     const amount = (text: string): number => (text === 'unlimited' ? -1 : Number(text) * unit);
-    const [soft, hard] = self.limits?.[name] ?? self.space.limits?.[name] ?? [amount(usual), amount(usual)];
+    const [soft, hard] = limitOf(self, name);
     if (word === undefined) {
       const limit = flags.has('H') ? hard : soft;
       yield* write(io, 1, `${limit < 0 ? 'unlimited' : Math.floor(limit / unit)}\n`);

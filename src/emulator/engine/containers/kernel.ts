@@ -1,5 +1,9 @@
 import { ApiError, type HostConfig } from '../../api/index.ts';
 import type { Space } from '../../host/index.ts';
+import type { Settings } from '../settings.ts';
+
+/** The limit that containers inherit from containerd before Engine 29. */
+const OPEN_FILES = 1_048_576;
 
 /** The container's limits as files of its control group (version 2). */
 const limits: Readonly<Record<string, (config: HostConfig) => string | number>> = {
@@ -14,21 +18,32 @@ const limits: Readonly<Record<string, (config: HostConfig) => string | number>> 
  */
 export function setKernel(space: Space, hostConfig: HostConfig): void {
   const { Ulimits } = hostConfig;
-  const none = '0'.repeat(16);
   const capabilities = capabilitiesOf(hostConfig);
   space.mayChown = capabilities.includes('CHOWN');
   space.capabilities = capabilities;
-  const mask = maskOf(capabilities);
-  const status = (): string => {
-    const own = space.processes.get(1)?.user.uid === 0 ? mask : none;
-    return `CapInh:\t${none}\nCapPrm:\t${own}\nCapEff:\t${own}\nCapBnd:\t${mask}\nCapAmb:\t${none}\n`;
-  };
-  for (const process of ['1', 'self']) space.files.writeGenerated(`/proc/${process}/status`, status, 0o444);
+  space.capabilityMask = capabilities.reduce((sum, name) => sum + 2 ** known.indexOf(name), 0);
   const show = (path: string, content: () => string | number): void =>
     space.files.writeGenerated(`/sys/${path}`, () => `${content()}\n`, 0o444);
   for (const [file, limit] of Object.entries(limits)) show(`fs/cgroup/${file}`, () => limit(hostConfig));
   show('fs/cgroup/pids.current', () => space.processes.size);
-  if (Ulimits) space.limits = Object.fromEntries(Ulimits.map(({ Name, Soft, Hard }) => [Name, [Soft, Hard]]));
+  space.limits = {
+    nofile: [OPEN_FILES, OPEN_FILES],
+    ...Object.fromEntries((Ulimits ?? []).map(({ Name, Soft, Hard }) => [Name, [Soft, Hard] as const])),
+  };
+}
+
+/** Adds the daemon's `default-ulimits` that a new container doesn't set itself (recording 156). */
+export function withDefaultLimits(settings: Settings, hostConfig: HostConfig): HostConfig {
+  const own = hostConfig.Ulimits ?? [];
+  const added = Object.entries(settings['default-ulimits'] ?? {})
+    .filter(([name]) => !own.some(({ Name }) => Name === name))
+    .map(([Name, fields]) => {
+      // Go's decoder ignores the case of a field's name.
+      const amount = (wanted: string): number =>
+        Number(Object.entries((fields ?? {}) as object).find(([key]) => key.toLowerCase() === wanted)?.[1]) || 0;
+      return { Name, Hard: amount('hard'), Soft: amount('soft') };
+    });
+  return added.length > 0 ? { ...hostConfig, Ulimits: [...own, ...added] } : hostConfig;
 }
 
 /** The capabilities of Linux 6.1 without `CAP_`, in the order of their bits. */
@@ -58,10 +73,4 @@ function capabilitiesOf({ CapAdd, CapDrop, Privileged }: HostConfig): string[] {
   const start = Privileged || add.has('ALL') ? known : drop.has('ALL') ? [] : usual;
   const has = (name: string): boolean => add.has(name) || (start.includes(name) && (Privileged || !drop.has(name)));
   return known.filter(has);
-}
-
-/** Capabilities as /proc/PID/status shows them. */
-function maskOf(capabilities: readonly string[]): string {
-  const mask = capabilities.reduce((sum, name) => sum + 2 ** known.indexOf(name), 0);
-  return mask.toString(16).padStart(16, '0');
 }

@@ -12,10 +12,10 @@ import { Container, type ContainerTask } from './container.ts';
 import { environmentOf, userOf } from './environment.ts';
 import { filesOfImage, mountEtcFiles } from './etc-files.ts';
 import { createFolder } from './folder.ts';
-import { setKernel } from './kernel.ts';
+import { setKernel, withDefaultLimits } from './kernel.ts';
 import { linkVariables } from './links.ts';
 import { Log } from './log.ts';
-import { limitsOf, logConfigOf, logProblem } from './log-options.ts';
+import { isReadable, limitsOf, logConfigOf } from './log-options.ts';
 import {
   mountAll,
   mountSharedMemory,
@@ -31,7 +31,7 @@ import { parseSignal, signalSpace } from './signals.ts';
 import { standardFiles } from './streams.ts';
 import { setSysctls, sysctlProblem } from './sysctls.ts';
 import { shortDuration } from './duration.ts';
-import { openLog } from './log-driver.ts';
+import { driverProblem, openLog } from './log-driver.ts';
 
 /**
  * Creates a container from a request (models moby daemon/create). Takes no emulated time.
@@ -67,9 +67,9 @@ export function createContainer(
     created: daemon.clock.now,
     image,
     config,
-    hostConfig: { ...body.HostConfig, LogConfig },
+    hostConfig: withDefaultLimits(daemon.settings, { ...body.HostConfig, LogConfig }),
     mounts: resolveMounts(daemon, body, image.remote.definition.config.Volumes ?? [], read),
-    log: new Log(daemon.host, limitsOf(LogConfig)),
+    log: new Log(daemon.host, limitsOf(LogConfig), isReadable(LogConfig)),
     task,
     root: daemon.host.makeTree(filesOfImage(image, useOf(config, body.HostConfig, task), task?.programs)),
   });
@@ -110,12 +110,15 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
     connectAll(daemon, container);
     for (const { point } of container.mounts) {
       const volume = point.Type === 'volume' && daemon.volumes.find(point.Name ?? '');
-      if (volume) yield* mountVolume(daemon, volume);
+      if (volume) yield* mountVolume(daemon, volume, container);
     }
     reportMounts(daemon, container, true);
+    const unlogged = yield* driverProblem(daemon, container);
+    if (unlogged) throw new ApiError(500, `${notCreated}: failed to initialize logging driver: ${unlogged}`);
     launch(daemon, container);
   } catch (error) {
     disconnectAll(daemon, container);
+    daemon.volumes.release(container.id);
     reportMounts(daemon, container, false);
     container.space?.destroy();
     container.space = undefined;
@@ -143,8 +146,6 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
 
 function launch(daemon: Daemon, container: Container): void {
   const { config, hostConfig } = container;
-  const unlogged = hostConfig.LogConfig && logProblem(hostConfig.LogConfig);
-  if (unlogged) throw new ApiError(500, `${notCreated}: failed to initialize logging driver: ${unlogged}`);
   daemon.host.root.files.mkdir(`${container.folder}/mounts`, { parents: true, mode: 0o710 });
   openLog(daemon, container);
   const hostNetwork = container.endpoints.has('host');
@@ -238,6 +239,7 @@ export function ended(daemon: Daemon, container: Container, exitCode: number): v
   container.attached.clear();
   container.output.emit(undefined);
   disconnectAll(daemon, container);
+  daemon.volumes.release(container.id);
   reportMounts(daemon, container, false);
   if (container.stopping) daemon.events.emit('container', 'stop', container.id, container.attributes());
   daemon.events.emit(

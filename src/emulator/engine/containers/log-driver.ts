@@ -1,9 +1,29 @@
-import { second } from '../../sim/index.ts';
+import { NetError } from '../../host/index.ts';
+import { second, type Co } from '../../sim/index.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Container } from './container.ts';
+import { collectorOf, isRemote, logProblem } from './log-options.ts';
 
 /** How often a container's lost lines are reported. The real daemon limits the rate too, but reports more. */
 const REPORT_PERIOD = 10 * second;
+
+/** Why a container's driver can't start, if it can't (recordings 154 and 158). */
+export function* driverProblem({ host }: Daemon, { hostConfig: { LogConfig } }: Container): Co<string | undefined> {
+  if (!LogConfig) return undefined;
+  const collector = collectorOf(LogConfig);
+  if (!collector) return logProblem(LogConfig);
+  const { name, port } = collector;
+  const prefix = LogConfig.Type === 'gelf' ? `gelf: cannot connect to GELF endpoint: ${name}:${port} ` : '';
+  const [ip] = host.root.lookup(name) ?? [];
+  if (ip === undefined) return `${prefix}dial tcp: lookup ${name}: no such host`;
+  try {
+    (yield* host.plug.dial(ip, port)).close();
+    return undefined;
+  } catch (error) {
+    if (error instanceof NetError) return `${prefix}dial tcp ${ip}:${port}: connect: ${error.fault}`;
+    throw error;
+  }
+}
 
 /** Connects a container's log to its files, or to the journal. */
 export function openLog(daemon: Daemon, container: Container): void {
@@ -11,8 +31,12 @@ export function openLog(daemon: Daemon, container: Container): void {
   const { log, id } = container;
   const driver = container.hostConfig.LogConfig?.Type ?? '';
   if (driver === 'journald') log.onLine = journalWriter(daemon, container);
-  const name = { 'json-file': `${id}-json.log`, local: 'local-logs/container.log' }[driver];
-  if (name === undefined) return;
+  if (isRemote(driver))
+    daemon.log('warning', `Sending logs to ${driver} is not emulated by Swarmbox.`, { container: id });
+  const name = isRemote(driver)
+    ? 'container-cached.log'
+    : { 'json-file': `${id}-json.log`, local: 'local-logs/container.log' }[driver];
+  if (name === undefined || !log.isReadable) return;
   log.open(host.root.files, `${container.folder}/${name}`);
   let reported = -Infinity;
   log.onLoss = () => {

@@ -60,6 +60,8 @@ const newFile = (): LogFile => ({ bytes: 0, entries: [], cut: false });
 
 /** The log of one container. Its lines are kept once; the files on the host's disk are made from them when read. */
 export class Log {
+  /** Whether `docker logs` works with its driver. */
+  readonly isReadable: boolean;
   onLine: ((line: LogLine) => void) | undefined;
   /** Called when the disk has no room for a line. */
   onLoss: (() => void) | undefined;
@@ -82,7 +84,8 @@ export class Log {
   #isOpen = false;
 
   /** @param limits of the driver's files; undefined: it writes none */
-  constructor({ clock, storage }: Pick<Host, 'clock' | 'storage'>, limits: LogLimits | undefined) {
+  constructor({ clock, storage }: Pick<Host, 'clock' | 'storage'>, limits: LogLimits | undefined, isReadable = true) {
+    this.isReadable = isReadable;
     this.#clock = clock;
     this.#storage = storage;
     this.#limits = limits;

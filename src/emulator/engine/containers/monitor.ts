@@ -11,8 +11,7 @@ import { frame } from './log.ts';
 export function containerLogs(daemon: Daemon, container: Container, { query }: Call): Answer {
   const streams = (['stdout', 'stderr'] as const).filter((name) => flag(query, name));
   if (streams.length === 0) throw new ApiError(400, 'Bad parameters: you must choose at least one stream');
-  if (container.hostConfig.LogConfig?.Type === 'none')
-    throw new ApiError(501, 'configured logging driver does not support reading');
+  if (!container.log.isReadable) throw new ApiError(501, 'configured logging driver does not support reading');
   const headers = streamType(container.config.Tty);
   const { readError } = container.log;
   if (readError) {

@@ -87,7 +87,7 @@ function taskLogs(daemon: Daemon, task: Task, query: LogQuery): Source<TaskLogLi
   const out = new Channel<TaskLogLine>();
   const container = daemon.containers.all.find((each) => each.task?.taskId === task.id);
   // Only the node's own log mentions a driver or a file that cannot be read.
-  if (!container || container.hostConfig.LogConfig?.Type === 'none' || container.log.readError) {
+  if (!container || !container.log.isReadable || container.log.readError) {
     out.close();
     return out;
   }

@@ -8,6 +8,7 @@ import { overrideOf } from '../images/public.ts';
 import { parseReference } from '../images/reference.ts';
 import type { Original, TaskPlan } from './original.ts';
 import { exitStatusOf, programsOf, withStandIn } from './stand-in.ts';
+import { collectorOf } from '../containers/log-options.ts';
 
 /*
  * Decides how the tasks of an imported swarm run. Whatever is known to work in the original also works in the lab, and only
@@ -157,7 +158,9 @@ export class ImportedSwarm {
     const kept = Object.entries(container).filter(([key]) => !(untested as string[]).includes(key));
     const { LogDriver, ...rest } = spec;
     const logsElsewhere = !['json-file', 'local', 'none'].includes(LogDriver?.Name ?? 'json-file');
-    const dropsLogDriver = hasPlugin(LogDriver?.Name) || (logsElsewhere && isKnown((each) => each.LogDriver));
+    const needsCollector = collectorOf({ Type: LogDriver?.Name ?? '', Config: LogDriver?.Options ?? {} }) !== undefined;
+    const dropsLogDriver =
+      needsCollector || hasPlugin(LogDriver?.Name) || (logsElsewhere && isKnown((each) => each.LogDriver));
     return { ...(dropsLogDriver ? rest : spec), ContainerSpec: Object.fromEntries(kept) };
   }
 }

@@ -155,7 +155,6 @@ const unemulated: Readonly<Record<string, unknown>> = {
   'default-network-opts': {},
   'default-runtime': 'runc',
   'default-shm-size': '64M',
-  'default-ulimits': {},
   'exec-opts': ['native.cgroupdriver=systemd'],
   'fixed-cidr': '',
   'http-proxy': '',

@@ -31,9 +31,9 @@ const ports: Readonly<Record<string, number>> = { nfs: 2049, nfs4: 2049, cifs: 4
  *
  * @throws ApiError in the daemon's and the kernel's words (models moby volume/local, sys/mount)
  */
-export function* mountVolume(daemon: Daemon, volume: Volume): Co<void> {
+export function* mountVolume(daemon: Daemon, volume: Volume, container: Container): Co<void> {
   const problem = yield* problemOf(daemon, volume);
-  if (problem === undefined) return;
+  if (problem === undefined) return mountOnHost(daemon, volume, container);
   const words = wordsOf(volume);
   const set = words.reduce((all, word) => all | (flags[word] ?? 0), 0);
   const data = words.filter((word) => flags[word] === undefined).join(',');
@@ -49,9 +49,42 @@ export function* mountVolume(daemon: Daemon, volume: Volume): Co<void> {
   );
 }
 
+/** A folder or tmpfs is mounted on the volume's directory while containers use it (recordings 157 and 159). */
+function mountOnHost({ host, volumes }: Daemon, volume: Volume, { id }: Container): void {
+  const { files } = host.root;
+  const words = wordsOf(volume);
+  const readOnly = words.includes('ro');
+  const bound = boundTo(volume);
+  if (bound !== undefined) {
+    // Our mounts show wherever their directory does, so a folder that holds volumes would contain itself endlessly.
+    if (/^\/(var(\/lib(\/docker(\/.*)?)?)?)?$/.test(files.realpath(bound))) return;
+    volumes.acquire(volume, id, { ...files.mountOf(bound), readOnly, tree: files.subtree(bound) });
+  } else if (volume.options?.['type'] === 'tmpfs') {
+    const { size = '', mode, uid, gid } = Object.fromEntries(words.map((word) => word.split('=') as [string, string]));
+    const [, count, unit = ''] = /^(\d+)([kmg]?)$/.exec(size.toLowerCase()) ?? [];
+    const shown = {
+      size: count && `${Math.ceil(Number(count) * 1024 ** ['k', 'm', 'g'].indexOf(unit))}k`,
+      mode,
+      uid,
+      gid,
+    };
+    const options = [
+      'relatime',
+      ...Object.entries(shown).flatMap(([name, value]) => (value ? `${name}=${value}` : [])),
+    ].join(',');
+    const tree = host.makeTree({
+      '/': { directory: true, mode: Number.parseInt(mode ?? '1777', 8), uid: Number(uid) || 0, gid: Number(gid) || 0 },
+    });
+    volumes.acquire(volume, id, { source: volume.options['device']!, type: 'tmpfs', readOnly, options, tree });
+  }
+}
+
 function* problemOf({ host }: Daemon, volume: Volume): Co<string | undefined> {
   const bound = boundTo(volume);
-  if (bound !== undefined) return host.root.files.exists(bound) ? undefined : 'no such file or directory';
+  if (bound !== undefined) {
+    if (!host.root.files.exists(bound)) return 'no such file or directory';
+    return host.root.files.stat(bound).kind === 'directory' ? undefined : 'not a directory';
+  }
   const port = ports[volume.options?.['type'] ?? ''];
   if (port === undefined) return undefined;
   const address = wordsOf(volume)

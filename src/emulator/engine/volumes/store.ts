@@ -1,5 +1,5 @@
 import { ApiError, type Event } from '../../api/index.ts';
-import type { Host, Tree } from '../../host/index.ts';
+import type { Host, MountEntry, Tree } from '../../host/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { Container } from '../containers/container.ts';
 import type { Events } from '../events.ts';
@@ -31,6 +31,8 @@ export class VolumeStore {
   readonly #host: Host;
   readonly #events: Events;
   readonly #volumes = new Map<string, Volume>();
+  /** The volumes whose devices are mounted, with the IDs of the containers that use them. */
+  readonly #mounted = new Map<Volume, Set<string>>();
 
   constructor(host: Host, events: Events) {
     this.#host = host;
@@ -43,6 +45,22 @@ export class VolumeStore {
 
   mountpoint(volume: Volume): string {
     return `${root}/${volume.name}/_data`;
+  }
+
+  /** Mounts a volume's device on the host, unless another container already uses it. */
+  acquire(volume: Volume, containerId: string, device: Omit<MountEntry, 'target'>): void {
+    const users = this.#mounted.get(volume);
+    if (!users) this.#host.root.files.mount({ ...device, target: this.mountpoint(volume) });
+    this.#mounted.set(volume, (users ?? new Set<string>()).add(containerId));
+  }
+
+  /** Unmounts the devices that only this container used. */
+  release(containerId: string): void {
+    for (const [volume, users] of this.#mounted)
+      if (users.delete(containerId) && users.size === 0) {
+        this.#mounted.delete(volume);
+        this.#host.root.files.unmount(this.mountpoint(volume));
+      }
   }
 
   /** The files of a volume, or those below a path in it. */
@@ -79,6 +97,13 @@ export class VolumeStore {
   add(volume: Volume): void {
     this.#volumes.set(volume.name, volume);
     this.#host.root.files.mkdir(this.mountpoint(volume), { parents: true });
+    const { type: MountType, o: MountOpts = '', device: MountDevice } = volume.options ?? {};
+    if (MountType !== undefined)
+      this.#host.root.files.writeFile(
+        `${root}/${volume.name}/opts.json`,
+        JSON.stringify({ MountType, MountOpts, MountDevice, Quota: { Size: 0 } }),
+        { mode: 0o600 },
+      );
     this.emit(volume, 'create');
   }
 

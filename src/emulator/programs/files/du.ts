@@ -24,6 +24,8 @@ export const main = program(function* (self, name) {
 
   function* measure(path: string, depth: number): Co<number> {
     const full = self.resolve(path);
+    // A process may have ended since /proc was listed.
+    if (depth > 0 && full.startsWith('/proc/') && !files.exists(full)) return 0;
     const stat = files.stat(full, { followLink: path.endsWith('/') });
     const isFolder = stat.kind === 'directory';
     if (matchesAny(options.values('exclude'), path)) return 0;

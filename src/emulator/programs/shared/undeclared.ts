@@ -19,7 +19,7 @@ const versions: readonly (readonly [programs: string, line: string])[] = [
   ['find xargs', '% (GNU findutils) 4.9.0'],
   ['egrep fgrep grep', 'grep (GNU grep) 3.8'],
   ['free pgrep pkill ps sysctl uptime watch', '% from procps-ng 4.0.2'],
-  ['column dmesg flock last more nsenter rev su whereis', '% from util-linux 2.38.1'],
+  ['column dmesg flock last more nsenter prlimit rev su whereis', '% from util-linux 2.38.1'],
   ['apt apt-cache apt-get apt-mark', 'apt 2.6.1 (amd64)'],
   ['envsubst', '% (GNU gettext-runtime) 0.21'],
   ['gzip', '% 1.12'],

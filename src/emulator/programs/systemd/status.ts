@@ -1,4 +1,5 @@
 import type { Host, Process, Unit } from '../../host/index.ts';
+import { unitLimits } from '../../host/limits.ts';
 import { wordsIn } from '../../host/unit-file.ts';
 import { exitText } from '../../host/unit.ts';
 import { day, hour, millisecond, minute, second, type Co, type Micros } from '../../sim/index.ts';
@@ -125,6 +126,13 @@ function propertiesOf(host: Host, unit: Unit | string): Record<string, string | 
     ExecStart: command('ExecStart', started, main?.pid),
     ExecReload: command('ExecReload'),
     Environment: [...variables.values()].join(' '),
+    ...Object.fromEntries(
+      Object.entries(unitLimits(unit)).flatMap(([name, [soft, hard]]) =>
+        Object.entries({ '': hard, Soft: soft }).map(
+          ([kind, amount]) => [`Limit${name.toUpperCase()}${kind}`, amount < 0 ? 'infinity' : amount] as const,
+        ),
+      ),
+    ),
     Id: unit.id,
     Names: unit.id,
     ...Object.fromEntries(['Requires', 'Wants', 'WantedBy', 'After'].map((key) => [key, words(key).join(' ')])),

@@ -1,4 +1,5 @@
 import type { Process, Unit } from '../../host/index.ts';
+import { parseLimit, resources } from '../../host/limits.ts';
 import { directivesIn, LOCAL_UNITS, wordsIn } from '../../host/unit-file.ts';
 import type { Co } from '../../sim/index.ts';
 import { main as pageEditor } from '../files/editor.ts';
@@ -18,7 +19,8 @@ export function* daemonReload(self: Process): Co<number> {
     unit.load();
     const { pid, unitFile } = unit.service;
     for (const { place, key, value } of unit.files.flatMap(directivesIn)) {
-      const works = DESCRIPTIVE.test(key) || (pid !== undefined && FOLLOWED.test(key));
+      const isLimit = /^Limit[A-Z]+$/.test(key) && key.slice(5).toLowerCase() in resources && parseLimit(value);
+      const works = DESCRIPTIVE.test(key) || (pid !== undefined && (isLimit || FOLLOWED.test(key)));
       if (!works && !unitFile.includes(`\n${key}=${value}\n`))
         yield* self.printError(`${place}: ${key}= is not emulated by Swarmbox.\n`);
     }

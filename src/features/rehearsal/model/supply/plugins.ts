@@ -4,7 +4,7 @@ import { documentOf } from './own.ts';
 
 /*
  * Replaces parts of the author's nodes that Docker does not include: drivers of plugins, such as rexray for volumes,
- * and file servers.
+ * file servers and log collectors.
  */
 
 const own = new Set(
@@ -32,6 +32,13 @@ export function withoutPlugins(text: string): { readonly text: string; readonly 
         return;
       }
       const driver = map.get('driver');
+      const [collector] = (typeof driver === 'string' && /\b(fluentd|gelf|syslog)\b/.exec(driver)) || [];
+      if (collector) {
+        plugins.add(`${collector} server`);
+        map.set('driver', 'json-file');
+        map.delete('options');
+        return;
+      }
       if (typeof driver !== 'string' || own.has(driver) || driver.includes('$')) return;
       // Probably a typo of a built-in driver: leave it to be reported.
       if ([...own].some((name) => isOneOff(driver, name))) return;
