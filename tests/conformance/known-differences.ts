@@ -172,4 +172,36 @@ export const knownDifferences: readonly KnownDifference[] = [
     reason:
       'A task took 5 to 11 seconds to start or finish, because these scenarios were recorded on a busy machine. They have not been recorded on an idle one yet.',
   },
+  {
+    cause: 'not emulated',
+    steps: { '150': [11, 12], '159': [19] },
+    reason:
+      'The files in `/var/lib/docker/swarm` are small stand-ins. A real manager reserves two files of 64 MB for its Raft log, and `tasks.db` is a database.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '152': [13] },
+    reason:
+      '`docker node ls` orders nodes that have the same name by their random IDs. Swarmbox lists the older one first.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '157': [15] },
+    reason: '`findmnt` is refused. `mount` lists the same mounts.',
+  },
+  {
+    cause: 'installation',
+    steps: { '150': [13], '153': [1, 11] },
+    reason: "The recorder's hosts have another disk and other PIDs, and Debian installs `docker-proxy` in `/usr/sbin`.",
+  },
+  {
+    cause: 'chance',
+    steps: { '152': [11], '155': [19] },
+    reason: "A connection's source port and a manager's Raft ID are random.",
+  },
+  {
+    cause: 'timing',
+    steps: { '150': [5, 6] },
+    reason: 'Each restart of a failing task took over a second longer on the busy recording machine.',
+  },
 ];
