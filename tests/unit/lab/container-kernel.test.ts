@@ -159,3 +159,12 @@ describe('limits', () => {
     expect(await inside('--ulimit nproc=60', 'ulimit -u')).toBe('60\n');
   });
 });
+
+it("gives the swarm's files their sizes", async () => {
+  await typed('docker swarm init');
+  const each = (command: string): Promise<string> =>
+    typed(`for f in $(find /var/lib/docker/swarm -type f); do ${command} $f; done`);
+  const sizes = await each('stat -c %s');
+  expect(sizes).toMatch(/^([1-9]\d*\n){7}$/);
+  expect(await each('wc -c <')).toBe(sizes);
+});

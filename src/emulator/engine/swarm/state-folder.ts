@@ -85,12 +85,19 @@ export class StateFolder {
     const { host, registry, swarm } = this.#daemon;
     const { files } = host.root;
     const { member } = swarm;
-    const make = (name: string, mode: number, content: (backup: Backup) => string): void => {
-      const text = (): string => {
+    const make = (
+      name: string,
+      mode: number,
+      content: (backup: Backup) => string,
+      onRead?: (backup: Backup) => void,
+    ): void => {
+      const text = (use?: typeof onRead): string => {
         const backup = member.backup();
-        return backup ? content(backup) : '';
+        if (!backup) return '';
+        use?.(backup);
+        return content(backup);
       };
-      files.writeGenerated(`${folder}/${name}`, text, mode);
+      files.writeGenerated(`${folder}/${name}`, () => text(onRead), mode, { size: () => text().length });
     };
     make('certificates/swarm-root-ca.crt', 0o644, ({ tls }) => tls.TrustRoot);
     if (member.state !== 'inactive' || !this.#hasBadCertificate())
@@ -100,11 +107,12 @@ export class StateFolder {
     make('state.json', 0o600, () =>
       JSON.stringify(member.managers.map(({ nodeId, addr }) => ({ node_id: nodeId, addr }))),
     );
-    make('worker/tasks.db', 0o644, (backup) => {
-      const key = `${backup.identity.nodeId} ${String(backup.manager?.log.applied ?? this.#daemon.clock.now)} ${backup.issued}`;
-      if (!registry.swarms.has(key)) registry.swarms.set(key, backup);
-      return host.services.get('docker')?.active ? `${key}${open}` : key;
-    });
+    const keyOf = ({ identity, manager, issued }: Backup): string =>
+      `${identity.nodeId} ${String(manager?.log.applied ?? this.#daemon.clock.now)} ${issued}`;
+    const keep = (backup: Backup): void => {
+      if (!registry.swarms.has(keyOf(backup))) registry.swarms.set(keyOf(backup), backup);
+    };
+    make('worker/tasks.db', 0o644, (backup) => keyOf(backup) + (host.services.get('docker')?.active ? open : ''), keep);
     if (member.isManager) this.#followRole();
     return files.stat(state).inode;
   }
