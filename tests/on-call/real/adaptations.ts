@@ -79,12 +79,6 @@ export const adaptations: Readonly<Record<string, Adaptation>> = {
 
 /** The causes that have no recording, with the reason. */
 export const unrecorded: Readonly<Record<string, string>> = {
-  'overlay-mtu': 'Not recorded yet.',
-  'damaged-raft-log': 'Not recorded yet.',
-  'deleted-records': 'Not recorded yet.',
-  'conflicting-drop-in': 'Not recorded yet.',
-  'forgotten-canary': 'Not recorded yet.',
-  'docker-user-rule': 'Not recorded yet.',
   'checksum-offload': "It needs VMware's network card, and follows moby/moby#41775.",
   'idle-connections': 'It needs IPVS and a quarter of an hour of silence, and follows moby/moby#31208.',
   'expired-node-certificate': "It needs a day to pass, and the hosts share the machine's clock.",
