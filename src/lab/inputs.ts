@@ -81,7 +81,8 @@ const effects: Effects = {
       machine.diskFull = full;
     }),
   nic: (lab, { host, driver }) =>
-    on(lab, host, ({ host: { plug } }) => {
+    on(lab, host, ({ host: { plug, journal } }) => {
+      if (driver === 'vmxnet3') journal.kernel('vmxnet3 0000:0b:00.0 eth0: NIC Link is Up 10000 Mbps');
       plug.card.driver = driver;
       plug.card.disabled.clear();
       plug.announceChange();

@@ -150,6 +150,8 @@ function* serve(self: Process, version: string): Co<number> {
   /** Each connection is served by a process of its own. */
   let backend = 60;
   const listen = (primary?: ReturnType<typeof primaryOf>): void => {
+    const trustsAll =
+      files.exists(rules) && /^host\s+all\s+all\s+all\s+(\S+)/m.exec(files.readFile(rules))?.[1] === 'trust';
     serveSql(self, {
       port,
       file,
@@ -166,7 +168,7 @@ function* serve(self: Process, version: string): Co<number> {
         function* () {
           yield* follow(self, data, primary);
         },
-      admits: (name, given, from) => trust || from === '127.0.0.1' || given === known()[name],
+      admits: (name, given, from) => trust || from === '127.0.0.1' || given === known()[name] || trustsAll,
       *logRefusal(name, given) {
         // A client that has no password hangs up when it's asked for one, which the server doesn't log.
         if (given === '') return;
