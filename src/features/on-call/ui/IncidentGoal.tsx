@@ -32,14 +32,15 @@ export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp
     <section class={`incident-goal ${status === 'resolved' ? 'resolved' : ''}`} aria-label={w.title}>
       <header class="row">
         <Icon name={status === 'resolved' ? 'check' : 'flag'} />
-        <h2 class="grow">{title}</h2>
+        <h2>{title}</h2>
+        {!ended && <small class="num">{fill(w.count, count)}</small>}
+        <span class="grow" />
         {!ended && hasHints && (
           <button type="button" class="btn quiet s" onClick={goToHints}>
             <Icon name="bulb" size={14} />
             {hints.title}
           </button>
         )}
-        {!ended && <small class="num">{fill(w.count, count)}</small>}
       </header>
       {!ended && (
         <ul class="checks">

@@ -47,6 +47,7 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
           </p>
         </div>
         <Report incident={incident} />
+        <Traffic attempt={attempt} legend={hasHints ? ['looked', 'changed', 'hint'] : ['looked', 'changed']} />
         <details class="box briefing">
           <summary>
             <span class="grow">{w.briefing}</span>
@@ -54,7 +55,6 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
           </summary>
           <div class="in">{paragraphs(incident.briefing[locale])}</div>
         </details>
-        <Traffic attempt={attempt} legend={hasHints ? ['looked', 'changed', 'hint'] : ['looked', 'changed']} />
         {children}
       </div>
     </>
