@@ -91,3 +91,12 @@ test("tasks don't count as running while nobody can vouch for them", async () =>
   const { lab } = await attempt('lost-quorum', 'shop');
   expect(lab.unmet).toContain("The swarm isn't reporting its tasks.");
 });
+
+test('the hosts have a past', async () => {
+  const { lab } = await attempt('wrong-database-host', 'shop');
+  const output = async (line: string): Promise<string> => (await lab.run({ host: 'swarm-manager', line })).output;
+  expect(await output('uptime')).toMatch(/up \d\d days/);
+  expect(await output('cat /var/log/dpkg.log')).toContain(' install socat:');
+  expect(await output('cat .bash_history')).toContain('docker stack deploy');
+  expect(await output('git -C shop show')).toContain('+      DB_HOST: localhost');
+});

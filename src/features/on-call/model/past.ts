@@ -64,7 +64,7 @@ function fillRecords({ seed }: IncidentId): Line {
 
 /** From the first deployment until the day of the incident. */
 export function pastOf(id: IncidentId): (Line | Happening)[] {
-  const install = `apt-get install -y ${pick(id, 'package', ['tree', 'traceroute', 'telnet'])} tcpdump ipvsadm ethtool`;
+  const install = `apt-get install -y ${pick(id, 'package', ['rsync', 'htop', 'whois'])} socat`;
   const days = (purpose: string): Happening => skipMinutes(pick(id, purpose, [3, 4, 6, 8]) * 1440 + 37);
   const week = ([message, note]: (typeof notes)[number]): (Line | Happening)[] => [
     days(message),

@@ -36,7 +36,7 @@ const textsOf = ({ title, report, briefing, faults, conditions }: Incident): Tex
 
 test.each([
   [1, 'a6c11dd28ff48696'],
-  [2, '1f6dac7900f32972'],
+  [2, '219665ee5a5042f7'],
 ])('version %i still generates the incidents that links and hand-in files name', (version, fingerprint) => {
   const hash = createHash('sha256');
   for (const { lesson } of ids.map((id) => generateIncident({ ...id, version })))
@@ -110,6 +110,13 @@ test('the review counts every known repair as a change', () => {
     incident.faults[0].repairs.some(({ commands }) => commands.every(({ line }) => effectOf(line) === 'looked')),
   );
   expect(overlooked.map(({ name }) => name)).toEqual([]);
+});
+
+test("the question doesn't offer a wrong answer that is partly true", () => {
+  const moved = eachCause.filter(({ name }) => name.startsWith('empty-database'));
+  const offered = moved.flatMap(({ incident }) => incident.suspects.map(({ cause }) => cause));
+  expect(offered).toContain('empty-database');
+  expect(offered).not.toContain('removed-node-label');
 });
 
 test('every text is in both languages, with its placeholders filled', () => {

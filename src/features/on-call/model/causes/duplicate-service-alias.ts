@@ -1,9 +1,9 @@
 import type { Cause } from '../cause.ts';
 import { remarks } from '../remarks.ts';
 
-const stagingStack = `services:
+const stagingStack = (tag: string): string => `services:
   {webKey}:
-    image: {image}:{tag}
+    image: {image}:${tag}
 
 networks:
   default:
@@ -21,10 +21,12 @@ export const duplicateServiceAlias: Cause = {
   area: 'web',
   // nginx looks the name up again and again. The application would keep its open connections.
   fits: ({ services }) => services.proxy !== undefined,
-  details: () => ({
+  details: ({ image, records }) => ({
+    // An application that stores records doesn't start without its database, so staging runs a preview that does.
+    ...(records && { own: { images: { '{image}:preview': { webApp: { title: image.webApp.title } } } } }),
     inject: {
       commands: [
-        `mkdir /root/staging && printf '${stagingStack.replaceAll('\n', '\\n')}' > /root/staging/stack.yml`,
+        `mkdir /root/staging && printf '${stagingStack(records ? 'preview' : '{tag}').replaceAll('\n', '\\n')}' > /root/staging/stack.yml`,
         deployStaging,
       ],
     },

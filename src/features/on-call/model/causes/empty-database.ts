@@ -12,6 +12,7 @@ export const emptyDatabase: Cause = {
     inject: {
       commands: ['docker node update --label-add db=true {worker} && docker node update --label-rm db {dbHost}'],
     },
+    history: ['docker node update --label-add db=true {worker}', 'docker node update --label-rm db {dbHost}'],
     symptom: { failure: 'wrong page', extent: 'all' },
     remarks: remarks.maintenance,
     title: {

@@ -21,6 +21,7 @@ export const expiredNodeCertificate: Cause = {
         { host: '{worker}', line: 'systemctl start docker' },
       ],
     },
+    history: [{ host: '{worker}', line: 'systemctl start docker' }],
     symptom: { failure: 'refused', extent: 'some' },
     remarks: remarks.maintenance,
     title: {

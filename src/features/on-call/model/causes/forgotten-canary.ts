@@ -55,7 +55,7 @@ export const forgottenCanary: Cause = {
         purpose: { en: 'Find out who else has that name.', ko: '같은 이름을 쓰는 서비스를 찾아요.' },
       },
     ],
-    evidence: '"checkout"|{paymentsKey} checkout|sandbox key',
+    evidence: 'checkout-trial.*Aliases|"checkout"|{paymentsKey} checkout|sandbox key',
     repairs: [
       {
         name: { en: 'Take the experiment off the network.', ko: '실험용 서비스를 네트워크에서 분리하세요.' },
