@@ -163,10 +163,11 @@ export function routes(daemon: Daemon): Route[] {
 
   function* disconnect(call: Call): Co<Answer> {
     const body = objectBody<{ Container: string; Force?: boolean }>(call, 'network.DisconnectOptions');
-    const container = daemon.containers.get(body.Container);
     // A stopped container can also leave a network that this host no longer has.
-    if (!container.running && !networks.find(call.id) && container.endpoints.delete(call.id)) return { status: 200 };
+    const known = daemon.containers.find(body.Container);
+    if (known && !known.running && !networks.find(call.id) && known.endpoints.delete(call.id)) return { status: 200 };
     const { name, local } = yield* find(call.id);
+    const container = daemon.containers.get(body.Container);
     const endpoint = container.endpoints.get(name);
     if (!local || !endpoint)
       throw new ApiError(
