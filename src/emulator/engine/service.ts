@@ -103,7 +103,7 @@ export class DockerService implements Service {
       'storage-driver': 'overlay2',
       version: daemon.version,
     });
-    const damage = this.#folder.restore();
+    const damage = yield* this.#folder.restore();
     if (damage?.panic) {
       printLine(daemon, `panic: ${damage.panic}`);
       return this.#exit(PANIC);

@@ -1,8 +1,10 @@
+import type { Co } from '../../sim/index.ts';
 import type { Backup } from '../../swarm/index.ts';
 import { UNLOADABLE } from '../../swarm/ca/expiry.ts';
 import { nodeCertificate, nodeKey } from '../../swarm/ca/node-certificate.ts';
 import type { Daemon } from '../daemon.ts';
-import { checkWal, WAL, walText, type Damage } from './wal.ts';
+import { checkWal, WAL, walText } from './wal.ts';
+import type { Damage } from './wal-damage.ts';
 
 /*
  * /var/lib/docker/swarm: the node's state as files that can be copied, removed and restored while the daemon is down. A
@@ -118,11 +120,11 @@ export class StateFolder {
   }
 
   /** Before the daemon starts: restores the state from the files if they have changed, and checks them. */
-  restore(): Damage | undefined {
+  *restore(): Co<Damage | undefined> {
     this.#read();
     if (this.#hasBadCertificate())
       return { error: `${UNLOADABLE}: tls: failed to find any PEM data in certificate input` };
-    return this.#hasLog ? checkWal(this.#daemon) : undefined;
+    return this.#hasLog ? yield* checkWal(this.#daemon) : undefined;
   }
 
   #hasBadCertificate(): boolean {
