@@ -18,8 +18,10 @@ import { healthySeconds } from './timing.ts';
 const quietSeconds = 20 * 60;
 const waitingSeconds = 180;
 const updateSeconds = 150;
-/** Requests may fail for this long after the quiet spell and after the update. */
+/** Requests may fail for this long after the quiet spell. */
 const settlingSeconds = 15;
+/** The same after the update. Without a health check, Swarm doesn't wait for a task that starts slowly. */
+const startingSeconds = 35;
 
 const messages = {
   testing: {
@@ -49,7 +51,7 @@ function trialOf(database: string, others: readonly string[]): Probe {
     `${update} ${database}`,
     `for service in ${others.join(' ')}; do ${update} $service & done`,
     'wait',
-    `sleep ${settlingSeconds + healthySeconds}`,
+    `sleep ${startingSeconds + healthySeconds}`,
   ].join('; ');
   const trial = { after: healthySeconds * second, skip: quietSeconds * second, timeout: 600 * second };
   return { type: 'command', host: manager, command, trial };
