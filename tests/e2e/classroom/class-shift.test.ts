@@ -4,7 +4,7 @@ import { generateIncident } from '../../../src/features/on-call/model/generate.t
 import { parseShiftId, type ShiftId } from '../../../src/features/on-call/model/shift/id.ts';
 import { incidentsOf } from '../../../src/features/on-call/model/shift/incidents.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
+import { incidentDebriefWords, incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { classWords, examWords, markWords } from '../../../src/features/classroom/words/index.ts';
 import { violations } from '../../axe.ts';
 import { startClassServer } from './class-server.ts';
@@ -96,7 +96,7 @@ async function startExam(board: Page, browser: Browser, port: string, minutes = 
   await page.goto(`${site}/en/join/#${await board.locator('.code').textContent()}`);
   await page.getByRole('textbox', { name: inClass.name }).fill('Ada');
   await button(page, inClass.join).click();
-  await page.waitForURL(/#shift=1-easy-2-1$/);
+  await page.waitForURL(/#shift=2-easy-2-1$/);
   return page;
 }
 
@@ -169,6 +169,7 @@ test(
       await button(board, exam.endNow).click();
       await expect(page.getByText(w.examEnded)).toBeVisible();
       await review(page).click();
+      await button(page, incidentDebriefWords.en.question.unsure).click();
       await expect(page.locator('.incident-review')).toBeVisible();
       await page.context().close();
     } finally {
