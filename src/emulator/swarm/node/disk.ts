@@ -1,6 +1,7 @@
 import type { TlsInfo } from '../../api/index.ts';
 import type { Clock, Micros } from '../../sim/index.ts';
 import type { TaskDisk } from '../agent/node-tasks.ts';
+import { DEFAULT_EXPIRY } from '../ca/expiry.ts';
 import type { Node } from '../objects.ts';
 import { RaftLog } from '../raft/log.ts';
 import type { Peer, Voter } from '../raft/messages.ts';
@@ -40,6 +41,26 @@ export interface NodeDisk {
   managers: readonly Peer[];
   /** Undefined on a worker, and until a manager has joined the raft group. */
   manager: ManagerDisk | undefined;
+}
+
+const NO_TLS: TlsInfo = { TrustRoot: '', CertIssuerSubject: '', CertIssuerPublicKey: '' };
+
+/** The disk of a node that has just been admitted. Only a member of the raft group has `members`. */
+export function blankDisk(
+  clock: Clock,
+  identity: NodeDisk['identity'],
+  role: NodeDisk['role'],
+  address: string,
+  port: number,
+  members: readonly Voter[] | undefined,
+): NodeDisk {
+  const manager = members && {
+    log: new RaftLog(),
+    members: new Map(members.map((peer) => [peer.id, peer])),
+    store: new Store(clock),
+  };
+  const certificate = { role, tls: NO_TLS, issued: clock.now, expiry: DEFAULT_EXPIRY };
+  return { identity, ...certificate, address, port, tasks: new Map(), managers: members ?? [], manager };
 }
 
 /** A copy of a node's state on disk; it does not change. */

@@ -3,26 +3,24 @@ import type { Plug } from '../../net/index.ts';
 import { millisecond, second, sleep, type Chance, type Clock, type Co, type Micros } from '../../sim/index.ts';
 import { Agent } from '../agent/agent.ts';
 import type { AttachRequest, DetachRequest } from '../allocator/attach.ts';
-import { DEFAULT_EXPIRY, expiryError, renewIfDue } from '../ca/expiry.ts';
+import { expiryError, renewIfDue } from '../ca/expiry.ts';
 import { Renewer } from '../ca/renewer.ts';
 import { createRootCa, tlsInfo } from '../ca/root.ts';
-import { createNode, type Renewal } from '../ca/server.ts';
-import { joinToken, unlockKey } from '../ca/tokens.ts';
+import type { Renewal } from '../ca/server.ts';
 import { SwarmError, type Control } from '../control.ts';
 import { fail } from '../errors.ts';
 import type { Executor } from '../executor.ts';
 import { withFields, type Logger } from '../logger.ts';
 import { JOIN_TIMEOUT, type InitOptions, type JoinOptions, type Member, type MembershipState } from '../member.ts';
 import type { Cluster, Node } from '../objects.ts';
-import { RaftLog } from '../raft/log.ts';
 import type { Peer, Voter } from '../raft/messages.ts';
 import { FIRST } from '../raft/raft.ts';
 import { ask, endpoint, swarmPort, type Caller } from '../rpc.ts';
 import { same } from '../same.ts';
 import { Scope } from '../scope.ts';
-import { Store } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
-import { copyDisk, type Backup, type NodeDisk } from './disk.ts';
+import { bootstrapSwarm } from './bootstrap.ts';
+import { blankDisk, copyDisk, type Backup, type NodeDisk } from './disk.ts';
 import { apply, enlist, HEALTH_CHECK } from './joining.ts';
 import { Manager } from './manager.ts';
 
@@ -42,8 +40,6 @@ const REQUEST_LIMIT = 20 * second;
  * roleChangeTimeout).
  */
 const ROLE_CHANGE = 16 * second;
-
-const NO_TLS: TlsInfo = { TrustRoot: '', CertIssuerSubject: '', CertIssuerPublicKey: '' };
 
 export interface MemberOptions {
   readonly hostname: string;
@@ -168,12 +164,12 @@ class SwarmNode implements Member {
     } else {
       const identity = { nodeId: chance.id('node', hostname), clusterId: chance.id('cluster', hostname) };
       const self: Voter = { id: identity.nodeId, addr: address, since: FIRST };
-      this.#disk = { ...this.#blank(identity, 'manager', address, listen, [self]), origin: options };
+      this.#disk = { ...blankDisk(clock, identity, 'manager', address, listen, [self]), origin: options };
       yield* sleep(clock, KEYS.init);
       const rootCa = createRootCa(chance, clock.now);
       this.#disk.tls = tlsInfo(rootCa, rootCa);
       try {
-        this.#run((tx) => this.#bootstrap(tx, options, identity, rootCa));
+        this.#run((tx) => bootstrapSwarm(tx, chance, options, identity, rootCa));
       } catch (error) {
         this.#forget();
         throw error;
@@ -199,7 +195,7 @@ class SwarmNode implements Member {
       if (this.#attempt !== attempt) return fail('Unknown', 'context canceled');
       const { nodeId, clusterId, role, tls, expiry } = admission;
       const address = withPort(options.advertiseAddress);
-      const disk = this.#blank({ nodeId, clusterId }, role, address, portOf(options.listenAddress), undefined);
+      const disk = blankDisk(clock, { nodeId, clusterId }, role, address, portOf(options.listenAddress), undefined);
       this.#disk = disk;
       disk.managers = admission.managers;
       Object.assign(disk, { tls, expiry, origin: options });
@@ -307,48 +303,6 @@ class SwarmNode implements Member {
     if (!this.#disk) this.#forget();
   }
 
-  #blank(
-    identity: NodeDisk['identity'],
-    role: NodeDisk['role'],
-    address: string,
-    port: number,
-    members: readonly Voter[] | undefined,
-  ): NodeDisk {
-    const manager = members && {
-      log: new RaftLog(),
-      members: new Map(members.map((peer) => [peer.id, peer])),
-      store: new Store(this.#o.clock),
-    };
-    const certificate = { role, tls: NO_TLS, issued: this.#o.clock.now, expiry: DEFAULT_EXPIRY };
-    return { identity, ...certificate, address, port, tasks: new Map(), managers: members ?? [], manager };
-  }
-
-  #bootstrap(
-    tx: Transaction,
-    options: InitOptions,
-    { nodeId, clusterId }: NodeDisk['identity'],
-    rootCa: Cluster['rootCa'],
-  ): void {
-    const { chance } = this.#o;
-    const { spec, defaultAddressPool, subnetSize, dataPathPort, availability } = options;
-    const worker = joinToken(chance, 'worker');
-    tx.create('cluster', {
-      id: clusterId,
-      spec,
-      joinTokens: { worker, manager: joinToken(chance, 'manager', worker) },
-      unlockKey: spec.EncryptionConfig.AutoLockManagers ? unlockKey(chance) : undefined,
-      rootCa,
-      defaultAddressPool,
-      subnetSize,
-      dataPathPort,
-      keys: 0,
-    });
-    const addr = endpoint(withPort(options.advertiseAddress))[0];
-    createNode(tx, { id: nodeId, role: 'manager', availability, addr, certificate: undefined });
-    const ingress = { Name: 'ingress', Driver: 'overlay', Scope: 'swarm', Ingress: true, Labels: {} };
-    tx.create('network', { id: chance.id('network', clusterId), spec: ingress, ipam: undefined, vxlanId: 0 });
-  }
-
   /**
    * Joins the raft group; the leader sends the log. A node that joined the swarm since the daemon's start asks at that
    * address first, even if there is no manager any more.
@@ -362,7 +316,7 @@ class SwarmNode implements Member {
       return first === undefined ? disk.managers.map(({ addr }) => addr) : [first];
     };
     const members = yield* enlist(this.#caller, peer, { scope, port: disk.port, addresses, persistent });
-    disk.manager = this.#blank(disk.identity, 'manager', disk.address, disk.port, members).manager;
+    disk.manager = blankDisk(scope.clock, disk.identity, 'manager', disk.address, disk.port, members).manager;
   }
 
   /** Joins the raft group as part of a join. The agent reports the node meanwhile if that takes long, or fails. */
