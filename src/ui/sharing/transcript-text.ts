@@ -4,7 +4,7 @@ import { fenceFor } from './markdown.ts';
 /** Commands with their output as Markdown: a heading and a block for each change of the host. */
 export function transcriptText(title: string, commands: readonly Omit<FinishedCommand, 'id'>[]): string {
   const parts: { host: string; text: string }[] = [];
-  for (const { host, command, output } of commands) {
+  for (const { host: terminal, ranOn: host = terminal, command, output } of commands) {
     const text = `$ ${command}\n${output === '' ? '' : `${output.trimEnd()}\n`}`;
     const last = parts.at(-1);
     if (last?.host === host) last.text += text;

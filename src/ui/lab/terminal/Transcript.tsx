@@ -31,7 +31,7 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
       {commands.map((entry) => (
         <article key={entry.id}>
           <h3>
-            {entry.host} $ {entry.command}
+            {entry.ranOn ?? entry.host} $ {entry.command}
           </h3>
           {entry.output !== '' && <OutputText output={entry.output} />}
         </article>

@@ -59,7 +59,8 @@ export class Advice {
       });
     });
     transcript.onCommand((command) => {
-      if (lab.isReady) void this.#checkFinished(command);
+      // The rules assume that a command ran on the host whose terminal shows the tip.
+      if (lab.isReady && !command.ranOn) void this.#checkFinished(command);
     });
     effect(() => {
       const typed = transcript.unfinishedLine.value;

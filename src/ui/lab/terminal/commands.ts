@@ -1,4 +1,4 @@
-/* Finds the commands on a terminal's screen by the prompts of the hosts' shells. */
+/* Finds the commands on a terminal's screen by the prompts of its shells. */
 
 export interface RanCommand {
   command: string;
@@ -8,18 +8,27 @@ export interface RanCommand {
 /** Output without a newline at its end may precede a prompt. Only before root's prompt can it be separated. */
 const prompt = /^(?:(.*)(?=root@)|)[\w-]+@[\w-]+:[^#$]*[#$](?: (.*))?$/;
 
+/** The prompts of shells in containers, such as `/ #` or a bare `#`. Comments in a file look the same. */
+const shortPrompt = /^()\S* ?[#$](?: (.*))?$/;
+
 /**
  * The commands with their output, oldest first.
  *
  * @param lines the last one is the cursor's
+ * @param remote the commands that are known to have run in a container or on another host
  * @returns undefined while that line is not an empty prompt: a command may still be printing
  */
-export function commandsIn(lines: readonly string[]): RanCommand[] | undefined {
-  const last = prompt.exec(lines.at(-1) ?? '');
+export function commandsIn(lines: readonly string[], remote: readonly string[] = []): RanCommand[] | undefined {
+  const prompts = lines.map((line, i) => {
+    const short = remote.length > 0 ? shortPrompt.exec(line) : null;
+    const isPrompt = i === lines.length - 1 || remote.includes(short?.[2]?.trim() ?? '');
+    return prompt.exec(line) ?? (isPrompt ? short : null);
+  });
+  const last = prompts.at(-1);
   if (!last || (last[2] ?? '').trim() !== '') return undefined;
   const found: RanCommand[] = [];
-  for (const line of lines) {
-    const [whole, before = '', command = ''] = prompt.exec(line) ?? [];
+  for (const [i, line] of lines.entries()) {
+    const [whole, before = '', command = ''] = prompts[i] ?? [];
     const ran = found.at(-1);
     if (ran) ran.output += whole === undefined ? `${line}\n` : before;
     if (whole !== undefined) found.push({ command: command.trim(), output: '' });

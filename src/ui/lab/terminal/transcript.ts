@@ -10,7 +10,10 @@ import type { Screen } from './screen.ts';
 /** A command that ran in a terminal, with its output as the screen showed it. */
 export interface FinishedCommand {
   id: number;
+  /** The host of the terminal. */
   host: string;
+  /** The container or other host on which it ran, inside `docker exec` or `ssh`. */
+  ranOn?: string;
   command: string;
   output: string;
   /** Whether it ran in a replay, so that the learner has seen it before. */
@@ -25,6 +28,10 @@ interface Reading {
   hasNews: boolean;
   /** There was no output since Enter, so the screen still shows the previous prompt. */
   isUnanswered: boolean;
+  /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
+  latest?: { readonly id: number; isDone: boolean };
+  /** Where the unread commands ran, by their first lines, if that wasn't on the terminal's host. */
+  readonly remote: Map<string, string>;
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -70,10 +77,12 @@ export class Transcript {
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
-      readings.set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false }).get(terminal)!;
+      readings
+        .set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false, remote: new Map() })
+        .get(terminal)!;
     const readIdle = (): void => {
       for (const [terminal, { idle }] of Object.entries(run.view?.terminals ?? {}))
-        if (idle) this.#read(run, terminal, readingOf(terminal));
+        if (idle || readingOf(terminal).latest?.isDone) this.#read(run, terminal, readingOf(terminal));
         else readingOf(terminal).isUpToDate = false;
     };
     run.on('line', ({ input }) => {
@@ -92,7 +101,19 @@ export class Transcript {
     });
     run.on('view', readIdle);
     run.on('message', (message) => {
-      if (message.type === 'command') this.latestLine = message;
+      if (message.type === 'command') {
+        const { id, terminal, text, host, container: ranOn = host } = (this.latestLine = message);
+        const reading = readingOf(terminal);
+        reading.latest = { id, isDone: false };
+        if (ranOn !== hostOf(terminal)) reading.remote.set(text.trim().split('\n')[0]!, ranOn);
+      }
+      if (message.type === 'command.done')
+        for (const [terminal, reading] of readings) {
+          if (reading.latest?.id !== message.id) continue;
+          reading.latest.isDone = true;
+          reading.isUpToDate = false;
+          this.#readSoon(run, terminal, reading);
+        }
       if (message.type === 'clock' && this.#lab.isReplaying) readIdle();
     });
     run.on('ready', () => (this.commands.value = this.#recorded));
@@ -105,22 +126,29 @@ export class Transcript {
     const screen = this.#terminals.screenOf(host);
     if (!screen) return;
     if (reading.hasNews) this.#readScreen(host, screen, reading);
-    if (reading.retry === undefined && !reading.isUpToDate)
-      reading.retry = setTimeout(() => {
-        reading.retry = undefined;
-        if (run.view?.terminals[terminal]?.idle) this.#read(run, terminal, reading);
-      }, retryDelay);
+    if (!reading.isUpToDate) this.#readSoon(run, terminal, reading);
+  }
+
+  #readSoon(run: LabRun, terminal: string, reading: Reading): void {
+    reading.retry ??= setTimeout(() => {
+      reading.retry = undefined;
+      if (run.view?.terminals[terminal]?.idle || reading.latest?.isDone) this.#read(run, terminal, reading);
+    }, retryDelay);
   }
 
   #readScreen(host: string, screen: Screen, reading: Reading): void {
     const lines = screen.textSince();
-    const found = commandsIn(lines);
+    const found = commandsIn(lines, [...reading.remote.keys()]);
     this.unfinishedLine.value = found || this.#lab.isReplaying ? undefined : unfinishedLine(lines);
     reading.hasNews = false;
     reading.isUpToDate = found !== undefined && !reading.isUnanswered;
     if (!found) return;
     screen.mark();
-    for (const each of found) this.#add({ id: ++this.#count, host, ...each });
+    for (const each of found) {
+      const ranOn = reading.remote.get(each.command);
+      this.#add({ id: ++this.#count, host, ...each, ...(ranOn && { ranOn }) });
+    }
+    if (found.length > 0) reading.remote.clear();
   }
 
   #add(command: FinishedCommand): void {

@@ -3,7 +3,7 @@ import { LabController } from '../../../../src/client/controller.ts';
 import { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
 import { Terminals } from '../../../../src/client/terminals.ts';
-import { headerOf, type View } from '../../../../src/lab/index.ts';
+import { headerOf } from '../../../../src/lab/index.ts';
 import type { Screen } from '../../../../src/ui/lab/terminal/screen.ts';
 import { Transcript } from '../../../../src/ui/lab/terminal/transcript.ts';
 import { textScreen } from '../../../lesson-page/screen.ts';
@@ -12,7 +12,9 @@ import { StubEmulator } from '../../client/stub-emulator.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('records a command whose output comes after the screen was read', async () => {
+const prompt = 'root@a:~# ';
+
+async function open() {
   const emulator = new StubEmulator();
   const header = headerOf({ hosts: [{ name: 'a', address: '192.168.99.101' }] }, 'transcript');
   const store = new LabStore(new MemoryBackend());
@@ -23,12 +25,19 @@ it('records a command whose output comes after the screen was read', async () =>
   await lab.open();
   emulator.answer();
 
-  const idle = { 'tab:a': { idle: true } } as unknown as View['terminals'];
-  const changeView = (): void => emulator.tell({ type: 'view', view: { ...lab.run!.view!, terminals: idle } });
+  const changeView = (idle = true): void =>
+    emulator.tell({
+      type: 'view',
+      view: { ...lab.run!.view!, terminals: { 'tab:a': { host: 'a', running: '', idle } } },
+    });
   const print = (data: string): void => emulator.tell({ type: 'terminal.output', terminal: 'tab:a', data });
-  const prompt = 'root@a:~# ';
   print(prompt);
   changeView();
+  return { emulator, lab, terminals, transcript, changeView, print };
+}
+
+it('records a command whose output comes after the screen was read', async () => {
+  const { emulator, lab, terminals, transcript, changeView, print } = await open();
   terminals.runCommand('a', 'hostname');
   emulator.answer();
   // The view changes for another reason before the shell has answered.
@@ -36,5 +45,29 @@ it('records a command whose output comes after the screen was read', async () =>
   print(`hostname\r\na\r\n${prompt}`);
   vi.advanceTimersByTime(1000);
   expect(transcript.commands.value).toEqual([{ id: 1, host: 'a', command: 'hostname', output: 'a' }]);
+  lab.close();
+});
+
+it.each([
+  ['ssh b', 'root@b:~# ', { host: 'b' }, 'b'],
+  ['docker exec -it web ash', '/ # ', { host: 'a', container: 'web' }, 'web'],
+  ['docker exec -it web dash', '# ', { host: 'a', container: 'web' }, 'web'],
+])('records commands while `%s` is still open', async (opener, innerPrompt, place, ranOn) => {
+  const { emulator, lab, transcript, changeView, print } = await open();
+  const command = { type: 'command', at: 0, terminal: 'tab:a', keys: '' } as const;
+  emulator.tell({ ...command, id: 0, host: 'a', text: opener });
+  print(`${opener}\r\n${innerPrompt}`);
+  changeView(false);
+  for (const id of [1, 2]) {
+    emulator.tell({ ...command, id, ...place, text: `cat ${id}\n` });
+    emulator.tell({ type: 'command.done', id, at: 0, exit: 0 });
+    print(`cat ${id}\r\n# a comment\r\n${innerPrompt}`);
+    vi.advanceTimersByTime(1000);
+  }
+  expect(transcript.commands.value).toEqual([
+    { id: 1, host: 'a', command: opener, output: '' },
+    { id: 2, host: 'a', ranOn, command: 'cat 1', output: '# a comment' },
+    { id: 3, host: 'a', ranOn, command: 'cat 2', output: '# a comment' },
+  ]);
   lab.close();
 });
