@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { effectOf } from '../../../src/text/command-effect.ts';
+import { expandShortcuts } from '../../../src/text/shortcuts.ts';
 
 test.each([
   'docker service ls',
@@ -47,4 +48,18 @@ test.each([
   './deploy',
 ])('%j changes something', (command) => {
   expect(effectOf(command)).toBe('changed');
+});
+
+test.each([
+  ['up() { docker service update --force "$1"; }', 'up web', 'changed'],
+  ['function tasks { docker service ps "${1}"; }', 'tasks web', 'looked'],
+  ['on() { ssh swarm-worker1 "$@"; }', 'on systemctl restart docker', 'changed'],
+  ['on() { ssh swarm-worker1 "$@"; }', 'on uptime', 'looked'],
+  ["alias ds='docker service'", 'ds rm web', 'changed'],
+  ["alias ds='docker service'", 'ds ls', 'looked'],
+  ["alias rm='rm -i'", 'rm stack.yml', 'changed'],
+  ['f() { f; f; }', 'f', 'looked'],
+])('after %j, which changes nothing yet, %j has %s', (definition, command, effect) => {
+  const shortcuts = new Map<string, string>();
+  expect([definition, command].map((line) => effectOf(expandShortcuts(line, shortcuts)))).toEqual(['looked', effect]);
 });

@@ -3,6 +3,7 @@ import type { FromLab, Input } from '../../../../lab/index.ts';
 import { incidentStep, type Fault } from '../incident.ts';
 import { mapMark, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
 import { effectOf } from '../../../../text/command-effect.ts';
+import { expandShortcuts, type Shortcuts } from '../../../../text/shortcuts.ts';
 import { EvidenceSearch } from './evidence.ts';
 import { TerminalReader } from './terminal-reader.ts';
 
@@ -19,6 +20,7 @@ export class ActivityLog {
   readonly #indexes = new Map<number | string, number>();
   /** What was typed while a command was running, by the index of its activity. */
   readonly #keys = new Map<number, string>();
+  readonly #shortcuts: Shortcuts = new Map();
   readonly #startedBy: readonly (string | undefined)[];
   readonly #brokeAt: (Micros | undefined)[] = [];
   #mapOpenedAt: Micros | undefined;
@@ -60,10 +62,8 @@ export class ActivityLog {
     } else if (message.type === 'command') {
       const { id, at, terminal, host, container, text } = message;
       this.#now = at;
-      this.#add(
-        { kind: 'command', at, effect: effectOf(text), host, ...(container && { container }), text: text.trim() },
-        id,
-      );
+      const effect = effectOf(expandShortcuts(text, this.#shortcuts));
+      this.#add({ kind: 'command', at, effect, host, ...(container && { container }), text: text.trim() }, id);
       this.#readerOf(terminal).announce(id);
     } else if (message.type === 'command.done') this.#finish(message);
     else if (message.type === 'request.done') {
