@@ -37,6 +37,7 @@ export function ShiftBriefing({ locale, progress, setting, onNext }: Props): JSX
             {Object.values({ ...w.rules, ...(setting === 'exam' && w.examRules) }).map((rule) => (
               <li key={rule}>{fill(rule, { n: progress.shift.length })}</li>
             ))}
+            {progress.shift.version > 1 && <li>{w.noMap}</li>}
           </ul>
         )}
         <button type="button" class="btn primary" onClick={onNext}>

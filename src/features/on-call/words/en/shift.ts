@@ -20,6 +20,7 @@ export const shift = {
     giveUp: "If you're stuck, you can give up an incident and go on, but you can't return to it.",
     reload: "There's no time limit. If you close or reload the page, the shift continues where you left off.",
   },
+  noMap: 'The map counts as a hint, so it stays closed. You work from the terminals.',
   examRules: {
     noHelp:
       "There are no hints, and you can't undo, rewind or start over. The reviews open when your teacher ends the exam.",
