@@ -25,7 +25,7 @@ test('the incidents of past dates never change', () => {
 
 test('every date has a valid incident of its own, even if the clock is decades off', () => {
   const ids = Array.from({ length: 50_000 }, (_, i) => dailyIncident(i - 1_000));
-  expect(new Set(ids.map(formatIncidentId)).size).toBe(ids.length);
+  expect(new Set(ids.map(({ version, seed }) => `${version} ${seed}`)).size).toBe(ids.length);
   expect(ids.filter((id) => typeof parseIncidentId(formatIncidentId(id)) === 'string')).toEqual([]);
 });
 
