@@ -91,11 +91,13 @@ export class Traffic {
     this.#ledger.add(record, storedAt);
     const { failure, response } = yield* this.#client.get(address, patience, { target });
     if (failure) return failure;
-    const listed = new Set(typeof response?.body === 'string' ? response.body.trim().split('\n') : []);
+    const lines = typeof response?.body === 'string' ? response.body.trim().split('\n') : [];
+    const listed = new Set(lines);
+    const duplicates = lines.length - listed.size;
     const { lost, hasOriginal } = this.#ledger.audit(listed, storedAt);
-    const { lost: before, ...rest } = this.#view;
-    if (lost?.count !== before?.count || lost?.oldest !== before?.oldest)
-      this.#view = { ...rest, ...(lost && { lost }) };
+    const { lost: before, duplicates: duplicatesBefore = 0, ...rest } = this.#view;
+    if (lost?.count !== before?.count || lost?.oldest !== before?.oldest || duplicates !== duplicatesBefore)
+      this.#view = { ...rest, ...(lost && { lost }), ...(duplicates > 0 && { duplicates }) };
     return hasOriginal && listed.has(record) ? undefined : 'wrong page';
   }
 }

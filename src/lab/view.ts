@@ -258,6 +258,8 @@ export interface TrafficView {
   readonly lastFailure?: { readonly at: Micros; readonly kind: TrafficFailure; readonly url: string };
   /** The records that the site had stored but left out of its latest list, and when it stored the oldest of them. */
   readonly lost?: { readonly count: number; readonly oldest: Micros };
+  /** How many lines of that list repeated an earlier one, if any did. */
+  readonly duplicates?: number;
 }
 
 /** A container that a visitor's request reached, or was on its way to when it failed. */

@@ -65,13 +65,14 @@ test('a restart that only helps for a while is no repair', async () => {
   expect(lab.unmet).toMatch(/^Not yet.*20 quiet minutes/);
 });
 
-test('flushing the firewall earns the mark, and a remark in the review', async () => {
+test('flushing the firewall earns the mark, and remarks in the review', async () => {
   const flushed = await attempt(
     'blocked-overlay-port',
     'tickets',
     'ssh swarm-worker1 iptables -F INPUT',
     'docker node update --availability pause swarm-worker1',
     'ip link set eth0 mtu 1400',
+    `ssh swarm-worker2 'docker exec $(docker ps -qf name=tickets_postgres) sh -c "pg_dump -U tickets | psql -q -U tickets"'`,
     'echo oops >> tickets/stack.yml',
   );
   expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
@@ -81,6 +82,7 @@ test('flushing the firewall earns the mark, and a remark in the review', async (
     await findLooseEnds({ incident: flushed.incident, lab, resolved: true }, port).finally(() => port.close()),
   ).toMatchObject([
     { kind: 'undeployable' },
+    { kind: 'duplicated' },
     { kind: 'firewall', hosts: 'swarm-worker1' },
     { kind: 'volatile', hosts: 'swarm-manager' },
     { kind: 'drained', hosts: 'swarm-worker1' },

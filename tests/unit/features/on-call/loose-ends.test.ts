@@ -19,7 +19,10 @@ const relapse: LooseEnd = { kind: 'relapse', command: 'docker stack deploy -d -c
 const removed: LooseEnd = { kind: 'removed', service: 'tickets-legacy' };
 
 test.each<[string, LooseEnd[]]>([
-  ['docker service rm tickets-legacy; docker service rollback -d tickets_web', [relapse, removed]],
+  [
+    'docker service rm tickets-legacy; docker service scale -d thumbnails=0; docker service rollback -d tickets_web',
+    [relapse, removed, { kind: 'scaled', service: 'thumbnails' }],
+  ],
   // The deployment restarts the tasks, but that interruption is no relapse.
   [
     'sed -i s/localhost/postgres/ tickets/stack.yml; docker service update -d --env-add DB_HOST=tickets_postgres tickets_web',

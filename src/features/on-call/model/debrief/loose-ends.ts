@@ -22,12 +22,12 @@ type HostCheck = keyof typeof hostChecks;
 
 export type LooseEnd =
   | AddedOutage
-  /** The learner removed a service that had nothing to do with the outage. */
-  | { readonly kind: 'removed'; readonly service: string }
+  /** The learner removed or scaled down a service that had nothing to do with the outage. */
+  | { readonly kind: 'removed' | 'scaled'; readonly service: string }
   /** After this command has deployed the application again, requests keep failing; or the command itself fails. */
   | { readonly kind: 'relapse' | 'undeployable'; readonly command: string }
-  /** Records that users saved are gone. */
-  | { readonly kind: 'lost'; readonly n: number }
+  /** Records that users saved are gone, or stored more than once. */
+  | { readonly kind: 'lost' | 'duplicated'; readonly n: number }
   /** The hosts fail one of `hostChecks`; take no tasks; or are still listed as nodes that are down. */
   | { readonly kind: HostCheck | 'drained' | 'down'; readonly hosts: string }
   /** The swarm was destroyed, and another one created. */
@@ -79,8 +79,9 @@ export async function findLooseEnds(
   if (resolved && exits.get('deployment') !== 0) found.push({ kind: 'undeployable', command });
   else if (resolved && (last.traffic?.lastFailure?.at ?? 0) > until - watchedTime)
     found.push({ kind: 'relapse', command });
-  const lost = ended?.traffic?.lost;
+  const { lost, duplicates } = ended?.traffic ?? {};
   if (resolved && lost) found.push({ kind: 'lost', n: lost.count });
+  if (resolved && duplicates) found.push({ kind: 'duplicated', n: duplicates });
   for (const kind of checks) {
     const hosts = guarded.filter((name) => exits.get(`${kind} ${name}`) === 1).join(', ');
     if (hosts) found.push({ kind, hosts });
@@ -98,7 +99,12 @@ function changesToSwarm({ bystanders }: Incident, before: View['swarm'], after: 
     ({ id, availability }) => availability !== 'active' && availability !== before?.nodes[id]?.availability,
   );
   if (drained.length > 0) found.push({ kind: 'drained', hosts: drained.map(({ hostname }) => hostname).join(', ') });
-  const existing = new Set(Object.values(after.services).map(({ name }) => name));
-  for (const service of bystanders) if (!existing.has(service)) found.push({ kind: 'removed', service });
+  for (const service of bystanders) {
+    const [was, is] = [before, after].map((swarm) =>
+      Object.values(swarm?.services ?? {}).find(({ name }) => name === service),
+    );
+    if (!is) found.push({ kind: 'removed', service });
+    else if (is.mode === 'replicated' && is.desired < (was?.desired ?? 0)) found.push({ kind: 'scaled', service });
+  }
   return found;
 }

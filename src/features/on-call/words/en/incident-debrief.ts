@@ -83,6 +83,8 @@ export const incidentDebrief = {
     outage:
       'Things got worse after your changes: from {time}, {during}% of requests failed for {seconds} seconds, up from {before}%. If a repair needs downtime, announce it first.',
     lost: '{n} {n|record|records} that users saved during the outage {n|is|are} missing. Look in old volumes and backups before anyone deletes them.',
+    duplicated:
+      'The database now has {n} duplicate {n|record|records}. When you restore a backup, insert only the rows that are missing.',
     firewall:
       'The firewall no longer protects port 9100 on {hosts}. Flushing a chain removes every rule, so delete only the one that does harm.',
     volatile:
@@ -94,6 +96,7 @@ export const incidentDebrief = {
     undeployable: 'The next deployment would fail: in a copy of your lab, `{command}` ended with an error.',
     relapse:
       'The next deployment would bring the outage back: in a copy of your lab, requests kept failing after `{command}` and a restart of the tasks. Put your repair into the stack file, or the config file that it names.',
+    scaled: 'You scaled down `{service}`, which had nothing to do with the outage. Restore it, or tell its owner.',
     removed: 'You removed `{service}`, which had nothing to do with the outage. Someone may still need it.',
   },
   share: {

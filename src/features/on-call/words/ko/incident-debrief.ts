@@ -84,6 +84,7 @@ export const incidentDebrief: typeof en.incidentDebrief = {
     outage:
       '변경한 뒤에 장애가 더 커졌어요. {before}%였던 실패율이 {time}부터 {seconds}초 동안 {during}%로 올랐어요. 복구하느라 서비스를 멈춰야 한다면 먼저 공지하세요.',
     lost: '장애 중에 사용자가 저장한 데이터 {n}건이 없어졌어요. 예전 볼륨이나 백업이 지워지기 전에 찾아보세요.',
+    duplicated: '데이터베이스에 중복 데이터가 {n}건 생겼어요. 백업을 복원할 때는 없어진 행만 넣으세요.',
     firewall:
       '{hosts}의 방화벽에서 9100번 포트를 막던 규칙이 사라졌어요. 체인을 비우면 규칙이 모두 지워지니, 문제가 되는 규칙만 삭제하세요.',
     volatile:
@@ -94,6 +95,7 @@ export const incidentDebrief: typeof en.incidentDebrief = {
     undeployable: '다음 배포가 실패해요. 실습 환경의 사본에서 `{command}` 명령을 실행해 보니 오류가 났어요.',
     relapse:
       '다음 배포 때 장애가 재발해요. 실습 환경의 사본에서 `{command}` 명령을 실행하고 태스크를 재시작해 보니 요청이 계속 실패했어요. 고친 내용을 스택 파일이나 거기서 쓰는 설정 파일에도 반영하세요.',
+    scaled: '장애와 관계없는 `{service}` 서비스의 레플리카를 줄였어요. 원래대로 돌려놓거나 담당자에게 알리세요.',
     removed: '장애와 관계없는 `{service}` 서비스를 삭제했어요. 누군가에게는 아직 필요한 서비스일 수 있어요.',
   },
   share: {
