@@ -3,7 +3,7 @@ import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
 import { notEmulated } from './builtins/flags.ts';
 import { takeOptions } from './builtins/options.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
-import { oneLine, type History } from './editor/history.ts';
+import { oneLine } from './editor/history.ts';
 import { Exit, Leave, Return, ShellError } from './flow.ts';
 import { complain, readLine, write } from './io.ts';
 import { reap } from './jobs.ts';
@@ -124,9 +124,6 @@ function* readScript(sh: Shell, path: string, io: Io): Co<string> {
   }
 }
 
-/** Histories by machine or container, and by user ID. They outlive the shell. */
-const histories = new WeakMap<object, Map<number, History>>();
-
 /** A shell at its prompt. */
 class Prompt {
   readonly #sh: Shell;
@@ -141,9 +138,9 @@ class Prompt {
     this.#io = io;
     sh.interactive = true;
     sh.numbered = false;
-    const byUser = histories.get(sh.self.space) ?? new Map<number, History>();
-    sh.history = byUser.get(sh.self.user.uid) ?? sh.history;
-    histories.set(sh.self.space, byUser.set(sh.self.user.uid, sh.history));
+    const { space, user } = sh.self;
+    sh.history = space.histories.get(user.uid) ?? sh.history;
+    space.histories.set(user.uid, sh.history);
     if (sh.vars.get('PS1') === undefined) sh.vars.set('PS1', defaultPrompt(sh));
     if (sh.vars.get('PS2') === undefined) sh.vars.set('PS2', '> ');
     this.#terminal = io.get(0)?.terminal;

@@ -1,7 +1,6 @@
 import type { Assignment, CompoundCommand, CompoundList, parse, Redirected, Statement } from 'unbash';
-import { Errno, type OpenFile, type Process } from '../host/index.ts';
+import { Errno, History, type OpenFile, type Process } from '../host/index.ts';
 import type { Co, Micros } from '../sim/index.ts';
-import { History } from './editor/history.ts';
 import { Variables } from './variables.ts';
 
 /** The kind of shell, which determines error texts and options. */

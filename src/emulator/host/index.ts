@@ -2,6 +2,7 @@ export * from './types.ts';
 export * from './image.ts';
 export { cellWidth, lastCharacter } from './cells.ts';
 export { COSTS } from './costs.ts';
+export { History } from './history.ts';
 export { utf8Length } from '../sim/index.ts';
 export { createHost, Processors, type HostOptions } from './machine.ts';
 export { superviseChild } from './docker-init.ts';

@@ -28,6 +28,7 @@ export class LinuxSpace implements SpaceOfProcess {
   readonly files: Files;
   readonly sysctls: Sysctls;
   readonly processes: Map<number, LinuxProcess>;
+  readonly histories: Space['histories'] = new Map();
   capabilities: Space['capabilities'];
   resolver: Space['resolver'];
   limits: NonNullable<Space['limits']> = {};

@@ -9,6 +9,7 @@ import type {
   Netns,
 } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
+import type { History } from './history.ts';
 import type { Journal, Priority } from './journal.ts';
 
 export type Signal =
@@ -393,6 +394,8 @@ export interface Space {
   /** From /etc/passwd and /etc/group; only root without these files. */
   readonly users: readonly User[];
   readonly groups: readonly { name: string; gid: number }[];
+  /** Shell histories by user ID. They outlive the shell. */
+  readonly histories: Map<number, History>;
   /** The network interfaces that have an address, by name, without `lo`. */
   readonly interfaces: ReadonlyMap<string, Device>;
   /** A container's capabilities, without `CAP_`. On the host, root has all of them. */
