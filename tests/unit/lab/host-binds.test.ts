@@ -19,11 +19,12 @@ describe("a container with the host's own folders", () => {
   );
 
   it('leaves its limits out of them', async () => {
-    // The shell and find have new PIDs each time.
-    const list = "find /sys /proc | sed -E 's#^/proc/[0-9]+#/proc/PID#'";
-    const before = (await run(list)).stdout;
-    await run('docker run --rm -m 64m --sysctl net.core.somaxconn=9 -v /sys:/sys -v /proc:/proc alpine true');
-    expect((await run(list)).stdout).toBe(before);
+    // Unlike find, a shell function adds no process of its own to /proc.
+    const list = 'walk() { for f; do echo "$f"; [ -L "$f" -o ! -d "$f" ] || walk "$f"/*; done; }; walk /sys /proc';
+    const container = 'docker run --rm -m 64m --sysctl net.core.somaxconn=9 -v /sys:/sys -v /proc:/proc alpine true';
+    const [before, after] = (await run(`${list}; ${container} && echo; ${list}`)).stdout.split(/^\n/m);
+    expect(before).toContain('/proc/sys/net/core/somaxconn\n');
+    expect(after).toBe(before);
   });
 
   it('sees what is mounted below them', async () => {
