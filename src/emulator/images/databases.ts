@@ -22,6 +22,7 @@ export const databaseImages: readonly ImageDefinition[] = [
       '/usr/local/bin/docker-entrypoint.sh': lazy(() => import('./mysqld.ts'), 'mysqld57'),
       '/usr/bin/mysql': lazy(clients, 'mysql'),
       '/usr/bin/mysqladmin': lazy(clients, 'admin'),
+      '/usr/bin/mysqldump': lazy(() => import('./sql/dump.ts'), 'mysql'),
     },
   }),
 ];

@@ -1,4 +1,5 @@
 import type { ImageDefinition, Program } from '../host/index.ts';
+import { unemulatedIn } from '../programs/index.ts';
 import { image, type ImageOptions } from './define.ts';
 import { lazy, load } from '../sim/index.ts';
 
@@ -31,6 +32,7 @@ export const redisOptions = (
     '/usr/local/bin/redis-server': later('server', version),
     '/usr/local/bin/redis-sentinel': later('server', version),
     '/usr/local/bin/redis-cli': lazy(() => import('./redis-client.ts'), 'client'),
+    ...unemulatedIn('/usr/local/bin', 'redis-benchmark'),
   },
 });
 

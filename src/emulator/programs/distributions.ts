@@ -2,7 +2,7 @@ import type { TreeSource } from '../host/index.ts';
 import { shellOf } from '../bash/main.ts';
 import { managers } from './packages/managers.ts';
 import { sourceFiles } from './packages/sources.ts';
-import { table, type Programs } from './table.ts';
+import { table, unemulatedIn, type Programs } from './table.ts';
 
 /* The disks of new machines and of base images. */
 
@@ -116,6 +116,10 @@ function busyboxTree(folders: string, placeOf: (name: string) => string, more: P
     ...base(busyboxAccounts, folders),
     '/bin/sh': shellOf('ash'),
     '/bin/ash': { link: 'sh' },
+    ...unemulatedIn(
+      '/bin',
+      'arping bc dmesg fuser hexdump install iostat logger lsof nsenter pstree strings unzip xxd',
+    ),
   };
   const installed = { ...table.everywhere, ...table.machinesAndBusybox, ...table.busybox, ...more };
   for (const [name, program] of Object.entries(installed)) files[`${placeOf(name)}/${name}`] = program;

@@ -2,6 +2,7 @@ import { lazy } from '../sim/index.ts';
 
 export { alpine, busybox, debian, userland } from './distributions.ts';
 export { sourceFiles } from './packages/sources.ts';
+export { unemulatedIn } from './table.ts';
 
 /** Apache's program for password files, which images with its server contain. */
 export const htpasswd = lazy(() => import('./users/htpasswd.ts'), 'main');

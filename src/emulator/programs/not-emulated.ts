@@ -12,6 +12,7 @@ const instead: Readonly<Record<string, string>> = {
   man: 'PROGRAM --help lists the options that work here.',
   nft: 'Use iptables.',
   pstree: 'Use ps axf.',
+  tracepath: 'Use traceroute for the path, and ping -M do -s SIZE for its MTU.',
   htop: 'Use top.',
 };
 

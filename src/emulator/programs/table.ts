@@ -25,8 +25,14 @@ export const unemulated = {
     getconf gpasswd hexdump hwclock ionice ldconfig loginctl logrotate losetup lsattr lsipc lslocks lsmod lsns man mkfs
     mkfs.ext4 mkswap modinfo modprobe namei networkctl nft nstat pmap pstree resize2fs rmmod runc script sftp
     ssh-add ssh-agent ssh-keyscan sshd swapoff swapon systemd-analyze systemd-cgls systemd-cgtop systemd-detect-virt
-    systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless`,
+    systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless
+    dumpe2fs e2fsck fstrim ifdown ifup ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft lsmem lspci
+    resolvectl slabtop systemd-cat tracepath udevadm`,
 };
+
+/** Files for an image's programs that aren't emulated. @param names separated by white space */
+export const unemulatedIn = (folder: string, names: string): Programs =>
+  fetched({ [names.replace(/\S+/g, `${folder}/$&`)]: () => import('./not-emulated.ts') });
 
 /** The programs of fresh machines and base images, by who has them; package managers are in `packages/managers.ts`. */
 export const table = {

@@ -1,6 +1,6 @@
 import type { ImageConfig, Program } from '../../host/index.ts';
 import { programs } from '../../programs/all.ts';
-import { userland } from '../../programs/index.ts';
+import { unemulatedIn, userland } from '../../programs/index.ts';
 import { helping } from '../../programs/languages/help.ts';
 import type { ImageOptions } from '../define.ts';
 import { osRelease } from '../bases.ts';
@@ -175,7 +175,15 @@ export const bases: readonly Repository[] = [
     name: 'nicolaka/netshoot',
     make: () => ({
       ...shell('debian', 488_000_000, ['zsh']),
-      files: { ...userland(), '/usr/bin/zsh': { link: 'bash' } },
+      files: {
+        ...userland(),
+        ...unemulatedIn(
+          '/usr/bin',
+          'arping ctop fping grpcurl iftop iperf iperf3 ipset mtr ngrep nmap nping socat strace tcptraceroute tshark',
+        ),
+        ...Object.fromEntries(['ab', 'drill', 'telnet'].map((name) => [`/usr/bin/${name}`, programs[name]])),
+        '/usr/bin/zsh': { link: 'bash' },
+      },
     }),
   },
   {

@@ -1,4 +1,5 @@
 import type { Program } from '../../host/index.ts';
+import { unemulatedIn } from '../../programs/index.ts';
 import type { ImageOptions } from '../define.ts';
 import { lazy, load } from '../../sim/index.ts';
 
@@ -37,6 +38,7 @@ export function mysqlOptions(version: string, maria = false): Omit<ImageOptions,
       ...(maria && !renamed
         ? { '/usr/bin/mariadb': lazy(clients, 'mysql'), '/usr/bin/mariadb-admin': lazy(clients, 'admin') }
         : {}),
+      ...unemulatedIn('/usr/bin', maria ? 'mariadb-backup mariadb-binlog mariadb-check mariadb-upgrade' : 'mysqlsh'),
       [`/etc/${name}`]: { directory: true },
     },
   };

@@ -1,5 +1,6 @@
 import { shellOf } from '../../bash/main.ts';
 import type { Program } from '../../host/index.ts';
+import { unemulatedIn } from '../../programs/index.ts';
 import { mysqlOptions } from './mysql.ts';
 import type { Repository } from './repository.ts';
 import { lazy, load } from '../../sim/index.ts';
@@ -59,6 +60,11 @@ export const servers: readonly Repository[] = [
             ]),
           ),
           '/usr/bin/pg_basebackup': lazy(() => import('../sql/replication.ts'), 'basebackup'),
+          ...unemulatedIn(
+            bin,
+            `createdb createuser dropdb dropuser initdb pg_controldata pg_ctl pg_resetwal pg_restore pg_rewind pg_upgrade
+            pgbench reindexdb vacuumdb`,
+          ),
         },
       };
     },

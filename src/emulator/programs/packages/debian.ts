@@ -157,6 +157,8 @@ sshfs 3.7.3-1.2~deb12u1 46 122
 sshpass 1.09-1+b1 13 38
 iputils-tracepath 3:20221126-1+deb12u1 18 46
 iputils-arping 3:20221126-1+deb12u1 20 50
+atop 2.8.1-1+deb12u1 191 533; iftop 1.0~pre4-9 39 93; iotop 0.6-42-ga14256a-0.1+b2 24 106; ipset 7.17-1 46 138
+ncdu 1.18-0.2 52 113; sysstat 12.6.1-1 596 1785; tshark 4.0.17-0+deb12u3 163 396
 whois 5.5.17 71 385
 uuid-runtime 2.38.1-5+deb12u3 48 174
 gettext-base 0.21-12 160 645
