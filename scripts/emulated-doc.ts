@@ -23,7 +23,8 @@ For most programs, \`--help\` lists the options that work. An option is also acc
 These simplifications come without a message:
 
 - \`ssh\` and \`scp\` need no key or password. A user name that has no account on the other host logs in as root.
-- \`pip\`, \`npm\`, \`node\` and \`go\` are stand-ins that let a Dockerfile build. Packages have no content, and the last three skip most options.
+- \`pip\`, \`npm\`, \`node\` and \`go\` are stand-ins that let a Dockerfile build. Packages have no content, \`package.json\` and \`go.mod\` are never written, and a virtual environment shares the system's packages.
+- PostgreSQL, MySQL and Redis servers accept options and settings that aren't emulated, so that tuned stacks still start.
 - BusyBox accepts most of the GNU options that we emulate, even where the real one doesn't.
 - \`git\` has different object IDs, and doesn't track renames or file modes.
 - \`ulimit\` stores limits, but nothing enforces them.

@@ -103,14 +103,16 @@ function* pipeline(sh: Shell, node: PipelineNode, io: Io): Co<number> {
     node.commands.length > 1 ? stages(sh, node, io) : runNode(sh, node.commands[0] as CommandNode, io);
   const status = negated ? yield* tested(sh, run) : yield* run();
   if (node.commands.length === 1) sh.pipeStatus = [status];
-  if (time) yield* io.get(2)?.write(timing(sh.self.clock.now - started)) ?? noWait();
+  if (time) yield* io.get(2)?.write(timing(sh.self.clock.now - started, time.posix !== undefined)) ?? noWait();
   return negated ? Number(status === 0) : status;
 }
 
-function timing(span: number): string {
+function timing(span: number, isPosix: boolean): string {
   const line = (name: string, s: number): string =>
-    `${name}\t${Math.floor(s / 60e6)}m${((s % 60e6) / 1e6).toFixed(3)}s\n`;
-  return `\n${line('real', span)}${line('user', Math.min(span, 1_000))}${line('sys', Math.min(span, 1_000))}`;
+    isPosix
+      ? `${name} ${(s / 1e6).toFixed(2)}\n`
+      : `${name}\t${Math.floor(s / 60e6)}m${((s % 60e6) / 1e6).toFixed(3)}s\n`;
+  return `${isPosix ? '' : '\n'}${line('real', span)}${line('user', Math.min(span, 1_000))}${line('sys', Math.min(span, 1_000))}`;
 }
 
 /** Runs the stages of a pipeline at the same time and waits for all. */

@@ -1,5 +1,6 @@
 import type { Process, Program, Signal } from '../host/index.ts';
 import type { HttpHandler } from '../net/index.ts';
+import { program, readOptions } from '../programs/shared/options.ts';
 import { untilSignal } from './daemon.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { orTaken } from './port-taken.ts';
@@ -44,11 +45,13 @@ const startHttpd: Program = function* (self) {
 };
 
 /** The start script and the `httpd` command. */
-export const httpd: Program = function* (self) {
-  if (!/^(-v|--version)$/.test(self.argv[1] ?? '')) return yield* startHttpd(self);
+export const httpd = program(function* (self) {
+  // It always stays in the foreground, and reads no configuration that could test a name.
+  const { has } = yield* readOptions(self, 'v|version', { inert: 'D=' });
+  if (!has('v')) return yield* startHttpd(self);
   yield* self.print('Server version: Apache/2.4.65 (Unix)\n');
   return 0;
-};
+});
 
 export const hostname = serving(80, (self) => `<p>Hello,  my name is ${self.space.hostname}</p>`);
 

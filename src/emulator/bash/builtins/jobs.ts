@@ -89,8 +89,7 @@ function proceed(sh: Shell, job: Job): void {
 }
 
 const kill: Builtin = function* (sh, args, io) {
-  let signal: Signal | undefined = 'SIGTERM';
-  let words = args;
+  let [name, words] = ['TERM', args];
   const [option = ''] = args;
   if (option === '-l' || option === '-L') {
     const number = Number(args[1]) & 127;
@@ -101,12 +100,11 @@ const kill: Builtin = function* (sh, args, io) {
     yield* write(io, 1, `${one ?? cells.join('')}\n`);
     return 0;
   }
-  if (option === '-s' || option === '-n') [signal, words] = [signalNamed(args[1] ?? ''), args.slice(2)];
+  if (option === '-s' || option === '-n') [name, words] = [args[1] ?? '', args.slice(2)];
   else if (option === '--') words = args.slice(1);
-  else if (/^-./.test(option))
-    [signal, words] = [option === '-0' ? undefined : signalNamed(option.slice(1)), args.slice(1)];
-  if (!signal && option !== '-0')
-    throw new ShellError(`${option === '-s' ? args[1] : option.slice(1)}: invalid signal specification`);
+  else if (/^-./.test(option)) [name, words] = [option.slice(1), args.slice(1)];
+  const signal = signalNamed(name);
+  if (!signal && name !== '0') throw new ShellError(`${name}: invalid signal specification`);
   if (words.length === 0) {
     yield* write(
       io,

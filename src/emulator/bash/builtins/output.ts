@@ -12,8 +12,9 @@ export const output: Readonly<Record<string, Builtin>> = {
     return 0;
   },
   *printf(sh, args, io) {
-    const into = args[0] === '-v' ? args[1] : undefined;
-    const [format, ...values] = into === undefined ? (args[0] === '--' ? args.slice(1) : args) : args.slice(2);
+    const words = /^-v./.test(args[0] ?? '') ? ['-v', args[0]!.slice(2), ...args.slice(1)] : args;
+    const into = words[0] === '-v' ? words[1] : undefined;
+    const [format, ...values] = into === undefined ? (args[0] === '--' ? args.slice(1) : args) : words.slice(2);
     if (format === undefined) throw new ShellError('usage: printf [-v var] format [arguments]', 2);
     const { printf } = yield* load(formatting);
     const { text, errors } = printf(format, values, sh.self.clock.now);

@@ -1,5 +1,6 @@
 import type { Process, Program } from '../../host/index.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
+import { NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 import { helping } from './help.ts';
 import { standIn, textOf, type Script } from './stand-in.ts';
 
@@ -15,11 +16,17 @@ function sourceOf(self: Process, places: readonly string[]): Script | undefined 
   return texts.length > 0 ? { language: 'Go', name, text: texts.join('\n') } : undefined;
 }
 
-function* build(self: Process, args: readonly string[], install: boolean): Co<number> {
-  const out = args.indexOf('-o');
-  const places = args.filter(
-    (word, i) => !word.startsWith('-') && !/^-(?:o|ldflags|tags|a|mod|trimpath)$/.test(args[i - 1] ?? ''),
-  );
+const syntaxOf = (verb: string, args: readonly string[]) => ({
+  args,
+  command: `go ${verb}`,
+  singleDash: true,
+  status: 2,
+  // Nothing is compiled or downloaded, so there are no steps to tune or to report.
+  inert: 'a d u v x p= race trimpath buildvcs=? asmflags= gcflags= ldflags= installsuffix= mod= tags=',
+});
+
+function* build(self: Process, verb: 'build' | 'install', args: readonly string[]): Co<number> {
+  const { value, operands: places } = yield* readOptions(self, 'o=', syntaxOf(verb, args));
   const script = sourceOf(self, places);
   if (!script) {
     yield* self.printError(`no Go files in ${self.resolve('.')}\n`);
@@ -28,7 +35,7 @@ function* build(self: Process, args: readonly string[], install: boolean): Co<nu
   yield* self.sleep(900 * millisecond);
   const module = /^module\s+(\S+)/m.exec(textOf(self, 'go.mod') ?? '')?.[1];
   const name = (module ?? self.resolve('.')).split('/').at(-1) || 'main';
-  const path = self.resolve(out < 0 ? (install ? `/go/bin/${name}` : name) : (args[out + 1] ?? name));
+  const path = self.resolve(value('o') ?? (verb === 'install' ? `/go/bin/${name}` : name));
   const { files } = self.space;
   const inside = files.exists(path) && files.stat(path).kind === 'directory' ? `${path}/${name}` : path;
   files.mkdir(inside.slice(0, inside.lastIndexOf('/')) || '/', { parents: true });
@@ -37,22 +44,29 @@ function* build(self: Process, args: readonly string[], install: boolean): Co<nu
 }
 
 /** There is no Go compiler: `go build` creates a stand-in for the program. */
-export const main: Program = helping(function* (self) {
-  const [verb = '', ...args] = self.argv.slice(1);
-  if (verb === 'version') {
-    yield* self.print(`go version go${self.env.get('GOLANG_VERSION') ?? '1.25.4'} linux/amd64\n`);
+export const main: Program = helping(
+  program(function* (self) {
+    const [verb = '', ...args] = self.argv.slice(1);
+    if (verb === 'version') {
+      if (args.length > 0) throw new NotEmulated('the version of a file');
+      yield* self.print(`go version go${self.env.get('GOLANG_VERSION') ?? '1.25.4'} linux/amd64\n`);
+      return 0;
+    }
+    if (verb === 'build' || verb === 'install') return yield* build(self, verb, args);
+    if (verb === 'run') {
+      const { operands } = yield* readOptions(self, '', { ...syntaxOf(verb, args), stop: true });
+      const script = sourceOf(
+        self,
+        operands.filter((word) => !word.startsWith('-')),
+      );
+      return yield* standIn(self, script ?? { language: 'Go', name: args.join(' '), text: '' });
+    }
+    // A program that is not compiled needs no modules or settings.
+    if (verb === 'env' && args[0] === '-w') return 0;
+    oneOf(verb, ['mod', 'get', 'vet', 'fmt', 'generate'], 'the command ');
+    const [action = ''] = (yield* readOptions(self, '', syntaxOf(verb, args))).operands;
+    if (verb === 'mod') oneOf(action, ['download', 'init', 'tidy', 'vendor', 'verify'], 'the command mod ');
     return 0;
-  }
-  if (verb === 'build' || verb === 'install') return yield* build(self, args, verb === 'install');
-  if (verb === 'run') {
-    const script = sourceOf(
-      self,
-      args.filter((word) => !word.startsWith('-')),
-    );
-    return yield* standIn(self, script ?? { language: 'Go', name: args.join(' '), text: '' });
-  }
-  // A program that is not compiled needs no modules.
-  if (['mod', 'get', 'env', 'vet', 'fmt', 'generate'].includes(verb)) return 0;
-  yield* self.printError(`'go ${verb}' is not emulated by Swarmbox\n`);
-  return 2;
-}, true);
+  }),
+  true,
+);

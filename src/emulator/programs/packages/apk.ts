@@ -1,5 +1,6 @@
 import type { FileSystem, Process, Program } from '../../host/index.ts';
 import { millisecond, type Co } from '../../sim/index.ts';
+import { strftime } from '../../text/strftime.ts';
 import { NotEmulated, program, readOptions } from '../shared/options.ts';
 import { alpine } from './alpine.ts';
 import { withNeeds } from './catalogue.ts';
@@ -16,7 +17,10 @@ const FRESH = { count: 16, size: 7_800_000 };
 
 interface Entry {
   readonly name: string;
+  readonly version: string;
   readonly paths: readonly string[];
+  /** For a virtual package, the packages that are only installed for the sake of virtual ones. */
+  readonly members: readonly string[];
 }
 
 function installed(files: FileSystem): Entry[] {
@@ -25,14 +29,19 @@ function installed(files: FileSystem): Entry[] {
   return blocks.map((block) => {
     const values = (key: string): string[] =>
       block.split('\n').flatMap((line) => (line.startsWith(`${key}:`) ? [line.slice(2)] : []));
-    return { name: values('P')[0] ?? '', paths: values('F').map((path) => `/${path}`) };
+    return {
+      name: values('P')[0] ?? '',
+      version: values('V')[0] ?? '',
+      paths: values('F').map((path) => `/${path}`),
+      members: values('D'),
+    };
   });
 }
 
 function save(files: FileSystem, entries: readonly Entry[]): void {
-  const block = ({ name, paths }: Entry): string => {
-    const { version = '', installed: size = 0 } = alpine.get(name) ?? {};
-    return [`P:${name}`, `V:${version}`, `I:${size}`, ...paths.map((path) => `F:${path.slice(1)}`)].join('\n');
+  const block = ({ name, version, paths, members }: Entry): string => {
+    const lists = [...members.map((member) => `D:${member}`), ...paths.map((path) => `F:${path.slice(1)}`)];
+    return [`P:${name}`, `V:${version}`, `I:${alpine.get(name)?.installed ?? 0}`, ...lists].join('\n');
   };
   files.writeFile(DB, entries.map((entry) => `${block(entry)}\n\n`).join(''), { parents: true });
 }
@@ -50,6 +59,8 @@ interface Call {
   /** `update`: download the indexes again. `cacheless`: do not keep them. */
   readonly update: boolean;
   readonly cacheless: boolean;
+  /** The name of a virtual package, under which `add` groups the others. */
+  readonly virtual: string | undefined;
 }
 
 /**
@@ -86,7 +97,7 @@ function* reportMissing(self: Process, missing: readonly string[]): Co<number> {
 }
 
 function* add(call: Call): Co<number> {
-  const { self, quiet } = call;
+  const { self, quiet, virtual } = call;
   const { files } = self.space;
   const reached = yield* fetchIndexes(call);
   const names = call.names.map(withoutVersion);
@@ -95,12 +106,30 @@ function* add(call: Call): Co<number> {
   if (missing.length > 0) return yield* reportMissing(self, missing);
   const wanted = names.flatMap((name) => alpine.get(name) ?? []);
   const fresh = withNeeds(wanted, alpine, has);
+  const steps = virtual === undefined ? fresh : [...fresh, virtual];
   for (const [n, each] of fresh.entries()) {
     yield* self.sleep(fetchTime(each.size));
-    if (!quiet) yield* self.print(`${step(n, fresh)} Installing ${each.name} (${each.version})\n`);
-    save(files, [...installed(files), { name: each.name, paths: installPrograms(self, each.name) }]);
+    if (!quiet) yield* self.print(`${step(n, steps)} Installing ${each.name} (${each.version})\n`);
+    save(files, [
+      ...installed(files),
+      { name: each.name, version: each.version, paths: installPrograms(self, each.name), members: [] },
+    ]);
     yield* self.sleep(8 * millisecond);
   }
+  const all = installed(files);
+  const isGrouped = (name: string): boolean => all.some(({ members }) => members.includes(name));
+  if (virtual !== undefined) {
+    const version = strftime('%Y%m%d.%H%M%S', self.clock.now);
+    const members = wanted
+      .flatMap(({ name, needs }) => [name, ...needs])
+      .filter((name) => !has.has(name) || isGrouped(name));
+    if (!quiet) yield* self.print(`${step(fresh.length, steps)} Installing ${virtual} (${version})\n`);
+    save(files, [...all.filter(({ name }) => name !== virtual), { name: virtual, version, paths: [], members }]);
+  } else if (names.some(isGrouped))
+    save(
+      files,
+      all.map((entry) => ({ ...entry, members: entry.members.filter((name) => !names.includes(name)) })),
+    );
   yield* finish(call, fresh.length > 0);
   return 0;
 }
@@ -119,15 +148,17 @@ function* remove(call: Call): Co<number> {
   const { files } = self.space;
   const all = installed(files);
   const named = call.names.map(withoutVersion);
-  const rest = all.filter(({ name }) => !named.includes(name));
-  // Packages that only the removed ones needed are removed too.
-  const needed = new Set(rest.flatMap(({ name }) => alpine.get(name)?.needs ?? []));
-  const orphans = new Set(
-    named.flatMap((name) => (all.some((each) => each.name === name) ? (alpine.get(name)?.needs ?? []) : [])),
+  const removed = all.filter(({ name }) => named.includes(name));
+  const rest = all.filter(
+    ({ name }) => !named.includes(name) && !removed.some(({ members }) => members.includes(name)),
   );
+  // Packages that only the removed ones needed are removed too.
+  const needsOf = ({ name, members }: Entry): readonly string[] => alpine.get(name)?.needs ?? members;
+  const needed = new Set(rest.flatMap(needsOf));
+  const orphans = new Set(removed.flatMap(needsOf));
   const gone = all.filter(({ name }) => named.includes(name) || (orphans.has(name) && !needed.has(name))).reverse();
-  for (const [n, { name, paths }] of gone.entries()) {
-    if (!quiet) yield* self.print(`${step(n, gone)} Purging ${name} (${alpine.get(name)?.version ?? ''})\n`);
+  for (const [n, { name, version, paths }] of gone.entries()) {
+    if (!quiet) yield* self.print(`${step(n, gone)} Purging ${name} (${version})\n`);
     for (const path of paths) if (files.exists(path)) files.remove(path);
     yield* self.sleep(4 * millisecond);
   }
@@ -172,9 +203,9 @@ const verbs: Readonly<Record<string, (call: Call) => Co<number>>> = {
 
 /** Alpine's package manager. `DB` lists the installed packages, with the paths that they installed. */
 export const main: Program = program(function* (self) {
-  const { has, operands } = yield* readOptions(self, 'q|quiet U|update|update-cache no-cache', {
-    // There is no progress bar, and each package has one version and no configuration. A virtual one only groups others.
-    inert: 'no-progress u|upgrade a|available purge t|virtual=',
+  const { has, value, operands } = yield* readOptions(self, 'q|quiet U|update|update-cache no-cache t|virtual=', {
+    // There is no progress bar, and each package has one version and no configuration.
+    inert: 'no-progress u|upgrade a|available purge',
   });
   const [verb = '', ...names] = operands;
   if (verb === 'info' && names.length > 0) throw new NotEmulated('info about a package');
@@ -199,5 +230,6 @@ export const main: Program = program(function* (self) {
     quiet: has('q'),
     update: has('U'),
     cacheless: has('no-cache'),
+    virtual: value('t'),
   });
 });

@@ -1,12 +1,16 @@
 import type { Process, Program } from '../../host/index.ts';
 import { civil, load, type Co } from '../../sim/index.ts';
+import { shellQuote } from '../../text/quote.ts';
 import { helping } from '../languages/help.ts';
+import { main as pip } from '../languages/pip.ts';
 import { serve, standIn, textOf } from '../languages/stand-in.ts';
-import { program } from '../shared/options.ts';
+import { Failure, oneOf, program, readOptions } from '../shared/options.ts';
 import { interpreter, pipInstall, pythonVersion, serverProgram } from './packages.ts';
 
 export const main: Program = helping(function* (self) {
-  const args = self.argv.slice(1).filter((word) => !/^-[uBEsSO]+$/.test(word));
+  const args = self.argv.slice(1);
+  // There are no output buffers, bytecode files, PYTHON* settings or per-user packages.
+  while (/^-[uBEs]+$/.test(args[0] ?? '')) args.shift();
   const [first, ...rest] = args;
   if (first === '--version' || first === '-V') {
     yield* self.print(`Python ${pythonVersion(self)}\n`);
@@ -16,7 +20,7 @@ export const main: Program = helping(function* (self) {
     yield* self.printError(`python: option ${first} is not emulated by Swarmbox.\n`);
     return 2;
   }
-  if (first === '-m') return yield* runModule(self, rest);
+  if (first === '-m') return yield* program(() => runModule(self, rest))(self);
   self.argv = [self.argv[0] ?? 'python', ...args];
   if (first === '-c') {
     const { runPython } = yield* load(interpreter);
@@ -46,15 +50,33 @@ export const main: Program = helping(function* (self) {
 });
 
 function* runModule(self: Process, [name = '', ...args]: readonly string[]): Co<number> {
-  if (name === 'pip') return yield* program(() => pipInstall(self, args))(self);
+  if (name === 'pip') return yield* pipInstall(self, args);
   if (name === 'http.server' || name === 'SimpleHTTPServer') return yield* fileServer(self, args);
-  if (name === 'venv') return 0;
+  if (name === 'venv') return yield* createEnvironments(self, args);
   if (name === 'json.tool') {
     const { pretty } = yield* load(interpreter);
-    return yield* pretty(self, args);
+    return yield* pretty(self, (yield* readOptions(self, '', { args, command: name, status: 2 })).operands);
   }
   self.argv = [name, ...args];
   return yield* serverProgram(name)(self);
+}
+
+/** `python -m venv`. All environments share the system's interpreter and packages. */
+function* createEnvironments(self: Process, args: readonly string[]): Co<number> {
+  const inert = 'system-site-packages copies symlinks upgrade-deps';
+  const { operands } = yield* readOptions(self, '', { args, command: 'venv', status: 2, inert });
+  if (operands.length === 0) throw new Failure('the following arguments are required: ENV_DIR', 2);
+  for (const folder of operands.map((path) => self.resolve(path))) {
+    const activate = `_OLD_VIRTUAL_PATH=$PATH
+deactivate() { PATH=$_OLD_VIRTUAL_PATH; unset VIRTUAL_ENV; }
+export VIRTUAL_ENV=${shellQuote(folder)}
+PATH=$VIRTUAL_ENV/bin:$PATH
+`;
+    self.disk.writeFile(`${folder}/bin/activate`, activate, { parents: true });
+    for (const [name, code] of Object.entries({ python: main, python3: main, pip, pip3: pip }))
+      self.disk.writeProgram(`${folder}/bin/${name}`, code);
+  }
+  return 0;
 }
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -63,9 +85,14 @@ const two = (n: number): string => String(n).padStart(2, '0');
 
 /** `python -m http.server`: serves the files of a directory. */
 function* fileServer(self: Process, args: readonly string[]): Co<number> {
-  const port = Number(args.find((word) => /^\d+$/.test(word)) ?? 8000);
-  const at = args.findIndex((word) => word === '-d' || word === '--directory');
-  const root = self.resolve(at < 0 ? '.' : (args[at + 1] ?? '.'));
+  const { value, operands } = yield* readOptions(self, 'b|bind= d|directory=', {
+    args,
+    command: 'http.server',
+    status: 2,
+  });
+  oneOf(value('b') ?? '0.0.0.0', ['0.0.0.0', '::'], '--bind ');
+  const port = Number(operands.find((word) => /^\d+$/.test(word)) ?? 8000);
+  const root = self.resolve(value('d') ?? '.');
   yield* self.print(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
   const { files } = self.space;
   return yield* serve(self, port, function* ({ method, target }, from) {

@@ -128,9 +128,8 @@ function* outcome(py: Interpreter, run: () => Co<void>): Co<number | undefined> 
 }
 
 /** `python -m json.tool`: formats a file or its input over several lines. */
-export function* pretty(self: Process, args: readonly string[]): Co<number> {
-  const [path] = args.filter((word) => !word.startsWith('-'));
-  const text = path === undefined ? yield* self.readAll(self.stdin) : self.space.files.readFile(self.resolve(path));
+export function* pretty(self: Process, [path = '-']: readonly string[]): Co<number> {
+  const text = path === '-' ? yield* self.readAll(self.stdin) : self.space.files.readFile(self.resolve(path));
   try {
     yield* self.print(`${dumps(loads(text), 4)}\n`);
     return 0;

@@ -49,6 +49,10 @@ export const serverProgram = (name: string, usual?: number): Program =>
       const { runApplication } = yield* load(interpreter);
       const [, host = self.env.get('FLASK_RUN_HOST') ?? '127.0.0.1'] = /(?:--host|-h)[= ](\S+)/.exec(words) ?? [];
       const debug = /--debug\b/.test(words) || /^(1|true)$/i.test(self.env.get('FLASK_DEBUG') ?? '');
+      // Like other servers, it starts anyway, because most of these only tune it.
+      for (const option of words.match(/(?<!\S)-[\w-]+/g) ?? [])
+        if (!/^(-[pbAh]|--(port|bind|app|host|debug))$/.test(option))
+          yield* self.printError(`${name}: ${option} is not emulated by Swarmbox and has no effect\n`);
       const serving = { name: application, host, port, debug };
       const status = yield* runApplication(self, self.resolve(`${module}.py`), text, serving);
       if (status !== undefined) return status;

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { synopses } from '../../../../src/emulator/bash/builtins/synopses.ts';
 import { programs } from '../../../../src/emulator/programs/all.ts';
-import { machine, run, type Result } from '../bash/machine.ts';
+import { bash, machine, run, type Result } from '../bash/machine.ts';
 
 /** Runs a program of any package on a host, and kills it if it keeps running. */
 function attempt(argv: readonly string[], on = machine()): Promise<Result> {
@@ -37,6 +38,14 @@ describe("the real programs' options", () => {
     }
     expect(wrong.join(' ')).toBe('');
   });
+
+  it.each([...synopses].filter(([name]) => /^[a-z]+$/.test(name)))(
+    'are never called invalid by the builtin %s',
+    async (name, synopsis) => {
+      for (const letter of synopsis.match(/(?<=[ [|]-)[a-zA-Z]+/g)?.join('') ?? '')
+        expect((await bash(`${name} -${letter}`)).err).not.toContain(`-${letter}: invalid option`);
+    },
+  );
 
   it.each(Object.keys(programs).filter((name) => !WITHOUT_OPTIONS.includes(name)))(
     'are all that %s accepts',
