@@ -1,6 +1,7 @@
 import { lazy, type Chance, type Co } from '../sim/index.ts';
 import { Handle, type Owner, type Stream } from './open-file.ts';
-import { Errno, type OpenFile } from './types.ts';
+import { Errno } from './errno.ts';
+import type { OpenFile } from './file-types.ts';
 
 interface Behaviour {
   /** Returns at most `max` characters. */

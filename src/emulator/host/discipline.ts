@@ -1,5 +1,5 @@
 import { cellWidth, lastCharacter } from './cells.ts';
-import type { Signal } from './types.ts';
+import type { Signal } from './signals.ts';
 
 /** Effects of keys on a cooked terminal. */
 export interface Effects {

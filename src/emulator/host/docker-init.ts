@@ -1,5 +1,6 @@
 import type { Co } from '../sim/index.ts';
-import type { Process, Program, Signal } from './types.ts';
+import type { Signal } from './signals.ts';
+import type { Process, Program } from './types.ts';
 
 const FORWARDED: readonly Signal[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGTERM', 'SIGWINCH'];
 

@@ -1,5 +1,6 @@
 import type { Files } from './files.ts';
-import { Errno, type Program, type User } from './types.ts';
+import { Errno } from './errno.ts';
+import type { Program, User } from './types.ts';
 
 /** The process that looks for a program: its files, user and PATH. */
 export interface Caller {

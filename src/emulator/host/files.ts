@@ -12,16 +12,9 @@ import {
   type DiskTree,
   type Inode,
 } from './inode.ts';
-import {
-  Errno,
-  type FileSystem,
-  type Generated,
-  type Host,
-  type MountEntry,
-  type Program,
-  type Stat,
-  type Tree,
-} from './types.ts';
+import { Errno } from './errno.ts';
+import type { Generated, MountEntry, Stat, Tree } from './file-types.ts';
+import type { FileSystem, Host, Program } from './types.ts';
 import { roomFor } from './tmpfs.ts';
 import { walk, type ResolvedPath } from './walk.ts';
 

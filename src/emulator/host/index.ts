@@ -1,4 +1,6 @@
-export * from './types.ts';
+export type * from './types.ts';
+export * from './errno.ts';
+export type * from './file-types.ts';
 export * from './image.ts';
 export { cellWidth, lastCharacter } from './cells.ts';
 export { COSTS } from './costs.ts';
@@ -8,7 +10,7 @@ export { createHost, Processors, type HostOptions } from './machine.ts';
 export { superviseChild } from './docker-init.ts';
 export { frameBytes } from './network-files.ts';
 export { createPipe } from './pipe.ts';
-export { signalNamed, signalNumber, signals } from './signals.ts';
+export { Interrupted, signalNamed, signalNumber, signals, type Signal } from './signals.ts';
 export { sysctlFiles, sysctlSettings } from './sysctls.ts';
 export { PAGE, tmpfsSize } from './tmpfs.ts';
 export { installService } from './unit.ts';

@@ -1,6 +1,7 @@
 import type { HttpHandler } from '../net/index.ts';
 import { Budget, utf8Length, type Clock, type Micros } from '../sim/index.ts';
-import type { FileKind, Generated, LockKind, OpenFile, Program, Stat, Tree } from './types.ts';
+import type { FileKind, Generated, LockKind, OpenFile, Stat, Tree } from './file-types.ts';
+import type { Program } from './types.ts';
 
 /** The attributes of every file. */
 export interface Attributes {

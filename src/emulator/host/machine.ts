@@ -20,7 +20,8 @@ import { Sockets } from './sockets.ts';
 import { sshServer } from './ssh-server.ts';
 import { mountKernel, mountRun, standardTree } from './standard.ts';
 import { PseudoTerminal } from './terminal.ts';
-import type { Host, Space, TerminalMaster, Tree, Unit } from './types.ts';
+import type { TerminalMaster, Tree } from './file-types.ts';
+import type { Host, Space, Unit } from './types.ts';
 import { installService } from './unit.ts';
 
 export interface HostOptions {
@@ -155,7 +156,7 @@ export class Machine implements Host {
     const terminal = new PseudoTerminal(this.clock, cols, rows, (from, signal, to) => {
       for (const process of [...this.root.processes.values()])
         if (process.terminal === from && (to === 'session' || process.pgid === from.foreground))
-          process.deliver(signal, false);
+          process.signals.deliver(signal, false);
       if (to === 'session') this.#terminals.delete(terminal);
     });
     this.#terminals.add(terminal);

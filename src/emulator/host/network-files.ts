@@ -1,6 +1,6 @@
 import type { Counter, Netns } from '../net/index.ts';
 import type { Directory, Disk, Inode } from './inode.ts';
-import { Errno } from './types.ts';
+import { Errno } from './errno.ts';
 
 /* The files in which the kernel shows its network namespaces. */
 

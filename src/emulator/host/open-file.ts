@@ -1,7 +1,8 @@
 import type { Co, Micros } from '../sim/index.ts';
 import { COSTS } from './costs.ts';
 import type { Inode } from './inode.ts';
-import { Errno, type LockKind, type OpenFile, type Terminal } from './types.ts';
+import { Errno } from './errno.ts';
+import type { LockKind, OpenFile, Terminal } from './file-types.ts';
 
 /** An open file description, which handles share. Closing the last handle calls `release`. */
 export interface Stream {

@@ -5,7 +5,9 @@ import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
 import { adopt, Handle, type Owner, type Stream } from './open-file.ts';
 import { roomFor } from './tmpfs.ts';
-import { Errno, type LockKind, type MountEntry, type OpenFile, type Process } from './types.ts';
+import { Errno } from './errno.ts';
+import type { LockKind, MountEntry, OpenFile } from './file-types.ts';
+import type { Process } from './types.ts';
 
 const READ = 4;
 const WRITE = 2;

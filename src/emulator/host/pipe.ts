@@ -1,7 +1,8 @@
 import { WaitQueue, type Co } from '../sim/index.ts';
 import { PIPE_CAPACITY } from './costs.ts';
 import { Handle, type Owner, type Stream } from './open-file.ts';
-import { Errno, type OpenFile } from './types.ts';
+import { Errno } from './errno.ts';
+import type { OpenFile } from './file-types.ts';
 
 /** A pipe: writers wait while it is full, readers while it is empty; it ends with its last writer. */
 export function createPipe(owner?: Owner): { reader: OpenFile; writer: OpenFile } {

@@ -3,7 +3,8 @@ import type { Directory, Disk, Inode } from './inode.ts';
 import { limitOf, limitText, resources } from './limits.ts';
 import { live, procNet } from './network-files.ts';
 import { Handle } from './open-file.ts';
-import type { OpenFile, Process, Space } from './types.ts';
+import type { OpenFile } from './file-types.ts';
+import type { Process, Space } from './types.ts';
 import { commandName, memoryOf } from './usage.ts';
 
 /* /proc/PID, as proc(5) describes it and recordings 156 and 159 show it. */

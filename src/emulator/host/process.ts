@@ -1,17 +1,6 @@
+import type { Certified, Connection, Echo, HttpHandler, HttpRequest, HttpResponse } from '../net/index.ts';
 import {
-  PortTaken,
-  type Certified,
-  type Connection,
-  type Echo,
-  type HttpHandler,
-  type HttpRequest,
-  type HttpResponse,
-} from '../net/index.ts';
-import {
-  ChannelBroken,
-  Endless,
   LongText,
-  NotLoaded,
   run,
   sleep,
   wait,
@@ -19,39 +8,25 @@ import {
   type Clock,
   type Co,
   type Micros,
-  type Resume,
   type Routine,
 } from '../sim/index.ts';
 import { COSTS } from './costs.ts';
+import { crashReport, isOutOfMemory, isSignal } from './crash.ts';
 import { findProgram, which, type Caller } from './execute.ts';
 import { adopt, type Owner } from './open-file.ts';
 import { NetworkOfProcess, type SpaceOfNetwork } from './process-network.ts';
 import { createPipe } from './pipe.ts';
 import { closedFile, openPath } from './open.ts';
-import { defaultAction, signalNumber } from './signals.ts';
+import { SignalsOfProcess, statusAfter, type Disposition } from './process-signals.ts';
 import { filesFor, USUAL_UMASK, withUmask } from './user-files.ts';
-import {
-  Errno,
-  Interrupted,
-  type ExitStatus,
-  type FileSystem,
-  type Host,
-  type OpenFile,
-  type Process,
-  type Program,
-  type Signal,
-  type SpawnOptions,
-  type Terminal,
-  type User,
-} from './types.ts';
+import { Errno } from './errno.ts';
+import { Interrupted, type Signal } from './signals.ts';
+import type { OpenFile, Terminal } from './file-types.ts';
+import type { ExitStatus, FileSystem, Host, Process, Program, SpawnOptions, User } from './types.ts';
 import { logOutOfMemory } from './kernel-log.ts';
-
-type Disposition = Parameters<Process['trap']>[1];
 
 /** The most characters that a process may hold, whatever the memory of its host: four times the largest file. */
 const MOST_TEXT = 2 ** 26;
-/** JavaScript's errors for a text or list that is too long. */
-const TOO_LONG = /^Invalid (string|array|typed array|count)|^Array buffer allocation|maximum size exceeded/;
 
 /** The initial state of a process. */
 export interface NewProcess {
@@ -104,10 +79,9 @@ export class LinuxProcess implements Process, Owner {
   readonly opened = new Set<OpenFile>();
   parent: LinuxProcess | undefined;
   readonly #network: NetworkOfProcess;
+  readonly signals: SignalsOfProcess;
   #files = new Map<number, OpenFile>();
   #exit: ExitStatus | undefined;
-  #dispositions = new Map<Signal, Disposition>();
-  #watchers = new Set<{ untraced: boolean; resume: Resume<ExitStatus> }>();
   #threads = new Set<Routine>();
   held = 0;
   computed = 0;
@@ -134,11 +108,10 @@ export class LinuxProcess implements Process, Owner {
     this.#onExit = start.onExit;
     for (const [fd, file] of start.files) this.#files.set(fd, adopt(file, this));
     this.terminal = parent?.terminal ?? [...this.#files.values()].find((file) => file.terminal)?.terminal;
-    if (parent)
-      for (const [signal, how] of parent.#dispositions) if (how === 'ignore') this.#dispositions.set(signal, how);
+    this.signals = new SignalsOfProcess(this, parent?.signals);
     this.#routine = run(this.clock, this.#body(start.program, start.cost), (outcome) => {
       if (outcome.ok) this.finish({ code: outcome.value & 255, signal: undefined });
-      else this.#killed(outcome.error instanceof Interrupted ? outcome.error.signal : 'SIGPIPE');
+      else this.finish(statusAfter(outcome.error instanceof Interrupted ? outcome.error.signal : 'SIGPIPE'));
     });
   }
 
@@ -170,6 +143,10 @@ export class LinuxProcess implements Process, Owner {
     if (this.#exit) return 'Z';
     if (this.#routine.stopped) return 'T';
     return this.#routine.waiting && !this.#computing ? 'S' : 'R';
+  }
+
+  get routines(): [Routine, ...Routine[]] {
+    return [this.#routine, ...this.#threads];
   }
 
   get files(): ReadonlyMap<number, OpenFile> {
@@ -263,12 +240,7 @@ export class LinuxProcess implements Process, Owner {
   *wait(child: Process, options: { untraced?: boolean } = {}): Co<ExitStatus> {
     if (child.exit) return child.exit;
     if (!(child instanceof LinuxProcess)) throw new Errno('ECHILD');
-    const watchers = child.#watchers;
-    return yield* wait<ExitStatus>((resume) => {
-      const entry = { untraced: options.untraced ?? false, resume };
-      watchers.add(entry);
-      return () => watchers.delete(entry);
-    });
+    return yield* child.signals.watch(options.untraced ?? false);
   }
 
   kill(pid: number, signal: Signal): void {
@@ -277,19 +249,19 @@ export class LinuxProcess implements Process, Owner {
       pid > 0 ? [this.space.processes.get(pid)] : all.filter((p) => p.pgid === (pid === 0 ? this.pgid : -pid));
     const found = targets.filter((target) => target !== undefined);
     if (found.length === 0) throw new Errno('ESRCH');
-    for (const target of found) target.deliver(signal, target.space.processes !== this.space.processes);
+    for (const target of found) target.signals.deliver(signal, target.space.processes !== this.space.processes);
   }
 
   signal(signal: Signal): void {
-    this.deliver(signal, true);
+    this.signals.deliver(signal, true);
   }
 
   trap(signal: Signal, disposition: Disposition): void {
-    this.#dispositions.set(signal, disposition);
+    this.signals.dispositions.set(signal, disposition);
   }
 
   handles(signal: Signal): boolean {
-    return (this.#dispositions.get(signal) ?? 'default') !== 'default';
+    return (this.signals.dispositions.get(signal) ?? 'default') !== 'default';
   }
 
   *sleep(span: Micros): Co<void> {
@@ -349,23 +321,6 @@ export class LinuxProcess implements Process, Owner {
     this.#network.configure = configure;
   }
 
-  /** Delivers a signal. `outside`: from the host or the engine; only those can kill or stop a pid 1. */
-  deliver(signal: Signal, outside: boolean): void {
-    if (this.#exit) return;
-    const init = this.pid === 1;
-    if (signal === 'SIGKILL' || signal === 'SIGSTOP') {
-      if (init && !outside) return;
-      if (signal === 'SIGKILL') this.#killed(signal);
-      else this.#stop(signal);
-      return;
-    }
-    if (signal === 'SIGCONT') for (const routine of [this.#routine, ...this.#threads]) routine.continue();
-    const how = this.#dispositions.get(signal) ?? 'default';
-    if (typeof how === 'function') how();
-    else if (how === 'throw') this.#routine.interrupt(new Interrupted(signal));
-    else if (how === 'default' && !init) this.#act(signal);
-  }
-
   /** Ends the process: stops its coroutines, closes its files and resumes processes that wait for it. */
   finish(status: ExitStatus): void {
     if (this.#exit) return;
@@ -374,8 +329,8 @@ export class LinuxProcess implements Process, Owner {
     this.#network.close();
     for (const file of [...this.opened]) file.close();
     this.space.reap(this);
-    for (const watcher of this.#watchers) watcher.resume.value(status);
-    this.parent?.deliver('SIGCHLD', false);
+    this.signals.reportExit(status);
+    this.parent?.signals.deliver('SIGCHLD', false);
     this.#onExit?.(status);
   }
 
@@ -396,20 +351,9 @@ export class LinuxProcess implements Process, Owner {
     try {
       return yield* program(this);
     } catch (error) {
-      const broken = error instanceof ChannelBroken || (error instanceof Errno && error.code === 'EPIPE');
-      if (broken || error instanceof Interrupted) throw error;
-      if (error instanceof RangeError && TOO_LONG.test(error.message)) yield* this.#starve();
-      const [what, status] =
-        error instanceof Errno && error.code === 'ENOSPC'
-          ? [`write error: ${error.message}`, 1]
-          : error instanceof PortTaken
-            ? [`listen tcp :${error.port}: bind: ${error.message}`, 1]
-            : [
-                error instanceof Endless || error instanceof NotLoaded
-                  ? error.message
-                  : `internal error: ${String(error)}`,
-                70,
-              ];
+      if (isSignal(error)) throw error;
+      if (isOutOfMemory(error)) yield* this.#starve();
+      const [what, status] = crashReport(error);
       yield* this.printError(`${this.argv[0] ?? ''}: ${what}\n`);
       return status;
     }
@@ -419,29 +363,8 @@ export class LinuxProcess implements Process, Owner {
   *#starve(): Co<never> {
     logOutOfMemory(this);
     this.space.onOutOfMemory?.();
-    this.#killed('SIGKILL');
+    this.finish(statusAfter('SIGKILL'));
     return yield* wait<never>(() => undefined);
-  }
-
-  #act(signal: Signal): void {
-    const action = defaultAction(signal);
-    if (action === 'end') this.#routine.interrupt(new Interrupted(signal));
-    // Stop the process only if its parent waits for that: otherwise nothing would continue it (Linux does not stop an
-    // orphaned process group).
-    else if (action === 'stop' && [...this.#watchers].some((watcher) => watcher.untraced)) this.#stop(signal);
-  }
-
-  #stop(signal: Signal): void {
-    for (const routine of [this.#routine, ...this.#threads]) routine.stop();
-    for (const watcher of [...this.#watchers])
-      if (watcher.untraced) {
-        this.#watchers.delete(watcher);
-        watcher.resume.value({ code: 128 + signalNumber(signal), signal, stopped: true });
-      }
-  }
-
-  #killed(signal: Signal): void {
-    this.finish({ code: 128 + signalNumber(signal), signal });
   }
 
   #file(fd: number): OpenFile {

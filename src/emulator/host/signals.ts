@@ -1,4 +1,17 @@
-import type { Signal } from './types.ts';
+export type Signal =
+  | `SIG${'HUP' | 'INT' | 'QUIT' | 'ILL' | 'TRAP' | 'ABRT' | 'BUS' | 'FPE' | 'KILL' | 'USR1' | 'SEGV' | 'USR2' | 'PIPE'}`
+  | `SIG${'ALRM' | 'TERM' | 'STKFLT' | 'CHLD' | 'CONT' | 'STOP' | 'TSTP' | 'TTIN' | 'TTOU' | 'URG' | 'XCPU' | 'XFSZ'}`
+  | `SIG${'VTALRM' | 'PROF' | 'WINCH' | 'IO' | 'PWR' | 'SYS' | `RTM${string}`}`;
+
+/** Thrown into a program by a signal whose disposition is `throw` (the default of SIGINT, SIGTERM, SIGHUP …). */
+export class Interrupted extends Error {
+  readonly signal: Signal;
+
+  constructor(signal: Signal) {
+    super(signal);
+    this.signal = signal;
+  }
+}
 
 type Action = 'end' | 'ignore' | 'stop' | 'continue';
 

@@ -2,7 +2,8 @@ import { serveHttp, type Connection } from '../net/index.ts';
 import { run, sleep, type Co } from '../sim/index.ts';
 import { createPipe } from './pipe.ts';
 import { SSHD, type FromShell, type ShellRequest, type ToCaller, type ToShell } from './ssh-protocol.ts';
-import type { Host, OpenFile, Process, SpawnOptions } from './types.ts';
+import type { OpenFile } from './file-types.ts';
+import type { Host, Process, SpawnOptions } from './types.ts';
 
 /* A remote shell over typed messages, without keys or passwords: all hosts of a lab trust each other. */
 

@@ -1,7 +1,7 @@
 import { exchange, type Connection, type HttpRequest, type HttpResponse } from '../net/index.ts';
 import { millisecond, sleep, wait, type Clock, type Co } from '../sim/index.ts';
 import type { ToCaller, ToShell } from './ssh-protocol.ts';
-import { Errno } from './types.ts';
+import { Errno } from './errno.ts';
 
 /** Keys are exchanged, and the other host starts a Docker client that passes everything on: a third of a second on a LAN. */
 const handshake = 300 * millisecond;

@@ -1,7 +1,9 @@
 import type { Netns } from '../net/index.ts';
 import { lazyDirectory, treeOf, type Directory, type Disk, type Inode } from './inode.ts';
 import { hostNetworkOnly, perContainer, perMachine, perNetwork, type SysctlTable } from './sysctl-defaults.ts';
-import { Errno, type FileSystem, type KernelParameters, type Tree } from './types.ts';
+import { Errno } from './errno.ts';
+import type { Tree } from './file-types.ts';
+import type { FileSystem, KernelParameters } from './types.ts';
 
 /** The values that were changed in one namespace, by name. */
 type Changes = Map<string, string>;

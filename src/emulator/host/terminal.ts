@@ -2,7 +2,8 @@ import { sleep, WaitQueue, type Clock, type Co, type Micros } from '../sim/index
 import { TERMINAL } from './costs.ts';
 import { Discipline } from './discipline.ts';
 import { Handle, type Stream } from './open-file.ts';
-import type { OpenFile, Signal, Terminal, TerminalMaster } from './types.ts';
+import type { OpenFile, Terminal, TerminalMaster } from './file-types.ts';
+import type { Signal } from './signals.ts';
 
 /** Delivers a terminal's signal to its foreground group, or (a hang-up) to its whole session. */
 export type Deliver = (terminal: Terminal, signal: Signal, to: 'foreground' | 'session') => void;

@@ -1,5 +1,5 @@
 import { rootOf, type Inode } from './inode.ts';
-import type { MountEntry } from './types.ts';
+import type { MountEntry } from './file-types.ts';
 
 /** Bytes of a page of memory: the files of a tmpfs take whole pages. */
 export const PAGE = 4096;

@@ -9,190 +9,24 @@ import type {
   Netns,
 } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
+import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './file-types.ts';
 import type { History } from './history.ts';
 import type { Journal, Priority } from './journal.ts';
+import type { Signal } from './signals.ts';
 
-export type Signal =
-  | `SIG${'HUP' | 'INT' | 'QUIT' | 'ILL' | 'TRAP' | 'ABRT' | 'BUS' | 'FPE' | 'KILL' | 'USR1' | 'SEGV' | 'USR2' | 'PIPE'}`
-  | `SIG${'ALRM' | 'TERM' | 'STKFLT' | 'CHLD' | 'CONT' | 'STOP' | 'TSTP' | 'TTIN' | 'TTOU' | 'URG' | 'XCPU' | 'XFSZ'}`
-  | `SIG${'VTALRM' | 'PROF' | 'WINCH' | 'IO' | 'PWR' | 'SYS' | `RTM${string}`}`;
+/* The interfaces through which a program sees its machine. They share a file because they refer to each other. */
 
 /** A program: a coroutine that takes its process and returns its exit status (0–255). */
 export type Program = (self: Process) => Co<number>;
 
-/** Thrown into a program by a signal whose disposition is `throw` (the default of SIGINT, SIGTERM, SIGHUP …). */
-export class Interrupted extends Error {
-  readonly signal: Signal;
-
-  constructor(signal: Signal) {
-    super(signal);
-    this.signal = signal;
-  }
-}
-
-export type ErrnoCode =
-  | 'ENOENT'
-  | 'EACCES'
-  | 'EEXIST'
-  | 'ENOTDIR'
-  | 'EISDIR'
-  | 'ENOTEMPTY'
-  | 'ENAMETOOLONG'
-  | 'EBADF'
-  | 'EPIPE'
-  | 'EINVAL'
-  | 'EROFS'
-  | 'EPERM'
-  | 'ESRCH'
-  | 'ECHILD'
-  | 'ENOSPC'
-  | 'ELOOP'
-  | 'ENOEXEC'
-  | 'EBUSY'
-  | 'EXDEV'
-  | 'ECONNREFUSED'
-  | 'ENXIO';
-
-/** A failed kernel call. `message` is the text of strerror: `No such file or directory`. */
-export class Errno extends Error {
-  readonly code: ErrnoCode;
-
-  constructor(code: ErrnoCode) {
-    super(errnoText[code]);
-    this.code = code;
-  }
-}
-
-const errnoText: Record<ErrnoCode, string> = {
-  ENOENT: 'No such file or directory',
-  EACCES: 'Permission denied',
-  EEXIST: 'File exists',
-  ENOTDIR: 'Not a directory',
-  EISDIR: 'Is a directory',
-  ENOTEMPTY: 'Directory not empty',
-  ENAMETOOLONG: 'File name too long',
-  EBADF: 'Bad file descriptor',
-  EPIPE: 'Broken pipe',
-  EINVAL: 'Invalid argument',
-  EROFS: 'Read-only file system',
-  EPERM: 'Operation not permitted',
-  ESRCH: 'No such process',
-  ECHILD: 'No child processes',
-  ENOSPC: 'No space left on device',
-  ELOOP: 'Too many levels of symbolic links',
-  ENOEXEC: 'Exec format error',
-  EBUSY: 'Device or resource busy',
-  EXDEV: 'Invalid cross-device link',
-  ECONNREFUSED: 'Connection refused',
-  ENXIO: 'No such device or address',
-};
-
-/**
- * An open file description. Streams carry text (JavaScript strings), not bytes; sizes that a learner sees are counted
- * in UTF-8. Reference-counted: `dup` it for another holder, `close` it when done; the last close ends a pipe.
- */
-export interface OpenFile {
-  readonly kind: 'file' | 'pipe' | 'tty' | 'device' | 'socket';
-  /** Set if this is a terminal. */
-  readonly terminal: Terminal | undefined;
-  /** Waits for up to `max` characters, at least one; '' at the end of the file. */
-  read: (max?: number) => Co<string>;
-  /** Writes everything; waits while a pipe is full or a terminal busy. Throws Errno EPIPE. */
-  /** `times`: how often the text is written, for programs that write faster than can be emulated. */
-  write: (data: string, times?: number) => Co<void>;
-  /** Takes a lock as flock(2) does, or gives it up. False if another open file's lock is in the way. */
-  lock?: (kind: LockKind | undefined) => boolean;
-  dup: () => OpenFile;
-  close: () => void;
-}
-
 /** A limit on a resource. -1 means unlimited. */
 export type Limit = readonly [soft: number, hard: number];
-
-export type LockKind = 'shared' | 'exclusive';
-
-/** A pseudo-terminal: line discipline, window size, foreground process group. */
-export interface Terminal {
-  /** Columns, rows. */
-  readonly size: { cols: number; rows: number };
-  /** Cooked (echo, line editing, Ctrl-C as SIGINT) or raw (the reader gets every key unchanged, Ctrl-C too). */
-  mode: 'cooked' | 'raw';
-  /** False: cooked input is not echoed (a password prompt). */
-  echo: boolean;
-  /** The process group that gets Ctrl-C. */
-  foreground: number;
-}
-
-/** The master end of a terminal, for a page, ssh or `docker exec -it`. */
-export interface TerminalMaster {
-  readonly terminal: Terminal;
-  /** The slave end, to become a process's files 0, 1, 2. */
-  readonly slave: OpenFile;
-  /** Takes keys or pasted text, as a terminal emulator sends them. */
-  input: (data: string) => void;
-  resize: (cols: number, rows: number) => void;
-  /** Calls `listener` with all output (`\n` has become `\r\n`). */
-  onOutput: (listener: (data: string) => void) => void;
-  /** Hangs up: SIGHUP to the session, reads end. */
-  hangUp: () => void;
-}
 
 /** What an interactive shell says about a command line: that it starts to run, or its exit status. */
 export type ShellReport = { readonly terminal: Terminal } & (
   | { readonly command: string; readonly keys: string; readonly container: string | undefined }
   | { readonly exit: number }
 );
-
-export type FileKind = 'file' | 'directory' | 'symlink' | 'device' | 'program' | 'socket';
-
-export interface Stat {
-  kind: FileKind;
-  /** Permission bits, e.g. 0o644. */
-  mode: number;
-  uid: number;
-  gid: number;
-  /** UTF-8 bytes of a file, characters of a link's target, 4096 for a directory. */
-  size: number;
-  mtime: Micros;
-  /** When its content, name, mode or owner last changed. */
-  ctime: Micros;
-  /** Target of a symlink. */
-  target: string | undefined;
-  inode: number;
-  links: number;
-  /** The network namespace that the file stands for. */
-  namespace?: Netns;
-}
-
-/**
- * A tree that can be mounted: a volume, a container's root, a tmpfs. Only the code of this folder can read its content.
- */
-export interface Tree {
-  readonly brand: 'tree';
-}
-
-export interface MountEntry {
-  target: string;
-  /** The source that `mount` prints: `tmpfs`, `overlay`, `/dev/sda1`. */
-  source: string;
-  type: string;
-  readOnly: boolean;
-  /** Options that `mount` prints after ro or rw; `relatime` when absent. */
-  options?: string;
-  tree: Tree;
-}
-
-/** A file whose text is made when it is read. */
-export interface Generated {
-  readonly content: () => string;
-  /** Bytes; 0 when absent, as in /proc. */
-  readonly size?: () => number;
-  /** Empties the file. A file that has this can be emptied, but not written. */
-  readonly clear?: () => void;
-  /** Takes what is written to the file, as those in /proc/sys do. Throws Errno. */
-  readonly store?: (text: string) => void;
-  readonly namespace?: Netns;
-}
 
 /** The kernel parameters of a space, by their dotted names. */
 export interface KernelParameters {

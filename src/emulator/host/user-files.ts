@@ -1,5 +1,7 @@
 import { permits } from './execute.ts';
-import { Errno, type FileSystem, type Stat, type User } from './types.ts';
+import { Errno } from './errno.ts';
+import type { Stat } from './file-types.ts';
+import type { FileSystem, User } from './types.ts';
 
 const [READ, WRITE] = [4, 2];
 const STICKY = 0o1000;

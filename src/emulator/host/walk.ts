@@ -1,5 +1,6 @@
 import { rootOf, type Directory, type Inode } from './inode.ts';
-import { Errno, type MountEntry } from './types.ts';
+import { Errno } from './errno.ts';
+import type { MountEntry } from './file-types.ts';
 
 /** A resolved path: the inode (undefined: only its directory exists) and its location. */
 export interface ResolvedPath {
