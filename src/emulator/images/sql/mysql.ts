@@ -204,9 +204,11 @@ export const admin: Program = program(function* (self) {
 });
 
 /** MariaDB's `healthcheck.sh`: whether the server accepts connections and its storage is ready. */
-export const healthCheck: Program = function* (self) {
+export const healthCheck = program(function* (self) {
+  // Storage is ready whenever the server answers, and no login is needed.
+  yield* readOptions(self, '', { inert: 'connect innodb_initialized su= su-mysql no-defaults' });
   const answer = yield* askSql(self, '127.0.0.1', 3306, { user: '', password: '', database: '', text: '' });
   if (typeof answer !== 'string') return 0;
   yield* self.printError(`healthcheck connect failed\n`);
   return 1;
-};
+});

@@ -21,7 +21,7 @@ interface Package {
 const nothingToDo = /^(audit|cache (clean|clear|verify)|config (set|delete)|rebuild|set|update)( |$)/;
 
 /** Yarn and pnpm take any other word for the name of a script. */
-const commands = /^(install|i|ci|add|prune|audit|cache|config|rebuild|set|update)$/;
+const commands = /^(install|i|ci|add|prune|audit|cache|config|rebuild|set|update|global|workspaces?|exec|dlx|remove)$/;
 
 const OPTIONS = 'v|version g|global C|prefix|cwd= s|silent if-present omit= include= only= production|prod=?';
 

@@ -1,4 +1,5 @@
-import { Errno, type Process, type Program } from '../../host/index.ts';
+import { Errno, type Process } from '../../host/index.ts';
+import { program, readOptions } from '../shared/options.ts';
 import { processesSeenBy, shortName } from '../shared/processes.ts';
 
 /** Services whose programs have other names. */
@@ -17,8 +18,8 @@ const runs = (self: Process, name: string): boolean =>
  * `service NAME VERB` in a container, which has no systemd: the script in /etc/init.d finds the program and starts or
  * ends it.
  */
-export const main: Program = function* (self) {
-  const [, name = '', verb = ''] = self.argv;
+export const main = program(function* (self) {
+  const [name = '', verb = ''] = (yield* readOptions(self, '')).operands;
   const daemon = daemons[name] ?? name;
   const isThere = name !== '' && (self.which(daemon) !== undefined || runs(self, daemon));
   if (!isThere) {
@@ -48,4 +49,4 @@ export const main: Program = function* (self) {
     `${verb.charAt(0).toUpperCase()}${verb.slice(1)}ing ${name}: ${daemon}.\n`.replace('ping', 'pping'),
   );
   return 0;
-};
+});
