@@ -22,6 +22,7 @@ function startOf({ after }: Trial, lab: Lab): ProbeMoment {
 /**
  * Carries out probes in order. A lab cannot be copied, so commands run in a second lab that replays the script of the first.
  * The generator yields that lab whenever it holds for an import or `shouldPause` returns true: settle its holds, then go on.
+ * A trial ends without results once an input has made it obsolete, so that the next one needn't wait for it.
  * @param at an earlier moment of the lab; by default the present
  */
 export function* runProbes(
@@ -30,14 +31,16 @@ export function* runProbes(
   at?: ProbeMoment,
   shouldPause: () => boolean = () => false,
 ): Generator<Lab, ProbeResult[]> {
+  const trial = probes.find((probe) => probe.type === 'command')?.trial;
+  const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
+  const isObsolete = (): boolean => trial !== undefined && startOf(trial, lab).lines !== start.lines;
   let probed = lab;
   function* advance(until: Micros, isDone: () => boolean = () => false): Generator<Lab, void> {
-    while (probed.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone()) yield probed;
+    while (!isObsolete() && probed.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone())
+      yield probed;
   }
 
   if (at || probes.some(({ type }) => type === 'command')) {
-    const trial = probes.find((probe) => probe.type === 'command')?.trial;
-    const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
     probed = lab.blankCopy();
     probed.replay(lab.script().lines.slice(0, start.lines));
     yield* advance(start.now);
@@ -57,13 +60,13 @@ export function* runProbes(
       result = { text: message.stdout.slice(0, maxLength) + message.stderr.slice(0, maxLength), exit: message.exit };
     });
     const { clock } = probed.cluster;
-    const { trial } = probe;
     const lastEvent = clock.steps + maxEvents[trial ? 'trial' : 'command'];
     if (trial) probed.input({ type: 'skip', span: trial.skip });
     const began = probed.now;
     probed.input({ type: 'exec', id, host: probe.host, command: probe.command });
     yield* advance(began + (trial?.timeout ?? timeout), () => result !== undefined || clock.steps > lastEvent);
     unsubscribe();
+    if (isObsolete()) return [];
     if (result) results[i] = result;
     else probed.input({ type: 'exec.signal', id, signal: 'SIGKILL' });
     if (trial) results[i] = { ...result, trial: { began, view: probed.view() } };
