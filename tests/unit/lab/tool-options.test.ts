@@ -26,6 +26,14 @@ describe('a tool in an image', () => {
     ['node', 'cd /; npm ci -s --prefix app; ls app/node_modules', 'a\nb\n'],
     ['node', 'npm run -s say -- --port "8  0"; yarn -s say -v; yarn run -s say -g', '--port 8  0\n-v\n-g\n'],
     ['node', 'npm run build --if-present; corepack prepare pnpm@9 --activate', ''],
+    [
+      'node',
+      'npm ci -s --audit=false --progress=false --maxsockets 1; yarn -s --check-files; ls node_modules',
+      'a\nb\n',
+    ],
+    ['node', 'node -r dotenv/config --trace-deprecation --version >/dev/null', ''],
+    ['postgres', 'psql -P pager=off -V >/dev/null', ''],
+    ['mysql', 'mysql --connect-timeout=3 -V >/dev/null', ''],
     ['golang', 'go mod download -x; go build -a -ldflags "-s -w" -o=/out/web -trimpath .; ls /out', 'web\n'],
     ['golang', 'cd /; go build -installsuffix cgo -o /out/web -trimpath ./app; ls /out', 'web\n'],
     [
@@ -63,6 +71,7 @@ describe('a tool in an image', () => {
     ['debian', 'service --status-all'],
     ['mariadb', 'healthcheck.sh --replication'],
     ['httpd', 'timeout 1 httpd -t'],
+    ['postgres', 'psql -P border=2'],
     ['postgres', 'pg_ctl status'],
     ['mysql:5.7', 'mysqldump --xml'],
     ['mariadb', 'mariadb-upgrade'],

@@ -1,11 +1,11 @@
 import type { Process, Program } from '../../host/index.ts';
 import { program, readOptions, type Declared, type Options } from '../../programs/shared/options.ts';
-import { second, type Co } from '../../sim/index.ts';
+import { second, within, type Co } from '../../sim/index.ts';
 import { askSql, cellText, converse, isRows } from './client.ts';
 import type { Result, SqlError } from './engine.ts';
 
 const socket = '/var/run/mysqld/mysqld.sock';
-export const MYSQL_LOGIN = 'h|host= P|port= u|user= p|password=?';
+export const MYSQL_LOGIN = 'h|host= P|port= u|user= p|password=? connect-timeout|connect_timeout=';
 
 /** There is one way to reach a server, without TLS and in UTF-8, and no option file is read. */
 export const MYSQL_TRANSPORT = 'S|socket= protocol= skip-ssl ssl-mode= default-character-set= no-defaults';
@@ -76,8 +76,12 @@ export function* clientOf(
     yield* self.print('\n');
   } else if (options.value('p')) yield* self.printError(insecure(self));
   const from = host === undefined || host === 'localhost' ? 'localhost' : (host ?? '');
+  const limit = Number(options.value('connect-timeout')) * second;
   return {
-    ask: (text, database) => askSql(self, host ?? '127.0.0.1', port, { user, password, database, text }),
+    ask(text, database) {
+      const asking = askSql(self, host ?? '127.0.0.1', port, { user, password, database, text });
+      return limit > 0 ? within(self.clock, asking, limit, () => 'connection timed out' as const) : asking;
+    },
     refusal: (fault) =>
       fault === 'password'
         ? `1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === '' ? 'NO' : 'YES'})`
@@ -206,7 +210,9 @@ export const admin: Program = program(function* (self) {
 /** MariaDB's `healthcheck.sh`: whether the server accepts connections and its storage is ready. */
 export const healthCheck = program(function* (self) {
   // Storage is ready whenever the server answers, and no login is needed.
-  yield* readOptions(self, '', { inert: 'connect innodb_initialized su= su-mysql no-defaults' });
+  yield* readOptions(self, '', {
+    inert: 'connect innodb_initialized innodb_buffer_pool_loaded mariadbupgrade su= su-mysql no-defaults',
+  });
   const answer = yield* askSql(self, '127.0.0.1', 3306, { user: '', password: '', database: '', text: '' });
   if (typeof answer !== 'string') return 0;
   yield* self.printError(`healthcheck connect failed\n`);

@@ -103,12 +103,13 @@ export const psql: Program = program(function* (self) {
   const options = yield* readOptions(
     self,
     `${LOGIN_OPTIONS} c|command= f|file= l|list t|tuples-only A|no-align F|field-separator= q|quiet v|set|variable=
-    V|version`,
+    P|pset= V|version`,
     {
       // It never asks for a password, and reads no .psqlrc.
       inert: 'w|no-password X|no-psqlrc',
     },
   );
+  for (const setting of options.values('P')) oneOf(setting, ['pager', 'pager=off', 'pager=0'], '--pset ');
   const stopsOnError = options.values('v').some((setting) => /^ON_ERROR_STOP=(1|on|true)$/.test(setting));
   for (const setting of options.values('v')) oneOf(setting.split('=')[0]!, ['ON_ERROR_STOP'], 'the variable ');
   if (options.has('V')) {

@@ -14,7 +14,8 @@ export const main: Program = helping(
       status: 9,
       // These only affect how JavaScript runs, and none does.
       inert: `max-old-space-size|max_old_space_size= enable-source-maps expose-gc no-warnings trace-warnings no-deprecation
-      unhandled-rejections= openssl-legacy-provider experimental-modules`,
+      unhandled-rejections= openssl-legacy-provider experimental-modules experimental-specifier-resolution=
+      r|require= import= trace-deprecation harmony use-openssl-ca dns-result-order=`,
     });
     if (has('v')) {
       yield* self.print(`v${self.env.get('NODE_VERSION') ?? '22.16.0'}\n`);

@@ -30,7 +30,9 @@ type Given = Options<Declared<typeof OPTIONS>>;
 /** Packages have no versions, dependencies or install scripts. Nothing is cached, locked, logged or saved. */
 const inert = `f|force legacy-peer-deps no-optional ignore-engines ignore-scripts unsafe-perm=? registry= network-timeout=
   cache= no-cache prefer-offline frozen-lockfile pure-lockfile immutable no-package-lock non-interactive no-audit no-fund
-  no-progress no-update-notifier q|quiet verbose loglevel= S|save D|save-dev no-save`;
+  no-progress no-update-notifier q|quiet verbose loglevel= S|save D|save-dev no-save E|save-exact audit=? fund=? progress=?
+  maxsockets= fetch-retries= fetch-timeout= offline cache-folder= check-files ignore-optional no-lockfile
+  no-frozen-lockfile shamefully-hoist build-from-source`;
 
 const omitsDev = ({ has, value, values }: Given): boolean =>
   !values('include').includes('dev') &&
