@@ -30,8 +30,8 @@ interface Reading {
   isUnanswered: boolean;
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
-  /** Where the unread commands ran, by their first lines, if that wasn't on the terminal's host. */
-  readonly remote: Map<string, string>;
+  /** The first lines of the unread commands, each with the host or container on which it ran. */
+  unread: { readonly command: string; readonly ranOn: string }[];
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -77,9 +77,7 @@ export class Transcript {
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
-      readings
-        .set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false, remote: new Map() })
-        .get(terminal)!;
+      readings.set(terminal, { isUpToDate: false, hasNews: true, isUnanswered: false, unread: [] }).get(terminal)!;
     const readIdle = (): void => {
       for (const [terminal, { idle }] of Object.entries(run.view?.terminals ?? {}))
         if (idle || readingOf(terminal).latest?.isDone) this.#read(run, terminal, readingOf(terminal));
@@ -105,7 +103,7 @@ export class Transcript {
         const { id, terminal, text, host, container: ranOn = host } = (this.latestLine = message);
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
-        if (ranOn !== hostOf(terminal)) reading.remote.set(text.trim().split('\n')[0]!, ranOn);
+        reading.unread.push({ command: text.trim().split('\n')[0]!, ranOn });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
@@ -138,17 +136,19 @@ export class Transcript {
 
   #readScreen(host: string, screen: Screen, reading: Reading): void {
     const lines = screen.textSince();
-    const found = commandsIn(lines, [...reading.remote.keys()]);
+    const remote = reading.unread.filter(({ ranOn }) => ranOn !== host).map(({ command }) => command);
+    const found = commandsIn(lines, remote);
     this.unfinishedLine.value = found || this.#lab.isReplaying ? undefined : unfinishedLine(lines);
     reading.hasNews = false;
     reading.isUpToDate = found !== undefined && !reading.isUnanswered;
     if (!found) return;
     screen.mark();
     for (const each of found) {
-      const ranOn = reading.remote.get(each.command);
-      this.#add({ id: ++this.#count, host, ...each, ...(ranOn && { ranOn }) });
+      const index = reading.unread.findIndex(({ command }) => command === each.command);
+      const ranOn = reading.unread.splice(0, index + 1).at(-1)?.ranOn ?? host;
+      this.#add({ id: ++this.#count, host, ...each, ...(ranOn !== host && { ranOn }) });
     }
-    if (found.length > 0) reading.remote.clear();
+    if (found.length > 0) reading.unread = [];
   }
 
   #add(command: FinishedCommand): void {
