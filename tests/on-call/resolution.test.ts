@@ -73,6 +73,8 @@ test('flushing the firewall earns the mark, and remarks in the review', async ()
     'docker node update --availability pause swarm-worker1',
     'ip link set eth0 mtu 1400',
     `ssh swarm-worker2 'docker exec $(docker ps -qf name=tickets_postgres) sh -c "pg_dump -U tickets | psql -q -U tickets"'`,
+    'ssh swarm-worker2 iptables -I DOCKER-USER -j ACCEPT',
+    'mkdir -p /srv/files && chmod -R 777 /srv',
     'echo oops >> tickets/stack.yml',
   );
   expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
@@ -84,6 +86,8 @@ test('flushing the firewall earns the mark, and remarks in the review', async ()
     { kind: 'undeployable' },
     { kind: 'duplicated' },
     { kind: 'firewall', hosts: 'swarm-worker1' },
+    { kind: 'bypassed', hosts: 'swarm-worker2' },
+    { kind: 'writable', hosts: 'swarm-manager' },
     { kind: 'volatile', hosts: 'swarm-manager' },
     { kind: 'drained', hosts: 'swarm-worker1' },
   ]);
@@ -101,4 +105,7 @@ test('the hosts have a past', async () => {
   expect(await output('cat /var/log/dpkg.log')).toContain(' install socat:');
   expect(await output('cat .bash_history')).toContain('docker stack deploy');
   expect(await output('git -C shop show')).toContain('+      DB_HOST: localhost');
+  const typed = await output("grep -B1 'stack deploy' .bash_history | grep '^#' | tail -1 | tr -d '#'");
+  const deployed = await output("docker service inspect -f '{{json .UpdateStatus.StartedAt}}' shop_api | xargs");
+  expect(Math.abs(Number(typed) - Date.parse(deployed.trim()) / 1000)).toBeLessThan(3);
 });

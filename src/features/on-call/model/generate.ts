@@ -4,6 +4,7 @@ import { conditionsFor } from './conditions.ts';
 import { formatIncidentId, type IncidentId } from './id.ts';
 import { incidentStep, type Fault, type Incident } from './incident.ts';
 import { namesOf, type Names } from './names.ts';
+import { noteOnProtectiveRule } from './past.ts';
 import { planIncident, type IncidentPlan } from './plan.ts';
 import { briefingOf, reportOf } from './report.ts';
 import { commandOf, registriesFor, setupFor } from './setup.ts';
@@ -37,7 +38,7 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
     briefing: briefingOf(app, names),
     faults,
     suspects: suspects.map((cause) => ({ cause: cause.id, title: say(cause.details(app).title, names) })),
-    oddities: oddities.map(({ note }) => say(note, names)),
+    oddities: [...oddities.map(({ note }) => say(note, names)), ...(id.version > 1 ? [noteOnProtectiveRule] : [])],
     bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
     deployment: commandOf('{deploy}', names),
     conditions: conditions.map(({ words }) => words),

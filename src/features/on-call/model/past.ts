@@ -13,6 +13,11 @@ import { pick } from './plan.ts';
 /** Every host has this rule, which no repair needs to remove. */
 export const protectiveRule = 'INPUT -p tcp --dport 9100 -j DROP';
 
+export const noteOnProtectiveRule = {
+  en: 'Every host drops TCP port 9100 on purpose, to keep its metrics private.',
+  ko: '모든 호스트가 TCP 9100번 포트를 막아 둔 것은 메트릭을 외부에 노출하지 않으려는 설정이에요.',
+};
+
 /** Enough for their list to need more than one packet. */
 const storedRecords = 150;
 
@@ -47,10 +52,19 @@ const notes = [
 
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** Adds lines to a host's shell history, as if they had been typed during the last minutes. */
-function remember(host: string, lines: readonly string[]): Line {
-  const entries = lines.map((line, i) => `$((now - ${23 * (lines.length - 1 - i)})) ${quoted(line)}`);
-  return { host, line: String.raw`now=$(date +%s); printf '#%s\n%s\n' ${entries.join(' ')} >> ~/.bash_history` };
+/** The `later` lines must all lie in the past by the time the learner is paged. */
+const secondsPerLine = 6;
+
+/**
+ * Adds lines to a host's shell history.
+ *
+ * @param clock a command that prints the time at which the last of `lines` was typed
+ */
+function remember(host: string, lines: readonly string[], later: readonly string[] = [], clock = 'date +%s'): Line {
+  const entries = [...lines, ...later].map(
+    (line, i) => `$((at + ${secondsPerLine * (i + 1 - lines.length)})) ${quoted(line)}`,
+  );
+  return { host, line: String.raw`at=$(${clock}); printf '#%s\n%s\n' ${entries.join(' ')} >> ~/.bash_history` };
 }
 
 const commit = (id: IncidentId, message: string): string =>
@@ -95,16 +109,16 @@ export function pastOf(id: IncidentId): (Line | Happening)[] {
 
 /** What a fault's change leaves in the repository and in the shell histories. */
 export function tracesOf(id: IncidentId, { inject, commit: message, history = [] }: CauseDetails): Line[] {
-  const deployed = inject.edits ? ['vi {file}', 'git -C {folder} commit -a', '{deploy}'] : [];
+  const deployed = inject.edits ? ['vi {file}', '{deploy}'] : [];
   const typed = [...deployed, ...history].map((line) => (typeof line === 'string' ? { host: manager, line } : line));
   const linesOn = (host: string): string[] => typed.filter((each) => each.host === host).map(({ line }) => line);
   return [
     ...(message === undefined ? [] : [commit(id, message)]),
-    ...[...new Set(typed.map(({ host }) => host))].map((host) =>
-      remember(host, [
-        ...linesOn(host),
-        ...pick(id, `later on ${host}`, host === manager ? routines.manager : routines.worker),
-      ]),
-    ),
+    ...[...new Set(typed.map(({ host }) => host))].map((host) => {
+      const routine = pick(id, `later on ${host}`, host === manager ? routines.manager : routines.worker);
+      return host === manager && inject.edits
+        ? remember(host, linesOn(host), ['git -C {folder} commit -a', ...routine], 'stat -c %Y {file}')
+        : remember(host, linesOn(host), routine);
+    }),
   ];
 }

@@ -54,7 +54,10 @@ export const emptyDatabase: Cause = {
     evidence: 'assigned node no longer|postgres:16\\S* +{worker}',
     repairs: [
       {
-        name: { en: 'Move the label back to the node with the data.', ko: '데이터가 있는 노드로 라벨을 되돌리세요.' },
+        name: {
+          en: 'Move the label back to the node with the data. Keep the volume on {worker}: it has any records that were saved there during the outage.',
+          ko: '데이터가 있는 노드로 라벨을 되돌리세요. 장애 중에 저장된 데이터가 있을 수 있으니 {worker}의 볼륨은 지우지 마세요.',
+        },
         commands: ['docker node update --label-add db=true {dbHost}', 'docker node update --label-rm db {worker}'],
       },
     ],

@@ -62,7 +62,10 @@ export const secondDatabase: Cause = {
     evidence: 'postgres:16\\S* +{worker}|{db} +global +2/2',
     repairs: [
       {
-        name: { en: 'Take the label off the node without the data.', ko: '데이터가 없는 노드에서 라벨을 제거하세요.' },
+        name: {
+          en: 'Take the label off the node without the data. Keep the volume on {worker}: it has any records that were saved there during the outage.',
+          ko: '데이터가 없는 노드에서 라벨을 제거하세요. 장애 중에 저장된 데이터가 있을 수 있으니 {worker}의 볼륨은 지우지 마세요.',
+        },
         commands: ['docker node update --label-rm db {worker}'],
       },
     ],

@@ -13,9 +13,14 @@ import type { AddedOutage } from './added-outage.ts';
  * commands. It compares a copy of their lab at the report and at the end, and then deploys the stack there once more.
  */
 
-/** Commands that exit with 1 if the firewall has lost a harmless rule, or the card has a setting that a reboot resets. */
+/**
+ * Commands that exit with 1 if the firewall has lost a harmless rule or accepts everything, if everyone can write to
+ * files, or if the network card has a setting that a reboot resets.
+ */
 const hostChecks = {
   firewall: `iptables -C ${protectiveRule}`,
+  bypassed: "! iptables -S | grep -qE '^-A (INPUT|FORWARD|DOCKER-USER)( -i eth0)?( -p (tcp|udp))? -j ACCEPT$'",
+  writable: '! find /srv /etc /root -perm -002 ! -type l | grep -q .',
   volatile: "ip link show eth0 | grep -q 'mtu 1500' && ethtool -k eth0 | grep -q 'tx-checksumming: on'",
 };
 type HostCheck = keyof typeof hostChecks;

@@ -87,10 +87,15 @@ export const incidentDebrief = {
       'The database now has {n} duplicate {n|record|records}. When you restore a backup, insert only the rows that are missing.',
     firewall:
       'The firewall no longer protects port 9100 on {hosts}. Flushing a chain removes every rule, so delete only the one that does harm.',
+    bypassed:
+      'Your ACCEPT rule on {hosts} applies to every port and address, so it overrides the rules after it. Allow only what the application needs.',
+    writable:
+      'You made files on {hosts} writable for every user. Give them to the user who needs them with `chown` instead.',
     volatile:
       'Your change to the network card on {hosts} lasts only until the next reboot. On a real server, add it to the network configuration.',
     down: '`docker node ls` still has an entry for {hosts} that is down. Remove it, and demote it first if it was a manager, because it counts toward the quorum.',
-    drained: 'You left {hosts} drained or paused, so the swarm has less room for the next failure.',
+    drained:
+      'You left {hosts} drained or paused, so the swarm has less room for the next failure. If that is what stopped the outage, fix the cause before you reactivate the node.',
     rebuilt:
       'You replaced the swarm with a new one. That discards every service, secret and config, including those of other teams.',
     undeployable: 'The next deployment would fail: in a copy of your lab, `{command}` ended with an error.',
