@@ -11,9 +11,12 @@ export function* superviseChild(self: Process, child: Process): Co<number> {
 }
 
 /** A pid 1 that runs one command as its child, forwards signals and ends with its status (`docker run --init`, tini). */
-export function dockerInit(command: { program: Program; argv: readonly string[] }): typeof command {
+export function dockerInit(
+  command: { program: Program; argv: readonly string[] },
+  typed: readonly string[],
+): typeof command {
   const program: Program = function* (self) {
     return yield* superviseChild(self, self.spawn({ argv: command.argv, program: command.program }));
   };
-  return { program, argv: ['/sbin/docker-init', '--', ...command.argv] };
+  return { program, argv: ['/sbin/docker-init', '--', ...typed] };
 }

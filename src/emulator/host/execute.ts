@@ -54,6 +54,8 @@ export function findProgram(argv: readonly string[], caller: Caller): { program:
       /^#![ \t]*(\S+)(?:[ \t]+([^\n]*\S))?/.exec(node.kind === 'file' ? node.content : '') ?? [];
     if (interpreter === undefined) throw new Errno('ENOEXEC');
     words = [interpreter, ...(argument === undefined ? [] : [argument]), found, ...rest];
+    // env replaces itself with the interpreter, which renames the process.
+    if (!interpreter.endsWith('/env')) Object.assign(words, { script: argv[0] });
   }
   throw new Errno('ELOOP');
 }

@@ -158,7 +158,7 @@ export class LinuxSpace implements SpaceOfProcess {
     const found = options.program
       ? { program: options.program, argv: options.argv }
       : findProgram(options.argv, caller);
-    const { program, argv } = options.init ? dockerInit(found) : found;
+    const { program, argv } = options.init ? dockerInit(found, options.argv) : found;
     const nothing = openDevice('null', this.host.chance);
     const files = options.files ?? new Map([0, 1, 2].map((fd) => [fd, nothing]));
     const cost = COSTS.program;

@@ -132,7 +132,10 @@ export interface Process {
   readonly clock: Clock;
   readonly chance: Chance;
   /** Changed by a program that replaces itself (`exec "$@"`) or sets its title (`nginx: master process …`). */
-  argv: readonly string[];
+  argv: readonly string[] & {
+    /** The file whose `#!` line led to these arguments. The kernel names the process after it. */
+    readonly script?: string;
+  };
   readonly env: Map<string, string>;
   cwd: string;
   readonly user: User;

@@ -22,8 +22,8 @@ const SMALL: Profile = [/^/, 0.4, 0, 10];
 const SERVER: Profile = [/^/, 12, 100, 150];
 
 /** A process's name as the kernel has it: without its folder, or a title such as `: master process`. */
-export const commandName = ({ argv }: Process): string =>
-  (argv[0] ?? '')
+export const commandName = ({ argv }: Process, path = argv.script ?? argv[0]): string =>
+  (path ?? '')
     .replace(/^-|[\s:].*/gs, '')
     .split('/')
     .pop()!
@@ -31,7 +31,7 @@ export const commandName = ({ argv }: Process): string =>
 
 function profileOf(process: Process): Profile {
   // A stand-in keeps its entrypoint script, where the real image would have replaced it with the server.
-  const name = (/entrypoint/.test(process.argv[0] ?? '') && process.argv[1]) || commandName(process);
+  const name = (/entrypoint/.test(process.argv[0] ?? '') && process.argv[1]) || commandName(process, process.argv[0]);
   return (
     profiles.find(([names]) => names.test(name)) ??
     ([...process.space.plug.owners.values()].includes(process.hostPid) ? SERVER : SMALL)

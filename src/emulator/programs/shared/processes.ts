@@ -1,5 +1,6 @@
 import { signalNamed, type Process, type Space } from '../../host/index.ts';
-import { memoryOf, processorShare } from '../../host/usage.ts';
+import { commandName, memoryOf, processorShare } from '../../host/usage.ts';
+import { isBusybox } from './busybox.ts';
 
 /** The ID of a process in a container or on a host, which number it differently. */
 export const pidIn = (p: Process, space: Space): number => (space.base === p.space.base ? p.pid : p.hostPid);
@@ -13,10 +14,26 @@ export function parentIn(p: Process, space: Space): number {
 export const commandLine = (p: Process): string => p.argv.join(' ');
 
 /**
- * The short name of a process. A server may set a longer title in its first argument: `nginx: master process nginx`.
+ * The program that a process runs. A server may set a longer title in its first argument: `nginx: master process nginx`.
  */
-export const shortName = (p: Process): string =>
+export const programName = (p: Process): string =>
   (p.argv[0] ?? '').replace(/^-/, '').replace(/: .*/s, '').split('/').pop() ?? '';
+
+/** The name that `ps` shows. A script has its own name rather than its interpreter's (recordings 167 and 168). */
+export const shortName = (p: Process): string => (p.argv.script ? commandName(p) : programName(p));
+
+/** The names that `self` can find a process by. BusyBox also finds a script by its interpreter. */
+export const namesOf = (p: Process, self: Process): string[] => [
+  shortName(p),
+  ...(isBusybox(self) ? [programName(p)] : []),
+];
+
+/** Whether a process has this name, which the kernel may have truncated. */
+export const isCalled = (p: Process, name: string, self: Process): boolean =>
+  namesOf(p, self).includes(name) || p.argv.script?.split('/').pop() === name;
+
+/** BusyBox puts a script's name in front of its command line. */
+export const busyboxLabel = (p: Process): string => (p.argv.script ? `{${shortName(p)}} ` : '');
 
 /** All processes that a process can see, by ID. */
 export const processesSeenBy = ({ space }: Process): Process[] =>

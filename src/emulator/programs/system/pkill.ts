@@ -1,16 +1,29 @@
 import { signalNamed, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
+import { isBusybox } from '../shared/busybox.ts';
 import { Exit, Failure, program, readOptions } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
-import { commandLine, parentIn, pidIn, processesSeenBy, shortName, withSignal } from '../shared/processes.ts';
+import {
+  commandLine,
+  isCalled,
+  namesOf,
+  parentIn,
+  pidIn,
+  processesSeenBy,
+  programName,
+  shortName,
+  withSignal,
+} from '../shared/processes.ts';
 import { posixRegex } from '../shared/regex.ts';
 
 /** `pidof NAME…`: the IDs of running programs, the newest first. */
 function* pidof(self: Process): Co<number> {
   const options = yield* readOptions(self, 's q o=');
-  const names = options.operands.map((name) => name.split('/').pop());
+  const names = options.operands.map((name) => name.split('/').pop()!);
   const found = processesSeenBy(self)
-    .filter((p) => !p.exit && names.includes(shortName(p)))
+    .filter(
+      (p) => !p.exit && names.some((name) => (isBusybox(self) ? isCalled(p, name, self) : programName(p) === name)),
+    )
     .map((p) => pidIn(p, self.space))
     .filter(
       (pid) => !options.values('o').join(',').replace('%PPID', String(self.ppid)).split(',').includes(String(pid)),
@@ -42,7 +55,7 @@ function* killall(self: Process): Co<number> {
   const send = sender(self, options.value('s'));
   let status = 0;
   for (const name of options.operands) {
-    const found = others(self).filter((p) => shortName(p) === name);
+    const found = others(self).filter((p) => isCalled(p, name, self));
     found.forEach(send);
     if (found.length > 0) continue;
     if (!options.has('q')) yield* self.printError(`${name}: no process found\n`);
@@ -66,7 +79,7 @@ export const main = program(function* (self, name) {
   const wanted = posixRegex(has('x') ? `^(${pattern})$` : (pattern ?? ''), true, has('i') ? 'i' : '');
   let found = others(self).filter(
     (p) =>
-      wanted.test(has('f') ? commandLine(p) : shortName(p)) &&
+      (has('f') ? [commandLine(p)] : namesOf(p, self)).some((text) => wanted.test(text)) &&
       values('u').every((list) => list.split(',').some((user) => uidOf(self, user) === p.user.uid)) &&
       values('P').every((list) => list.split(',').includes(String(parentIn(p, self.space)))),
   );

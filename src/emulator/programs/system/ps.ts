@@ -5,7 +5,16 @@ import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { Exit, oneOf, program, readOptions } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
-import { commandLine, figures, parentIn, pidIn, processesSeenBy, shortName } from '../shared/processes.ts';
+import {
+  busyboxLabel,
+  commandLine,
+  figures,
+  isCalled,
+  parentIn,
+  pidIn,
+  processesSeenBy,
+  shortName,
+} from '../shared/processes.ts';
 
 const elapsed = (span: number): string => {
   const [d, h, m, s] = [
@@ -162,7 +171,7 @@ export const main = program(function* (self) {
   const isNamed = (p: Process): boolean =>
     pids.includes(pidIn(p, space)) ||
     items(unix.values('ppid')).includes(String(parentIn(p, space))) ||
-    items(unix.values('C')).includes(shortName(p)) ||
+    items(unix.values('C')).some((name) => isCalled(p, name, self)) ||
     items(unix.values('u')).some((user) => uidOf(self, user) === p.user.uid);
   const [busybox, isBsd, anyUser] = [isBusybox(self), unix.operands.length > 0, bsd.has('a') || unix.has('a')];
   const isShown = (p: Process): boolean => {
@@ -181,7 +190,13 @@ export const main = program(function* (self) {
   const rows = unix.has('forest') || bsd.has('f') ? forest(processes, space) : processes.map((p) => [p, ''] as const);
   const hasHead = !unix.has('no-headers') && !bsd.has('h') && layout.some(({ title }) => title !== '');
   const lines = rows.map(([p, lead]) =>
-    line(layout, ({ cell }) => (cell === commandLine || cell === shortName ? lead : '') + cell(p, space)),
+    line(
+      layout,
+      ({ cell }) =>
+        (cell === commandLine || cell === shortName ? lead : '') +
+        (busybox && cell === commandLine ? busyboxLabel(p) : '') +
+        cell(p, space),
+    ),
   );
   yield* self.print((hasHead ? line(layout, ({ title }) => title) : '') + lines.join(''));
   return Number(rows.length === 0);

@@ -1,6 +1,6 @@
 import { Errno, type Process } from '../../host/index.ts';
 import { program, readOptions } from '../shared/options.ts';
-import { processesSeenBy, shortName } from '../shared/processes.ts';
+import { processesSeenBy, programName } from '../shared/processes.ts';
 
 /** Services whose programs have other names. */
 const daemons: Readonly<Record<string, string>> = {
@@ -12,7 +12,7 @@ const daemons: Readonly<Record<string, string>> = {
 };
 
 const runs = (self: Process, name: string): boolean =>
-  processesSeenBy(self).some((p) => !p.exit && p !== self && shortName(p) === name);
+  processesSeenBy(self).some((p) => !p.exit && p !== self && programName(p) === name);
 
 /**
  * `service NAME VERB` in a container, which has no systemd: the script in /etc/init.d finds the program and starts or
@@ -36,7 +36,7 @@ export const main = program(function* (self) {
     return 3;
   }
   if (/^(stop|restart)$/.test(verb))
-    for (const p of processesSeenBy(self)) if (shortName(p) === daemon) self.kill(p.pid, 'SIGTERM');
+    for (const p of processesSeenBy(self)) if (programName(p) === daemon) self.kill(p.pid, 'SIGTERM');
   if (/^(start|restart)$/.test(verb) && (verb === 'restart' || !runs(self, daemon)))
     try {
       self.spawn({ argv: [daemon] });

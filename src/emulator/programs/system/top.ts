@@ -5,7 +5,15 @@ import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { Failure, program, readOptions, type Options } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
-import { commandLine, figures, parentIn, pidIn, processesSeenBy } from '../shared/processes.ts';
+import {
+  busyboxLabel,
+  commandLine,
+  figures,
+  parentIn,
+  pidIn,
+  processesSeenBy,
+  shortName,
+} from '../shared/processes.ts';
 
 const MIB = 1_048_576;
 
@@ -42,9 +50,7 @@ function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c'>, '
     ...all
       .filter((p) => values('u').every((user) => uidOf(self, user) === p.user.uid))
       .map((p) => {
-        const name = has('c')
-          ? commandLine(p)
-          : ((p.argv[0] ?? '').replace(/^-/, '').split('/').pop()?.split(' ')[0] ?? '');
+        const name = has('c') ? commandLine(p) : shortName(p);
         const sizes = `${figures.virtual(p).padStart(7)} ${figures.resident(p).padStart(6)}    384`;
         const load = `${figures.cpu(p).padStart(5)} ${figures.memory(p).padStart(5)} ${figures.time(p).padStart(9)}`;
         return `${String(pidIn(p, self.space)).padStart(7)} ${p.user.name.slice(0, 8).padEnd(8)}  20   0 ${sizes} ${p.state} ${load} ${name}`;
@@ -64,7 +70,7 @@ function busybox(self: Process): string[] {
     '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND',
     ...all.map(
       (p) =>
-        `${String(pidIn(p, self.space)).padStart(5)} ${String(parentIn(p, self.space)).padStart(5)} ${p.user.name.slice(0, 8).padEnd(8)} ${p.state} ${figures.virtual(p).padStart(8)} ${percent(4 * Number(figures.memory(p)))}   0 ${percent(processorShare(p) / self.host.cpus)} ${p.argv.join(' ')}`,
+        `${String(pidIn(p, self.space)).padStart(5)} ${String(parentIn(p, self.space)).padStart(5)} ${p.user.name.slice(0, 8).padEnd(8)} ${p.state} ${figures.virtual(p).padStart(8)} ${percent(4 * Number(figures.memory(p)))}   0 ${percent(processorShare(p) / self.host.cpus)} ${busyboxLabel(p)}${commandLine(p)}`,
     ),
   ];
 }
