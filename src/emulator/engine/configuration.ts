@@ -11,11 +11,11 @@ import { texts } from './swarm/membership.ts';
 /* Combines dockerd's flags, environment and daemon.json. This code is fetched only if one of them has been changed. */
 
 /**
- * The settings that SIGHUP applies, from "Configuration reload behavior" in dockerd's reference. One that has been
- * removed from the file keeps its value.
+ * The settings that SIGHUP applies, from "Configuration reload behavior" in dockerd's reference and recording 165.
+ * One that has been removed from the file keeps its value.
  */
 const RELOADED =
-  /^(debug|labels|live-restore|max-.*|default-runtime|runtimes|authorization-plugins|insecure-registries|registry-mirrors|shutdown-timeout|features)$/;
+  /^(debug|labels|live-restore|max-.*|default-runtime|default-shm-size|runtimes|authorization-plugins|insecure-registries|registry-mirrors|shutdown-timeout|features)$/;
 
 const fileOf = (settings: Settings): string => (settings['config-file'] as string | undefined) ?? SETTINGS_FILE;
 

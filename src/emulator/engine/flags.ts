@@ -1,4 +1,4 @@
-import { goTypeOf, known } from './settings-file.ts';
+import { goTypeOf, known, readSize } from './settings-file.ts';
 import type { Settings } from './settings.ts';
 
 const letters: Readonly<Record<string, string>> = {
@@ -32,6 +32,10 @@ export function readFlags(args: readonly string[]): Settings | string {
       if (!/^([01tf]|true|false)$/i.test(value))
         return `Status: invalid argument "${value}" for "--${flag}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`;
       settings[name] = /^[1t]/i.test(value);
+    } else if (name === 'default-shm-size') {
+      const size = readSize(value);
+      if (typeof size === 'string') return `Status: invalid argument "${value}" for "--${flag}" flag: ${size}`;
+      settings[name] = size;
     } else if (name === 'default-ulimits') {
       const [, Name, soft, hard = soft] = /^(\w+)=(-?\d+)(?::(-?\d+))?$/.exec(value) ?? [];
       if (!Name) return `Status: invalid argument "${value}" for "--${flag}" flag: invalid ulimit argument: ${value}`;

@@ -102,7 +102,19 @@ export function readSettings(text: string, flags: Settings): Settings | string {
       .map(([name, own]) => `${name}: (from flag: ${goText(flags[name])}, from file: ${goText(own)})`)
       .join(', ')}`;
   const [odd] = Object.entries(value).flatMap(([name, setting]) => typeProblems(name, setting, goTypeOf(name)));
-  return odd === undefined ? (value as Settings) : `invalid JSON: json: cannot unmarshal ${odd}`;
+  if (odd !== undefined) return `invalid JSON: json: cannot unmarshal ${odd}`;
+  if (!('default-shm-size' in value)) return value as Settings;
+  const size = readSize(value['default-shm-size']);
+  return typeof size === 'string' ? `invalid JSON: ${size}` : { ...value, 'default-shm-size': size };
+}
+
+/** Converts a size such as `"128M"` to bytes, or returns what is wrong with it (recording 168). */
+export function readSize(value: unknown): number | string {
+  if (typeof value !== 'string') return `invalid size: ${JSON.stringify(JSON.stringify(value))}`;
+  const [, amount, suffix = ''] = /^(\d*\.?\d+) ?(\D*)$/.exec(value.toLowerCase()) ?? [];
+  if (amount === undefined) return `invalid size: '${value}'`;
+  if (!/^(b?|[kmgtp](i?b)?)$/.test(suffix)) return `invalid suffix: '${suffix}'`;
+  return Math.trunc(Number(amount) * 1024 ** 'bkmgtp'.indexOf(suffix[0] ?? 'b'));
 }
 
 const kindOf = (value: unknown): string =>

@@ -32,7 +32,7 @@ export function setKernel(space: Space, hostConfig: HostConfig): void {
   };
 }
 
-/** Adds the daemon's `default-ulimits` that a new container doesn't set itself (recording 156). */
+/** Adds the daemon's `default-ulimits` and `default-shm-size` where a container sets none (recordings 156 and 165). */
 export function withDefaultLimits(settings: Settings, hostConfig: HostConfig): HostConfig {
   const own = hostConfig.Ulimits ?? [];
   const added = Object.entries(settings['default-ulimits'] ?? {})
@@ -43,7 +43,11 @@ export function withDefaultLimits(settings: Settings, hostConfig: HostConfig): H
         Number(Object.entries((fields ?? {}) as object).find(([key]) => key.toLowerCase() === wanted)?.[1]) || 0;
       return { Name, Hard: amount('hard'), Soft: amount('soft') };
     });
-  return added.length > 0 ? { ...hostConfig, Ulimits: [...own, ...added] } : hostConfig;
+  return {
+    ...hostConfig,
+    ShmSize: hostConfig['ShmSize'] || settings['default-shm-size'],
+    ...(added.length > 0 && { Ulimits: [...own, ...added] }),
+  };
 }
 
 /** The capabilities of Linux 6.1 without `CAP_`, in the order of their bits. */

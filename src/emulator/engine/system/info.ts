@@ -154,7 +154,6 @@ const unemulated: Readonly<Record<string, unknown>> = {
   'default-address-pools': [],
   'default-network-opts': {},
   'default-runtime': 'runc',
-  'default-shm-size': '64M',
   'exec-opts': ['native.cgroupdriver=systemd'],
   'fixed-cidr': '',
   'http-proxy': '',
