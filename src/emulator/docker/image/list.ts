@@ -70,7 +70,7 @@ export function imageRows(image: ImageSummary, now: number, full: boolean, diges
     const [Repository, Tag] = split(each, ':');
     return { ...common, Repository, Tag, Digest: (digests && byName.get(Repository)) || '<none>' };
   });
-  if (rows.length > 0) return rows;
-  const [[Repository, Digest] = ['<none>', '<none>']] = byName;
-  return [{ ...common, Repository, Tag: '<none>', Digest }];
+  for (const [Repository, Digest] of byName)
+    if (!rows.some((row) => row.Repository === Repository)) rows.push({ ...common, Repository, Tag: '<none>', Digest });
+  return rows.length > 0 ? rows : [{ ...common, Repository: '<none>', Tag: '<none>', Digest: '<none>' }];
 }

@@ -108,12 +108,12 @@ function list(daemon: Daemon, { query }: Call): unknown[] {
   filters.check('dangling', ['true', 'false', '1', '0'], (value) => `invalid filter 'dangling=[${value}]'`);
   /** If the list is filtered by reference, only the matching names are shown. */
   const named = (tags: Iterable<string>): string[] =>
-    [...tags].filter((tag) => filters.any('reference', (pattern) => matchesReference(tag, pattern)));
+    [...tags].filter((tag) => filters.any('reference', (pattern) => matchesReference(tag, pattern))).sort();
   const newestFirst = [...daemon.images.all].sort((a, b) => b.created - a.created);
   return newestFirst
     .filter(
       (image) =>
-        (!filters.has('reference') || named(image.tags).length > 0) &&
+        (!filters.has('reference') || named([...image.tags, ...image.digests]).length > 0) &&
         filters.any('dangling', (value) => ['true', '1'].includes(value) === (image.tags.size === 0)) &&
         filters.labels('label', image.remote.definition.config.Labels ?? {}) &&
         filters.any('before', (name) => image.created < daemon.images.get(name).created) &&
@@ -125,14 +125,14 @@ function list(daemon: Daemon, { query }: Call): unknown[] {
       Id: image.id,
       Labels: image.remote.definition.config.Labels ?? null,
       ParentId: '',
-      RepoDigests: [...image.digests],
+      RepoDigests: named(image.digests),
       RepoTags: named(image.tags),
       SharedSize: -1,
       Size: image.remote.size,
     }));
 }
 
-/** Checks the reference filter: a pattern for the name, with or without its tag. */
+/** Checks the reference filter: a pattern for the name, with or without its tag or digest. */
 function matchesReference(tag: string, pattern: string): boolean {
   const glob = new RegExp(
     `^${pattern
@@ -140,14 +140,14 @@ function matchesReference(tag: string, pattern: string): boolean {
       .replaceAll('*', '[^/]*')
       .replaceAll('?', '[^/]')}$`,
   );
-  return glob.test(tag) || glob.test(tag.replace(/:[^:/]+$/, ''));
+  return glob.test(tag) || glob.test(tag.replace(/@.*|:[^:/]+$/, ''));
 }
 
 function inspect(image: Image): Record<string, unknown> {
   return {
     Id: image.id,
-    RepoTags: [...image.tags],
-    RepoDigests: [...image.digests],
+    RepoTags: [...image.tags].sort(),
+    RepoDigests: [...image.digests].sort(),
     Parent: '',
     Comment: image.remote.history?.at(-1)?.comment ?? '',
     Created: rfc3339(image.created),
@@ -201,7 +201,7 @@ function history(image: Image): unknown[] {
     CreatedBy: createdBy,
     Id: i === 0 ? image.id : '<missing>',
     Size: size,
-    Tags: i === 0 && image.tags.size > 0 ? [...image.tags] : null,
+    Tags: i === 0 && image.tags.size > 0 ? [...image.tags].sort() : null,
   }));
 }
 

@@ -230,7 +230,8 @@ export function routes(daemon: Daemon): Route[] {
         const network = yield* find(call.id, call.query.get('scope'));
         const body = present(network);
         if (!flag(call.query, 'verbose') || !network.local?.swarm) return { body };
-        return { body: { ...body, Services: servicesOn(daemon, network.local) } };
+        const Services = servicesOn(daemon, network.local);
+        return { body: Object.keys(Services).length > 0 ? { ...body, Services } : body };
       },
     ],
     ['DELETE', '/networks/{id*}', remove],

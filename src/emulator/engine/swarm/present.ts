@@ -11,7 +11,7 @@ export function presentTask(task: Task): Record<string, unknown> {
   return {
     ...presentMeta(task),
     Labels: {},
-    Spec: shaped({ ...spec, Runtime: undefined }, 'swarm.TaskSpec'),
+    Spec: shaped({ ...spec, Runtime: spec.NetworkAttachmentSpec ? spec.Runtime : undefined }, 'swarm.TaskSpec'),
     ...(task.serviceId ? { ServiceID: task.serviceId } : {}),
     ...(task.slot ? { Slot: task.slot } : {}),
     ...(task.nodeId ? { NodeID: task.nodeId } : {}),

@@ -52,8 +52,8 @@ function diskUsage(daemon: Daemon): Record<string, unknown> {
     LayersSize: [...layers.values()].reduce((sum, { size }) => sum + size, 0),
     Images: images.all.map((image) => ({
       Id: image.id,
-      RepoTags: [...image.tags],
-      RepoDigests: [...image.digests],
+      RepoTags: [...image.tags].sort(),
+      RepoDigests: [...image.digests].sort(),
       Created: Math.floor(image.created / 1_000_000),
       Size: image.remote.size,
       SharedSize: image.remote.layers.reduce((sum, { id, size }) => sum + (layers.get(id)?.images === 1 ? 0 : size), 0),
