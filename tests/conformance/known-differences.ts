@@ -204,4 +204,30 @@ export const knownDifferences: readonly KnownDifference[] = [
     steps: { '150': [5, 6] },
     reason: 'Each restart of a failing task took over a second longer on the busy recording machine.',
   },
+  {
+    cause: 'not emulated',
+    steps: { '164': [1, 2, 3, 7, 25] },
+    reason: "`ip address add` and `ip route add` are refused, so the added address can't be reached.",
+  },
+  {
+    cause: 'not emulated',
+    steps: { '164': [17, 20, 21] },
+    reason:
+      'When the ingress network is replaced, its sandbox leaves `docker_gwbridge`, and the new network gets a new VXLAN ID. A worker without tasks still lacked it eight seconds later. Swarmbox keeps the sandbox, may reuse the ID, and updates every node at once.',
+  },
+  {
+    cause: 'installation',
+    steps: { '164': [26] },
+    reason: 'The host had no `DOCKER-INGRESS` chain, probably because its kernel lacks IPVS.',
+  },
+  {
+    cause: 'not emulated',
+    steps: { '165': [6, 7, 10, 15, 19], '167': [27] },
+    reason: "`dd`, `mount -o`, `dockerd --help` and systemd's property `TimeoutStopUSec` are refused.",
+  },
+  {
+    cause: 'not emulated',
+    steps: { '167': [14] },
+    reason: 'After `exec` in an entrypoint script, the shell is still PID 1, and forwards signals to the program.',
+  },
 ];
