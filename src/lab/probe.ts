@@ -16,7 +16,8 @@ function startOf({ after }: Trial, lab: Lab): ProbeMoment {
   const { lines } = lab.script();
   const last = lines.findLastIndex(({ input }) => mayChangeResults(input));
   const disturbed = Math.max(lines[last]?.at ?? lab.header.start, lab.traffic?.view.lastFailure?.at ?? 0);
-  return { now: disturbed + after, lines: last + 1 };
+  // Skipping time would fail a request that is under way.
+  return { now: lab.traffic?.lullAfter(disturbed + after) ?? disturbed + after, lines: last + 1 };
 }
 
 /**

@@ -45,6 +45,11 @@ export class Traffic {
     return this.#view;
   }
 
+  /** A moment soon after `time`, just before a request is due, when a healthy site has answered all earlier ones. */
+  lullAfter(time: Micros): Micros {
+    return time - ((time - this.#view.since) % requestEvery) + requestEvery - 1;
+  }
+
   *#keepRequesting(): Co<void> {
     const { clock, machines } = this.#cluster;
     const addresses = this.#site.hosts.flatMap((name) => machines.get(name)?.host.address ?? []);

@@ -38,6 +38,17 @@ test('users send two requests a second, which are counted but not listed', async
   expect(lab.view().requests).toEqual([]);
 });
 
+test('skipping time in a lull fails no request', async () => {
+  const lab = await servedLab();
+  lab.input(users);
+  await wait(lab, 2);
+  await advanceTo(lab, lab.traffic!.lullAfter(lab.now + 1));
+  lab.input({ type: 'skip', span: 1200 * second });
+  await wait(lab, 6);
+  expect(lab.view().traffic?.periods).toMatchObject([{ from: lab.now - 6 * second + 1, requests: 10, failed: 0 }]);
+  expect(lab.view().traffic?.lastFailure).toBeUndefined();
+});
+
 test('the requests to a host without power time out', async () => {
   const lab = await servedLab();
   lab.input(users);
