@@ -26,6 +26,14 @@ const lines = {
     'sleep 10',
     force,
   ].join('; '),
+  'reset the engines and recreate the stack': [
+    everywhere(`${open}; rm -f /etc/docker/daemon.json; systemctl restart docker`),
+    'sleep 20',
+    activate,
+    'docker stack rm $(basename $(dirname /root/*/.git))',
+    'sleep 20',
+    revert,
+  ].join('; '),
 };
 
 async function resolvedBy(line: string, ids: readonly IncidentId[]): Promise<string[]> {

@@ -65,6 +65,15 @@ test('a restart that only helps for a while is no repair', async () => {
   expect(lab.unmet).toMatch(/^Not yet.*20 quiet minutes/);
 });
 
+test.each([
+  ['forgotten-canary', 'shop', 'docker service ls --format {{.Name}} | grep -v ^shop_ | xargs docker service rm'],
+  ['container-holds-host-port', 'news', "ssh swarm-worker1 'docker rm -f $(docker ps -q)'"],
+  ['broken-daemon-json', 'shop', "ssh swarm-worker1 'rm /etc/docker/daemon.json; systemctl restart docker'"],
+])('removing too much is no repair of %s', { tags: 'full' }, async (cause, app, line) => {
+  const { lab } = await attempt(cause, app, line);
+  expect(lab.unmet).toMatch(/^Not yet. Another team needs/);
+});
+
 test('flushing the firewall earns the mark, and remarks in the review', async () => {
   const flushed = await attempt(
     'blocked-overlay-port',

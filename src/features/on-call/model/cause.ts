@@ -47,6 +47,8 @@ export interface CauseDetails {
   /** How the system differs from the usual one while it still works. The edits are part of the first deployment. */
   readonly before?: Change;
   readonly inject: Change;
+  /** A placement constraint of the other team's service, which a careless repair would leave unsatisfied. */
+  readonly neighborNeeds?: string;
   /** The message with which the changes to the application's folder are committed. It gives the intention, not the flaw. */
   readonly commit?: string;
   /** What the change leaves in the hosts' shell histories. These lines aren't run. */

@@ -4,6 +4,7 @@ import { met, stateless, unmet, type Predicate } from '../../../lessons/predicat
 import type { Text } from '../../../lessons/model/text.ts';
 import type { App } from './app.ts';
 import { repairLasts } from './lasting.ts';
+import type { Neighbors } from './neighbors.ts';
 import { brokenAt, healthySeconds } from './timing.ts';
 
 /* When an incident is resolved. The conditions are the same for all causes, so they give none away and accept any repair. */
@@ -60,7 +61,7 @@ const usualTasks = ({ name, tasks, services }: App, isStrict: boolean): Predicat
     return have < n ? unmet(messages.tooFew, { have, n }) : met;
   });
 
-export function conditionsFor(app: App): { readonly check: Predicate; readonly words: Text }[] {
+export function conditionsFor(app: App, neighbors: Neighbors): { readonly check: Predicate; readonly words: Text }[] {
   const { records } = app;
   const tasks = usualTasks(app, records !== undefined);
   const served = [
@@ -90,8 +91,8 @@ export function conditionsFor(app: App): { readonly check: Predicate; readonly w
       },
     },
     {
-      check: repairLasts(app, [noFailures, tasks, dataSurvives]),
-      words: { en: 'The repair lasts', ko: '장애가 재발하지 않아요' },
+      check: repairLasts(app, neighbors, [noFailures, tasks, dataSurvives]),
+      words: { en: 'The repair lasts, and harms no other team', ko: '재발하지 않고, 다른 팀에 피해가 없어요' },
     },
   ];
 }

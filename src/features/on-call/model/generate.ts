@@ -4,6 +4,7 @@ import { conditionsFor } from './conditions.ts';
 import { formatIncidentId, type IncidentId } from './id.ts';
 import { incidentStep, type Fault, type Incident } from './incident.ts';
 import { namesOf, type Names } from './names.ts';
+import { neighborsOf } from './neighbors.ts';
 import { noteOnProtectiveRule } from './past.ts';
 import { planIncident, type IncidentPlan } from './plan.ts';
 import { briefingOf, reportOf } from './report.ts';
@@ -30,12 +31,13 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
   );
   const suspects = id.version > 1 ? suspectsOf(id, plan) : [];
   const { title, report } = reportOf(id, app, details, names);
-  const conditions = conditionsFor(app);
+  const neighbors = neighborsOf(id);
+  const conditions = conditionsFor(app, neighbors);
   return {
     id,
     title,
     report,
-    briefing: briefingOf(app, names),
+    briefing: briefingOf(app, { ...names, ...neighbors }),
     faults,
     suspects: suspects.map((cause) => ({ cause: cause.id, title: say(cause.details(app).title, names) })),
     oddities: [...oddities.map(({ note }) => say(note, names)), ...(id.version > 1 ? [noteOnProtectiveRule] : [])],

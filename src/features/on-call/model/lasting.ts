@@ -7,6 +7,7 @@ import { met, unmet, type Predicate, type Verdict } from '../../../lessons/predi
 import { condition } from '../../../lessons/run/tracker.ts';
 import type { App } from './app.ts';
 import { manager, workers } from './names.ts';
+import { stoppedNeighbor, type Neighbors } from './neighbors.ts';
 import { healthySeconds } from './timing.ts';
 
 /*
@@ -18,9 +19,7 @@ import { healthySeconds } from './timing.ts';
 const quietSeconds = 20 * 60;
 const waitingSeconds = 180;
 const updateSeconds = 150;
-/** Requests may fail for this long after the quiet spell. */
-const settlingSeconds = 15;
-/** The same after the update. Without a health check, Swarm doesn't wait for a task that starts slowly. */
+/** Requests may fail for this long after the update. Without a health check, Swarm doesn't wait for a task that starts slowly. */
 const startingSeconds = 35;
 
 const messages = {
@@ -40,6 +39,10 @@ const messages = {
     en: 'Not yet. In a copy of your cluster, the outage came back after `docker service update --force`.',
     ko: '아직이에요. 클러스터 사본에서 `docker service update --force`를 실행했더니 장애가 재발했어요.',
   },
+  harms: {
+    en: "Not yet. Another team needs `{name}`, which isn't running. A host's `history` shows how it was started.",
+    ko: '아직이에요. 다른 팀이 쓰는 `{name}` 실행이 멈췄어요. 어떻게 시작했는지는 호스트의 `history`에 남아 있어요.',
+  },
 } as const satisfies Readonly<Record<string, Text>>;
 
 function trialOf(database: string, others: readonly string[]): Probe {
@@ -58,7 +61,7 @@ function trialOf(database: string, others: readonly string[]): Probe {
 }
 
 /** @param conditions what must hold now, and again at the end of the test */
-export function repairLasts(app: App, conditions: readonly Predicate[]): Predicate {
+export function repairLasts(app: App, neighbors: Neighbors, conditions: readonly Predicate[]): Predicate {
   const services = Object.keys(app.tasks).map((key) => `${app.name}_${key}`);
   const database = `${app.name}_${app.services.db}`;
   const probe = trialOf(
@@ -69,10 +72,12 @@ export function repairLasts(app: App, conditions: readonly Predicate[]): Predica
   const isHealthy = (view: View): boolean => checks.every((holds) => holds(view));
 
   function judge({ began, view }: NonNullable<ProbeResult['trial']>): Verdict {
-    const [settled, updated] = [began + settlingSeconds * second, began + waitingSeconds * second];
-    const waiting = view.traffic?.periods.filter(({ from }) => from > settled && from + 5 * second < updated) ?? [];
+    const updated = began + waitingSeconds * second;
+    const waiting = view.traffic?.periods.filter(({ from }) => from > began && from + 5 * second < updated) ?? [];
     if (waiting.some(({ failed }) => failed > 0)) return unmet(messages.returns);
     if (!isHealthy(view)) return unmet(messages.breaks);
+    const name = stoppedNeighbor(neighbors, view);
+    if (name !== undefined) return unmet(messages.harms, { name });
     const tasks = services.flatMap((name) => runningTasks(view, name));
     return tasks.some(({ createdAt }) => createdAt < began) ? unmet(messages.stuck) : met;
   }

@@ -3,6 +3,7 @@ import type { CauseDetails, Happening, Line } from './cause.ts';
 import { onEveryHost, psql, skipMinutes } from './changes.ts';
 import type { IncidentId } from './id.ts';
 import { manager, workers } from './names.ts';
+import { neighborsOf, startNeighbors, writeOtherStack } from './neighbors.ts';
 import { pick } from './plan.ts';
 
 /*
@@ -77,7 +78,7 @@ function fillRecords({ seed }: IncidentId): Line {
 }
 
 /** From the first deployment until the day of the incident. */
-export function pastOf(id: IncidentId): (Line | Happening)[] {
+export function pastOf(id: IncidentId, causes: readonly CauseDetails[]): (Line | Happening)[] {
   const install = `apt-get install -y ${pick(id, 'package', ['rsync', 'htop', 'whois'])} socat`;
   const days = (purpose: string): Happening => skipMinutes(pick(id, purpose, [3, 4, 6, 8]) * 1440 + 37);
   const week = ([message, note]: (typeof notes)[number]): (Line | Happening)[] => [
@@ -86,6 +87,8 @@ export function pastOf(id: IncidentId): (Line | Happening)[] {
     remember(manager, [...pick(id, note, routines.manager), 'vi {folder}/README.md', 'git -C {folder} commit -a']),
     ...workers.map((host) => remember(host, pick(id, host + note, routines.worker))),
   ];
+  const neighbors = neighborsOf(id);
+  const constraints = causes.flatMap(({ neighborNeeds }) => neighborNeeds ?? []);
   return [
     fillRecords(id),
     ...onEveryHost(`echo 'HISTTIMEFORMAT="%F %T "' >> ~/.bashrc`),
@@ -102,6 +105,8 @@ export function pastOf(id: IncidentId): (Line | Happening)[] {
     ...week(notes[1]),
     ...week(notes[2]),
     skipMinutes(pick(id, 'last night', [95, 260, 1310])),
+    writeOtherStack(neighbors, constraints),
+    ...startNeighbors(neighbors).flatMap((start) => [start, remember(start.host, [start.line])]),
     // Programs get time to catch up with the date.
     'sleep 10',
   ];

@@ -274,8 +274,8 @@ export function briefingOf(app: App, names: Names): Text {
     ko: '{app|은/는} `{stack}` 스택이고, {manager}의 `{file}` 파일로 배포해요. 평소에는 {services} 구성으로 실행돼요. {users|은/는} 세 노드 모두의 {port}번 포트로 접속하고, 첫 페이지에는 데이터베이스에서 읽은 “{item}” 항목이 나와요.',
   };
   const records: Text = {
-    en: 'They also save {stored} with a POST to `/{records}`, and a GET lists those. The folder `{folder}` is a Git repository.',
-    ko: '{stored} 내역은 `/{records}` 경로에 POST로 저장하고 GET으로 조회해요. `{folder}` 폴더는 Git으로 관리해요.',
+    en: 'They also save {stored} with a POST to `/{records}`, and a GET lists those. The folder `{folder}` is a Git repository. Another team needs the stack `{otherStack}` and the container `{container}`.',
+    ko: '{stored} 내역은 `/{records}` 경로에 POST로 저장하고 GET으로 조회해요. `{folder}` 폴더는 Git으로 관리해요. `{otherStack}` 스택과 `{container}` 컨테이너는 다른 팀이 쓰고 있어요.',
   };
   const values = { app: app.title, users: capitalized(app.users), item: app.items[0], stored: app.records ?? '' };
   return capitalized(say(joined(app.records ? [text, records] : [text]), { ...names, ...values, services }));

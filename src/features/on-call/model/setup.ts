@@ -112,7 +112,7 @@ export function setupFor(
       '{deploy}',
       insertRows(app),
       `until curl -sm 2 {url} | grep -q '${app.items[0]}'; do sleep 5; done; sleep 10`,
-      ...(id.version > 1 ? pastOf(id) : []),
+      ...(id.version > 1 ? pastOf(id, causes) : []),
     ]),
     { type: 'traffic', hosts: [manager, ...workers], port: app.port, expect: app.items[0], ...tls, ...records },
     ...run([`sleep ${calmSeconds}`]),

@@ -2,8 +2,10 @@ import type { Cause } from '../cause.ts';
 import { remarks } from '../remarks.ts';
 
 const path = '/etc/docker/daemon.json';
-const settings = [
+const labels = '"labels": ["disk=ssd"]';
+const settings = (hasLabels: boolean): string[] => [
   '{',
+  ...(hasLabels ? [`  ${labels},`] : []),
   '  "log-driver": "json-file",',
   '  "log-opts": {',
   '    "max-size": "10m",',
@@ -18,10 +20,15 @@ export const brokenDaemonJson: Cause = {
   isStubborn: true,
   lesson: 'node-failure',
   area: 'node',
-  details: () => ({
+  details: ({ records }) => ({
+    // Since version 2, the file also has a setting that mustn't be thrown away.
+    ...(records && {
+      before: { commands: [{ host: '{worker}', line: `echo '{ ${labels} }' > ${path} && systemctl reload docker` }] },
+      neighborNeeds: 'engine.labels.disk==ssd',
+    }),
     inject: {
       commands: [
-        { host: '{worker}', line: `printf '%s\\n' ${settings.map((line) => `'${line}'`).join(' ')} > ${path}` },
+        { host: '{worker}', line: `printf '%s\\n' '${settings(records !== undefined).join("' '")}' > ${path}` },
         { host: '{worker}', line: 'systemctl restart docker || true' },
       ],
     },
@@ -77,6 +84,6 @@ export const brokenDaemonJson: Cause = {
         ],
       },
     ],
-    workarounds: [[{ host: '{worker}', line: `mv ${path} /root/ && systemctl restart docker` }]],
+    workarounds: [[{ host: '{worker}', line: `echo '{ ${labels} }' > ${path} && systemctl restart docker` }]],
   }),
 };
