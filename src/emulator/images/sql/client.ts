@@ -46,3 +46,12 @@ export function* converse(
 export const cellText = (cell: Cell, none: string): string => (cell === null ? none : String(cell));
 
 export const isRows = (result: Result): result is Extract<Result, { columns: unknown }> => 'columns' in result;
+
+export const NO_ROLLBACK = 'ROLLBACK is not emulated by Swarmbox, so a transaction that is sent with it is not run';
+
+export function* warnOfTransactions(self: Process, name: string, results: readonly Result[]): Co<void> {
+  if (results.some((result) => !isRows(result) && /^(BEGIN|START)/.test(result.done)))
+    yield* self.printError(
+      `${name}: transactions are not emulated by Swarmbox, so each statement takes effect at once.\n`,
+    );
+}

@@ -1,8 +1,9 @@
 import type { Process, Program } from '../../host/index.ts';
-import { NotEmulated, oneOf, program, readOptions } from '../../programs/shared/options.ts';
+import { Failure, NotEmulated, oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import type { Co } from '../../sim/index.ts';
+import { wholePattern } from '../../text/pattern.ts';
 import { askSql, isRows } from './client.ts';
-import type { Cell } from './engine.ts';
+import type { Cell, Result } from './engine.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 import { clientOf, MYSQL_LOGIN, MYSQL_TRANSPORT } from './mysql.ts';
 import type { SqlAnswer } from './server.ts';
@@ -15,10 +16,7 @@ const literal = (cell: Cell): string =>
   cell === null ? 'NULL' : typeof cell === 'number' ? String(cell) : `'${cell.replaceAll("'", "''")}'`;
 
 /** The rows of a statement, or the server's error as text. */
-function* rowsOf(
-  ask: Ask,
-  text: string,
-): Co<{ columns: readonly string[]; rows: readonly (readonly Cell[])[] } | string> {
+function* rowsOf(ask: Ask, text: string): Co<Extract<Result, { rows: unknown }> | string> {
   const answer = yield* ask(text);
   if (typeof answer === 'string') return answer;
   if ('refused' in answer) return answer.refused;
@@ -27,14 +25,25 @@ function* rowsOf(
 }
 
 /** The statements that create the tables of a database. @returns the server's error in `failed`, if there is one */
-function* tablesOf(ask: Ask): Co<{ text: string; failed?: string }> {
+function* tablesOf(
+  ask: Ask,
+  patterns: readonly string[] = [],
+  isDataOnly = false,
+): Co<{ text: string; failed?: string }> {
   const names = yield* rowsOf(ask, 'show tables');
   if (typeof names === 'string') return { text: '', failed: names };
   let text = '';
-  for (const [name = ''] of names.rows) {
+  const wanted = patterns.map((word) => wholePattern(word.toLowerCase().replace(/^public\.|"/g, '')));
+  const chosen = names.rows.filter(([name]) => wanted.length === 0 || wanted.some((each) => each.test(String(name))));
+  if (wanted.length > 0 && chosen.length === 0) throw new Failure('error: no matching tables were found');
+  for (const [name = ''] of chosen) {
     const table = yield* rowsOf(ask, `select * from ${name ?? ''}`);
     if (typeof table === 'string') continue;
-    text += `\nCREATE TABLE ${name ?? ''} (\n${table.columns.map((column) => `    ${column} text`).join(',\n')}\n);\n`;
+    const definitions = [
+      ...table.columns.map((column) => `${column} text`),
+      ...(table.keys ?? []).map((key) => `CONSTRAINT ${key.name} ${key.kind} (${key.columns.join(', ')})`),
+    ];
+    text += isDataOnly ? '\n' : `\nCREATE TABLE ${name ?? ''} (\n    ${definitions.join(',\n    ')}\n);\n`;
     for (const row of table.rows) text += `INSERT INTO ${name ?? ''} VALUES (${row.map(literal).join(', ')});\n`;
   }
   return { text };
@@ -48,7 +57,7 @@ function* write(self: Process, path: string | undefined, text: string): Co<void>
 
 /** `pg_dump` and `pg_dumpall`. */
 export const postgres: Program = program(function* (self, name) {
-  const options = yield* readOptions(self, `${LOGIN_OPTIONS} f|file= F|format= c|clean`, {
+  const options = yield* readOptions(self, `${LOGIN_OPTIONS} f|file= F|format= c|clean a|data-only t|table=`, {
     // A dump always has INSERT statements, and no owners or privileges.
     inert: 'inserts O|no-owner x|no-privileges|no-acl if-exists w|no-password',
   });
@@ -60,6 +69,9 @@ export const postgres: Program = program(function* (self, name) {
     (text) =>
       askSql(self, host ?? '127.0.0.1', port, { ...login, database, text });
   const isAll = name === 'pg_dumpall';
+  if (isAll && options.has('t')) throw new NotEmulated('option -t');
+  if (options.has('a') && options.has('c'))
+    throw new Failure('error: options -c/--clean and -a/--data-only cannot be used together');
   let databases = [login.database];
   if (isAll) {
     const all = yield* rowsOf(asking('postgres'), 'show databases');
@@ -67,7 +79,11 @@ export const postgres: Program = program(function* (self, name) {
   }
   let text = `--\n-- PostgreSQL database ${isAll ? 'cluster ' : ''}dump\n--\n`;
   for (const database of databases) {
-    const { text: tables, failed } = yield* tablesOf(asking(isAll && database === login.user ? 'postgres' : database));
+    const { text: tables, failed } = yield* tablesOf(
+      asking(isAll && database === login.user ? 'postgres' : database),
+      options.values('t'),
+      options.has('a'),
+    );
     if (failed !== undefined) {
       const why = /^(password|database)$/.test(failed)
         ? refusal(login, failed)

@@ -2,9 +2,17 @@
 
 export type Cell = string | number | null;
 
+/** A primary key, a UNIQUE constraint or a unique index. */
+interface Key {
+  readonly name: string;
+  readonly kind: string;
+  readonly columns: readonly string[];
+}
+
 interface Table {
   readonly columns: string[];
   rows: Cell[][];
+  keys?: Key[];
 }
 
 /** The content of a database server, which is also the format of its file. */
@@ -18,12 +26,23 @@ export type Result =
       readonly columns: readonly string[];
       /** For computed columns: the expressions as they were written, which MySQL uses as their names. */
       readonly expressions?: readonly string[];
+      /** For dumps. */
+      readonly keys?: readonly Key[];
       readonly rows: readonly (readonly Cell[])[];
     }
   | { readonly done: string; readonly count: number };
 
 export class SqlError extends Error {
-  readonly kind: 'syntax' | 'table' | 'exists' | 'database' | 'column' | 'beyond' | 'standby';
+  readonly kind:
+    | 'syntax'
+    | 'table'
+    | 'exists'
+    | 'database'
+    | 'column'
+    | 'beyond'
+    | 'standby'
+    | 'duplicate'
+    | 'rollback';
   readonly subject: string;
 
   constructor(kind: SqlError['kind'], subject: string) {
@@ -82,6 +101,38 @@ function whereOf(text: string | undefined, { columns }: Table, facts: Facts): Te
   return (row) => tests.every((test) => test(row));
 }
 
+/** The keys in definitions of columns and constraints, with PostgreSQL's default names. */
+const keysIn = (table: string, definitions: readonly string[]): Key[] =>
+  definitions.flatMap((text) => {
+    const [, kind, index, names = text.split(' ')[0]!] =
+      /(?:^| )(primary key|unique)\b(?:(?: (?:key|index)(?: ([^ (]+))?)? ?\((.*?)\))?/i.exec(
+        text.replace(/'[^']*'/g, ''),
+      ) ?? [];
+    if (!kind) return [];
+    const columns = names.split(',').map(unquoted);
+    const usual = `${unquoted(table)}_${/^p/i.test(kind) ? 'pkey' : `${columns.join('_')}_key`}`;
+    return {
+      name: unquoted(/\bconstraint (\S+)/i.exec(text)?.[1] ?? index ?? usual),
+      kind: kind.toUpperCase(),
+      columns,
+    };
+  });
+
+/** Throws if one of the `changed` rows has the same key as another, or as one of `rows`. NULL equals nothing. */
+function checkKeys({ columns, keys = [] }: Table, rows: readonly Cell[][], changed: readonly Cell[][]): void {
+  for (const key of keys) {
+    const places = key.columns.map((column) => columns.indexOf(column));
+    const valueIn = (row: Cell[]): string => places.map((at) => row[at]).join('\0');
+    const values = changed.filter((row) => places.every((at) => (row[at] ?? null) !== null)).map(valueIn);
+    const taken = new Set(values);
+    if (
+      taken.size < values.length ||
+      rows.some((row) => taken.has(valueIn(row)) && places.every((at) => row[at] !== null))
+    )
+      throw new SqlError('duplicate', key.name);
+  }
+}
+
 type Statement = readonly [pattern: RegExp, run: (session: Session, match: readonly (string | undefined)[]) => Result];
 
 /** A client's session: the server's databases, and the one in use. */
@@ -125,13 +176,28 @@ export class Session {
     return tables;
   }
 
-  create(text: string, columns: string[], calmly: boolean): void {
+  create(text: string, columns: string[], definitions: readonly string[], calmly: boolean): void {
     const key = unquoted(text);
     if (this.#tables[key]) {
       if (calmly) return;
       throw new SqlError('exists', key);
     }
     this.#tables[key] = { columns, rows: [] };
+    this.addKeys(key, definitions);
+  }
+
+  /** The table may be missing, since an init script goes on after a statement that isn't emulated. */
+  addKeys(text: string, definitions: readonly string[]): void {
+    const tableName = unquoted(text).replace(/^public\./, '');
+    const [table, keys] = [this.#tables[tableName], keysIn(tableName, definitions)];
+    if (!table || keys.length === 0) return;
+    checkKeys({ ...table, keys }, [], table.rows);
+    table.keys = [...(table.keys ?? []), ...keys];
+  }
+
+  dropKey(text: string): void {
+    for (const table of Object.values(this.#tables))
+      if (table.keys) table.keys = table.keys.filter((key) => key.name !== unquoted(text));
   }
 
   drop(text: string): void {
@@ -186,9 +252,10 @@ const statements: readonly Statement[] = [
   [
     new RegExp(`^create table (if not exists )?${name} ?\\((.*)\\)[^)]*$`, 'i'),
     (session, [calmly, table = '', body = '']) => {
-      const columns = parts(body).map((part) => unquoted(part.split(' ')[0] ?? ''));
+      const definitions = parts(body);
+      const columns = definitions.map((part) => unquoted(part.split(/[ (]/)[0] ?? ''));
       const own = columns.filter((column) => !/^(primary|foreign|unique|key|constraint|check|index)$/.test(column));
-      session.create(table, own, calmly !== undefined);
+      session.create(table, own, definitions, calmly !== undefined);
       return done('CREATE TABLE');
     },
   ],
@@ -201,19 +268,24 @@ const statements: readonly Statement[] = [
   ],
   [
     new RegExp(`^insert into ${name} ?(?:\\(([^)]*)\\))? ?values ?(.*)$`, 'i'),
-    (session, [table, names, values = '']) => {
-      const { columns, rows } = session.table(table);
+    (session, [name_, names, values = '']) => {
+      const table = session.table(name_);
+      const { columns, rows, keys } = table;
       const given = names === undefined ? columns : parts(names).map(unquoted);
       for (const column of given) if (!columns.includes(column)) throw new SqlError('column', column);
       const added = parts(values).map((row) => parts(row.slice(1, -1)).map((text) => valueOf(text, session.facts)));
-      for (const row of added)
-        rows.push(
-          columns.map((column) => {
-            const at = given.indexOf(column);
-            // A missing key gets the next number, as with SERIAL and AUTO_INCREMENT.
-            return at >= 0 ? (row[at] ?? null) : column === 'id' ? rows.length + 1 : null;
-          }),
-        );
+      let serial = rows.length;
+      if (keys && !given.includes('id'))
+        for (const row of rows) serial = Math.max(serial, Number(row[columns.indexOf('id')]) || 0);
+      const fresh = added.map((row) =>
+        columns.map((column) => {
+          const at = given.indexOf(column);
+          // A missing key gets the next number, as with SERIAL and AUTO_INCREMENT.
+          return at >= 0 ? (row[at] ?? null) : column === 'id' ? ++serial : null;
+        }),
+      );
+      checkKeys(table, rows, fresh);
+      for (const row of fresh) rows.push(row);
       return done('INSERT 0', added.length);
     },
   ],
@@ -239,6 +311,12 @@ const statements: readonly Statement[] = [
         return [at, valueOf(value, session.facts)] as const;
       });
       const rows = table.rows.filter(test);
+      if (table.keys)
+        checkKeys(
+          table,
+          table.rows.filter((row) => !test(row)),
+          rows.map((row) => wanted.reduce((next, [at, value]) => next.with(at, value), row)),
+        );
       for (const row of rows) for (const [at, value] of wanted) row[at] = value;
       return done('UPDATE', rows.length);
     },
@@ -257,17 +335,18 @@ const statements: readonly Statement[] = [
         if (found < 0) throw new SqlError(/^[`"]?\w+[`"]?$/.test(column) ? 'column' : 'beyond', column);
         return found;
       };
-      if (order !== undefined) {
-        const key = at(order);
-        const sign = /desc/i.test(direction ?? '') ? -1 : 1;
-        rows.sort((a, b) => ((a[key] ?? '') < (b[key] ?? '') ? -sign : sign));
-      }
       if (/^count\( ?(\*|\w+) ?\)$/i.test(what))
         return { columns: ['count'], expressions: [what], rows: [[rows.length]] };
       const wanted = what.trim() === '*' ? columns.map((_, i) => i) : parts(what).map(at);
+      if (order !== undefined) {
+        const key = wanted[Number(order) - 1] ?? at(order);
+        const sign = /desc/i.test(direction ?? '') ? -1 : 1;
+        rows.sort((a, b) => ((a[key] ?? '') < (b[key] ?? '') ? -sign : sign));
+      }
       const shown = rows.slice(0, limit === undefined ? undefined : Number(limit));
       return {
         columns: wanted.map((i) => columns[i] ?? ''),
+        ...(what === '*' && table.keys && { keys: table.keys }),
         rows: shown.map((row) => wanted.map((i) => row[i] ?? null)),
       };
     },
@@ -282,6 +361,34 @@ const statements: readonly Statement[] = [
         expressions: texts,
         rows: [texts.map((text) => valueOf(text, facts))],
       };
+    },
+  ],
+  [
+    new RegExp(`^alter table (?:only |if exists )*${name} (.*)$`, 'i'),
+    (session, [table = '', changes = '']) => {
+      for (const change of parts(changes)) {
+        const [, dropped] = /^drop (?:constraint|index|key) (?:if exists )?(\S+)/i.exec(change) ?? [];
+        if (dropped || /^drop primary key/i.test(change)) session.dropKey(dropped ?? `${table}_pkey`);
+        else if (/^add /i.test(change)) session.addKeys(table, [change.slice('add '.length)]);
+      }
+      return done('ALTER TABLE');
+    },
+  ],
+  [
+    new RegExp(
+      `^create unique index (?:concurrently |if not exists )*(\\S+ )?on ${name}(?: using \\w+)? ?(\\([^()]*\\))$`,
+      'i',
+    ),
+    (session, [index = '', table = '', columns]) => {
+      session.addKeys(table, [`unique index ${index}${columns}`]);
+      return done('CREATE INDEX');
+    },
+  ],
+  [
+    /^drop index (?:concurrently |if exists )*(?:public\.)?(\S+)/i,
+    (session, [index = '']) => {
+      session.dropKey(index);
+      return done('DROP INDEX');
     },
   ],
 ];

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../host/index.ts';
 import { program, readOptions, type Declared, type Options } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows } from './client.ts';
+import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfTransactions } from './client.ts';
 import type { Result, SqlError } from './engine.ts';
 
 const socket = '/var/run/mysqld/mysqld.sock';
@@ -42,6 +42,8 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>,
         : `ERROR 1049 (42000) at line 1: Unknown database '${subject}'`,
     column: `ERROR 1054 (42S22) at line 1: Unknown column '${subject}' in 'field list'`,
     beyond: 'ERROR: this statement is not emulated by Swarmbox',
+    duplicate: `ERROR 1062 (23000) at line 1: Duplicate entry for key '${subject.replace(/_pkey$/, '.PRIMARY')}'`,
+    rollback: `ERROR: ${NO_ROLLBACK}`,
     standby:
       'ERROR 1290 (HY000) at line 1: The MySQL server is running with the --read-only option so it cannot execute this statement',
   })[kind];
@@ -127,6 +129,7 @@ export const mysql: Program = program(function* (self) {
       answer.results.map((result) => table(result, human || options.has('t'), !options.has('N'))).join(''),
     );
     if (answer.error) yield* self.printError(`${errorText(answer.error, database)}\n`);
+    yield* warnOfTransactions(self, 'mysql', answer.results);
     return !answer.error;
   }
   const command = options.has('e') ? options.values('e').join(';\n') : undefined;

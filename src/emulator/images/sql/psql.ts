@@ -1,7 +1,7 @@
 import type { Program } from '../../host/index.ts';
 import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows } from './client.ts';
+import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfTransactions } from './client.ts';
 import type { Cell, Result, SqlError } from './engine.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 
@@ -56,6 +56,8 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>)
     database: `database "${subject}" does not exist`,
     column: `column "${subject}" does not exist`,
     beyond: `this statement is not emulated by Swarmbox`,
+    duplicate: `duplicate key value violates unique constraint "${subject}"`,
+    rollback: NO_ROLLBACK,
     standby: `cannot execute ${subject.toUpperCase()} in a read-only transaction`,
   })[kind];
 
@@ -152,10 +154,7 @@ export const psql: Program = program(function* (self) {
         : answer.results.map((result) => (options.has('q') && !isRows(result) ? '' : table(result, layout))).join(''),
     );
     if (answer.error) yield* self.printError(`ERROR:  ${errorText(answer.error)}\n`);
-    if (answer.results.some((result) => !isRows(result) && /^(BEGIN|START)/.test(result.done)))
-      yield* self.printError(
-        'psql: transactions are not emulated by Swarmbox, so each statement takes effect at once.\n',
-      );
+    yield* warnOfTransactions(self, 'psql', answer.results);
     return { ok: !answer.error, rest: answer.rest };
   }
 

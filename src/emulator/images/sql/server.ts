@@ -56,6 +56,15 @@ function statementsOf(text: string): string[] {
   return all.map((each) => each.trim()).filter((each) => each !== '');
 }
 
+/** The statements without the first transaction that has a ROLLBACK; undefined if there's none. */
+function withoutRollback(statements: readonly string[]): string[] | undefined {
+  const at = statements.findIndex((each) => /^(rollback|abort)\b/i.test(each));
+  if (at < 0) return undefined;
+  const first = statements.findLastIndex((each, n) => n < at && /^(begin|start)\b/i.test(each));
+  const last = statements.findIndex((each, n) => n >= at && /^(commit|end|abort|rollback)\b(?!.*\bto\b)/i.test(each));
+  return statements.filter((_, n) => n < (first < 0 ? at : first) || (last >= 0 && n > last));
+}
+
 /** Answers clients on the server's port. Every change is written to disk at once. */
 export function serveSql(self: Process, server: DatabaseServer): void {
   const { port, file, fresh, facts, admits, logRefusal, account, copy, follow } = server;
@@ -78,6 +87,8 @@ export function serveSql(self: Process, server: DatabaseServer): void {
     const results: Result[] = [];
     const left: string[] = [];
     const statements = statementsOf(text);
+    const others = !lenient && withoutRollback(statements);
+    if (others) return reply({ results, rest: others.join(';\n'), error: { kind: 'rollback', subject: '' } });
     try {
       for (const statement of statements) {
         if (follow && changing.test(statement)) throw new SqlError('standby', statement.split(/\s/)[0] ?? '');
@@ -86,7 +97,8 @@ export function serveSql(self: Process, server: DatabaseServer): void {
         try {
           results.push(change ? { done: change.done, count: 0 } : session.run(statement));
         } catch (error) {
-          if (!lenient || !(error instanceof SqlError) || error.kind !== 'beyond') throw error;
+          // A duplicate may be the result of a statement that was left out, such as TRUNCATE.
+          if (!lenient || !(error instanceof SqlError) || !['beyond', 'duplicate'].includes(error.kind)) throw error;
           left.push(statement);
         }
       }
