@@ -32,6 +32,11 @@ const STEP = 20;
 /** The most nested commands. The JavaScript stack allows more, so the limit is the same on every computer. */
 const MAX_DEPTH = 200;
 
+/** Whether the ERR trap and `$BASH_COMMAND` see a command itself, rather than the commands inside it. */
+const isUnit = (node: PipelineNode): boolean =>
+  node.type === 'Redirected' ? isUnit(node.command) : UNITS.has(node.type);
+const UNITS = new Set(['Command', 'Pipeline', 'TestCommand', 'ArithmeticCommand', 'Subshell']);
+
 /** Runs statements; returns the status of the last. Throws Exit, Return, Leave, fatal ShellErrors, Interrupted. */
 export function* evaluate(sh: Shell, statements: readonly Statement[], io: Io): Co<number> {
   if (statements.length === 0) return 0;
@@ -85,12 +90,16 @@ function* checked(sh: Shell, node: PipelineNode, io: Io): Co<number> {
   const negated = node.type === 'Pipeline' && node.prefixes.some((prefix) => prefix.type === 'Negation');
   if (status === 0 || negated || sh.tested > 0) return status;
   sh.status = status;
-  if (node.type === 'Command' || node.type === 'Pipeline') yield* runTrap(sh, 'ERR', io);
+  if (sh.trapped === undefined && isUnit(node)) yield* runTrap(sh, 'ERR', io);
   if (sh.options.has('errexit')) throw new Exit(status);
   return status;
 }
 
 function* pipeline(sh: Shell, node: PipelineNode, io: Io): Co<number> {
+  if (sh.trapped === undefined && isUnit(node)) {
+    const { pos, end } = (node.type === 'Pipeline' && node.commands.at(-1)) || node;
+    sh.command = sh.source.slice(pos, end);
+  }
   if (node.type !== 'Pipeline') {
     const status = yield* runNode(sh, node, io);
     sh.pipeStatus = [status];
@@ -323,6 +332,9 @@ function* callFunction(sh: Shell, words: readonly string[], io: Io): Co<number> 
   const { args: outer, source, loops } = sh;
   [sh.args, sh.source, sh.loops] = [args, found.source, 0];
   sh.calls.push(name);
+  // Functions inherit the ERR trap only under `set -E`.
+  const onError = sh.options.has('errtrace') ? undefined : sh.traps.get('ERR');
+  if (onError) sh.traps.delete('ERR');
   sh.vars.enter();
   try {
     const { body } = found;
@@ -336,6 +348,7 @@ function* callFunction(sh: Shell, words: readonly string[], io: Io): Co<number> 
   } finally {
     sh.vars.leave();
     sh.calls.pop();
+    if (onError && !sh.traps.has('ERR')) sh.traps.set('ERR', onError);
     [sh.args, sh.source, sh.loops] = [outer, source, loops];
   }
 }

@@ -21,6 +21,7 @@ const special: Readonly<Record<string, (sh: Shell) => string | undefined>> = {
   '0': (sh) => sh.name,
   '-': (sh) => `${[...sh.options].map((o) => options[o] ?? '').join('')}hB${sh.interactive ? 'im' : ''}`,
   _: (sh) => sh.vars.get('_'),
+  BASH_COMMAND: (sh) => (sh.flavour === 'bash' ? sh.command : undefined),
   BASHPID: (sh) => String(sh.self.pid),
   PPID: (sh) => String(sh.self.ppid),
   UID: (sh) => String(sh.self.user.uid),
@@ -29,7 +30,7 @@ const special: Readonly<Record<string, (sh: Shell) => string | undefined>> = {
   RANDOM: (sh) => String(sh.self.chance.integer('random', `${sh.self.space.id}/${sh.self.pid}`, 32_768)),
   SECONDS: (sh) => String(Math.floor((sh.self.clock.now - sh.secondsFrom) / second)),
   EPOCHSECONDS: (sh) => String(Math.floor(sh.self.clock.now / second)),
-  LINENO: (sh) => String(sh.firstLine + sh.source.slice(0, sh.pos).split('\n').length - 1),
+  LINENO: (sh) => String(sh.firstLine + (sh.trapped ?? sh.source.slice(0, sh.pos)).split('\n').length - 1),
 };
 
 /** The value of a scalar parameter: special, positional or a variable. */

@@ -68,12 +68,14 @@ export function* runTrap(sh: Shell, name: string, io: Io): Co<void> {
   const { interpreter } = sh; // `trap` is a command, so the interpreter has been loaded
   if (!commands || !interpreter) return;
   if (name === 'EXIT') sh.traps.delete('EXIT');
-  const { status, source } = sh;
+  const { status, source, trapped } = sh;
+  sh.trapped ??= source.slice(0, sh.pos);
   sh.source = commands;
   try {
     yield* sh.evaluate(interpreter.parse(commands).commands, io);
   } finally {
     sh.source = source;
+    sh.trapped = trapped;
   }
   sh.status = status;
 }

@@ -74,6 +74,10 @@ export class Shell {
   pos = 0;
   /** The current statement, for `jobs`. */
   text = '';
+  /** `$BASH_COMMAND`. */
+  command = '';
+  /** While a trap runs: the source text before the command that it follows. */
+  trapped: string | undefined;
   /** The line of the input on which `source` begins. */
   firstLine = 1;
   /** Array assignments among the arguments of the declaring builtin that runs next. */
@@ -136,6 +140,8 @@ export class Shell {
     copy.calls = [...this.calls];
     copy.source = this.source;
     copy.pos = this.pos;
+    copy.command = this.command;
+    copy.trapped = this.trapped;
     copy.firstLine = this.firstLine;
     return copy;
   }
