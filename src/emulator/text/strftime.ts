@@ -1,5 +1,13 @@
 import { civil, day, second, type Civil, type Micros } from '../sim/index.ts';
 
+export interface Zone {
+  readonly name: string;
+  /** East of Greenwich. */
+  readonly offset: Micros;
+}
+
+export const UTC: Zone = { name: 'UTC', offset: 0 };
+
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const months = 'January February March April May June July August September October November December'.split(' ');
 
@@ -22,8 +30,8 @@ function isoWeek(c: Civil, at: Micros): { week: number; year: number } {
   return { week: Math.ceil(dayOfYear(thursday) / 7), year: thursday.year };
 }
 
-/** Conversion specifications by letter. The hosts use UTC and the C locale. */
-const table: Readonly<Record<string, (c: Civil, at: Micros) => string>> = {
+/** Conversion specifications by letter. The hosts use the C locale. */
+const table: Readonly<Record<string, (c: Civil, at: Micros, zone: Zone) => string>> = {
   Y: (c) => String(c.year),
   C: (c) => two(Math.floor(c.year / 100)),
   y: (c) => two(c.year % 100),
@@ -52,9 +60,9 @@ const table: Readonly<Record<string, (c: Civil, at: Micros) => string>> = {
   V: (c, at) => two(isoWeek(c, at).week),
   G: (c, at) => String(isoWeek(c, at).year),
   g: (c, at) => two(isoWeek(c, at).year % 100),
-  s: (_, at) => String(Math.floor(at / second)),
-  z: () => '+0000',
-  Z: () => 'UTC',
+  s: (_, at, { offset }) => String(Math.floor((at - offset) / second)),
+  z: (_c, _at, { offset }) => strftime(offset < 0 ? '-%H%M' : '+%H%M', Math.abs(offset)),
+  Z: (_c, _at, { name }) => name,
   n: () => '\n',
   t: () => '\t',
   '%': () => '%',
@@ -72,12 +80,14 @@ const composed: Readonly<Record<string, string>> = {
 };
 
 /** Formats an instant like `date`; supports `%3N` and the flags `-`, `_`, `0`, `^`. */
-export function strftime(format: string, at: Micros): string {
+export function strftime(format: string, instant: Micros, zone = UTC): string {
+  const at = instant + zone.offset;
   const c = civil(at);
   const expanded = format.replace(/%([FTRDxXrc])/g, (_, letter: string) => composed[letter] ?? '');
   return expanded.replace(/%([-_0^]?)(\d*):?([A-Za-z%])/g, (whole, flag: string, width: string, letter: string) => {
-    const text = table[letter]?.(c, at);
+    const text = table[letter]?.(c, at, zone);
     if (text === undefined) return whole;
+    if (whole === '%:z') return text.replace(/..$/, ':$&');
     if (letter === 'N' && width) return text.slice(0, Number(width));
     if (flag === '-') return text.replace(/^[0 ]+(?=.)/, '');
     if (flag === '_') return text.replace(/^0+(?=.)/, (zeros) => ' '.repeat(zeros.length));

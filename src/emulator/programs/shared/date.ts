@@ -15,7 +15,7 @@ const midnight = (...parts: [year: number, month: number, day: number]): Micros 
  *
  * @throws NotEmulated for weekdays without a date, and for named time zones
  */
-export function parseDate(text: string, now: Micros): Micros | undefined {
+export function parseDate(text: string, now: Micros, localOffset = 0): Micros | undefined {
   let rest = text.trim().toLowerCase();
   if (/^@-?\d+(\.\d+)?$/.test(rest)) return Math.round(Number(rest.slice(1)) * second);
   const take = (pattern: RegExp): (string | undefined)[] | undefined => {
@@ -36,9 +36,9 @@ export function parseDate(text: string, now: Micros): Micros | undefined {
   if (take(/\btomorrow\b/)) span += day;
   const time = take(/t?(\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?\s*([ap]m)?\s*(?:([+-])(\d\d):?(\d\d)?)?/);
   take(/\b(now|today)\b|,/g);
-  if (!time?.[4]) take(/\b(utc|gmt|z)\b/);
+  const offset = time?.[4] || take(/\b(utc|gmt|z)\b/) ? 0 : localOffset;
 
-  const today = civil(now);
+  const today = civil(now + offset);
   let date = (take(/(\d{4})[-/](\d\d?)[-/](\d\d?)/) ?? take(/\b(\d{4})(\d\d)(\d\d)\b/))?.map(Number);
   const american = take(/(\d\d?)\/(\d\d?)\/(\d{4})/)?.map(Number);
   if (american) date = [american[2]!, ...american];
@@ -54,8 +54,8 @@ export function parseDate(text: string, now: Micros): Micros | undefined {
   const first = midnight(Math.floor(total / 12), (total % 12) + 1, 1);
   if (rest.trim() !== '' || exact === undefined || first === undefined || civil(exact).month !== month)
     return undefined;
-  const start = first + (dayOfMonth - 1) * day + span;
-  if (!time) return date ? start : start + (now % day);
+  const start = first + (dayOfMonth - 1) * day + span - offset;
+  if (!time) return date ? start : start + ((now + offset) % day);
   const [h = 0, m = 0, s = 0, , , zoneHours = 0, zoneMinutes = 0] = time.map((part) => Number(part ?? 0));
   if (h > 23 || m > 59 || s >= 60) return undefined;
   const hours = time[3] ? (h % 12) + (time[3] === 'pm' ? 12 : 0) : h;

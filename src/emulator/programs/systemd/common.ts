@@ -2,7 +2,7 @@ import type { Host } from '../../host/index.ts';
 import type { Boot } from '../../host/journal.ts';
 import { parseSpan } from '../../host/unit-file.ts';
 import { Chance, day, parseRfc3339, rfc3339, second, type Micros } from '../../sim/index.ts';
-import { strftime } from '../../text/strftime.ts';
+import { strftime, type Zone } from '../../text/strftime.ts';
 import { Exit, Failure } from '../shared/options.ts';
 
 /** systemd's tools print their errors without their own name. */
@@ -10,7 +10,7 @@ export const failure = (message: string, status = 1): Exit => new Exit(`${messag
 
 export const lines = (list: readonly string[]): string => list.map((line) => `${line}\n`).join('');
 
-export const timestamp = (at: Micros): string => strftime('%a %F %T UTC', at);
+export const timestamp = (at: Micros, zone?: Zone): string => strftime('%a %F %T %Z', at, zone);
 
 export const isPattern = (word: string): boolean => /[*?[]/.test(word);
 
@@ -47,12 +47,14 @@ export function readPeriod(
   texts: readonly (string | undefined)[],
   now: Micros,
   invalid = (text: string): Error => new Failure(`invalid time value "${text}"`),
+  localOffset = 0,
 ): readonly [since: Micros, until: Micros] {
   const [since = -Infinity, until = Infinity] = texts.map((text) => {
     if (text === undefined) return undefined;
-    const at = parseTime(text, now);
+    const offset = /^@| UTC$/.test(text) ? 0 : localOffset;
+    const at = parseTime(text, now + offset);
     if (at === undefined) throw invalid(text);
-    return at;
+    return at - offset;
   });
   return [since, until];
 }

@@ -1,7 +1,7 @@
 import type { Host, Process } from '../../host/index.ts';
 import { KERNEL, priorities, type JournalEntry } from '../../host/journal.ts';
 import { second, wait, type Co, type Micros } from '../../sim/index.ts';
-import { strftime } from '../../text/strftime.ts';
+import { strftime, type Zone } from '../../text/strftime.ts';
 import { bootId, lines, machineId, timestamp } from './common.ts';
 
 /* Journal entries as journalctl 252 prints them. */
@@ -12,15 +12,15 @@ export const fraction = (at: Micros): string => String(Math.floor(at % second)).
 export const monotonic = ({ uptime }: JournalEntry): string => `[${(uptime / second).toFixed(6).padStart(12)}]`;
 
 export const timeFormats = {
-  short: ({ at }) => strftime('%b %d %T', at),
-  'short-precise': ({ at }) => strftime(`%b %d %T.${fraction(at)}`, at),
-  'short-iso': ({ at }) => strftime('%FT%T%z', at),
-  'short-iso-precise': ({ at }) => strftime(`%FT%T.${fraction(at)}%z`, at),
-  'short-full': ({ at }) => timestamp(at),
+  short: ({ at }, zone) => strftime('%b %d %T', at, zone),
+  'short-precise': ({ at }, zone) => strftime(`%b %d %T.${fraction(at)}`, at, zone),
+  'short-iso': ({ at }, zone) => strftime('%FT%T%z', at, zone),
+  'short-iso-precise': ({ at }, zone) => strftime(`%FT%T.${fraction(at)}%z`, at, zone),
+  'short-full': ({ at }, zone) => timestamp(at, zone),
   'short-monotonic': monotonic,
   'short-unix': ({ at }) => `${Math.floor(at / second)}.${fraction(at)}`,
-  'with-unit': ({ at }) => timestamp(at),
-} satisfies Record<string, (entry: JournalEntry) => string>;
+  'with-unit': ({ at }, zone) => timestamp(at, zone),
+} satisfies Record<string, (entry: JournalEntry, zone: Zone) => string>;
 
 export const outputs = [
   ...(Object.keys(timeFormats) as (keyof typeof timeFormats)[]),
@@ -68,9 +68,10 @@ interface Style {
   readonly only: readonly string[];
   readonly hostname: boolean;
   readonly catalog: boolean;
+  readonly zone: Zone;
 }
 
-export function formatEntry(host: Host, entry: JournalEntry, { output, only, hostname, catalog }: Style): string {
+export function formatEntry(host: Host, entry: JournalEntry, { output, only, hostname, catalog, zone }: Style): string {
   const fields = (): [string, string][] =>
     [...fieldsOf(host, entry)].filter(([name]) => only.length === 0 || only.includes(name) || /^_(_|BOOT)/.test(name));
   const { at, sender, message } = entry;
@@ -87,13 +88,13 @@ export function formatEntry(host: Host, entry: JournalEntry, { output, only, hos
     const [cursor, , , ...rest] = fields();
     return (
       lines([
-        `${strftime(`%a %F %T.${fraction(at)} UTC`, at)} [${cursor![1]}]`,
+        `${strftime(`%a %F %T.${fraction(at)} %Z`, at, zone)} [${cursor![1]}]`,
         ...rest.map((field) => `    ${field.join('=')}`),
       ]) + more
     );
   }
   const name = (output === 'with-unit' && fieldsOf(host, entry).get('_SYSTEMD_UNIT')) || sender.tag;
-  const head = `${timeFormats[output](entry)} ${hostname ? `${entry.hostname} ` : ''}${name}${sender.pid ? `[${sender.pid}]` : ''}: `;
+  const head = `${timeFormats[output](entry, zone)} ${hostname ? `${entry.hostname} ` : ''}${name}${sender.pid ? `[${sender.pid}]` : ''}: `;
   return `${head}${message.replaceAll('\n', `\n${' '.repeat(head.length)}`)}\n${more}`;
 }
 

@@ -3,13 +3,15 @@ import { KERNEL, priorities, type Boot, type JournalEntry } from '../../host/jou
 import type { Co } from '../../sim/index.ts';
 import { wholePattern } from '../../text/pattern.ts';
 import { TypedRegExp } from '../../text/regex.ts';
+import { UTC, type Zone } from '../../text/strftime.ts';
 import { NotEmulated, oneOf, program, readOptions, type Declared, type Options } from '../shared/options.ts';
+import { zoneOf } from '../shared/time-zone.ts';
 import { bootId, failure, lines, readPeriod, timestamp, unitId } from './common.ts';
 import { fieldsOf, follow, formatEntry, outputs, timeFormats } from './entries.ts';
 
 const OPTIONS = `u|unit= t|identifier= p|priority= g|grep= case-sensitive=? k|dmesg b|boot=? S|since= U|until=
   n|lines=? no-tail e|pager-end r|reverse f|follow o|output= output-fields= x|catalog no-hostname q|quiet
-  list-boots disk-usage F|field= N|fields`;
+  list-boots disk-usage F|field= N|fields utc`;
 type Given = Options<Declared<typeof OPTIONS>>;
 type Filter = (entry: JournalEntry) => boolean;
 
@@ -90,12 +92,17 @@ function matchFilter({ host, disk }: Process, words: readonly string[]): Filter 
   };
 }
 
-function filterOf(self: Process, options: Given): Filter {
+function filterOf(self: Process, options: Given, { offset }: Zone): Filter {
   const times = [options.value('S'), options.value('U')];
   // Unlike dmesg and last, journalctl 252 doesn't accept the T of ISO 8601.
   const iso = times.find((text) => /\dT\d/.test(text ?? ''));
   if (iso) throw failure(`Failed to parse timestamp: ${iso}`);
-  const [since, until] = readPeriod(times, self.clock.now, (text) => failure(`Failed to parse timestamp: ${text}`));
+  const [since, until] = readPeriod(
+    times,
+    self.clock.now,
+    (text) => failure(`Failed to parse timestamp: ${text}`),
+    offset,
+  );
   if (since > until) throw failure('--since= must be before --until=.');
   const filters: Filter[] = [({ at }) => since <= at && at <= until];
   const units = options.values('u').map((word) => wholePattern(unitId(word)));
@@ -122,7 +129,7 @@ function lineLimit(options: Given): number {
 }
 
 /** The answer to an option that asks about the journal as a whole. */
-function summary(host: Host, options: Given): string[] | undefined {
+function summary(host: Host, options: Given, zone: Zone): string[] | undefined {
   const { boots, entries } = host.journal;
   // A journal file grows in steps of 8 MiB, and ours never fills the first.
   if (options.has('disk-usage')) return ['Archived and active journals take up 8.0M in the file system.'];
@@ -133,7 +140,7 @@ function summary(host: Host, options: Given): string[] | undefined {
   if (options.value('o')?.startsWith('json')) throw new NotEmulated('--list-boots as JSON');
   const rows = boots.map((boot, index) => {
     const last = entries.findLast((entry) => entry.boot === boot) ?? boot;
-    return `${String(index + 1 - boots.length).padStart(3)} ${bootId(host, boot)} ${timestamp(boot.at)} ${timestamp(last.at)}`;
+    return `${String(index + 1 - boots.length).padStart(3)} ${bootId(host, boot)} ${timestamp(boot.at, zone)} ${timestamp(last.at, zone)}`;
   });
   if (options.has('r')) rows.reverse();
   return options.has('q') ? rows : [`IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY`, ...rows];
@@ -144,8 +151,8 @@ export function* journalctl(self: Process, args: readonly string[]): Co<number> 
   const { host } = self;
   const options = yield* readOptions(self, OPTIONS, {
     args: attachValues(args),
-    // There's no pager, lines are never shortened, the time zone is UTC, and a host has only one journal.
-    inert: 'no-pager l|full a|all utc system m|merge',
+    // There's no pager, lines are never shortened, and a host has only one journal.
+    inert: 'no-pager l|full a|all system m|merge',
   });
   const word = options.value('o') ?? 'short';
   const output = oneOf(word, outputs, '--output=', {
@@ -153,13 +160,15 @@ export function* journalctl(self: Process, args: readonly string[]): Co<number> 
     invalid: failure(`Unknown output format '${word}'.`),
   });
   if (options.has('r') && options.has('f')) throw failure('Please specify either --reverse= or --follow=, not both.');
-  const answer = summary(host, options);
+  const local = yield* zoneOf(self);
+  const zone = options.has('utc') ? UTC : local;
+  const answer = summary(host, options, zone);
   if (answer) {
     yield* self.print(lines(answer));
     return 0;
   }
   const only = options.values('output-fields').flatMap((list) => list.split(',').map(checkField));
-  const style = { output, only, hostname: !options.has('no-hostname'), catalog: options.has('x') };
+  const style = { output, only, zone, hostname: !options.has('no-hostname'), catalog: options.has('x') };
   const isQuiet = options.has('q') || !(output in timeFormats || output === 'verbose');
   const format = (entries: readonly JournalEntry[]): string =>
     entries
@@ -169,7 +178,7 @@ export function* journalctl(self: Process, args: readonly string[]): Co<number> 
       })
       .join('');
 
-  const [filter, limit, { entries }] = [filterOf(self, options), lineLimit(options), host.journal];
+  const [filter, limit, { entries }] = [filterOf(self, options, local), lineLimit(options), host.journal];
   const found = entries.filter(filter);
   // A search for a limited number of lines runs backwards. Otherwise, --since makes them count from there.
   const reverses = options.has('r') || (options.has('g') && limit < Infinity && !options.has('f'));
