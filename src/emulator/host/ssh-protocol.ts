@@ -12,6 +12,7 @@ export interface ShellRequest {
 export type ToShell =
   | { open: ShellRequest }
   | { data: string }
+  | { probe: true }
   | { end: true }
   | { size: [cols: number, rows: number] }
   /** Instead of a shell: HTTP with what listens at a socket, over the rest of the connection. Answered by `ToCaller`. */
@@ -20,7 +21,7 @@ export type ToShell =
 /** Whether something listens at the socket that a client asked for. */
 export type ToCaller = { listens: boolean };
 
-export type FromShell = { stream: 'stdout' | 'stderr'; data: string } | { exit: number };
+export type FromShell = { stream: 'stdout' | 'stderr'; data: string } | { exit: number } | { alive: true };
 
 export const SSH_PORT = 22;
 

@@ -45,6 +45,7 @@ export function serveClient(host: Host, connection: Connection, clients: Set<Con
     else if ('socket' in message) passTo(message.socket);
     else if ('data' in message) session?.input(message.data);
     else if ('size' in message) session?.resize(...message.size);
+    else if ('probe' in message) send({ alive: true });
     else session?.end();
   });
 

@@ -2,11 +2,11 @@ import { NetError, type Process } from '../../host/index.ts';
 import { SSH_PORT, type FromShell, type ToShell } from '../../host/ssh-protocol.ts';
 import { Channel, second, within, type Co } from '../../sim/index.ts';
 import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
+import { FAILED, settingsFor } from './ssh-settings.ts';
 
 type Connection = ReturnType<Process['connect']> extends Co<infer Made> ? Made : never;
 
 const USAGE = 'usage: ssh [-t] [-l login_name] [-o option] [-p port] destination [command [argument ...]]\n';
-const FAILED = 255;
 
 interface Call {
   name: string;
@@ -15,11 +15,9 @@ interface Call {
   terminal: boolean;
   quiet: boolean;
   user: string | undefined;
+  /** ServerAliveInterval and ServerAliveCountMax. */
+  alive: { seconds: number; count: number };
 }
-
-/** Settings about keys and prompts, which the hosts of a lab don't need. */
-const INERT_SETTINGS =
-  /^(batchmode|checkhostip|compression|identit\w+|loglevel|\w+authentications?|stricthostkeychecking|userknownhostsfile)$/;
 
 /** The ssh client. It asks for no password and shows no host key, because the hosts of a lab trust each other. */
 export const main = program(function* (self) {
@@ -39,21 +37,22 @@ export const main = program(function* (self) {
     yield* self.printError('OpenSSH_9.2p1 Debian-2+deb12u7, OpenSSL 3.0.17 1 Jul 2025\n');
     return 0;
   }
-  let [port, seconds] = [Number(options.value('p') ?? SSH_PORT), 0];
-  let user = options.value('l') ?? /(.*)@/.exec(destination ?? '')?.[1];
-  for (const setting of options.values('o')) {
-    const [key = '', value] = setting.toLowerCase().split(/[= ]+/);
-    if (key === 'port') port = Number(value);
-    else if (key === 'user') user = value;
-    else if (key === 'connecttimeout') seconds = Number(value);
-    else if (!INERT_SETTINGS.test(key)) throw new NotEmulated(`-o ${setting}`, undefined, FAILED);
-  }
+  const [, login, alias = ''] = /^(?:(.*)@)?(.*)/.exec(destination ?? '')!;
+  const settings = yield* settingsFor(self, alias, options.values('o'));
+  const number = (key: string, usual: number): number => {
+    const value = Number(settings.get(key) ?? usual);
+    if (Number.isNaN(value)) throw new NotEmulated(`${key} ${settings.get(key)}`, 'Give a number.', FAILED);
+    return value;
+  };
+  const [port, seconds] = [Number(options.value('p') ?? number('port', SSH_PORT)), number('connecttimeout', 0)];
+  const user = options.value('l') ?? login ?? settings.get('user');
+  const alive = { seconds: number('serveraliveinterval', 0), count: number('serveralivecountmax', 3) };
   if (destination === undefined || !(port > 0)) throw new Exit(USAGE, FAILED);
   if (options.has('n')) self.setFile(0, yield* self.open('/dev/null', 'r'));
-  const name = destination.slice(destination.lastIndexOf('@') + 1);
+  const name = settings.get('hostname')?.replaceAll('%h', alias) ?? alias;
   const command = options.operands.join(' ') || undefined;
   const terminal = self.stdin.terminal !== undefined && (options.last('t', 'T') ?? (command ? 'T' : 't')) === 't';
-  const call = { name, port, user, command, terminal, quiet: options.has('q') };
+  const call = { name, port, user, alive, command, terminal, quiet: options.has('q') };
   let connection: Connection;
   try {
     const connecting = self.connect(name, port);
@@ -79,7 +78,23 @@ function* session(self: Process, call: Call, connection: Connection): Co<number>
   const send = (message: ToShell): void => connection.send(message);
   const events = new Channel<FromShell>();
   connection.onMessage((message) => events.push(message as FromShell));
-  connection.onClose(() => events.close());
+  const { seconds, count } = call.alive;
+  const timeout = `Timeout, server ${call.name} not responding.`;
+  let farewell = `Connection to ${call.name} closed by remote host.`;
+  connection.onClose((fault) => {
+    if (seconds > 0 && fault === 'connection timed out')
+      farewell = `${timeout} Swarmbox gives up 15 seconds after an unanswered probe.`;
+    events.close();
+  });
+  function* receiveProbing(): Co<FromShell | undefined> {
+    for (let probes = 0; probes <= count; probes++) {
+      if (probes > 0) send({ probe: true });
+      const event = yield* within(self.clock, events.receive(), seconds * second, () => null);
+      if (event !== null) return event;
+    }
+    farewell = timeout;
+    return undefined;
+  }
   const { cols, rows } = terminal?.size ?? { cols: 80, rows: 24 };
   send({ open: { cols, rows, user: call.user, command: call.command, terminal: call.terminal } });
   const mode = terminal?.mode;
@@ -90,16 +105,16 @@ function* session(self: Process, call: Call, connection: Connection): Co<number>
   const endReading = self.thread(forwardInput(self, send));
   try {
     for (;;) {
-      const event = yield* events.receive();
+      const event = yield* seconds > 0 ? receiveProbing() : events.receive();
       if (!event) {
-        yield* self.printError(`Connection to ${call.name} closed by remote host.\r\n`);
+        yield* self.printError(`${farewell}\r\n`);
         return FAILED;
       }
       if ('exit' in event) {
         if (call.terminal && !call.quiet) yield* self.printError(`Connection to ${call.name} closed.\r\n`);
         return event.exit;
       }
-      yield* (event.stream === 'stdout' ? self.stdout : self.stderr).write(event.data);
+      if ('data' in event) yield* (event.stream === 'stdout' ? self.stdout : self.stderr).write(event.data);
     }
   } finally {
     endReading();
