@@ -25,8 +25,8 @@ export type ErrnoCode =
 export class Errno extends Error {
   readonly code: ErrnoCode;
 
-  constructor(code: ErrnoCode) {
-    super(errnoText[code]);
+  constructor(code: ErrnoCode, message = errnoText[code]) {
+    super(message);
     this.code = code;
   }
 }

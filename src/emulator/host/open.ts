@@ -105,7 +105,8 @@ class FileStream implements Stream {
     if (this.#mayWrite && node.kind === 'generated' && node.store) return node.store(data);
     if (!this.#mayWrite || node.kind !== 'file') throw new Errno('EBADF');
     const at = this.#append ? node.content.length : this.#at;
-    if ((this.#disk.full && this.#mount.type !== 'tmpfs') || at + data.length > FILE_LIMIT) throw new Errno('ENOSPC');
+    if (this.#disk.full && this.#mount.type !== 'tmpfs') throw new Errno('ENOSPC');
+    if (at + data.length > FILE_LIMIT) throw new Errno('ENOSPC', 'Swarmbox limits files to 16 MiB');
     const fitting = data.slice(0, Math.max(0, roomFor(this.#mount, node, at + data.length) - at));
     const before = at === node.content.length ? node.content : node.content.slice(0, at).padEnd(at, '\0');
     node.content = before + fitting + node.content.slice(at + fitting.length);

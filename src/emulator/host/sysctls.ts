@@ -83,6 +83,7 @@ export class Sysctls implements KernelParameters {
   }
 
   get(name: string): string | undefined {
+    if (name === 'net.netfilter.nf_conntrack_count') return 'not emulated by Swarmbox; use conntrack -C';
     for (const [table, changes] of this.#scopes) {
       const usual = defaultIn(table, name);
       if (usual !== undefined) return changes.get(name) ?? usual;

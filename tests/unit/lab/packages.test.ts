@@ -79,7 +79,8 @@ describe('apk', () => {
   it('reports a missing package', async () => {
     expect(await typed('docker run --rm alpine apk add --quiet --no-cache nosuch')).toEqual({
       stdout: '',
-      stderr: 'ERROR: unable to select packages:\n  nosuch (no such package):\n    required by: world[nosuch]\n',
+      stderr:
+        'ERROR: unable to select packages:\n  nosuch (no such package):\n    required by: world[nosuch]\nSwarmbox has only a selection of packages, so a real mirror may have this one.\n',
       exit: 1,
     });
   });

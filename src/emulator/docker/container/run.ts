@@ -13,7 +13,7 @@ import { attachTo, checkTerminal, joinStreams, proxySignals } from './streams.ts
 
 /** `docker run`. */
 export const run: Command = function* (call) {
-  const { self, api, flags } = call;
+  const { self, flags } = call;
   const config = yield* asUsage(call, checkedConfig(call));
   const detached = flags.is('detach');
   if (!detached) checkTerminal(call, config.AttachStdin ?? false, config.Tty ?? false);
@@ -25,14 +25,21 @@ export const run: Command = function* (call) {
   const attached = wanted.AttachStdin || wanted.AttachStdout || wanted.AttachStderr;
   if (!attached) {
     yield* self.print(`${id}\n`);
-    yield* asStatus(api.post(pathOf('containers', id, '/start')));
+    yield* start(call, id);
     return 0;
   }
   return yield* runAttached(call, id, wanted);
 };
 
+/** Starts the container, and warns of flags whose effect a user would look for inside it. */
+function* start({ self, api, flags }: Call, id: string): Co<void> {
+  yield* asStatus(api.post(pathOf('containers', id, '/start')));
+  for (const name of ['pid', 'pids-limit', 'cpuset-cpus', 'device'])
+    if (flags.has(name)) yield* self.printError(`WARNING: --${name} is not emulated by Swarmbox and has no effect\n`);
+}
+
 function* runAttached(call: Call, id: string, config: ContainerCreate): Co<number> {
-  const { self, api, flags } = call;
+  const { self, flags } = call;
   const tty = config.Tty ?? false;
   const stop = flags.has('sig-proxy') && !flags.is('sig-proxy') ? undefined : proxySignals(call, id);
   try {
@@ -40,7 +47,7 @@ function* runAttached(call: Call, id: string, config: ContainerCreate): Co<numbe
     const frames = yield* attachTo(call, id, input);
     const condition = config.HostConfig?.AutoRemove ? 'removed' : 'next-exit';
     const ended = new Future(self.clock, waitFor(call, id, condition));
-    yield* asStatus(api.post(pathOf('containers', id, '/start')));
+    yield* start(call, id);
     const how = yield* joinStreams(call, { kind: 'containers', id, tty }, frames, input);
     return how === 'detached' ? 0 : yield* asStatus(ended.result());
   } finally {

@@ -3,7 +3,7 @@ import { millisecond, type Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { NotEmulated, program, readOptions } from '../shared/options.ts';
 import { alpine } from './alpine.ts';
-import { withNeeds } from './catalogue.ts';
+import { FEW_PACKAGES, withNeeds } from './catalogue.ts';
 import { installPrograms } from './install.ts';
 import { fetchTime, reachesMirror } from './mirror.ts';
 import { alpineRepositories } from './sources.ts';
@@ -92,6 +92,7 @@ const withoutVersion = (word: string): string => word.replace(/[=<>~@].*/, '');
 
 function* reportMissing(self: Process, missing: readonly string[]): Co<number> {
   const lines = missing.map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`);
+  if (missing.some((name) => !alpine.get(name))) lines.push(`${FEW_PACKAGES}\n`);
   yield* self.printError(`ERROR: unable to select packages:\n${lines.join('')}`);
   return missing.length;
 }

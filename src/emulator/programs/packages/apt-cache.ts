@@ -1,6 +1,6 @@
 import type { Program } from '../../host/index.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
-import type { Package } from './catalogue.ts';
+import { FEW_PACKAGES, type Package } from './catalogue.ts';
 import { debian } from './debian.ts';
 import { installedOn } from './dpkg-database.ts';
 import { MIRROR } from './mirror.ts';
@@ -25,7 +25,7 @@ export const main: Program = program(function* (self) {
   for (const name of names) {
     const found = debian.get(name);
     if (!found) {
-      yield* self.printError(`N: Unable to locate package ${name}\n`);
+      yield* self.printError(`N: Unable to locate package ${name}\nN: ${FEW_PACKAGES}\n`);
       continue;
     }
     const versions = versionsOf(found);

@@ -5,7 +5,7 @@ import { APT_OPTIONS, type Call } from './apt-call.ts';
 import { listPackages } from './apt-list.ts';
 import { update } from './apt-update.ts';
 import { sizeText, wrapNames } from './apt-words.ts';
-import { withNeeds, type Package } from './catalogue.ts';
+import { FEW_PACKAGES, withNeeds, type Package } from './catalogue.ts';
 import { debian } from './debian.ts';
 import { dpkgInstall, dpkgRemove, installedOn } from './dpkg-database.ts';
 import { LISTS, sourcesOf } from './lists.ts';
@@ -86,6 +86,7 @@ function find(self: Process, names: readonly string[]): Package[] {
     const entry = debian.get(name);
     if (entry && (lists || found.has(name))) return [entry];
     missing.push(`E: Unable to locate package ${name}`);
+    if (!entry) missing.push(`N: ${FEW_PACKAGES}`);
     return [];
   });
   if (missing.length > 0) throw new Refusal(missing.join('\n').slice('E: '.length));

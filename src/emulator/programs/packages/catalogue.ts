@@ -34,3 +34,5 @@ export function withNeeds(wanted: readonly Package[], from: Catalogue, has: Read
     }
   return [...found];
 }
+
+export const FEW_PACKAGES = 'Swarmbox has only a selection of packages, so a real mirror may have this one.';
