@@ -71,7 +71,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     id: uuidOf(chance.hex('engine', host.name, 32)),
     registry,
     events,
-    images: new ImageStore(registry, cached),
+    images: (host.storage.images = new ImageStore(registry, cached)),
     networks,
     volumes: new VolumeStore(host, events),
     containers: new ContainerStore(),

@@ -51,6 +51,7 @@ export function* listen(
       return refuse(`${ip}:${port}`, error.message);
     }
     if (isForeign) return refuse(`${ip}:${port}`, 'cannot assign requested address');
+    (self.boundTo ??= {})[port] = ip;
     addresses.push(`${ip === '0.0.0.0' ? '[::]' : ip}:${port}`);
   }
   return addresses;

@@ -52,7 +52,7 @@ const MOST_LOOKUPS = 5_000_000;
 
 /** The bytes of a new disk, and what the system and the images of a new machine take of them. */
 const SIZE = 20 * 1024 ** 3;
-const USED = 3_412_480 * 1024;
+export const USED = 3_412_480 * 1024;
 /** Bytes of a block: a file cannot grow by less. */
 const BLOCK = 4096;
 

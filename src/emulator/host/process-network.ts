@@ -35,6 +35,7 @@ export interface SpaceOfNetwork extends Space {
 /** The network connections of a process, and the ports that it serves. */
 export class NetworkOfProcess {
   readonly pid: number;
+  connectedAt = 0;
   configure: ((connection: Connection) => void) | undefined;
   readonly #space: SpaceOfNetwork;
   /** Runs a coroutine as part of the process, and returns a function that ends it. */
@@ -146,6 +147,7 @@ export class NetworkOfProcess {
         if (!(error instanceof NetError)) throw error;
       }
     const connection = yield* this.#dial(name, port, address);
+    this.connectedAt = this.#space.host.clock.now;
     try {
       return yield* this.#exchange(connection, name, port, head, keep);
     } catch (error) {

@@ -317,6 +317,10 @@ export class LinuxProcess implements Process, Owner {
     this.#network.serve(port, handler, certified, plain);
   }
 
+  get connectedAt(): number {
+    return this.#network.connectedAt;
+  }
+
   onAccept(configure: (connection: Connection) => void): void {
     this.#network.configure = configure;
   }

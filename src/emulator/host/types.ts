@@ -218,6 +218,10 @@ export interface Process {
   serve: (port: number, handler: HttpHandler, certified?: Certified, plain?: HttpHandler) => void;
   /** Sets a function that can set options, such as keepalive, on each connection that `serve` accepts. */
   onAccept: (configure: (connection: Connection) => void) => void;
+  /** When `request` last made a TCP connection. */
+  readonly connectedAt: Micros;
+  /** The address that `ss` shows for each port that it serves, if it has chosen one. */
+  boundTo?: Record<number, string>;
 }
 
 /** The namespaces that a group of processes shares: those of the host or of a container. */
@@ -364,7 +368,13 @@ export interface Host {
   /** Whether the disk is full: files cannot grow, and no image or container can be added. */
   diskFull: boolean;
   /** Bytes of the disk. Whoever stores data other than files changes `used`. */
-  readonly storage: { readonly size: number; used: number };
+  readonly storage: {
+    readonly size: number;
+    used: number;
+    /** The engine's images, and the bytes by which they have changed `used` since the lab began. */
+    images?: { readonly all: readonly { remote: { layers: readonly { id: string; size: number }[] } }[] };
+    pulled?: number;
+  };
   readonly cpus: number;
   /** Bytes. */
   readonly memory: number;

@@ -115,6 +115,7 @@ function* answer(daemon: Daemon, path: string): Co<HttpResponse> {
  */
 export function* serveMetrics(daemon: Daemon, self: Process): Co<void> {
   const [, host = '', port = ''] = /^(.*):(\d+)$/.exec(String(daemon.settings['metrics-addr'])) ?? [];
+  (self.boundTo ??= {})[Number(port)] = host.replace('localhost', '127.0.0.1');
   self.serve(Number(port), function* ({ target }, from) {
     if (/^(127\.|localhost)/.test(host) && !from.startsWith('127.')) throw new NetError('connection refused');
     return yield* answer(daemon, target);

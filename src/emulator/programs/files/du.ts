@@ -1,3 +1,5 @@
+import { imageBytes } from '../../host/image-bytes.ts';
+import { USED } from '../../host/inode.ts';
 import type { Co } from '../../sim/index.ts';
 import { human } from '../../text/size.ts';
 import { byteCount } from '../shared/byte-count.ts';
@@ -22,6 +24,18 @@ export const main = program(function* (self, name) {
   const show = (size: number, path: string): Co<void> =>
     self.print(`${unit === 'h' ? human(size) : Math.ceil(size / 1024 ** 'bkm'.indexOf(unit))}\t${path}\n`);
 
+  // The operating system and image layers take space in df but have no files, so it's counted for their folders.
+  const { root, storage } = self.host;
+  const layers = imageBytes(self.host);
+  const unlisted = new Map(
+    Object.entries({
+      '/usr/lib': Math.max(0, USED + (storage.pulled ?? 0) - layers),
+      '/var/lib/docker/overlay2': layers,
+    })
+      .filter(([path]) => root.files.exists(path))
+      .map(([path, bytes]) => [root.files.stat(path).inode, bytes]),
+  );
+
   function* measure(path: string, depth: number): Co<number> {
     const full = self.resolve(path);
     // A process may have ended since /proc was listed.
@@ -32,6 +46,7 @@ export const main = program(function* (self, name) {
     if (options.has('x') && isFolder && depth > 0 && files.mountOf(full) !== files.mountOf(self.resolve(`${path}/..`)))
       return 0;
     let size = options.has('inodes') ? 1 : options.last('b', 'apparent-size') ? stat.size : kilobytesOf(stat) * 1024;
+    if (!options.has('inodes')) size += unlisted.get(stat.inode) ?? 0;
     if (isFolder) for (const entry of files.list(full)) size += yield* measure(below(path, entry), depth + 1);
     if (depth <= deepest && size >= least! && (isFolder || depth === 0 || options.has('a'))) yield* show(size, path);
     return size;

@@ -1,5 +1,5 @@
 import { Errno, NetError, type HttpRequest, type HttpResponse, type Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import type { Co, Micros } from '../../sim/index.ts';
 
 /** The parts of an http address. */
 export interface Address {
@@ -25,7 +25,7 @@ export function parseUrl(url: string): Address | undefined {
 /** Why there is no answer. `no TLS` means that the server uses plain HTTP. */
 export type Fault = NetError['fault'] | 'no TLS';
 
-export type Answer = { response: HttpResponse; text: string } | Fault;
+export type Answer = { response: HttpResponse; text: string; firstByteAt: Micros } | Fault;
 
 /** Sends a request, over a unix socket if one is given, and returns the whole answer or the network's error. */
 export function* sendRequest(
@@ -40,7 +40,7 @@ export function* sendRequest(
     const sent = { ...request, target: address.target, ...(address.secure ? { tls: address.host } : {}) };
     const response = yield* self.request(endpoint, sent, keep, address.ip);
     if (response.status === 0) return 'no TLS';
-    return { response, text: yield* bodyText(response) };
+    return { response, firstByteAt: self.clock.now, text: yield* bodyText(response) };
   } catch (error) {
     if (error instanceof NetError) return error.fault;
     if (error instanceof Errno) return 'connection refused';
@@ -48,20 +48,26 @@ export function* sendRequest(
   }
 }
 
-/** Runs `work` in a separate process; undefined if it was killed at the time limit. */
+/** Runs `work` in a separate process and passes on its NetError; undefined if it was killed at the time limit. */
 export function* withTimeout<T>(self: Process, limit: number, work: (child: Process) => Co<T>): Co<T | undefined> {
   if (limit === Infinity) return yield* work(self);
-  let result: T | undefined;
+  let result: T | NetError | undefined;
   const child = self.spawn({
     argv: self.argv,
     *program(process) {
-      result = yield* work(process);
+      try {
+        result = yield* work(process);
+      } catch (error) {
+        if (!(error instanceof NetError)) throw error;
+        result = error;
+      }
       return 0;
     },
   });
   const cancel = self.clock.after(limit, () => !child.exit && self.kill(child.pid, 'SIGKILL'));
   yield* self.wait(child);
   cancel();
+  if (result instanceof NetError) throw result;
   return result;
 }
 

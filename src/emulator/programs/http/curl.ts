@@ -132,9 +132,16 @@ function* fetchOne(
       ask((client = process), to, { ...request, headers }, options),
     );
     const waited = self.clock.now - started;
+    const times = {
+      // Names resolve at once.
+      namelookup: 0,
+      connect: client.connectedAt - started,
+      starttransfer: typeof answer === 'object' && 'response' in answer ? answer.firstByteAt - started : 0,
+      total: waited,
+    };
     if (typeof answer !== 'object') {
       if (options.has('write-out'))
-        yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, waited, hops));
+        yield* self.print(writeOut(options.value('write-out') ?? '', 0, '', url, times, hops));
       return yield* complain(...failure(answer ?? (hasConnected(client) ? 'no answer' : 'too slow'), to, waited));
     }
     if ('refusal' in answer) return yield* complain(60, `${answer.refusal}\n${DISTRUST}`);
@@ -164,7 +171,7 @@ function* fetchOne(
     if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
       if (options.has('fail-with-body') && !options.has('output')) yield* self.print(text);
       if (options.has('write-out'))
-        yield* self.print(writeOut(options.value('write-out') ?? '', response.status, '', url, waited, hops));
+        yield* self.print(writeOut(options.value('write-out') ?? '', response.status, '', url, times, hops));
       return yield* complain(22, `The requested URL returned error: ${response.status}`);
     }
     const shown = (options.has('head') || options.has('include') ? head : '') + (options.has('head') ? '' : text);
@@ -174,7 +181,7 @@ function* fetchOne(
     if (meter) yield* self.printError(METER + progress(utf8Length(text)));
     yield* save(self, file ?? '-', shown);
     if (options.has('write-out'))
-      yield* self.print(writeOut(options.value('write-out') ?? '', response.status, text, url, waited, hops));
+      yield* self.print(writeOut(options.value('write-out') ?? '', response.status, text, url, times, hops));
     return 0;
   }
 }
@@ -184,12 +191,21 @@ function progress(bytes: number): string {
   return `\r100 ${size}  100 ${size}    0     0   ${String(bytes * 100).padStart(5)}      0 --:--:-- --:--:-- --:--:-- ${String(bytes * 100).padStart(5)}\n`;
 }
 
-function writeOut(format: string, status: number, text: string, url: string, waited: number, hops: number): string {
+function writeOut(
+  format: string,
+  status: number,
+  text: string,
+  url: string,
+  times: Record<string, number>,
+  hops: number,
+): string {
   const values: Readonly<Record<string, string>> = {
     http_code: String(status).padStart(3, '0'),
     response_code: String(status).padStart(3, '0'),
     size_download: String(utf8Length(text)),
-    time_total: (waited / 1e6).toFixed(6),
+    ...Object.fromEntries(
+      Object.entries(times).map(([name, span]) => [`time_${name}`, (Math.max(0, span) / second).toFixed(6)]),
+    ),
     url_effective: url,
     num_redirects: String(hops),
   };

@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
 import { NotEmulated } from '../shared/options.ts';
-import { askNameServer, nameServer, reverseName } from './name-server.ts';
+import { askNameServer, clientOfServer, nameServer, reverseName } from './name-server.ts';
 
 /** The seconds for which clients may cache answers of Docker's name server (moby libnetwork/resolver respTTL). */
 export const TTL = 600;
@@ -36,7 +36,7 @@ export function readQuestion(self: Process, words: readonly string[], isReverse:
 /** Asks a name server; undefined if there is none at the address. */
 export function* query(self: Process, { name, type, at }: Question, patience = 15 * second): Co<Answer | undefined> {
   const [address = at] = self.space.lookup(at) ?? [];
-  if (address !== nameServer(self)) {
+  if (!clientOfServer(self, address)) {
     yield* self.sleep(patience);
     return undefined;
   }

@@ -58,10 +58,12 @@ function listeners(self: Process, residents: readonly Process[], usual: Process 
   for (const port of plug.listening) {
     const process = residents.find(({ hostPid }) => hostPid === plug.owners.get(port)) ?? usual;
     if (found.some(({ protocol, header }) => protocol === 'tcp' && header.sourcePort === port)) continue;
+    const bound = process?.boundTo?.[port] ?? '';
     if (port === SSH && plug === plug.root) {
       const sshd = residents.find((each) => nameOf(each) === 'sshd');
       found.push(socket('tcp', port, 'ipv4', sshd), socket('tcp', port, 'ipv6', sshd));
-    } else found.push(socket('tcp', port, process && nameOf(process) === 'dockerd' ? 'both' : 'ipv4', process));
+    } else if (/^[1-9]/.test(bound)) found.push(socket('tcp', port, 'ipv4', process, bound));
+    else found.push(socket('tcp', port, process && nameOf(process) === 'dockerd' ? 'both' : 'ipv4', process));
   }
   // The kernel itself listens for the tunnels of overlay networks.
   for (const port of plug.listeningUdp)

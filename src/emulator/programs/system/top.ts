@@ -1,9 +1,9 @@
 import type { Process } from '../../host/index.ts';
-import { memoryShares, processorShare } from '../../host/usage.ts';
+import { memoryOf, memoryShares, processorShare } from '../../host/usage.ts';
 import { day, hour, minute, second, type Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
-import { Failure, program, readOptions, type Options } from '../shared/options.ts';
+import { Failure, oneOf, program, readOptions, type Options } from '../shared/options.ts';
 import { uidOf } from '../shared/owners.ts';
 import {
   busyboxLabel,
@@ -31,9 +31,23 @@ function uptime(self: Process): string {
   return days + (h > 0 ? `${String(h)}:${String(m).padStart(2, '0')}` : `${String(m)} min`);
 }
 
-function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c'>, 'has' | 'values'>): string[] {
+const ORDERS = {
+  '%CPU': processorShare,
+  '%MEM': memoryOf,
+  RES: memoryOf,
+  VIRT: memoryOf,
+  'TIME+': (p: Process) => p.computed,
+  PID: (p: Process) => p.hostPid,
+};
+
+function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c' | 'o'>, 'has' | 'values'>): string[] {
   const pids = values('p').join(',').split(',');
   const all = busiestFirst(self).filter((p) => !has('p') || pids.includes(String(pidIn(p, self.space))));
+  for (const field of values('o')) {
+    const key =
+      ORDERS[oneOf(field.replace(/^[+-]/, ''), Object.keys(ORDERS) as (keyof typeof ORDERS)[], 'sorting by ')];
+    all.sort((a, b) => (key(b) - key(a)) * (field.startsWith('-') ? -1 : 1));
+  }
   const of = (...states: string[]): string =>
     String(all.filter(({ state }) => states.includes(state)).length).padStart(3);
   const [used, cached] = memoryShares(self.host);
@@ -109,10 +123,14 @@ function* screen(self: Process, span: number, frame: () => string[]): Co<void> {
 export const main = program(function* (self) {
   // `top b` has the same effect as `top -b`.
   const args = self.argv.slice(1).map((word, n) => (n === 0 ? word.replace(/^(?=[a-z])/i, '-') : word));
-  const options = yield* readOptions(self, 'b|batch n|iterations= d|delay= p|pid= u|U= c|cmdline-toggle', {
-    args,
-    notInBusybox: 'p u c',
-  });
+  const options = yield* readOptions(
+    self,
+    'b|batch n|iterations= d|delay= p|pid= u|U= c|cmdline-toggle o|sort-override=',
+    {
+      args,
+      notInBusybox: 'p u c o',
+    },
+  );
   const small = isBusybox(self);
   const frame = (): string[] => (small ? busybox(self) : procps(self, options));
   const span = Number(options.value('d') ?? (small ? 5 : 3)) * second;
