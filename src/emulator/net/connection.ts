@@ -12,8 +12,7 @@ import {
   type Source,
 } from '../sim/index.ts';
 import type { HttpHandler, HttpRequest, HttpResponse } from './http.ts';
-import type { Flow } from './packets.ts';
-import { NetError, type Connection, type NetFault } from './types.ts';
+import { NetError, type Connection, type Flow, type NetFault } from './types.ts';
 
 /* Connections between two addresses, and HTTP over them. */
 

@@ -5,8 +5,7 @@ import { Namespace } from './namespace.ts';
 import type { HttpHandler } from './http.ts';
 import { noPage, OUTSIDE } from './outside.ts';
 import { ContainerNetwork } from './segment.ts';
-import type { Flow } from './packets.ts';
-import type { Exchange, Lane, Link, Netns, Segment } from './types.ts';
+import type { Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
 
 /** Microseconds in one direction: between two hosts, within one, and to the Internet. */
 const LATENCY = { between: 300, loopback: 20, outside: 6_000 };

@@ -3,8 +3,7 @@ import { connect, type Direction, type Parcel } from './connection.ts';
 import { isTooLarge, Path, TTL, type Loss, type PathNode } from './path.ts';
 import { isTls, payloadSize } from './payload.ts';
 import { headerSizes, single } from './trip.ts';
-import type { Echo, Flow } from './packets.ts';
-import { NetError, type Connection, type Netns } from './types.ts';
+import { NetError, type Connection, type Echo, type Flow, type Netns } from './types.ts';
 
 /** The time for which a dial retries, and its first pause (doubled each time, as between SYNs). */
 const DIAL = { patience: 20 * second, pause: second };

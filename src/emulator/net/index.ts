@@ -1,7 +1,5 @@
 export * from './http.ts';
 export * from './types.ts';
-export type * from './device.ts';
-export type * from './packets.ts';
 export * from './fabric.ts';
 export { answer, exchange, failed, serveHttp } from './connection.ts';
 export { NO_NEIGHBOUR } from './namespace.ts';

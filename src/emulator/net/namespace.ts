@@ -5,17 +5,21 @@ import { Conversation } from './flow.ts';
 import { Netfilter } from './netfilter.ts';
 import { isOutside } from './outside.ts';
 import type { Lanes, PathNode } from './path.ts';
-import type { Card, Device, DeviceSettings } from './device.ts';
-import type { Echo, Flow, Sighting } from './packets.ts';
 import {
   PortTaken,
+  type Card,
   type Connection,
+  type Device,
+  type DeviceSettings,
   type DialOptions,
+  type Echo,
   type Exchange,
+  type Flow,
   type LoadBalancer,
   type Netns,
   type Route,
   type Segment,
+  type Sighting,
   type Step,
 } from './types.ts';
 

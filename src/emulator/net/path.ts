@@ -2,9 +2,18 @@ import { sleep, type Clock, type Co, type Micros } from '../sim/index.ts';
 import type { End } from './connection.ts';
 import type { Header, Protocol } from './rule.ts';
 import { overheadOf, reversed, Trip, tunnelOf } from './trip.ts';
-import type { Device } from './device.ts';
-import type { Burst, Leg } from './packets.ts';
-import { NetError, type Connection, type Hop, type Lane, type Netns, type Step, type Verdict } from './types.ts';
+import {
+  NetError,
+  type Burst,
+  type Connection,
+  type Device,
+  type Hop,
+  type Lane,
+  type Leg,
+  type Netns,
+  type Step,
+  type Verdict,
+} from './types.ts';
 
 /** The links between machines, by host names. */
 export interface Lanes {

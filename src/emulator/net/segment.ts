@@ -1,7 +1,6 @@
 import { Signal } from '../sim/index.ts';
 import type { Gossip } from './gossip.ts';
-import type { Device } from './device.ts';
-import type { Balanced, Peer, Segment, Station } from './types.ts';
+import type { Balanced, Device, Peer, Segment, Station } from './types.ts';
 
 /**
  * One container network, a bridge on one machine or an overlay over several, with each machine's knowledge of the

@@ -1,9 +1,7 @@
 import type { Micros } from '../sim/index.ts';
 import { decide, type Hook, type LogEntry, type Table } from './netfilter.ts';
 import type { Counter, Header, Packet, Protocol, Rule } from './rule.ts';
-import type { Device, Tunnel } from './device.ts';
-import type { Burst, Leg, Sighting } from './packets.ts';
-import type { Netns, Verdict } from './types.ts';
+import type { Burst, Device, Leg, Netns, Sighting, Tunnel, Verdict } from './types.ts';
 
 /** The UDP port of overlay networks. */
 const VXLAN_PORT = 4789;

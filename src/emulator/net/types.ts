@@ -1,8 +1,6 @@
 import type { Cancel, Co, Micros, Signal } from '../sim/index.ts';
-import type { Card, Device, DeviceSettings } from './device.ts';
-import type { Echo, Flow, Sighting } from './packets.ts';
 import type { Netfilter } from './netfilter.ts';
-import type { Counter, Header } from './rule.ts';
+import type { Counter, Header, Protocol } from './rule.ts';
 
 /** Why a connection could not be made, or has ended, in the words that programs print. */
 export type NetFault =
@@ -124,6 +122,52 @@ export interface DialOptions {
   readonly onPath?: (path: readonly string[]) => void;
 }
 
+/** The settings of a VXLAN interface. */
+export interface Tunnel {
+  readonly vni: number;
+  readonly isEncrypted: boolean;
+  /** The interfaces on other machines that the kernel has been told about. */
+  readonly remotes: () => readonly Device[];
+}
+
+export interface DeviceSettings {
+  readonly name: string;
+  readonly kind: 'loopback' | 'ether' | 'bridge' | 'veth' | 'vxlan';
+  /** With its prefix length. A bridge's ports have none. */
+  readonly address?: string;
+  readonly mac: string;
+  mtu: number;
+  /** The gateway of the default route, if that uses this interface. */
+  gateway?: string | undefined;
+  /** The bridge that it's a port of. */
+  readonly master?: Device | undefined;
+  readonly tunnel?: Tunnel | undefined;
+}
+
+/** A network interface. Its counters leave out the Ethernet headers. */
+export interface Device extends DeviceSettings {
+  readonly owner: Netns;
+  readonly index: number;
+  /** With and without the prefix length; empty if it has none. */
+  readonly address: string;
+  readonly ip: string;
+  /** Whether an address is in its subnet. */
+  readonly reaches: (address: string) => boolean;
+  /** The other end of a veth pair. */
+  peer: Device | undefined;
+  /** A bridge's VXLAN port. */
+  uplink: Device | undefined;
+  readonly received: Counter;
+  readonly sent: Counter;
+}
+
+/** A machine's network card. With checksum offload, vmxnet3 corrupts the VXLAN packets that it sends. */
+export interface Card {
+  driver: 'virtio_net' | 'vmxnet3';
+  /** The offloads that were turned off since the last boot, by their names in `ethtool -k`. */
+  readonly disabled: Set<string>;
+}
+
 export interface BackendUsage {
   connections: number;
   readonly incoming: Counter;
@@ -144,6 +188,97 @@ export interface LoadBalancer {
   services: () => readonly VirtualService[];
   /** Chooses the backend for a new connection. */
   choose: (mark: number, header: Header) => Step;
+}
+
+/** A part of a connection's path, from one namespace to the next. */
+export interface Leg {
+  readonly from: Netns;
+  readonly to: Netns;
+  readonly out: Device;
+  readonly into: Device;
+  readonly hop: Hop;
+  readonly lane: Lane;
+  readonly backLane: Lane;
+  /** What sends the packets. `diverted` is the socket of the leg before. */
+  readonly sender: 'socket' | 'diverted' | 'router' | 'balancer';
+  /** The header before the sender translates the source, in between, and after the receiver translates the destination. */
+  readonly before: Header;
+  wire: Header;
+  after: Header;
+  /** A packet has got through the sender's firewall. */
+  hasLeft: boolean;
+  /** The sender's own NAT rules changed the destination, so packets take the next leg instead. */
+  isDiverted: boolean;
+  /** The packets are for the receiver itself. */
+  isDelivered: boolean;
+}
+
+/** A connection, ping or datagram, as the kernels on its way track it. */
+export interface Flow {
+  readonly protocol: Protocol;
+  readonly legs: readonly Leg[];
+  /** It stands for a Unix socket. */
+  readonly isUnfiltered: boolean;
+  /** How many legs its first packet has completed. */
+  readonly reached: number;
+  /** `SYN_SENT` until there is a reply. */
+  readonly state: 'SYN_SENT' | 'ESTABLISHED' | 'TIME_WAIT' | 'CLOSE';
+  /** Whether the client is still waiting for that reply. */
+  readonly isDialling: boolean;
+  /** The host's PID of the client, if it's known. */
+  readonly pid: number | undefined;
+  /** The client's end and the server's, once it's established, and the index of the one that closed it. */
+  readonly ends: readonly Connection[];
+  readonly closer: number;
+  /** The lab's time of its last packet. */
+  readonly used: Micros;
+  /** The time left until its load balancer forgets it; negative once that has happened. */
+  readonly expiry: Micros;
+}
+
+/** Packets that are sent together. */
+export interface Burst {
+  /** TCP's flags in tcpdump's notation, or the kind of an ICMP echo. */
+  readonly flags: string;
+  readonly packets: number;
+  /** The bytes of data in all of them, and the most in one. */
+  readonly size: number;
+  readonly segment: number;
+  /** Counted from the start of the connection. */
+  readonly sequence: number;
+  readonly acknowledged: number;
+  readonly message: unknown;
+}
+
+export interface Frame {
+  readonly protocol: Protocol;
+  readonly header: Header;
+  /** The interfaces whose MAC addresses it has. */
+  readonly from: Device;
+  readonly to: Device;
+  /** The number of routers that it has passed. */
+  readonly hops: number;
+}
+
+/** Packets at an interface, as a capture sees them. */
+export interface Sighting extends Frame {
+  /** The lab's time, which can be a round trip earlier or later than the report. */
+  readonly at: Micros;
+  readonly device: Device;
+  /** `P`: it's passing through on its way to another interface. */
+  readonly direction: 'In' | 'Out' | 'P';
+  readonly burst: Burst;
+  /** The MTU of the interface where they started. */
+  readonly mtu: number;
+  /** The frame inside a tunnel's packet. */
+  readonly inner: (Frame & { readonly tunnel: Tunnel; readonly isCorrupt: boolean }) | undefined;
+}
+
+/** An ICMP echo request, with the bytes of its data. */
+export interface Echo {
+  readonly size: number;
+  readonly sequence: number;
+  readonly id: number;
 }
 
 /** `deny` drops a packet silently. After `reject` a client finds the port closed, after `prohibit` the host unreachable. */
