@@ -5,10 +5,9 @@ import type { Co } from '../sim/index.ts';
 import { classes, matches } from '../text/pattern.ts';
 import { TypedRegExp } from '../text/regex.ts';
 import { arithmetic } from './arithmetic.ts';
-import { notEmulated } from './builtins/flags.ts';
 import { expandPattern, expandPieces, expandText } from './expand.ts';
 import { textOf } from './fields.ts';
-import { ShellError } from './flow.ts';
+import { notEmulated, ShellError } from './flow.ts';
 import type { Io, Shell } from './state.ts';
 
 /** Evaluates `[[ expression ]]`. */

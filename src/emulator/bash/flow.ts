@@ -46,3 +46,5 @@ export class ShellError extends Error {
     this.fatal = fatal;
   }
 }
+
+export const notEmulated = (what: string): ShellError => new ShellError(`${what} is not emulated by Swarmbox.`, 2);

@@ -1,12 +1,11 @@
 import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
 import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
-import { notEmulated } from './builtins/flags.ts';
-import { takeOptions } from './builtins/options.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
 import { oneLine } from './editor/history.ts';
-import { Exit, Leave, Return, ShellError } from './flow.ts';
+import { Exit, Leave, notEmulated, Return, ShellError } from './flow.ts';
 import { complain, readLine, write } from './io.ts';
 import { reap } from './jobs.ts';
+import { takeOptions } from './options.ts';
 import { runPending, runToEnd } from './process.ts';
 import { defaultPrompt, prompt } from './prompt.ts';
 import { Shell, type Flavour, type Io } from './state.ts';

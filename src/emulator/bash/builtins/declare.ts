@@ -2,11 +2,11 @@ import type { Co } from '../../sim/index.ts';
 import { doubleQuote } from '../../text/quote.ts';
 import { arithmetic } from '../arithmetic.ts';
 import { assign } from '../assign.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 import { write } from '../io.ts';
 import type { Io, Shell } from '../state.ts';
 import type { Variable } from '../variables.ts';
-import { notEmulated, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 type Attributes = Partial<Pick<Variable, 'exported' | 'readonly' | 'integer' | 'associative'>>;

@@ -1,9 +1,9 @@
 import { Errno } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 import { write } from '../io.ts';
 import type { Shell } from '../state.ts';
-import { notEmulated, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** Changes the working directory, PWD and OLDPWD. */

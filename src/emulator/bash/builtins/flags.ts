@@ -1,11 +1,9 @@
 import { load, type Co } from '../../sim/index.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 
 const texts = () => import('./synopses.ts');
 
 /** Refuses something that the real shell can do. */
-export const notEmulated = (what: string): ShellError => new ShellError(`${what} is not emulated by Swarmbox.`, 2);
-
 /**
  * Reads a builtin's options. One that isn't declared is refused if bash's synopsis has it, and invalid otherwise.
  *

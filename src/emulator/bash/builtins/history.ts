@@ -1,7 +1,7 @@
 import { strftime } from '../../text/strftime.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 import { openTarget, write } from '../io.ts';
-import { notEmulated, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** `history`: lists the commands that were typed, removes some, or exchanges them with the history file. */

@@ -1,7 +1,7 @@
 import { control } from './control.ts';
 import { declarations } from './declare.ts';
 import { directories } from './directories.ts';
-import { notEmulated } from './flags.ts';
+import { notEmulated } from '../flow.ts';
 import { history } from './history.ts';
 import { information } from './information.ts';
 import { jobControl } from './jobs.ts';

@@ -2,10 +2,10 @@ import { limitOf } from '../../host/limits.ts';
 import { load, type Co } from '../../sim/index.ts';
 import { matches } from '../../text/pattern.ts';
 import { shellQuote } from '../../text/quote.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 import { complain, write } from '../io.ts';
 import type { Io, Shell } from '../state.ts';
-import { notEmulated, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import { builtinOf, type Builtin } from './table.ts';
 
 const texts = () => import('./synopses.ts');

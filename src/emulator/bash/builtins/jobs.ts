@@ -1,12 +1,12 @@
 import { Errno, Interrupted, signalNamed, type Process, type Signal } from '../../host/index.ts';
 import { Channel, type Co } from '../../sim/index.ts';
-import { ShellError } from '../flow.ts';
+import { notEmulated, ShellError } from '../flow.ts';
 import { runInForeground } from '../foreground.ts';
 import { complain, write } from '../io.ts';
 import { findJob, jobLine, signalNumbers, waitJob } from '../jobs.ts';
 import { runPending, setTrap } from '../process.ts';
 import type { Io, Job, Shell } from '../state.ts';
-import { notEmulated, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** Runs `wait`, which a signal with a trap ends: status 128 + its number. */
