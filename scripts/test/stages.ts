@@ -24,7 +24,6 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'types', command: 'npm run -s check:ts', needsBuild: true },
     { name: 'lint', command: 'oxlint --deny-warnings', needsBuild: true },
     { name: 'smoke', command: 'playwright test --grep @smoke', needsBuild: true },
-    { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
     { name: 'recordings', command: 'node tests/conformance/run.ts' },
   ],
   slow: [
@@ -32,6 +31,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'package', command: 'vitest run --project=package --tagsFilter="!full"', needsBuild: true },
     { name: 'browsers', command: 'node tests/browsers/run.ts', needsBuild: true },
     { name: 'astro', command: 'npm run -s check:astro && npm run -s lint:astro', needsBuild: true },
+    { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
     { name: 'size', command: 'node scripts/size.ts', needsBuild: true },
     { name: 'recorded-client', command: 'node tests/differential/run.ts --recorded' },
     { name: 'unused', command: 'knip --no-progress', needsBuild: true },

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { LabController } from '../../src/client/controller.ts';
 import { terminalOf } from '../../src/lab/tabs.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, test, vi } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../src/lab/index.ts';
 import { header } from './lesson.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../../../src/emulator/images/hub/facts.ts';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, expect, test } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 import { diagnose } from '../../../src/lessons/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import expected from './jq.expected.json' with { type: 'json' };
 import { run } from '../bash/machine.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Batch, LearnerProgress } from '../../../../src/features/classroom/model/protocol.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { lessonFinder } from '../../../../src/features/classroom/cli/lesson-finder.ts';
 import type { Gradebook, Homework, ReplayResult } from '../../../../src/features/classroom/model/marks/assignments.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, describe, expect, test } from 'vitest';
 import type { RosterOutcome } from '../../../../src/features/classroom/model/people.ts';
 import type { Batch } from '../../../../src/features/classroom/model/protocol.ts';

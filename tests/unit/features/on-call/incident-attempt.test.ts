@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, test } from 'vitest';
 import type { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { incidentStep, type Fault, type Incident } from '../../../../src/features/on-call/model/incident.ts';

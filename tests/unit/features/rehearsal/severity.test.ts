@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { rehearse, type Rehearsal, type RehearsalInput } from '../../../../src/features/rehearsal/model/index.ts';
 import { findingIn, noRetries, oneHost, quick, stackOf, twoHosts } from './stacks.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { entriesOf, fenced, statusesOf, testPage } from './pages.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { textOf } from '../../../../src/features/runnable-docs/cli/report.ts';
 import { entriesOf, fenced, statusesOf, testPage } from './pages.ts';

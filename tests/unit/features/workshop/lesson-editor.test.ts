@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runJob as runInLanguage } from '../../../../src/features/workshop/worker/lesson.ts';
 import {

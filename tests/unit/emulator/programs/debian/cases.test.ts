@@ -1,3 +1,4 @@
+// @module-tag slow
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { bash } from '../../bash/machine.ts';
