@@ -54,7 +54,7 @@ function procps(self: Process, { has, values }: Pick<Options<'p' | 'u' | 'c' | '
   const total = self.host.memory / MIB;
   const mib = (share: number): string => (total * share).toFixed(1).padStart(8);
   return [
-    `top - ${strftime('%H:%M:%S', self.clock.now)} up ${uptime(self)},  0 user,  load average: 0.00, 0.00, 0.00`,
+    `top - ${strftime('%H:%M:%S', self.clock.now)} up ${uptime(self)},  1 user,  load average: 0.00, 0.00, 0.00`,
     `Tasks: ${String(all.length).padStart(3)} total, ${of('R')} running, ${of('S')} sleeping, ${of('T')} stopped, ${of('Z')} zombie`,
     `%Cpu(s):${busy(self).toFixed(1).padStart(5)} us,  0.0 sy,  0.0 ni,${(100 - busy(self)).toFixed(1).padStart(5)} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st `,
     `MiB Mem : ${mib(1)} total, ${mib(1 - used - cached)} free, ${mib(used)} used, ${mib(cached)} buff/cache     `,
