@@ -38,7 +38,7 @@ export class EvidenceSearch {
     return [...this.#candidates.values()].find(({ activity, line }) => {
       const command = commands[activity] ?? '';
       const isOwn =
-        /^history\b/.test(command) ||
+        (/\bhistory\b/.test(command) && typed.some((text) => line.endsWith(` ${text}`))) ||
         (/\bwatch\b/.test(command) && line.startsWith('Every ')) ||
         (/\b(echo|printf)\b/.test(command) && command.includes(line.trim())) ||
         revealing.some((text) => line.includes(text)) ||

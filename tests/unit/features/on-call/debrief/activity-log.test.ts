@@ -88,6 +88,12 @@ describe('evidence', () => {
     expect(log.record.sightings).toMatchObject([{ activity: 0, line: evidence }]);
   });
 
+  test('may follow the output of history', async () => {
+    const { log, type } = await onCall();
+    await type('one', 'history; echo port $((3 + 4)) is closed\r');
+    expect(log.record.sightings).toMatchObject([{ line: 'port 7 is closed' }]);
+  });
+
   test("is never the learner's own text", async () => {
     const { log, type } = await onCall();
     await type('one', 'echo "port 1 is closed"\r', 'history\r', '"port 2 is closed"\r');
