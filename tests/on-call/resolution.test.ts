@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { findLooseEnds } from '../../src/features/on-call/model/debrief/loose-ends.ts';
+import { findLooseEnds, type LooseEnd } from '../../src/features/on-call/model/debrief/loose-ends.ts';
 import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { verifyAttempt } from '../../src/features/on-call/model/shift/verify-attempt.ts';
 import { openLocalLab } from '../../src/lab/local-port.ts';
@@ -25,6 +25,12 @@ function gradeOf({ incident, lab }: Awaited<ReturnType<typeof attempt>>): Promis
   const claim = { at: lab.view.clock.now, seq: lines.length, input: { type: 'mark', name: 'goal resolve' } } as const;
   const port = openLocalLab();
   return verifyAttempt(incident.lesson, { header, lines: [...lines, claim] }, port).finally(() => port.close());
+}
+
+function looseEndsOf({ incident, lab }: Omit<Awaited<ReturnType<typeof attempt>>, 'isResolved'>): Promise<LooseEnd[]> {
+  const port = openLocalLab();
+  const saved = { ...lab.script, now: lab.view.clock.now };
+  return findLooseEnds({ incident, lab: saved, resolved: true }, port).finally(() => port.close());
 }
 
 test('a proxy that answers with a fixed page is no repair', async () => {
@@ -71,7 +77,23 @@ test.each([
   ['broken-daemon-json', 'shop', "ssh swarm-worker1 'rm /etc/docker/daemon.json; systemctl restart docker'"],
 ])('removing too much is no repair of %s', { tags: 'full' }, async (cause, app, line) => {
   const { lab } = await attempt(cause, app, line);
-  expect(lab.unmet).toMatch(/^Not yet. Another team needs/);
+  expect(lab.unmet).toMatch(/^Not yet. Another team needs (`[a-z-]+`|both) running/);
+});
+
+test('the review reports what happened to other teams', { tags: 'full' }, async () => {
+  const { incident, lab, isResolved } = await attempt(
+    'forgotten-canary',
+    'shop',
+    'docker service rm checkout-trial',
+    'docker run -d --name spare --restart always nginx && docker stop spare',
+    "ssh swarm-worker1 'c=$(docker ps --format {{.Names}} | grep -v [_.]); docker stop $c; sleep 40; docker start $c'",
+  );
+  expect(isResolved).toBe(true);
+  expect(await looseEndsOf({ incident, lab })).toEqual([
+    { kind: 'dormant', hosts: 'swarm-manager' },
+    { kind: 'interrupted', service: incident.neighbors!.container },
+    { kind: 'evicted', service: 'checkout-trial' },
+  ]);
 });
 
 test('flushing the firewall earns the mark, and remarks in the review', async () => {
@@ -87,11 +109,7 @@ test('flushing the firewall earns the mark, and remarks in the review', async ()
     'echo oops >> tickets/stack.yml',
   );
   expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
-  const lab = { ...flushed.lab.script, now: flushed.lab.view.clock.now };
-  const port = openLocalLab();
-  expect(
-    await findLooseEnds({ incident: flushed.incident, lab, resolved: true }, port).finally(() => port.close()),
-  ).toMatchObject([
+  expect(await looseEndsOf(flushed)).toMatchObject([
     { kind: 'undeployable' },
     { kind: 'duplicated' },
     { kind: 'firewall', hosts: 'swarm-worker1' },

@@ -28,10 +28,16 @@ class Batch {
     this.probes = [...new Set(checks.flatMap((check) => probesIn(check, type)))];
   }
 
+  get isTrial(): boolean {
+    return this.probes.some((probe) => 'trial' in probe);
+  }
+
   invalidate(): void {
     this.#version++;
     this.isFresh = false;
     this.startedAt = undefined;
+    // A trial takes long enough for its old result to be mistaken for the new one.
+    if (this.isTrial) this.results = undefined;
   }
 
   /** Returns no request while an earlier one is still pending. */
@@ -129,11 +135,11 @@ export class StepPolling implements Polling {
   }
 
   #areCommandsDue(now: number): boolean {
-    const { probes, startedAt, isFresh } = this.#commands;
+    const { isTrial, startedAt, isFresh } = this.#commands;
     if (!this.#othersHold || now < this.#notBefore) return false;
     if (startedAt === undefined || startedAt < this.#quietSince) return true;
     // A trial would give the same result again.
-    if (isFresh && (this.#commandsPass || probes.every((probe) => 'trial' in probe))) return false;
+    if (isFresh && (this.#commandsPass || isTrial)) return false;
     // The interval doubles in a lab at rest, and grows by a quarter while the cluster is changing.
     const isChanging = (['swarm', 'containers'] as const).some((part) => this.#view[part] !== this.#probedView?.[part]);
     return now >= startedAt + Math.max(second, (startedAt - this.#quietSince) / (isChanging ? 4 : 1));

@@ -92,7 +92,10 @@ export function conditionsFor(app: App, neighbors: Neighbors): { readonly check:
     },
     {
       check: repairLasts(app, neighbors, [noFailures, tasks, dataSurvives]),
-      words: { en: 'The repair lasts, and harms no other team', ko: '재발하지 않고, 다른 팀에 피해가 없어요' },
+      words: {
+        en: `The repair lasts, and \`${neighbors.otherStack}\` and \`${neighbors.container}\` keep running`,
+        ko: `재발하지 않고, \`${neighbors.otherStack}\`, \`${neighbors.container}\`도 계속 실행돼요`,
+      },
     },
   ];
 }

@@ -31,7 +31,7 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
   );
   const suspects = id.version > 1 ? suspectsOf(id, plan) : [];
   const { title, report } = reportOf(id, app, details, names);
-  const neighbors = neighborsOf(id);
+  const neighbors = neighborsOf(id, names['worker']!);
   const conditions = conditionsFor(app, neighbors);
   return {
     id,
@@ -42,6 +42,8 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
     suspects: suspects.map((cause) => ({ cause: cause.id, title: say(cause.details(app).title, names) })),
     oddities: [...oddities.map(({ note }) => say(note, names)), ...(id.version > 1 ? [noteOnProtectiveRule] : [])],
     bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
+    ...(id.version > 1 && { neighbors }),
+    stack: app.name,
     deployment: commandOf('{deploy}', names),
     conditions: conditions.map(({ words }) => words),
     lesson: {

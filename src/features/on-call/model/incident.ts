@@ -1,6 +1,7 @@
 import type { Command, Lesson } from '../../../lessons/model/schema.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import type { IncidentId } from './id.ts';
+import type { Neighbors } from './neighbors.ts';
 
 /* A generated incident, as pages, debriefs and graders see it. Texts may contain `code` in backticks. */
 
@@ -65,6 +66,10 @@ export interface Incident {
   readonly oddities: readonly Text[];
   /** The services outside the application that have nothing to do with a fault, so that no repair removes them. */
   readonly bystanders: readonly string[];
+  /** Absent in version 1. */
+  readonly neighbors?: Neighbors;
+  /** The name of the application's stack. */
+  readonly stack: string;
   /** The command that deploys the application from its stack file. */
   readonly deployment: Required<Command>;
   /** The words for each check of the lesson's step, in the same order. */

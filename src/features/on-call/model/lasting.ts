@@ -7,7 +7,7 @@ import { met, unmet, type Predicate, type Verdict } from '../../../lessons/predi
 import { condition } from '../../../lessons/run/tracker.ts';
 import type { App } from './app.ts';
 import { manager, workers } from './names.ts';
-import { stoppedNeighbor, type Neighbors } from './neighbors.ts';
+import { stoppedNeighbors, type Neighbors } from './neighbors.ts';
 import { healthySeconds } from './timing.ts';
 
 /*
@@ -40,8 +40,12 @@ const messages = {
     ko: '아직이에요. 클러스터 사본에서 `docker service update --force`를 실행했더니 장애가 재발했어요.',
   },
   harms: {
-    en: "Not yet. Another team needs `{name}`, which isn't running. A host's `history` shows how it was started.",
-    ko: '아직이에요. 다른 팀이 쓰는 `{name}` 실행이 멈췄어요. 어떻게 시작했는지는 호스트의 `history`에 남아 있어요.',
+    en: 'Not yet. Another team needs {name} running again. To see how it was started, use `history` on {host}.',
+    ko: '아직이에요. 다른 팀이 쓰는 {name} 실행이 멈췄어요. 어떻게 시작했는지는 {host}의 `history`에 남아 있어요.',
+  },
+  harmsBoth: {
+    en: 'Not yet. Another team needs both running again. To see how they were started, use `history` on {host} and {other}.',
+    ko: '아직이에요. 다른 팀이 쓰는데 둘 다 멈췄어요. 어떻게 시작했는지는 {host}, {other}의 `history`에 남아 있어요.',
   },
 } as const satisfies Readonly<Record<string, Text>>;
 
@@ -76,8 +80,9 @@ export function repairLasts(app: App, neighbors: Neighbors, conditions: readonly
     const waiting = view.traffic?.periods.filter(({ from }) => from > began && from + 5 * second < updated) ?? [];
     if (waiting.some(({ failed }) => failed > 0)) return unmet(messages.returns);
     if (!isHealthy(view)) return unmet(messages.breaks);
-    const name = stoppedNeighbor(neighbors, view);
-    if (name !== undefined) return unmet(messages.harms, { name });
+    const [stopped, other] = stoppedNeighbors(neighbors, view);
+    if (stopped)
+      return other ? unmet(messages.harmsBoth, { ...stopped, other: other.host }) : unmet(messages.harms, stopped);
     const tasks = services.flatMap((name) => runningTasks(view, name));
     return tasks.some(({ createdAt }) => createdAt < began) ? unmet(messages.stuck) : met;
   }

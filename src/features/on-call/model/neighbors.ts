@@ -1,5 +1,4 @@
 import type { View } from '../../../lab/index.ts';
-import { runningTasks } from '../../../lessons/predicates/lookup.ts';
 import type { IncidentId } from './id.ts';
 import { manager } from './names.ts';
 import { pick } from './plan.ts';
@@ -11,11 +10,13 @@ import { pick } from './plan.ts';
 export interface Neighbors {
   /** A stack with one service. */
   readonly otherStack: string;
-  /** It runs on `{worker}`, outside the swarm. */
+  /** It runs outside the swarm. */
   readonly container: string;
+  readonly containerHost: string;
 }
 
-export const neighborsOf = (id: IncidentId): Neighbors => ({
+export const neighborsOf = (id: IncidentId, containerHost: string): Neighbors => ({
+  containerHost,
   otherStack: pick(id, 'neighboring stack', ['invoicing', 'fraud-check', 'crm-sync', 'translations', 'forecast']),
   container: pick(id, 'neighboring container', ['audit-agent', 'license-server', 'ci-runner', 'fax-bridge']),
 });
@@ -28,15 +29,27 @@ export function writeOtherStack({ otherStack }: Neighbors, constraints: readonly
   return String.raw`mkdir /root/${otherStack} && printf '%s\n' '${lines.join("' '")}' > /root/${otherStack}/stack.yml`;
 }
 
-export const startNeighbors = ({ otherStack, container }: Neighbors): { host: string; line: string }[] => [
+export const startNeighbors = ({
+  otherStack,
+  container,
+  containerHost,
+}: Neighbors): { host: string; line: string }[] => [
   { host: manager, line: `docker stack deploy -d -c /root/${otherStack}/stack.yml ${otherStack}` },
-  { host: '{worker}', line: `docker run -d --name ${container} --restart always --init alpine sleep 365d` },
+  { host: containerHost, line: `docker run -d --name ${container} --restart always --init alpine sleep 365d` },
 ];
 
-/** The name of a neighbor that isn't running, if there is one. */
-export function stoppedNeighbor({ otherStack, container }: Neighbors, view: View): string | undefined {
-  const service = `${otherStack}_worker`;
-  if (runningTasks(view, service).length === 0) return service;
-  const isRunning = Object.values(view.containers).some(({ name, state }) => name === container && state === 'running');
-  return isRunning ? undefined : container;
+/** The neighbors that aren't running, each with the host on which it was started. */
+export function stoppedNeighbors(
+  { otherStack, container, containerHost }: Neighbors,
+  view: View,
+): { name: string; host: string }[] {
+  const running = Object.values(view.containers).filter(
+    ({ state, image }) => state === 'running' && /^alpine\b/.test(image),
+  );
+  const hasStack = running.some(({ name }) => name.startsWith(`${otherStack}_worker.`));
+  const hasContainer = running.some(({ name, host }) => name === container && host === containerHost);
+  return [
+    ...(hasStack ? [] : [{ name: otherStack, host: manager }]),
+    ...(hasContainer ? [] : [{ name: container, host: containerHost }]),
+  ];
 }

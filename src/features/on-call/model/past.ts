@@ -87,7 +87,7 @@ export function pastOf(id: IncidentId, causes: readonly CauseDetails[]): (Line |
     remember(manager, [...pick(id, note, routines.manager), 'vi {folder}/README.md', 'git -C {folder} commit -a']),
     ...workers.map((host) => remember(host, pick(id, host + note, routines.worker))),
   ];
-  const neighbors = neighborsOf(id);
+  const neighbors = neighborsOf(id, '{worker}');
   const constraints = causes.flatMap(({ neighborNeeds }) => neighborNeeds ?? []);
   return [
     fillRecords(id),

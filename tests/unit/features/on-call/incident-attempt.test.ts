@@ -36,6 +36,7 @@ const incident: Incident = {
     conditions: [text],
   },
   bystanders: [],
+  stack: 'shop',
   deployment: { host, line: 'true' },
   faults: [scaledToZero(services[0]), scaledToZero(services[1])],
   lesson: {

@@ -7,20 +7,20 @@ import { manager, workers } from '../names.ts';
 import { protectiveRule } from '../past.ts';
 import { isStart } from '../shift/attempt.ts';
 import type { AddedOutage } from './added-outage.ts';
+import { NeighborWatch } from './neighbor-watch.ts';
 
 /*
  * What an attempt cost and left behind. There are many ways to do the same thing, so this doesn't read the learner's
  * commands. It compares a copy of their lab at the report and at the end, and then deploys the stack there once more.
  */
 
-/**
- * Commands that exit with 1 if the firewall has lost a harmless rule or accepts everything, if everyone can write to
- * files, or if the network card has a setting that a reboot resets.
- */
+/** Commands that exit with 1 if something risky was left on a host. The review's words say what each one means. */
 const hostChecks = {
   firewall: `iptables -C ${protectiveRule}`,
   bypassed: "! iptables -S | grep -qE '^-A (INPUT|FORWARD|DOCKER-USER)( -i eth0)?( -p (tcp|udp))? -j ACCEPT$'",
   writable: '! find /srv /etc /root -perm -002 ! -type l | grep -q .',
+  dormant:
+    "! docker ps -qf status=exited | xargs -r docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' | grep -qx always",
   volatile: "ip link show eth0 | grep -q 'mtu 1500' && ethtool -k eth0 | grep -q 'tx-checksumming: on'",
 };
 type HostCheck = keyof typeof hostChecks;
@@ -29,6 +29,8 @@ export type LooseEnd =
   | AddedOutage
   /** The learner removed or scaled down a service that had nothing to do with the outage. */
   | { readonly kind: 'removed' | 'scaled'; readonly service: string }
+  /** A neighbor was down for a while; or the learner removed somebody else's service, which had caused the outage. */
+  | { readonly kind: 'interrupted' | 'evicted'; readonly service: string }
   /** After this command has deployed the application again, requests keep failing; or the command itself fails. */
   | { readonly kind: 'relapse' | 'undeployable'; readonly command: string }
   /** Records that users saved are gone, or stored more than once. */
@@ -71,12 +73,14 @@ export async function findLooseEnds(
   /** The swarm as it was last seen before the report. A locked one can't be seen. */
   let original: View['swarm'];
   let isPaged = false;
+  const watch = incident.neighbors && new NeighborWatch(incident.neighbors);
   let ended: View | undefined;
   const { result: last } = await replay(port, { script: { header: lab.header, lines }, until }, (message, view) => {
     if (message.type === 'exec.done') exits.set(message.id, message.exit);
     if (!isPaged) original = view.swarm ?? original;
     isPaged ||= message.type === 'script.line' && isStart(message.line.input);
     if (message.type === 'script.line' && message.line.seq === lab.lines.length) ended = view;
+    if (isPaged && !ended) watch?.see(view);
     return message.type === 'clock' && message.now >= until ? view : undefined;
   });
 
@@ -93,10 +97,15 @@ export async function findLooseEnds(
   }
   const down = Object.values(ended?.swarm?.nodes ?? {}).filter(({ state }) => state === 'down');
   if (resolved && down.length > 0) found.push({ kind: 'down', hosts: down.map(({ hostname }) => hostname).join(', ') });
+  for (const service of watch?.interrupted ?? []) found.push({ kind: 'interrupted', service });
   return [...found, ...changesToSwarm(incident, original, ended?.swarm)];
 }
 
-function changesToSwarm({ bystanders }: Incident, before: View['swarm'], after: View['swarm']): LooseEnd[] {
+function changesToSwarm(
+  { bystanders, stack, neighbors }: Incident,
+  before: View['swarm'],
+  after: View['swarm'],
+): LooseEnd[] {
   if (!after) return [];
   const found: LooseEnd[] = [];
   if (before && before.clusterId !== after.clusterId) found.push({ kind: 'rebuilt' });
@@ -111,5 +120,9 @@ function changesToSwarm({ bystanders }: Incident, before: View['swarm'], after: 
     if (!is) found.push({ kind: 'removed', service });
     else if (is.mode === 'replicated' && is.desired < (was?.desired ?? 0)) found.push({ kind: 'scaled', service });
   }
+  const known = [...bystanders, ...Object.values(after.services).map(({ name }) => name)];
+  for (const { name } of Object.values(before?.services ?? {}))
+    if (!known.includes(name) && ![stack, neighbors?.otherStack].includes(name.split('_')[0]))
+      found.push({ kind: 'evicted', service: name });
   return found;
 }

@@ -91,6 +91,11 @@ export const incidentDebrief = {
       'Your ACCEPT rule on {hosts} applies to every port and address, so it overrides the rules after it. Allow only what the application needs.',
     writable:
       'You made files on {hosts} writable for every user. Give them to the user who needs them with `chown` instead.',
+    dormant:
+      'A stopped container on {hosts} has the restart policy `always`, so it comes back when Docker restarts. Remove it, or change the policy.',
+    interrupted: "Another team's `{service}` was down for 30 seconds or more while you worked. Let them know.",
+    evicted:
+      'You removed `{service}`, which belongs to someone else. Tell them why, or they may deploy it again unchanged.',
     volatile:
       'Your change to the network card on {hosts} lasts only until the next reboot. On a real server, add it to the network configuration.',
     down: '`docker node ls` still has an entry for {hosts} that is down. Remove it, and demote it first if it was a manager, because it counts toward the quorum.',

@@ -91,6 +91,10 @@ export const incidentDebrief: typeof en.incidentDebrief = {
       '{hosts}에 추가한 ACCEPT 규칙은 모든 포트와 주소를 허용해서 그 뒤의 규칙이 무력해져요. 애플리케이션에 필요한 것만 허용하세요.',
     writable:
       '{hosts}의 파일에 누구나 쓸 수 있게 권한을 열었어요. 그 대신 `chown`으로 필요한 사용자에게 소유권을 주세요.',
+    dormant:
+      '{hosts}에 재시작 정책이 `always`인 컨테이너가 중지된 채 남아 있어서, Docker를 재시작하면 다시 실행돼요. 삭제하거나 정책을 바꾸세요.',
+    interrupted: '복구하는 동안 다른 팀의 `{service}` 실행이 30초 이상 멈췄어요. 그 팀에 알려 주세요.',
+    evicted: '다른 사람이 배포한 `{service}` 서비스를 삭제했어요. 그대로 다시 배포하지 않도록 이유를 알려 주세요.',
     volatile:
       '{hosts}에서 바꾼 네트워크 카드 설정은 재부팅하면 사라져요. 실제 서버라면 네트워크 설정 파일에도 반영하세요.',
     down: '`docker node ls`에 다운된 {hosts} 항목이 남아 있으니 삭제하세요. 매니저였다면 쿼럼 계산에 계속 포함되므로 먼저 강등해야 해요.',
