@@ -42,7 +42,8 @@ export function restartContainers(daemon: Daemon): void {
     daemon.containers.touched.add(container.id);
     const policy = container.hostConfig.RestartPolicy?.Name;
     const wanted = policy === 'always' || (policy === 'unless-stopped' && !container.manuallyStopped);
-    if (wanted && !container.task && !container.running)
-      run(daemon.clock, startContainer(daemon, container), () => undefined);
+    container.isRestoring = wanted && !container.task && !container.running;
+    if (container.isRestoring)
+      run(daemon.clock, startContainer(daemon, container), () => (container.isRestoring = false));
   }
 }

@@ -101,6 +101,14 @@ describe('units', () => {
   });
 });
 
+it('does not prune a container that a restarted engine is bringing back', async () => {
+  await typed(
+    'docker run -d --name web --restart always nginx; systemctl restart docker; docker system prune -f',
+    'two',
+  );
+  expect(await typed('sleep 5; docker ps --format {{.Names}}', 'two')).toBe('web\n');
+});
+
 describe('a node', () => {
   const state = 'systemctl restart docker; docker info -f "{{.Swarm.LocalNodeState}} {{.Swarm.Error}}"';
 

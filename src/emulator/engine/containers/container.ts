@@ -142,6 +142,8 @@ export class Container {
   restartDelay: Micros = 0;
   /** Whether a user stopped the container, so that the restart policy does not apply. */
   manuallyStopped = false;
+  /** A new daemon is starting it again. A real one finishes that before it answers requests. */
+  isRestoring = false;
   /** Whether a request to stop the container is waiting for it to end. */
   stopping = false;
   health: HealthState | undefined;

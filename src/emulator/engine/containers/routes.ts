@@ -261,7 +261,8 @@ function* prune(daemon: Daemon, { query }: Call): Co<Answer> {
   let reclaimed = 0;
   // Stopped containers of swarm tasks are removed too.
   for (const container of daemon.containers.all) {
-    if (container.running || container.created > until || !filters.prunes(container.config.Labels)) continue;
+    if (container.running || container.isRestoring) continue;
+    if (container.created > until || !filters.prunes(container.config.Labels)) continue;
     reclaimed += sizesOf(daemon, container).SizeRw;
     yield* removeContainer(daemon, container, { force: false, volumes: false });
     gone.push(container.id);
