@@ -8,7 +8,7 @@ test.each([
   ['x=$(seq 99999999); echo ${#x}', '', '', 137],
   ['seq 99999999 | sort | tail -1', '', '', 0],
   ['grep a /dev/zero', '', '', 137],
-  ['seq 99999999 > /tmp/a', '', 'seq: write error: No space left on device\n', 1],
+  ['seq 99999999 > /tmp/a', '', 'seq: write error: Swarmbox limits files to 16 MiB\n', 1],
   ['rm /tmp/a; seq 300000 | sort -n | tail -1', '300000\n', '', 0],
 ])('a text that is too long for a lab ends what would hold it: %s', async (line, stdout, stderr, exit) => {
   expect(await runCommand(lab, 'host', line)).toEqual({ stdout, stderr, exit });
