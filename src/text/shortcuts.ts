@@ -3,13 +3,18 @@ import { simpleCommands } from './simple-commands.ts';
 /** The aliases and functions that a user has defined, each as the body of a function. */
 export type Shortcuts = Map<string, string>;
 
+/** Shortcuts that all call each other would take factorial time without a limit. */
+const maxDepth = 4;
+
 const functionDefinition = /(?<![\w-])(?:function +([\w-]+) *(?:\(\))?|([\w-]+) *\(\))\s*\{([^]*?[;&\n]) *\}/g;
 
 /**
  * Adds the definitions in a command line to `shortcuts`. Returns the line without its function definitions, followed by
- * the bodies of the shortcuts that it calls. Calls within those bodies aren't followed.
+ * the bodies of the shortcuts that it calls, directly or through other shortcuts.
+ *
+ * @param callers the shortcuts that are being expanded, whose recursive calls aren't followed
  */
-export function expandShortcuts(line: string, shortcuts: Shortcuts): string {
+export function expandShortcuts(line: string, shortcuts: Shortcuts, callers: readonly string[] = []): string {
   const rest = line.replace(functionDefinition, (_, keyworded: string | undefined, plain: string, body: string) => {
     shortcuts.set(keyworded ?? plain, body);
     return '';
@@ -22,11 +27,11 @@ export function expandShortcuts(line: string, shortcuts: Shortcuts): string {
     }
     const quoted = args.map((arg) => JSON.stringify(arg));
     const body = shortcuts.get(name);
-    return (
-      body?.replace(/("?)\$(?:[@*]|(\d))\1/g, (_, _quote, n?: string) =>
-        n ? (quoted[Number(n) - 1] ?? '') : quoted.join(' '),
-      ) ?? []
+    if (body === undefined || callers.includes(name) || callers.length === maxDepth) return [];
+    const withArgs = body.replace(/("?)\$(?:[@*]|(\d))\1/g, (_, _quote, n?: string) =>
+      n ? (quoted[Number(n) - 1] ?? '') : quoted.join(' '),
     );
+    return expandShortcuts(withArgs, shortcuts, [...callers, name]);
   });
   return [rest, ...called].join('\n');
 }

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { effectOf } from '../../../src/text/command-effect.ts';
 import { expandShortcuts } from '../../../src/text/shortcuts.ts';
@@ -62,4 +63,21 @@ test.each([
 ])('after %j, which changes nothing yet, %j has %s', (definition, command, effect) => {
   const shortcuts = new Map<string, string>();
   expect([definition, command].map((line) => effectOf(expandShortcuts(line, shortcuts)))).toEqual(['looked', effect]);
+});
+
+test('a command has the same effect through any chain of aliases and functions', () => {
+  const definition = fc.constantFrom(`alias NAME='BODY'`, 'NAME() { BODY "$@"; }', 'function NAME {\nBODY $*\n}');
+  const args = fc.constantFrom('service ls', 'service rm web', 'node ps', 'node update --availability drain a');
+  fc.assert(
+    fc.property(fc.array(definition, { minLength: 1, maxLength: 4 }), args, (definitions, rest) => {
+      const shortcuts = new Map<string, string>();
+      for (const [n, text] of definitions.entries())
+        expandShortcuts(text.replace('NAME', `d${n + 1}`).replace('BODY', n === 0 ? 'docker' : `d${n}`), shortcuts);
+      expect(effectOf(expandShortcuts(`d${definitions.length} ${rest}`, shortcuts))).toBe(effectOf(`docker ${rest}`));
+    }),
+  );
+});
+
+test('a shortcut that calls itself is expanded once', () => {
+  expect(expandShortcuts('ls /', new Map([['ls', 'ls -l "$@"']]))).toBe('ls /\nls -l "/"');
 });
