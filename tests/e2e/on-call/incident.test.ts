@@ -3,7 +3,7 @@ import { generateIncident } from '../../../src/features/on-call/model/generate.t
 import { planIncident } from '../../../src/features/on-call/model/plan.ts';
 import { incidentDebriefWords, incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { violations } from '../../axe.ts';
-import { test } from '../fixtures.ts';
+import { test, testOnDisk } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const w = incidentWords.en;
@@ -70,7 +70,7 @@ test('an incident is resolved by keyboard after a reload, and the page follows t
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
 });
 
-test('a hard incident closes the map, tests the repair, and asks for the cause', async ({ page }) => {
+testOnDisk('a hard incident closes the map, tests the repair, and asks for the cause', async ({ page }) => {
   const id = Array.from({ length: 200 }, (_, i) => ({ version: 2, difficulty: 'hard', seed: i + 1 }) as const).find(
     (each) => planIncident(each).causes[0]!.id === 'idle-connections',
   )!;

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
 
@@ -19,7 +20,6 @@ describe('a client that cannot connect', () => {
   it.each([
     'nc -zvw2 $h $p',
     'docker exec web nc -zvw2 $h $p',
-    'nc -zvuw1 $h $p',
     'curl -m2 $h:$p',
     'curl -m2 https://$h:$p',
     'wget -T2 -t1 $h:$p',
@@ -31,7 +31,6 @@ describe('a client that cannot connect', () => {
     'ab -n1 http://$h:$p/',
     'hey -n 1 -c 1 http://$h:$p/',
     'httping -c1 http://$h:$p/',
-    'ping -c1 $h',
     'dig @$h web',
     'echo > /dev/tcp/$h/$p',
     'docker -H tcp://$h:$p ps',
@@ -39,10 +38,27 @@ describe('a client that cannot connect', () => {
     'docker exec db pg_isready -t 2 -h $h -p $p',
     'docker run --rm redis redis-cli -h $h -p $p ping',
     'docker run --rm mysql mysql -h $h -P $p',
-  ])('does not crash: %s', async (line) => {
-    const loop = `for to in 192.168.99.101:{1,2,3} 192.168.99.7:1 nope:1; do h=\${to%:*} p=\${to#*:}; ${line}; done`;
-    expect(await typed(loop)).not.toMatch(/internal error|command not found/);
+  ])('fails: %s', async (line) => {
+    for (const target of [
+      'h=192.168.99.101 p=1',
+      'h=192.168.99.101 p=2',
+      'h=192.168.99.101 p=3',
+      'h=192.168.99.7 p=1',
+      'h=nope p=1',
+    ]) {
+      const output = await typed(`${target}; ${line}; echo "exit $?"`);
+      // hey lists its errors, but exits with 0.
+      expect(output, target).toMatch(/exit [1-9]\d*\n$|Error distribution/);
+      expect(output, target).not.toMatch(/internal error|command not found/);
+    }
   });
+
+  it.each(['nc -zvuw1 nope 1', 'nc -zvuw1 b 1', 'ping -c1 nope', 'ping -c1 192.168.99.7'])(
+    'fails without TCP too: %s',
+    async (line) => {
+      expect(await typed(`${line}; echo "exit $?"`)).toMatch(/exit [12]\n$/);
+    },
+  );
 });
 
 describe("an operator's command", () => {
@@ -54,14 +70,6 @@ describe("an operator's command", () => {
     ['du -sh /var/lib/docker', /^[\d.]+G/],
     // df leaves out ordinary files, so du may be up to 2 % above it.
     ['echo $((100 * $(du -xs / | cut -f1) / $(df --output=used / | tail -1)))', /^10[01]\n$/],
-    [sql('create table t (id serial primary key, n text unique); insert into t values (1, 1), (1, 2)'), /"t_pkey"/],
-    [sql('insert into t (n) values (1), (2); update t set n = 1; select n from t order by 1 desc'), /n_key[^]*2\n1\n$/],
-    [sql('delete from t where id = 1; insert into t (n) values (null), (null); select id from t'), /^2\n3\n4\n$/],
-    [sql('begin; delete from t; rollback; select count(*) from t'), /Swarmbox.*\n3\n$/],
-    [sql('create table u (a int); create unique index i on u (a); insert into u values (1), (1)'), /"i"/],
-    [sql('drop index i; insert into u values (1), (1); alter table u add primary key (a)'), /^[^\n]*"u_pkey"/],
-    [`${dump} -a -t 'public.u*' | grep '^[A-Z]'`, /^(INSERT INTO u .*\n){2}$/],
-    [`${dump} -t t; ${dump} -t nope`, /t_pkey PRIMARY KEY \(id\)[^]*no matching tables/],
     ['TZ=Asia/Seoul date -d @0; TZ=KST-9 date -Im -d @0', /09:00:00 KST 1970\n1970-01-01T09:00\+09:00/],
     ["export TZ=KST-9; date -d '1970-01-01 09:01' +%s; date -d '10:00 UTC' +%R; date -u +%Z", /^60\n19:00\nUTC\n$/],
     ['TZ=Europe/Paris date', /Swarmbox/],
@@ -94,4 +102,51 @@ describe("an operator's command", () => {
   ])('works or names Swarmbox: %s', async (line, expected) => {
     expect(await typed(line)).toMatch(expected);
   });
+});
+
+it('enforces and dumps the keys of SQL tables', async () => {
+  await typed('docker start db; sleep 10');
+  const steps: [string, RegExp][] = [
+    [sql('create table t (id serial primary key, n text unique); insert into t values (1, 1), (1, 2)'), /"t_pkey"/],
+    [sql('insert into t (n) values (1), (2); update t set n = 1; select n from t order by 1 desc'), /n_key[^]*2\n1\n$/],
+    [sql('delete from t where id = 1; insert into t (n) values (null), (null); select id from t'), /^2\n3\n4\n$/],
+    [sql('begin; delete from t; rollback; select count(*) from t'), /Swarmbox.*\n3\n$/],
+    [sql('create table u (a int); create unique index i on u (a); insert into u values (1), (1)'), /"i"/],
+    [sql('drop index i; insert into u values (1), (1); alter table u add primary key (a)'), /^[^\n]*"u_pkey"/],
+    [`${dump} -a -t 'public.u*' | grep '^[A-Z]'`, /^(INSERT INTO u .*\n){2}$/],
+    [`${dump} -t t; ${dump} -t nope`, /t_pkey PRIMARY KEY \(id\)[^]*no matching tables/],
+  ];
+  for (const [line, expected] of steps) expect(await typed(line), line).toMatch(expected);
+});
+
+it('reads any fixed offset in TZ, which counts westward', async () => {
+  const offset = fc.tuple(
+    fc.constantFrom('', '+', '-'),
+    fc.integer({ min: 1, max: 14 }),
+    fc.constantFrom('', '30', '45'),
+  );
+  const property = fc.asyncProperty(fc.stringMatching(/^[A-Z]{3,5}$/), offset, async (name, [sign, hours, minutes]) => {
+    const east = `${sign === '-' ? '+' : '-'}${String(hours).padStart(2, '0')}${minutes || '00'}`;
+    expect(await typed(`TZ=${name}${sign}${hours}${minutes && `:${minutes}`} date +%Z%z`)).toBe(`${name}${east}\n`);
+  });
+  await fc.assert(property, { numRuns: 30 });
+});
+
+it('reads ~/.ssh/config however it is spaced, quoted or capitalized', async () => {
+  const setting = (key: string, value: string) =>
+    fc
+      .tuple(
+        fc.constantFrom('', '  ', '\t', '# Port 9\n'),
+        fc.mixedCase(fc.constant(key)),
+        fc.constantFrom(' ', '\t', '=', ' = '),
+        fc.constantFrom(value, `"${value}"`),
+        fc.constantFrom('\n', '\r\n', ' # comment\n\n'),
+      )
+      .map((parts) => parts.join(''));
+  const file = fc.tuple(setting('host', 'jump'), setting('hostname', 'a'), setting('port', '1'), setting('port', '22'));
+  const property = fc.asyncProperty(file, async (lines) => {
+    lab.input({ type: 'file.write', host: 'a', path: '/root/.ssh/config', content: lines.join('') });
+    expect(await typed('ssh jump')).toMatch(/^ssh: connect to host a port 1: Connection refused\s*$/);
+  });
+  await fc.assert(property, { numRuns: 30 });
 });
