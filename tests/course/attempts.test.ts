@@ -14,7 +14,7 @@ describeLessons(({ lesson }) => {
   let outputs: Promise<Map<string, StepOutputs>> | undefined;
 
   describe.each(lesson.steps)('$id', (step) => {
-    it.each(step.alternatives ?? [])('is solved by alternative %#: %j', async (...actions) => {
+    it.each(step.alternatives ?? [])('is solved by alternative %#: %j', { tags: 'full' }, async (...actions) => {
       const lab = await labAt(step);
       await solveStep(lab, lesson, step, actions.flat());
       expect(checkResults(lab, step)).toEqual(allHold(step));
@@ -29,9 +29,8 @@ describeLessons(({ lesson }) => {
       expect(checkResults(lab, next), next.id).toEqual(allHold(next));
     });
 
-    it.each(step.nearMisses ?? [])(
-      'is not solved by the near miss $actions',
-      async ({ actions, unmet, message, diagnosis }) => {
+    for (const [n, { actions, unmet, message, diagnosis }] of (step.nearMisses ?? []).entries())
+      it(`is not solved by the near miss ${JSON.stringify(actions)}`, { tags: n === 0 ? 'slow' : 'full' }, async () => {
         const lab = await labAt(step);
         const { results, solved } = await attempt(lab, lesson, actions, 20);
         expect(solved, 'solved at some moment').toBe(false);
@@ -39,8 +38,7 @@ describeLessons(({ lesson }) => {
         expect(verdict?.met).toBe(false);
         if (message) expect(asRead(verdict?.message)).toEqual(asRead(message));
         if (diagnosis) expect(rulesFor(lesson, actions, results, lab.view)).toContain(diagnosis);
-      },
-    );
+      });
 
     const start = (step.expects ?? []).filter(({ at }) => at === 'start');
     const end = (step.expects ?? []).filter(({ at }) => at !== 'start');

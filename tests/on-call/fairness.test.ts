@@ -9,7 +9,7 @@ import { IncidentLab } from './incident-lab.ts';
 
 /* A sample of the proof. `node tests/on-call/run.ts` proves every cause and a year of daily incidents. */
 
-test.each([seedCase(1), seedCase(2), seedCase(3, 1), seedCase(4, 1)])('$name is fair', async ({ prove }) => {
+test.each([seedCase(1), seedCase(3, 1), seedCase(4, 1)])('$name is fair', async ({ prove }) => {
   await expect(prove()).resolves.toBeUndefined();
 });
 

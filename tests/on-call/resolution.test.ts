@@ -96,7 +96,7 @@ test('the review reports what happened to other teams', { tags: 'full' }, async 
   ]);
 });
 
-test('flushing the firewall earns the mark, and remarks in the review', async () => {
+test('flushing the firewall earns the mark, and remarks in the review', { tags: 'full' }, async () => {
   const flushed = await attempt(
     'blocked-overlay-port',
     'tickets',

@@ -54,26 +54,30 @@ async function enter(page: Page, link: string): Promise<void> {
   await button(page, continueAsAnn).click();
 }
 
-test('a personal link takes work to another device and back, in a locked class', async ({ page, browser }) => {
-  const { ask, link, stored } = await startClass();
-  await ask('door', { open: false });
-  await enter(page, await link());
-  await run(page, 'docker service create -d --name myweb --replicas 2 nginx');
-  await expect.poll(() => stored('solved service-modes/replicated')).toContain('myweb');
-  await page.getByRole('link', { name: pw.myClass }).click();
-  await expect(page.getByText(pw.work.copied)).toBeVisible();
-  expect(await violations(page)).toEqual([]);
-  await page.goto('about:blank');
+test(
+  'a personal link takes work to another device and back, in a locked class',
+  { tag: '@full' },
+  async ({ page, browser }) => {
+    const { ask, link, stored } = await startClass();
+    await ask('door', { open: false });
+    await enter(page, await link());
+    await run(page, 'docker service create -d --name myweb --replicas 2 nginx');
+    await expect.poll(() => stored('solved service-modes/replicated')).toContain('myweb');
+    await page.getByRole('link', { name: pw.myClass }).click();
+    await expect(page.getByText(pw.work.copied)).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+    await page.goto('about:blank');
 
-  const phone = await browser.newPage();
-  await enter(phone, `${await link()}).`);
-  await expect(terminalOf(phone).screen).toContainText('myweb');
-  await run(phone, 'echo from-phone');
-  await expect.poll(stored).toContain('from-phone\r');
-  await phone.close();
-  await page.goto(addressOf('en/service-modes/#replicated'));
-  await expect(terminalOf(page).screen).toContainText('from-phone');
-});
+    const phone = await browser.newPage();
+    await enter(phone, `${await link()}).`);
+    await expect(terminalOf(phone).screen).toContainText('myweb');
+    await run(phone, 'echo from-phone');
+    await expect.poll(stored).toContain('from-phone\r');
+    await phone.close();
+    await page.goto(addressOf('en/service-modes/#replicated'));
+    await expect(terminalOf(page).screen).toContainText('from-phone');
+  },
+);
 
 test(
   'a device that was left open offers the newer work, and hears of a rename and a break',

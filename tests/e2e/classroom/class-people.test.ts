@@ -41,45 +41,49 @@ async function join(page: Page, code: string, name: string): Promise<HostTermina
   return terminalOf(page);
 }
 
-test('people who share a browser each keep their own work, and so does its owner', async ({ page, browser }) => {
-  const board = await browser.newPage();
-  const { code } = await openBoard(board);
-  await page.goto(addressOf('en/service-modes/'));
-  await (await terminalOf(page)).run('touch by-owner');
+test(
+  'people who share a browser each keep their own work, and so does its owner',
+  { tag: '@full' },
+  async ({ page, browser }) => {
+    const board = await browser.newPage();
+    const { code } = await openBoard(board);
+    await page.goto(addressOf('en/service-modes/'));
+    await (await terminalOf(page)).run('touch by-owner');
 
-  // A chat program may leave a stray character at the end of a link.
-  const ann = await join(page, `${code}%`, 'Ann');
-  await expect(ann.screen).not.toContainText('by-owner');
-  await ann.run(solveFirstStep);
-  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+    // A chat program may leave a stray character at the end of a link.
+    const ann = await join(page, `${code}%`, 'Ann');
+    await expect(ann.screen).not.toContainText('by-owner');
+    await ann.run(solveFirstStep);
+    await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
 
-  // Ann walks away without leaving, and her tab stays open.
-  const other = await page.context().newPage();
-  await other.goto(addressOf('en/join/'));
-  await expect(button(other, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
-  const ben = await join(other, code, 'Ben');
-  await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
-  await page.close();
-  await ben.run('echo ben');
-  await expect(ben.screen).not.toContainText('myweb');
-  await expect(rowOf(board, 'Ben')).toContainText('echo ben');
-  await expect(rowOf(board, 'Ben').getByRole('cell', { name: w.solved })).toHaveCount(0);
+    // Ann walks away without leaving, and her tab stays open.
+    const other = await page.context().newPage();
+    await other.goto(addressOf('en/join/'));
+    await expect(button(other, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
+    const ben = await join(other, code, 'Ben');
+    await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
+    await page.close();
+    await ben.run('echo ben');
+    await expect(ben.screen).not.toContainText('myweb');
+    await expect(rowOf(board, 'Ben')).toContainText('echo ben');
+    await expect(rowOf(board, 'Ben').getByRole('cell', { name: w.solved })).toHaveCount(0);
 
-  await button(other, w.leave).click();
-  await expect(other.getByText(w.joinedBefore)).toBeVisible();
-  expect(await violations(other)).toEqual([]);
-  await button(other, fill(w.continueAs, { name: 'Ann' })).click();
-  await expect((await terminalOf(other)).screen).toContainText('myweb');
-  await expect(board.getByRole('rowheader')).toHaveCount(2);
+    await button(other, w.leave).click();
+    await expect(other.getByText(w.joinedBefore)).toBeVisible();
+    expect(await violations(other)).toEqual([]);
+    await button(other, fill(w.continueAs, { name: 'Ann' })).click();
+    await expect((await terminalOf(other)).screen).toContainText('myweb');
+    await expect(board.getByRole('rowheader')).toHaveCount(2);
 
-  await button(other, w.leave).click();
-  await other.waitForURL(/join/);
-  await other.goto(addressOf('en/service-modes/'));
-  await expect((await terminalOf(other)).screen).toContainText('by-owner');
-  await board.close();
-});
+    await button(other, w.leave).click();
+    await other.waitForURL(/join/);
+    await other.goto(addressOf('en/service-modes/'));
+    await expect((await terminalOf(other)).screen).toContainText('by-owner');
+    await board.close();
+  },
+);
 
-test('people who share a browser take turns with a class link', async ({ page }) => {
+test('people who share a browser take turns with a class link', { tag: '@full' }, async ({ page }) => {
   await page.goto(`/en/service-modes/${linkFragment({ seed: 'homework' })}`);
   await (await terminalOf(page)).run('echo first');
   await page.getByText(w.sharing).click();
@@ -92,43 +96,47 @@ test('people who share a browser take turns with a class link', async ({ page })
   await expect((await terminalOf(page)).screen).toContainText('echo first');
 });
 
-test('removing a learner can be undone after both pages were reloaded', async ({ page: board, browser }) => {
-  const { code } = await openBoard(board);
-  const page = await browser.newPage();
-  await (await join(page, code, 'Ann')).run(solveFirstStep);
-  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
-  await board.getByRole('textbox', { name: w.toAll }).fill('Five minutes left');
-  await button(board, w.send).click();
-  await expect(page.getByText('Five minutes left').first()).toBeVisible();
-  await button(board, 'Ann').click();
-  await button(board, w.moreForLearner).click();
-  await button(board, w.remove).press('Enter');
-  const undo = button(board, fill(w.undoRemoval, { name: 'Ann' }));
-  await expect(undo).toBeFocused();
-  await expect(board.getByRole('status').getByText(fill(w.wasRemoved, { name: 'Ann' }))).toBeVisible();
-  expect(await violations(board)).toEqual([]);
-  await expect(page.getByText(w.youWereRemoved)).toBeVisible();
+test(
+  'removing a learner can be undone after both pages were reloaded',
+  { tag: '@full' },
+  async ({ page: board, browser }) => {
+    const { code } = await openBoard(board);
+    const page = await browser.newPage();
+    await (await join(page, code, 'Ann')).run(solveFirstStep);
+    await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+    await board.getByRole('textbox', { name: w.toAll }).fill('Five minutes left');
+    await button(board, w.send).click();
+    await expect(page.getByText('Five minutes left').first()).toBeVisible();
+    await button(board, 'Ann').click();
+    await button(board, w.moreForLearner).click();
+    await button(board, w.remove).press('Enter');
+    const undo = button(board, fill(w.undoRemoval, { name: 'Ann' }));
+    await expect(undo).toBeFocused();
+    await expect(board.getByRole('status').getByText(fill(w.wasRemoved, { name: 'Ann' }))).toBeVisible();
+    expect(await violations(board)).toEqual([]);
+    await expect(page.getByText(w.youWereRemoved)).toBeVisible();
 
-  await Promise.all([board.reload(), page.reload()]);
-  await (await terminalOf(page)).run('echo meanwhile');
-  await expect(page.getByText(w.youWereRemoved)).toBeVisible();
-  await board.getByRole('tab', { name: w.tabs.people }).click();
-  await undo.press('Enter');
-  await board.getByRole('tab', { name: w.tabs.live }).click();
-  await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
-  await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
-  await expect(button(page, w.raise)).toBeVisible();
-  await (await terminalOf(page)).start('sleep 1h');
-  await expect(rowOf(board, 'Ann')).toContainText('sleep 1h');
-  // Ann hasn't closed the teacher's message, so it has survived the reload too.
-  await expect(page.getByText('Five minutes left')).toBeVisible();
+    await Promise.all([board.reload(), page.reload()]);
+    await (await terminalOf(page)).run('echo meanwhile');
+    await expect(page.getByText(w.youWereRemoved)).toBeVisible();
+    await board.getByRole('tab', { name: w.tabs.people }).click();
+    await undo.press('Enter');
+    await board.getByRole('tab', { name: w.tabs.live }).click();
+    await expect(rowOf(board, 'Ann')).toContainText('echo meanwhile');
+    await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
+    await expect(button(page, w.raise)).toBeVisible();
+    await (await terminalOf(page)).start('sleep 1h');
+    await expect(rowOf(board, 'Ann')).toContainText('sleep 1h');
+    // Ann hasn't closed the teacher's message, so it has survived the reload too.
+    await expect(page.getByText('Five minutes left')).toBeVisible();
 
-  await board.getByRole('tab', { name: w.tabs.settings }).click();
-  await button(board, w.end).click();
-  await button(board, w.endNow).click();
-  await expect(page.getByText(w.ended)).toBeVisible();
-  await page.close();
-});
+    await board.getByRole('tab', { name: w.tabs.settings }).click();
+    await button(board, w.end).click();
+    await button(board, w.endNow).click();
+    await expect(page.getByText(w.ended)).toBeVisible();
+    await page.close();
+  },
+);
 
 test('a projector stays a projector, and only the copied link has the key', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -100,33 +100,37 @@ async function startExam(board: Page, browser: Browser, port: string, minutes = 
   return page;
 }
 
-test('a teacher starts an exam, follows it and exports its marks', async ({ page: board, browser }) => {
-  const server = await startClassServer();
-  try {
-    const page = await startExam(board, browser, server.port);
-    await resolveFirst(page, async () => {
-      await expect(board.getByRole('row', { name: /^Ada .* Working/ })).toBeVisible();
-      await openTab(board, 'live');
-      // The grader would reject this input if it reached the learner's lab.
-      await board.getByRole('combobox', { name: inClass.faultForAll }).selectOption('registryCut');
-      await openTab(board, 'exam');
-    });
-    await expect(page.getByText(fill(exam.received, { n: 1 }))).toBeVisible();
-    // The server's grading thread has to load the emulator first.
-    await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Not finished/ })).toBeVisible({
-      timeout: 60_000,
-    });
+test(
+  'a teacher starts an exam, follows it and exports its marks',
+  { tag: '@full' },
+  async ({ page: board, browser }) => {
+    const server = await startClassServer();
+    try {
+      const page = await startExam(board, browser, server.port);
+      await resolveFirst(page, async () => {
+        await expect(board.getByRole('row', { name: /^Ada .* Working/ })).toBeVisible();
+        await openTab(board, 'live');
+        // The grader would reject this input if it reached the learner's lab.
+        await board.getByRole('combobox', { name: inClass.faultForAll }).selectOption('registryCut');
+        await openTab(board, 'exam');
+      });
+      await expect(page.getByText(fill(exam.received, { n: 1 }))).toBeVisible();
+      // The server's grading thread has to load the emulator first.
+      await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Not finished/ })).toBeVisible({
+        timeout: 60_000,
+      });
 
-    await openTab(board, 'marks');
-    await button(board, markWords.en.export).click();
-    expect(readFileSync(await download(board, markWords.en.csv.canvas), 'utf8')).toContain(
-      'Exam 1\r\nPoints Possible,,,,,2\r\nAda,,,,,1',
-    );
-    await page.context().close();
-  } finally {
-    server.stop();
-  }
-});
+      await openTab(board, 'marks');
+      await button(board, markWords.en.export).click();
+      expect(readFileSync(await download(board, markWords.en.csv.canvas), 'utf8')).toContain(
+        'Exam 1\r\nPoints Possible,,,,,2\r\nAda,,,,,1',
+      );
+      await page.context().close();
+    } finally {
+      server.stop();
+    }
+  },
+);
 
 test(
   "an exam runs on the server's clock, and holds its reviews until it ends",

@@ -63,32 +63,32 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await expect(large.locator('.checks .ok')).toHaveCount(1);
 });
 
-test('Next step keeps the reader’s cluster after a solved step, and reports no step that nobody solved', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const steps = ['one', 'two', 'three'].map((id) => ({
-    id,
-    title: id,
-    checks: [['conv', id, 1]],
-    solution: [`docker service create -d --name ${id} nginx`],
-  }));
-  await host(`${element(baseURL, json(JSON.stringify({ hosts: 1, steps })))}<script>
+test(
+  'Next step keeps the reader’s cluster after a solved step, and reports no step that nobody solved',
+  { tag: '@full' },
+  async ({ page, host, baseURL }) => {
+    const steps = ['one', 'two', 'three'].map((id) => ({
+      id,
+      title: id,
+      checks: [['conv', id, 1]],
+      solution: [`docker service create -d --name ${id} nginx`],
+    }));
+    await host(`${element(baseURL, json(JSON.stringify({ hosts: 1, steps })))}<script>
     completed = [];
     document.querySelector('swarm-lab').addEventListener('complete', ({ detail }) => completed.push(detail.step));
   </script>`);
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  await lab!.type(`echo mine > note; ${steps[0]!.solution[0]}`);
-  await expect.poll(() => page.evaluate('completed')).toEqual(['one']);
-  const next = lab!.frame.locator('.step-choice button').last();
-  await next.click();
-  await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'two');
-  await lab!.type('cat note');
-  await lab!.expectRow(/^mine$/);
-  expect(await page.evaluate('completed')).toEqual(['one']);
-});
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await lab!.type(`echo mine > note; ${steps[0]!.solution[0]}`);
+    await expect.poll(() => page.evaluate('completed')).toEqual(['one']);
+    const next = lab!.frame.locator('.step-choice button').last();
+    await next.click();
+    await expect(lab!.frame.locator('.step[data-now]')).toHaveAttribute('data-step', 'two');
+    await lab!.type('cat note');
+    await lab!.expectRow(/^mine$/);
+    expect(await page.evaluate('completed')).toEqual(['one']);
+  },
+);
 
 test('an exercise starts at the step that the page names, and an unknown step is reported', async ({
   page,

@@ -254,29 +254,29 @@ test('where the lab cannot be shown, the link inside the element is', async ({ p
   await expect(page.getByRole('link', { name: 'Read on' })).toBeVisible();
 });
 
-test('a lab opens in a new window with all that was done, and asks before it replays this', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  await host(frame(baseURL));
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  await lab!.type('echo 안녕 > note; docker service scale -d myweb2=4');
-  await lab!.expectRow(/^myweb2 scaled to 4$/);
-  const opening = page.waitForEvent('popup');
-  await lab!.frame.locator('#full').click();
-  const large = await opening;
-  await expect(large.locator('#note')).toContainText('where you left off');
-  expect(large.url()).toMatch(/#lab=1[\w-]+$/);
-  const again = new EmbeddedLab(large, large.mainFrame());
-  await again.start();
-  await again.type('clear; cat note');
-  await again.expectRow(/^안녕$/);
-  // The same address is a stranger's lab in any other window.
-  await page.goto(large.url());
-  await expect(page.locator('#note')).toContainText('someone recorded');
-});
+test(
+  'a lab opens in a new window with all that was done, and asks before it replays this',
+  { tag: '@full' },
+  async ({ page, host, baseURL }) => {
+    await host(frame(baseURL));
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await lab!.type('echo 안녕 > note; docker service scale -d myweb2=4');
+    await lab!.expectRow(/^myweb2 scaled to 4$/);
+    const opening = page.waitForEvent('popup');
+    await lab!.frame.locator('#full').click();
+    const large = await opening;
+    await expect(large.locator('#note')).toContainText('where you left off');
+    expect(large.url()).toMatch(/#lab=1[\w-]+$/);
+    const again = new EmbeddedLab(large, large.mainFrame());
+    await again.start();
+    await again.type('clear; cat note');
+    await again.expectRow(/^안녕$/);
+    // The same address is a stranger's lab in any other window.
+    await page.goto(large.url());
+    await expect(page.locator('#note')).toContainText('someone recorded');
+  },
+);
 
 test('a damaged lab in an address is refused with a message', async ({ page, baseURL }) => {
   for (const packed of ['1AAAA', '1q1YqLU5VslJQUg', '1%']) {

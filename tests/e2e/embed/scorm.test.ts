@@ -114,21 +114,25 @@ test('a package warns for as long as the learning system refuses to save', { tag
   await expect.poll(async () => (await kept(page)).core.score.raw).toBe(String(Math.round(100 / jobs.steps.length)));
 });
 
-test('a package keeps the score of an earlier revision, and resumes at a step that still exists', async ({ page }) => {
-  const solved = '1 init join-one join-two three-columns rotate';
-  const core = { lesson_status: 'incomplete', lesson_location: 'on-your-own', score: { raw: '83' } };
-  await page.addInitScript(
-    (cmi) => window === window.top && localStorage.setItem('cmi', cmi),
-    JSON.stringify({ core, suspend_data: solved }),
-  );
-  await page.goto(`${origin}/#/first/first-swarm.html`);
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.start();
-  await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('first-service');
-  await lab!.type('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
-  await expect.poll(async () => (await kept(page)).suspend_data).toBe(`${solved} first-service`);
-  expect((await kept(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '83' } });
-});
+test(
+  'a package keeps the score of an earlier revision, and resumes at a step that still exists',
+  { tag: '@full' },
+  async ({ page }) => {
+    const solved = '1 init join-one join-two three-columns rotate';
+    const core = { lesson_status: 'incomplete', lesson_location: 'on-your-own', score: { raw: '83' } };
+    await page.addInitScript(
+      (cmi) => window === window.top && localStorage.setItem('cmi', cmi),
+      JSON.stringify({ core, suspend_data: solved }),
+    );
+    await page.goto(`${origin}/#/first/first-swarm.html`);
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('first-service');
+    await lab!.type('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
+    await expect.poll(async () => (await kept(page)).suspend_data).toBe(`${solved} first-service`);
+    expect((await kept(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '83' } });
+  },
+);
 
 test(
   'a challenge scores half with its solution, and in full at a later visit without',

@@ -81,7 +81,7 @@ test.describe('in Korean', () => {
     expect(await manager.output('docker stack deploy -c stack.yml x')).toContain(message);
   });
 
-  test('edits that are not saved are marked and not lost', async ({ page }) => {
+  test('edits that are not saved are marked and not lost', { tag: '@full' }, async ({ page }) => {
     const manager = await openPage(page, language, 'stack-data/');
     await page.getByRole('tab', { name: t.editor, exact: true }).click();
     // The editor first opens the lesson's own file.

@@ -61,7 +61,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   await friend.context().close();
 });
 
-test('a truncated link is reported, and a new lab starts anyway', async ({ page }) => {
+test('a truncated link is reported, and a new lab starts anyway', { tag: '@full' }, async ({ page }) => {
   await page.goto('/ko/lab/#1eJyrVkrLz1eyUkpKLFKqBQAdegQ0');
   await expect(page.getByRole('alert')).toHaveText(sharingWords.ko.faults.damaged);
   await page.getByRole('link', { name: playgroundWords.ko.startingPoints['M3+2'].name }).click();

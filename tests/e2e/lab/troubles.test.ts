@@ -44,19 +44,23 @@ const openDatabasesSlowly = (page: Page, delay: number): Promise<unknown> =>
     };
   }, delay);
 
-testOnDisk('a command that is typed before the database has opened survives a reload', async ({ page }) => {
-  const manager = await openLesson(page);
-  await manager.expectPrompt();
-  await openDatabasesSlowly(page, 2000);
-  await page.reload();
-  await manager.screen.locator('.xterm').waitFor();
-  await manager.screen.click();
-  await manager.type('echo kept > note\n');
-  await page.reload();
-  await expect.poll(() => manager.text()).toContain('echo kept > note');
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-});
+testOnDisk(
+  'a command that is typed before the database has opened survives a reload',
+  { tag: '@full' },
+  async ({ page }) => {
+    const manager = await openLesson(page);
+    await manager.expectPrompt();
+    await openDatabasesSlowly(page, 2000);
+    await page.reload();
+    await manager.screen.locator('.xterm').waitFor();
+    await manager.screen.click();
+    await manager.type('echo kept > note\n');
+    await page.reload();
+    await expect.poll(() => manager.text()).toContain('echo kept > note');
+    await manager.enter();
+    expect(await manager.output('cat note')).toBe('kept');
+  },
+);
 
 testOnDisk(
   'a missing part of the page can be fetched again, and the lab is kept',
@@ -185,34 +189,38 @@ test(
   },
 );
 
-testOnDisk('a lab is saved after the browser has closed its database, and asks to be kept', async ({ page }) => {
-  await page.addInitScript(() => {
-    const { open } = IDBFactory.prototype;
-    IDBFactory.prototype.open = function (...given) {
-      const request = open.apply(this, given);
-      // The page's own connection is the first.
-      request.addEventListener('success', () => {
-        if (!('database' in globalThis)) Object.assign(globalThis, { database: request.result });
-      });
-      return request;
-    };
-    StorageManager.prototype.persist = () => {
-      document.documentElement.dataset['persist'] = 'asked';
-      return Promise.resolve(true);
-    };
-  });
-  const manager = await openLesson(page);
-  await manager.enter();
-  await manager.run('echo lost > note');
-  await expectStored(page, 'echo lost > note');
-  await page.evaluate(() => (globalThis as unknown as { database: IDBDatabase }).database.close());
-  await manager.run('echo kept > note');
-  await expect(page.locator('html')).toHaveAttribute('data-persist', 'asked');
-  await expectStored(page, 'echo kept > note');
-  await page.reload();
-  await manager.enter();
-  expect(await manager.output('cat note')).toBe('kept');
-});
+testOnDisk(
+  'a lab is saved after the browser has closed its database, and asks to be kept',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      const { open } = IDBFactory.prototype;
+      IDBFactory.prototype.open = function (...given) {
+        const request = open.apply(this, given);
+        // The page's own connection is the first.
+        request.addEventListener('success', () => {
+          if (!('database' in globalThis)) Object.assign(globalThis, { database: request.result });
+        });
+        return request;
+      };
+      StorageManager.prototype.persist = () => {
+        document.documentElement.dataset['persist'] = 'asked';
+        return Promise.resolve(true);
+      };
+    });
+    const manager = await openLesson(page);
+    await manager.enter();
+    await manager.run('echo lost > note');
+    await expectStored(page, 'echo lost > note');
+    await page.evaluate(() => (globalThis as unknown as { database: IDBDatabase }).database.close());
+    await manager.run('echo kept > note');
+    await expect(page.locator('html')).toHaveAttribute('data-persist', 'asked');
+    await expectStored(page, 'echo kept > note');
+    await page.reload();
+    await manager.enter();
+    expect(await manager.output('cat note')).toBe('kept');
+  },
+);
 
 testOnDisk('full storage is told', async ({ page }) => {
   await page.addInitScript(() => {

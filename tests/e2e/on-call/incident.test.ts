@@ -29,46 +29,50 @@ const waitUntil = (page: Page, check: () => Promise<void>): Promise<void> =>
     await check();
   }).toPass({ intervals: [0] });
 
-test('an incident is resolved by keyboard after a reload, and the page follows the address', async ({ page }) => {
-  await page.goto('/en/on-call/#incident=1-eas');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
-  await page.evaluate(() => (location.hash = 'incident=1-easy-1'));
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title.en);
-  await new HostTerminal(page, 'swarm-manager').expectPrompt(120_000);
-  const clock = page.getByRole('timer');
-  await expect(clock).toHaveText(`${w.elapsed} 0:00`);
+test(
+  'an incident is resolved by keyboard after a reload, and the page follows the address',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/on-call/#incident=1-eas');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
+    await page.evaluate(() => (location.hash = 'incident=1-easy-1'));
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title.en);
+    await new HostTerminal(page, 'swarm-manager').expectPrompt(120_000);
+    const clock = page.getByRole('timer');
+    await expect(clock).toHaveText(`${w.elapsed} 0:00`);
 
-  // The skip link must not replace the incident in the address.
-  await page.locator('.skip a[href="#screens"]').press('Enter');
-  await page.keyboard.press('Enter');
-  await page.keyboard.type('echo on call\n');
-  await button(page, 'Show hint 1').press('Enter');
-  const hint = page.locator('[data-hint]');
-  await expect(hint).toBeFocused();
-  await button(page, 'Pause').press('Enter');
-  await button(page, w.time.wait).press('Enter');
-  await expect(clock).not.toContainText(/0:[0-2]\d/);
-  expect(await violations(page)).toEqual([]);
+    // The skip link must not replace the incident in the address.
+    await page.locator('.skip a[href="#screens"]').press('Enter');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('echo on call\n');
+    await button(page, 'Show hint 1').press('Enter');
+    const hint = page.locator('[data-hint]');
+    await expect(hint).toBeFocused();
+    await button(page, 'Pause').press('Enter');
+    await button(page, w.time.wait).press('Enter');
+    await expect(clock).not.toContainText(/0:[0-2]\d/);
+    expect(await violations(page)).toEqual([]);
 
-  await page.reload();
-  await expect(hint).toContainText(hints[0].en.replaceAll('`', ''));
-  await expect(button(page, w.time.wait)).toBeEnabled();
-  await expect(clock).not.toContainText(/0:[0-2]\d/);
-  await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('on call');
+    await page.reload();
+    await expect(hint).toContainText(hints[0].en.replaceAll('`', ''));
+    await expect(button(page, w.time.wait)).toBeEnabled();
+    await expect(clock).not.toContainText(/0:[0-2]\d/);
+    await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('on call');
 
-  for (const { host, line } of repairs[0].commands) {
-    const terminal = await enter(page, host);
-    await terminal.type(`clear; ${line}; echo ended=$?; cd\n`);
-    await waitUntil(page, () => expect.poll(() => terminal.text(), { timeout: 1000 }).toMatch(/ended=\d/));
-    await (await enter(page, host)).clear();
-  }
-  await waitUntil(page, () => expect(button(page, w.goal.review)).toBeVisible({ timeout: 1000 }));
-  await button(page, w.goal.review).press('Enter');
-  await expect(page.locator('.on-call-page')).toBeFocused();
+    for (const { host, line } of repairs[0].commands) {
+      const terminal = await enter(page, host);
+      await terminal.type(`clear; ${line}; echo ended=$?; cd\n`);
+      await waitUntil(page, () => expect.poll(() => terminal.text(), { timeout: 1000 }).toMatch(/ended=\d/));
+      await (await enter(page, host)).clear();
+    }
+    await waitUntil(page, () => expect(button(page, w.goal.review)).toBeVisible({ timeout: 1000 }));
+    await button(page, w.goal.review).press('Enter');
+    await expect(page.locator('.on-call-page')).toBeFocused();
 
-  await page.goBack();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
-});
+    await page.goBack();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(w.badLink.title);
+  },
+);
 
 testOnDisk('a hard incident closes the map, tests the repair, and asks for the cause', async ({ page }) => {
   const id = Array.from({ length: 200 }, (_, i) => ({ version: 2, difficulty: 'hard', seed: i + 1 }) as const).find(

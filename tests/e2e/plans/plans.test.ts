@@ -64,7 +64,7 @@ test('a command that doesn’t fit on a slide waits for the next one', { tag: '@
   await expect(command).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a booklet has the chosen handouts in their order, and the answers apart', async ({ page }) => {
+test('a booklet has the chosen handouts in their order, and the answers apart', { tag: '@full' }, async ({ page }) => {
   await page.goto(`/en/teach/handouts/?lessons=${stacks.id},${failure.id}`);
   await expect(page.locator('.handouts h2:visible')).toContainText([stacks.title.en, failure.title.en]);
   await expect(page.locator('.handouts .qr:visible')).toHaveCount(2);

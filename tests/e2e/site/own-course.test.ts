@@ -52,31 +52,39 @@ test.afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test('a lesson shows the translated buttons and checks, and English for the rest', async ({ page }) => {
-  await page.goto(`${server.address}de/`);
-  await page.getByRole('link', { name: 'Lektion 1 beginnen' }).click();
-  await expect(page.locator('.xterm-rows').first()).toContainText('root@prod-manager');
-  await expect(dockOf(page)).toContainText('Es gibt keinen Service web');
-  await expect(dockOf(page).getByRole('button', { name: 'Hint' })).toBeVisible();
-  await dockOf(page).getByText('Details').click();
-  await expect(dockOf(page)).toContainText('web läuft mit 2 Tasks');
-  await page.locator('.step[data-now] [data-run]', { hasText: 'Ausführen' }).first().click();
-  await expect(page.locator('.step[data-now] .afterwards')).toBeVisible();
-});
+test(
+  'a lesson shows the translated buttons and checks, and English for the rest',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto(`${server.address}de/`);
+    await page.getByRole('link', { name: 'Lektion 1 beginnen' }).click();
+    await expect(page.locator('.xterm-rows').first()).toContainText('root@prod-manager');
+    await expect(dockOf(page)).toContainText('Es gibt keinen Service web');
+    await expect(dockOf(page).getByRole('button', { name: 'Hint' })).toBeVisible();
+    await dockOf(page).getByText('Details').click();
+    await expect(dockOf(page)).toContainText('web läuft mit 2 Tasks');
+    await page.locator('.step[data-now] [data-run]', { hasText: 'Ausführen' }).first().click();
+    await expect(page.locator('.step[data-now] .afterwards')).toBeVisible();
+  },
+);
 
-test("the playground is translated, and has the course's hosts, files and images", async ({ page }) => {
-  await page.goto(`${server.address}de/lab/`);
-  await expect(page.getByRole('link', { name: 'This course' })).toHaveAttribute('aria-current', 'page');
-  await expect(page.getByRole('heading', { name: 'Startpunkte' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /import/i })).toHaveCount(0);
-  const screen = page.locator('.xterm-rows').first();
-  await expect(screen).toContainText('root@prod-manager');
-  await screen.click({ force: true });
-  await page.keyboard.type('cat notes.txt; docker run corp.example/shop\n');
-  await expect(screen).toContainText(/for every lab.*shop is ready/s);
-});
+test(
+  "the playground is translated, and has the course's hosts, files and images",
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto(`${server.address}de/lab/`);
+    await expect(page.getByRole('link', { name: 'This course' })).toHaveAttribute('aria-current', 'page');
+    await expect(page.getByRole('heading', { name: 'Startpunkte' })).toBeVisible();
+    await expect(page.getByRole('button', { name: /import/i })).toHaveCount(0);
+    const screen = page.locator('.xterm-rows').first();
+    await expect(screen).toContainText('root@prod-manager');
+    await screen.click({ force: true });
+    await page.keyboard.type('cat notes.txt; docker run corp.example/shop\n');
+    await expect(screen).toContainText(/for every lab.*shop is ready/s);
+  },
+);
 
-test('the site has no other features, no markup from the translation, and English embeds', () => {
+test('the site has no other features, no markup from the translation, and English embeds', { tag: '@full' }, () => {
   const site = join(folder, 'site');
   const read = (file: string): string => readFileSync(join(site, file), 'utf8');
   expect(existsSync(join(site, '.nojekyll'))).toBe(true);

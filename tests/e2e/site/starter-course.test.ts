@@ -19,7 +19,7 @@ function textOf(html: string, without = 'script, style'): string {
 /** What a misused message leaves behind: a placeholder, raw markup, or a value that isn't text. */
 const leftovers = /.*(?:\{\w+[|}]|`|_PLACEHOLDER|\bundefined\b|\bNaN\b|\[object |=>).*/g;
 
-test('the pages of the starter course show whole sentences in both languages', () => {
+test('the pages of the starter course show whole sentences in both languages', { tag: '@full' }, () => {
   const site = buildStarterCourse(test.info().outputPath());
   const read = (file: string): string => readFileSync(join(site, file), 'utf8');
 

@@ -50,7 +50,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   expect(Object.keys(files)).toEqual(expect.arrayContaining(['imsmanifest.xml', 'embed/v1/en/index.html']));
 });
 
-test('a lesson is edited beside its preview, checked and exported', async ({ page }) => {
+test('a lesson is edited beside its preview, checked and exported', { tag: '@full' }, async ({ page }) => {
   const words = lessonEditorWords.en;
   await page.goto('/en/workshop/');
   const preview = page.frameLocator('.stage iframe:not(.loading)');
