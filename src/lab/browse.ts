@@ -1,4 +1,4 @@
-import { exchange, NetError, opening, type HttpResponse, type Netns } from '../emulator/net/index.ts';
+import { exchange, NetError, opening, type HttpResponse, type NetEvent, type Netns } from '../emulator/net/index.ts';
 import { run, second, sleep, type Co, type Signal } from '../emulator/sim/index.ts';
 import { browserName } from './browser-name.ts';
 import type { FromLab, Input } from './port.ts';
@@ -57,7 +57,8 @@ function* firstAnswer(cluster: Cluster, url: string): Co<Answer> {
 function* follow(cluster: Cluster, first: string, form: string | undefined, listed = true): Co<Answer> {
   let [url, body] = [first, form];
   for (let n = 0; ; n++) {
-    const response = yield* ask(cluster, url, body, listed);
+    const [, name = '', port = '80'] = ADDRESS.exec(url) ?? [];
+    const response = yield* asCall(cluster, name, Number(port), ask(cluster, url, body, listed));
     const { status, headers } = response;
     const to = headers['location'];
     if (status >= 301 && status <= 308 && to && n < REDIRECTS) {
@@ -115,6 +116,10 @@ function* ask(cluster: Cluster, url: string, form: string | undefined, listed: b
     throw error;
   }
 }
+
+/** Makes a request of the browser's machine an activity of the trace. */
+export const asCall = <T>(cluster: Cluster, to: string, port: number, request: Co<T>): Co<T> =>
+  cluster.clock.trace?.activity<NetEvent>({ kind: 'call', from: browserOf(cluster), to, port })(request) ?? request;
 
 /** Resolves the names of hosts, as if the learner's own /etc/hosts had them. */
 function resolve({ machines: hosts }: Cluster, name: string): string {

@@ -13,7 +13,7 @@ import {
 import { packageList } from '../emulator/host/packages.ts';
 import { Fabric } from '../emulator/net/index.ts';
 import { userland } from '../emulator/programs/index.ts';
-import { Chance, Clock, lazy, load, second, Signal, type Micros } from '../emulator/sim/index.ts';
+import { Chance, Clock, lazy, load, second, Signal, type Micros, type Trace } from '../emulator/sim/index.ts';
 import type { HostSpec, LabHeader } from './port.ts';
 
 /** A machine with its engine. */
@@ -39,6 +39,12 @@ export interface Cluster {
   readonly shellReports: Signal<ShellReport & { readonly host: string }>;
 }
 
+/** A trace that also follows the cluster itself. */
+export interface Recorder extends Trace {
+  /** Called before the cluster has any hosts. */
+  watch: (cluster: Cluster) => void;
+}
+
 const internet = () => import('../emulator/internet/index.ts');
 
 /** The hosts are switched on this long before the lab's start, so that a lab opens with a stable cluster. */
@@ -55,8 +61,9 @@ export function createCluster(
   images: readonly ImageDefinition[],
   cached: 'all' | readonly string[],
   hub?: HubLoader,
+  recorder?: Recorder,
 ): Cluster {
-  const clock = new Clock(header.start - bootTime);
+  const clock = new Clock(header.start - bootTime, recorder);
   const fabric = new Fabric(clock, new Chance(`${header.seed}/fabric`));
   fabric.pages = function* (request) {
     return (yield* load(internet)).respond(request);
@@ -98,8 +105,10 @@ export function createCluster(
       fabric.impair([fabric.lane(name, spec.name), fabric.lane(spec.name, name)], { cut: true });
     hostAdded.emit(machine);
   };
-  for (const spec of header.topology.hosts) startMachine(spec);
-  return { clock, fabric, registry, machines, addHost, hostAdded, powerChanged, shellReports };
+  const cluster = { clock, fabric, registry, machines, addHost, hostAdded, powerChanged, shellReports };
+  recorder?.watch(cluster);
+  for (const spec of header.topology.hosts) hostAdded.emit(startMachine(spec));
+  return cluster;
 }
 
 const hostsEntry = ({ name, address }: HostSpec): string => `${address}\t${name}\n`;

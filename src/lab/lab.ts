@@ -6,12 +6,13 @@ import { applyInput, Terminals } from './inputs.ts';
 import { Observer } from './observe.ts';
 import type { FromLab, Input, LabHeader, Script, ScriptLine } from './port.ts';
 import { formSwarm } from './swarm.ts';
-import { createCluster, type Cluster } from './cluster.ts';
+import { createCluster, type Cluster, type Recorder } from './cluster.ts';
 import type { Traffic } from './traffic.ts';
 import { isInput, isLine } from './valid.ts';
 import type { View } from './view.ts';
 import type { Visitors } from './visitors.ts';
 import { applyOlderRules } from './older-rules.ts';
+import type { LabEvent } from './trace-events.ts';
 
 export interface LabOptions {
   /** The catalogue of images; by default the emulator's own. */
@@ -25,6 +26,8 @@ export interface LabOptions {
    * takes half of a lab's time. A lab that doesn't also adds no digests to its script.
    */
   publishes?: boolean | 'containers';
+  /** Records the emulator's decisions: see src/lab/why. */
+  recorder?: Recorder | undefined;
 }
 
 /** The code that only imported swarms and those with latency need at their start. */
@@ -63,7 +66,7 @@ export class Lab {
     this.header = header;
     this.#options = options;
     this.#publishes = options.publishes ?? true;
-    this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub);
+    this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub, options.recorder);
     applyOlderRules(this.cluster, header);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
@@ -142,8 +145,8 @@ export class Lab {
   }
 
   /** A new lab with the same header and images, to which nothing has been done yet. It sends no patches. */
-  blankCopy(): Lab {
-    return new Lab(this.header, { ...this.#options, publishes: false });
+  blankCopy(recorder?: Recorder): Lab {
+    return new Lab(this.header, { ...this.#options, publishes: false, recorder });
   }
 
   script(): Script {
@@ -230,6 +233,7 @@ export class Lab {
         if (recorded && recorded !== line.digest) this.output.emit({ type: 'diverged', seq: line.seq });
       }
       this.#lines.push(line);
+      this.cluster.clock.trace?.begin<LabEvent>({ kind: 'input', about: 'script', line });
       applyInput(this, input);
       this.output.emit({ type: 'script.line', line });
     }

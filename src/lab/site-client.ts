@@ -1,9 +1,10 @@
 import { exchange, HELLO, NetError, type Connection, type HttpResponse } from '../emulator/net/index.ts';
 import { within, type Co, type Micros } from '../emulator/sim/index.ts';
 import { doubtAbout, nameFor, readCertificates, type Certificate } from '../emulator/text/certificate.ts';
-import { browserOf } from './browse.ts';
+import { asCall, browserOf } from './browse.ts';
 import type { Cluster } from './cluster.ts';
 import type { TrafficFailure } from './view.ts';
+import type { LabEvent } from './trace-events.ts';
 
 /** The site whose front page simulated users request. */
 export interface Site {
@@ -48,7 +49,7 @@ export class SiteClient {
   /** Requests a page from an address, and gives up after `patience`. */
   *get(address: string, patience: Micros, page: Page = { target: '/' }): Co<Reply> {
     const reply: Reply = { path: [] };
-    const request = this.#request(address, page, reply);
+    const request = asCall(this.#cluster, address, this.#site.port, this.#request(address, page, reply));
     const failure = yield* within(this.#cluster.clock, request, patience, (): TrafficFailure => 'timed out');
     return failure ? { ...reply, failure } : reply;
   }
@@ -85,7 +86,9 @@ export class SiteClient {
     if (text !== this.#presented.text) this.#presented = { text, chain: readCertificates(text) };
     const { chain } = this.#presented;
     const [own] = chain;
-    return own !== undefined && nameFor(own, name) !== undefined && !doubtAbout(chain, authorities, clock.now);
+    const reason = own && nameFor(own, name) !== undefined ? doubtAbout(chain, authorities, clock.now) : 'wrong name';
+    if (reason) clock.trace?.record<LabEvent>({ kind: 'untrusted', reason });
+    return !reason;
   }
 }
 

@@ -4,6 +4,7 @@ import { Ledger } from './ledger.ts';
 import type { Input } from './port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { TrafficFailure, TrafficPeriod, TrafficView } from './view.ts';
+import type { LabEvent } from './trace-events.ts';
 
 type TrafficInput = Extract<Input, { type: 'traffic' }>;
 
@@ -73,6 +74,7 @@ export class Traffic {
   *#visit(address: string): Co<void> {
     const { clock } = this.#cluster;
     const { port, expect, caFile, records } = this.#site;
+    clock.trace?.begin<LabEvent>({ kind: 'visit' });
     const stores = records !== undefined && this.#visits++ % storeEvery === 0;
     const { failure, response } = yield* this.#client.get(address, patience);
     const isExpected = typeof response?.body === 'string' && response.body.includes(expect);
@@ -81,6 +83,7 @@ export class Traffic {
     const { from, requests, failed } = this.#period;
     this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
     if (!kind) return;
+    clock.trace?.record<LabEvent>({ kind: 'visited', about: 'traffic', failure: kind });
     const url = `${caFile === undefined ? 'http' : 'https'}://${address}:${port}${onFrontPage ? '/' : records}`;
     this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
   }

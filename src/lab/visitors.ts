@@ -6,6 +6,7 @@ import type { Input } from './port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { VisitorsView, VisitView } from './view.ts';
 import { stopsOf } from './visit-stops.ts';
+import type { LabEvent } from './trace-events.ts';
 
 type VisitorsInput = Extract<Input, { type: 'visitors' }>;
 
@@ -97,6 +98,7 @@ export class Visitors {
 
   *#visit(crowd: Crowd, entry: string): Co<void> {
     const { clock, machines, fabric } = this.#cluster;
+    clock.trace?.begin<LabEvent>({ kind: 'visit' });
     const meanwhile: Exchange[] = [];
     const stopListening = fabric.exchanged.subscribe((each) => meanwhile.push(each));
     const reply = yield* crowd.client.get(machines.get(entry)!.host.address, patience);
@@ -104,6 +106,7 @@ export class Visitors {
     const { failure } = reply;
     const stops = stopsOf(this.#cluster, reply, meanwhile);
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
+    clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', visitId: visit.id, failure });
     const { recent, failed } = crowd.view;
     const earlier = recent.length < kept.most ? recent : recent.slice(1 - kept.least);
     crowd.view = { ...crowd.view, recent: [...earlier, visit], failed: failed + (failure ? 1 : 0) };

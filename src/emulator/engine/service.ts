@@ -15,6 +15,7 @@ import { dropIdleNetworks } from './swarm/executor.ts';
 import { texts } from './swarm/membership.ts';
 import type { StateFolder } from './swarm/state-folder.ts';
 import { dockerUnit, USUAL_COMMAND } from './unit-files.ts';
+import type { EngineEvent } from './trace-events.ts';
 
 const serveMetrics = lazy(daemonParts.metrics, 'serveMetrics');
 const stopContainers = lazy(daemonParts.stop, 'stopContainers');
@@ -79,6 +80,7 @@ export class DockerService implements Service {
       // This daemon ends before anybody could see its process, so it only needs a number for the journal.
       daemon.pid = Math.max(daemon.pid, ...processes.keys()) + 1;
       printLine(daemon, settings);
+      this.#trace('misconfigured', settings);
       return 1;
     }
     for (const [name, mode] of Object.entries(folders)) files.mkdir(`/var/lib/docker/${name}`, { parents: true, mode });
@@ -90,7 +92,10 @@ export class DockerService implements Service {
     const hosts = listed(settings, 'hosts');
     this.#usesSocket = hosts.length === 0 || hosts.some(isDefaultSocket);
     const others = hosts.every(isDefaultSocket) ? [] : yield* listen(daemon, process, this.#api, () => this.active);
-    if (!others) return this.#exit(1);
+    if (!others) {
+      this.#trace('misconfigured');
+      return this.#exit(1);
+    }
     log('info', 'Creating a containerd client', { address: '/run/containerd/containerd.sock', timeout: '1m0s' });
     log('info', 'Loading containers: start.');
     daemon.events.clear();
@@ -106,9 +111,11 @@ export class DockerService implements Service {
     const damage = yield* this.#folder.restore();
     if (damage?.panic) {
       printLine(daemon, `panic: ${damage.panic}`);
+      this.#trace('damaged', damage.panic);
       return this.#exit(PANIC);
     }
     this.active = true;
+    this.#trace('running');
     daemon.networks.firewall.start(settings['iptables'] !== false);
     restartContainers(daemon);
     yield* this.#startNode(damage?.error);
@@ -147,6 +154,7 @@ export class DockerService implements Service {
   *#shutDown(signal: string): Co<void> {
     const { clock, swarm, log, settings } = this.#daemon;
     log('info', `Processing signal '${signal}'`);
+    this.#trace('stopped');
     const member = swarm.member.state === 'active';
     yield* swarm.member.finish();
     swarm.member.stop();
@@ -164,10 +172,16 @@ export class DockerService implements Service {
   }
 
   powerLost(): void {
+    if (this.#daemon.host.powered) this.#trace('stopped');
     if (!this.#daemon.host.powered || this.#daemon.settings['live-restore'] !== true) losePower(this.#daemon);
     this.#daemon.mesh.close();
     this.#daemon.swarm.member.powerLost();
     this.active = false;
+  }
+
+  #trace(state: Extract<EngineEvent, { kind: 'engine' }>['state'], error = ''): void {
+    const { clock, host } = this.#daemon;
+    clock.trace?.record<EngineEvent>({ kind: 'engine', about: host.name, state, error });
   }
 
   /** Removes the process when systemd already knows of its end. */

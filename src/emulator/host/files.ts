@@ -17,6 +17,7 @@ import type { Generated, MountEntry, Stat, Tree } from './file-types.ts';
 import type { FileSystem, Host, Program } from './types.ts';
 import { roomFor } from './tmpfs.ts';
 import { walk, type ResolvedPath } from './walk.ts';
+import type { HostEvent } from './trace-events.ts';
 
 type WriteOptions = NonNullable<Parameters<FileSystem['writeFile']>[2]>;
 
@@ -121,6 +122,7 @@ export class Files implements FileSystem {
   writable(path: string, options: { mode?: number; uid?: number; gid?: number } = {}): Inode & { kind: 'file' } {
     const { node, mount, directory, name } = this.spot(path);
     if (mount.readOnly) throw new Errno('EROFS');
+    this.#trace(path, 'written');
     if (!node) return this.create(path, { kind: 'file', content: '' }, options);
     if (node.kind === 'directory') throw new Errno('EISDIR');
     const replaced = node.kind === 'program' || (node.kind === 'generated' && !node.clear && (node.mode & 0o200) !== 0);
@@ -209,6 +211,7 @@ export class Files implements FileSystem {
     }
     this.#enter(goal, node);
     this.#leave(source, source.directory);
+    this.#trace(goal.path, 'written');
   }
 
   remove(path: string, options: { recursive?: boolean } = {}): void {
@@ -222,10 +225,12 @@ export class Files implements FileSystem {
 
   chmod(path: string, mode: number): void {
     this.#change(path).mode = mode;
+    this.#trace(path, 'access');
   }
 
   chown(path: string, uid: number, gid: number): void {
     Object.assign(this.#change(path), { uid, gid });
+    this.#trace(path, 'access');
   }
 
   touch(path: string, mtime: Micros): void {
@@ -308,7 +313,12 @@ export class Files implements FileSystem {
   #leave(spot: ResolvedPath, directory: Directory): void {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     directory.entries.delete(spot.name);
+    this.#trace(spot.path, 'removed');
     directory.mtime = directory.ctime = this.disk.now;
+  }
+
+  #trace(path: string, change: 'written' | 'access' | 'removed'): void {
+    this.disk.clock.trace?.record<HostEvent>({ kind: 'write', files: this, path, change });
   }
 
   #change(path: string): Inode {

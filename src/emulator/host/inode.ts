@@ -65,16 +65,16 @@ export class Disk {
   readonly locks = new Map<object, { readonly node: Inode; readonly kind: LockKind }>();
   /** Whether something outside the lab fills the disk. */
   #filled = false;
-  readonly #clock: Clock;
+  readonly clock: Clock;
   #last = 2;
   readonly #budget = new Budget(MOST_LOOKUPS);
 
   constructor(clock: Clock) {
-    this.#clock = clock;
+    this.clock = clock;
   }
 
   get now(): Micros {
-    return this.#clock.now;
+    return this.clock.now;
   }
 
   /** Whether the disk is full: files can be read, overwritten and removed, but cannot grow. */

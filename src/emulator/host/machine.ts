@@ -243,7 +243,7 @@ class HostClock extends Clock {
   readonly #lab: Clock;
 
   constructor(clock: Clock) {
-    super(clock.now);
+    super(clock.now, clock.trace);
     this.#lab = clock;
   }
 

@@ -13,11 +13,13 @@ import {
   type HttpHandler,
   type HttpRequest,
   type HttpResponse,
+  type NetEvent,
 } from '../net/index.ts';
 import { load, sleep, wait, type Clock, type Co } from '../sim/index.ts';
 import { COSTS } from './costs.ts';
 import type { Files } from './files.ts';
 import { SSH_PORT } from './ssh-protocol.ts';
+import type { HostEvent } from './trace-events.ts';
 import type { Process, Space } from './types.ts';
 
 const ENDPOINT = /^(unix|tcp|http|ssh):\/\/(.*?)(?::(\d+))?\/?$/;
@@ -26,7 +28,7 @@ const overSsh = () => import('./ssh-socket.ts');
 
 /** What the network of a process needs of its space. */
 export interface SpaceOfNetwork extends Space {
-  readonly host: { readonly clock: Clock };
+  readonly host: { readonly clock: Clock; readonly name: string };
   readonly files: Files;
   /** Serves HTTP on a port. Returns a function that ends this and closes open connections. Throws NetError if the port is taken. */
   listen: (port: number, handler: HttpHandler, owner?: Pick<NetworkOfProcess, 'pid' | 'configure'>) => () => void;
@@ -57,7 +59,7 @@ export class NetworkOfProcess {
   }
 
   *connect(name: string, port: number): Co<Connection> {
-    const connection = yield* this.#dial(name, port);
+    const connection = yield* this.#call(name, port, this.#dial(name, port));
     this.#cleanups.add(() => connection.close());
     return connection;
   }
@@ -67,13 +69,13 @@ export class NetworkOfProcess {
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
-    const [, scheme, place = '', port] = ENDPOINT.exec(endpoint) ?? [];
+    const [, scheme, place = '', port = HTTP_PORT] = ENDPOINT.exec(endpoint) ?? [];
     if (scheme === undefined) throw new NetError('no such host');
     const response = yield* scheme === 'unix'
       ? this.#askSocket(place, head)
       : scheme === 'ssh'
         ? this.#askOverSsh(endpoint, head)
-        : this.#askHost(place, Number(port ?? HTTP_PORT), head, keep, address);
+        : this.#call(place, Number(port), this.#askHost(place, Number(port), head, keep, address));
     const { stream } = response;
     if (stream) this.#cleanups.add(() => stream.cancel());
     return response;
@@ -105,6 +107,11 @@ export class NetworkOfProcess {
     cleanups.add(this.#space.listen(port, resettable, this));
   }
 
+  #call<T>(to: string, port: number, co: Co<T>): Co<T> {
+    const space = this.#space;
+    return space.host.clock.trace?.activity<NetEvent>({ kind: 'call', from: space.plug, to, port })(co) ?? co;
+  }
+
   /** Connects, and reports a failed attempt, for which there is no exchange. Throws NetError. */
   *#dial(name: string, port: number, address?: string): Co<Connection> {
     try {
@@ -123,6 +130,8 @@ export class NetworkOfProcess {
   }
 
   *#askSocket(path: string, head: HttpRequest): Co<HttpResponse> {
+    const { clock, name: host } = this.#space.host;
+    clock.trace?.record<HostEvent>({ kind: 'socket', host, path });
     const handler = this.#space.files.socket(path);
     yield* sleep(this.#space.host.clock, COSTS.socketExchange);
     return yield* answer(this.#space.host.clock, handler, head, '');

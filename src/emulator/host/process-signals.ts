@@ -1,11 +1,12 @@
 import { wait, type Co, type Resume, type Routine } from '../sim/index.ts';
 import { defaultAction, signalNumber, Interrupted, type Signal } from './signals.ts';
 import type { ExitStatus, Process } from './types.ts';
+import type { HostEvent } from './trace-events.ts';
 
 export type Disposition = Parameters<Process['trap']>[1];
 
 /** What signals act on. */
-interface Target extends Pick<Process, 'pid' | 'exit'> {
+interface Target extends Pick<Process, 'pid' | 'exit' | 'clock' | 'space'> {
   readonly routines: readonly [main: Routine, ...threads: Routine[]];
   finish: (status: ExitStatus) => void;
 }
@@ -28,6 +29,8 @@ export class SignalsOfProcess {
     const target = this.#target;
     if (target.exit) return;
     const init = target.pid === 1;
+    if (init && signal !== 'SIGCHLD')
+      target.clock.trace?.record<HostEvent>({ kind: 'signal', about: target.space.id, signal });
     if (signal === 'SIGKILL' || signal === 'SIGSTOP') {
       if (init && !outside) return;
       if (signal === 'SIGKILL') target.finish(statusAfter(signal));

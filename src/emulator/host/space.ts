@@ -1,4 +1,11 @@
-import { outsideAddress, serveHttp, type Connection, type HttpHandler, type Netns } from '../net/index.ts';
+import {
+  outsideAddress,
+  serveHttp,
+  type Connection,
+  type HttpHandler,
+  type NetEvent,
+  type Netns,
+} from '../net/index.ts';
 import { COSTS } from './costs.ts';
 import { openDevice } from './device.ts';
 import { dockerInit } from './docker-init.ts';
@@ -124,7 +131,19 @@ export class LinuxSpace implements SpaceOfProcess {
       .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
       .filter(([address = '', ...names]) => ADDRESS.test(address) && names.includes(name))
       .map(([address = '']) => address);
-    if (found.length > 0) return found.slice(0, 1);
+    const isListed = found.length > 0;
+    const addresses = isListed ? found.slice(0, 1) : this.#askDns(name);
+    this.host.clock.trace?.record<NetEvent>({
+      kind: 'lookup',
+      from: this.#plug ?? this.host.plug,
+      name,
+      found: addresses ?? [],
+      source: isListed ? 'hosts' : 'dns',
+    });
+    return addresses;
+  }
+
+  #askDns(name: string): string[] | undefined {
     if (name === 'localhost') return ['127.0.0.1'];
     const outside = outsideAddress(name);
     return this.resolver?.(name) ?? (outside === undefined ? undefined : [outside]);

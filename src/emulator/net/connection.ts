@@ -11,8 +11,9 @@ import {
   type Routine,
   type Source,
 } from '../sim/index.ts';
-import type { HttpHandler, HttpRequest, HttpResponse } from './http.ts';
+import { opening, type HttpHandler, type HttpRequest, type HttpResponse } from './http.ts';
 import { NetError, type Connection, type Flow, type NetFault } from './types.ts';
+import type { NetEvent } from './trace-events.ts';
 
 /* Connections between two addresses, and HTTP over them. */
 
@@ -351,6 +352,11 @@ export function* exchange(clock: Clock, connection: Connection, request: HttpReq
       if ('item' in message) body.push(message.item);
       else if ('end' in message) rest();
       else {
+        clock.trace?.record<NetEvent>({
+          kind: 'response',
+          status: message.response.status,
+          text: opening(message.response),
+        });
         streamed = message.streaming;
         if (!streamed) rest();
         resume.value(streamed ? { ...message.response, stream: body } : message.response);

@@ -4,6 +4,7 @@ import { isTooLarge, Path, TTL, type Loss, type PathNode } from './path.ts';
 import { isTls, payloadSize } from './payload.ts';
 import { headerSizes, single } from './trip.ts';
 import { NetError, type Connection, type Echo, type Flow, type Netns } from './types.ts';
+import type { NetEvent } from './trace-events.ts';
 
 /** The time for which a dial retries, and its first pause (doubled each time, as between SYNs). */
 const DIAL = { patience: 20 * second, pause: second };
@@ -27,9 +28,14 @@ export class Conversation extends Path implements Flow {
   readonly #sequence: [number, number] = [1, 1];
   readonly #isLost: Loss = (_, lane) => this.from.fabric.loses(lane);
 
+  #trace(): void {
+    this.from.clock.trace?.record<NetEvent>({ kind: 'flow', flow: this, from: this.from, address: this.address });
+  }
+
   /** Throws NetError. */
   *dial(): Co<Connection> {
     const { clock } = this.from;
+    this.#trace();
     const deadline = clock.now + DIAL.patience;
     for (let pause = DIAL.pause; ; pause *= 2) {
       const verdict = yield* this.walk(single('S'), this.#isLost);
@@ -50,6 +56,7 @@ export class Conversation extends Path implements Flow {
 
   *ping({ size, sequence, id }: Echo): ReturnType<Netns['ping']> {
     this.sourcePort = id;
+    this.#trace();
     const { clock } = this.from;
     const start = clock.now;
     const isLost: Loss = (leg, lane) =>
@@ -80,6 +87,12 @@ export class Conversation extends Path implements Flow {
     const { clock } = from;
     this.state = accept ? 'ESTABLISHED' : 'CLOSE';
     if (!accept) {
+      clock.trace?.record<NetEvent>({
+        kind: 'closed-port',
+        server: last.to,
+        port: last.after.port,
+        listening: last.to.listening,
+      });
       yield* sleep(clock, backLatency);
       const proxied = legs.some(({ hop }) => hop.proxied);
       throw new NetError(proxied ? 'connection reset by peer' : 'connection refused', this.names);
@@ -162,6 +175,12 @@ export class Conversation extends Path implements Flow {
     this.state = 'CLOSE';
     if (back) return;
     const { now } = this.from.clock;
+    this.from.clock.trace?.record<NetEvent>({
+      kind: 'expired',
+      about: this.from.name,
+      idle: now - this.used,
+      timeout: this.#timeout,
+    });
     const [sequence, acknowledged] = this.#sequence;
     const path = new Path(this.from, 'tcp', this.address, 0);
     path.legs.push(
@@ -190,6 +209,7 @@ export class Conversation extends Path implements Flow {
       sysctls,
       reaches: () => this.trip(back).verdict === 'allow',
       admits: (parcel) => {
+        if (!back && parcel !== 'close') this.#trace();
         const isKnown = this.expiry >= 0;
         if (isKnown) this.#use();
         else this.#reset(back, parcel);

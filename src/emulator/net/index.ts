@@ -19,3 +19,4 @@ export {
 export { payloadOf } from './payload.ts';
 export { Rule, type Condition, type Counter, type Header } from './rule.ts';
 export { headerSizes, overheadOf, reversed } from './trip.ts';
+export type * from './trace-events.ts';

@@ -1,4 +1,4 @@
-import { sleep, type Clock, type Co, type Micros } from '../sim/index.ts';
+import { sleep, type Co, type Micros } from '../sim/index.ts';
 import type { End } from './connection.ts';
 import type { Header, Protocol } from './rule.ts';
 import { overheadOf, reversed, Trip, tunnelOf } from './trip.ts';
@@ -30,7 +30,6 @@ export interface Lanes {
 /** The interface of a namespace that a path leads through. */
 export interface PathNode extends Netns {
   readonly fabric: Lanes;
-  readonly clock: Clock;
   /** The ends of its open connections. */
   readonly ends: Set<End>;
   /** The next hop from this namespace: to itself, or according to the routing table. */

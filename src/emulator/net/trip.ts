@@ -1,7 +1,8 @@
 import type { Micros } from '../sim/index.ts';
-import { decide, type Hook, type LogEntry, type Table } from './netfilter.ts';
+import { decide, type Hook, type LogEntry, type Table, type TableName } from './netfilter.ts';
 import type { Counter, Header, Packet, Protocol, Rule } from './rule.ts';
 import type { Burst, Device, Leg, Netns, Sighting, Tunnel, Verdict } from './types.ts';
+import type { Blocker, NetEvent } from './trace-events.ts';
 
 /** The UDP port of overlay networks. */
 const VXLAN_PORT = 4789;
@@ -32,6 +33,7 @@ export const tunnelOf = ({ from, to, out }: Leg): Tunnel | undefined =>
  */
 export class Trip implements Packet {
   verdict: Verdict = 'allow';
+  blocker: Blocker | undefined;
   /** How long the packet has travelled. */
   delay: Micros = 0;
   at: Netns;
@@ -67,22 +69,30 @@ export class Trip implements Packet {
   hook(hook: Hook, out?: Device): void {
     const { raw, mangle, nat, filter } = this.at.netfilter.tables;
     this.out = out?.name ?? '';
-    if (raw) this.#chain(raw, hook);
-    if (mangle) this.#chain(mangle, hook);
+    if (raw) this.#chain('raw', raw, hook);
+    if (mangle) this.#chain('mangle', mangle, hook);
     // A packet on the loopback interface has already been through that table, on its way out.
-    const rule = nat && this.#isTranslatable && this.into !== 'lo' ? this.#chain(nat, hook) : undefined;
+    const rule = nat && this.#isTranslatable && this.into !== 'lo' ? this.#chain('nat', nat, hook) : undefined;
     if (rule) this.#translate(rule, out);
-    if (filter) this.#chain(filter, hook);
+    if (filter) this.#chain('filter', filter, hook);
   }
 
-  #chain(table: Table, hook: Hook): Rule | undefined {
+  #chain(name: TableName, table: Table, hook: Hook): Rule | undefined {
     const chain = table.get(hook);
     if (!chain || this.verdict !== 'allow') return undefined;
     const rule = decide(table, chain, this, this.#counters);
     if (!rule) this.#counters.push(chain);
     if ((rule?.target ?? chain.policy) === 'DROP') this.verdict = 'deny';
     else if (rule?.target === 'REJECT') this.verdict = /port|reset/.test(rule.argument) ? 'reject' : 'prohibit';
+    if (this.verdict !== 'allow')
+      this.blocker = { by: 'firewall', at: this.at, table: name, hook, packet: this.snapshot() };
     return rule;
+  }
+
+  /** The packet as a firewall sees it now. Matching the copy against rules logs nothing. */
+  snapshot(): Packet {
+    const { at, protocol, header, original, into, out, isFirst, isReply, isTranslated, isBalanced, mark } = this;
+    return { at, protocol, header, original, into, out, isFirst, isReply, isTranslated, isBalanced, mark, log() {} };
   }
 
   #translate({ target, argument }: Rule, out: Device | undefined): void {
@@ -103,7 +113,7 @@ export class Trip implements Packet {
   /** Passes the packet on as a router does. */
   forward(out: Device): void {
     this.hops++;
-    if (this.at.sysctls.get('net.ipv4.ip_forward') === '0') this.drop();
+    if (this.at.sysctls.get('net.ipv4.ip_forward') === '0') this.drop({ by: 'forwarding', at: this.at });
     this.hook('FORWARD', out);
   }
 
@@ -112,8 +122,10 @@ export class Trip implements Packet {
     if (entry) (this.#logs ??= []).push(entry);
   }
 
-  drop(): void {
-    if (this.verdict === 'allow') this.verdict = 'deny';
+  drop(blocker?: Blocker): void {
+    if (this.verdict !== 'allow') return;
+    this.verdict = 'deny';
+    this.blocker = blocker;
   }
 
   /** Adds a counter that the packet passes here. */
@@ -137,7 +149,7 @@ export class Trip implements Packet {
       this.#bridge(exit.master!, out, into);
     } else {
       this.delay += latency;
-      if (!arrives) this.drop();
+      if (!arrives) this.drop({ by: 'link', at: out.owner, to: into.owner });
     }
     if (far) this.#pass(far, 'Out', out, into);
     this.#pass(into, 'In', out, into);
@@ -172,7 +184,9 @@ export class Trip implements Packet {
     carrier.toMachine(receiver, latency, arrives);
     if (carrier.#sightings) (this.#sightings ??= []).push(...carrier.#sightings.splice(0));
     (this.#carriers ??= []).push(carrier);
-    if (carrier.verdict !== 'allow' || isCorrupt) this.drop();
+    const { blocker } = carrier;
+    if (blocker?.by === 'link') this.drop({ by: 'link', at: from.owner, to: to.owner });
+    else if (blocker || isCorrupt) this.drop(blocker ?? { by: 'checksum', at: sender });
   }
 
   /** Takes a machine's own packet to another machine. An encrypted one passes both firewalls a second time, as ESP. */
@@ -220,6 +234,7 @@ export class Trip implements Packet {
   send(burst: Burst, start: Micros): void {
     const { packets, size, flags } = burst;
     const inner = this.#inner;
+    if (this.blocker && !inner) this.at.clock.trace?.record<NetEvent>({ kind: 'drop', blocker: this.blocker });
     const headers =
       headerSizes[(inner ?? this).protocol] + overheadOf(inner?.tunnel) + (flags[0] === 'S' ? SYN_OPTIONS : 0);
     const bytes = size + packets * headers;

@@ -1,4 +1,4 @@
-import type { Cancel, Co, Micros, Signal } from '../sim/index.ts';
+import type { Cancel, Clock, Co, Micros, Signal } from '../sim/index.ts';
 import type { Netfilter } from './netfilter.ts';
 import type { Counter, Header, Protocol } from './rule.ts';
 
@@ -78,6 +78,8 @@ export interface Hop {
   readonly source: string;
   /** The address of the load balancer that chose the destination. */
   readonly via?: string;
+  /** The containers that it chose from. */
+  readonly candidates?: readonly Station[];
   /** That load balancer's counters for the destination. */
   readonly backend?: BackendUsage;
   /** The receiver is only a gateway to the destination. */
@@ -286,6 +288,7 @@ export type Verdict = 'allow' | 'deny' | 'reject' | 'prohibit';
 
 /** A network namespace: a machine's own, or that of a container on it. */
 export interface Netns extends Plug {
+  readonly clock: Clock;
   /** The name of its machine, and whether that has power. */
   readonly machine: string;
   readonly machineUp: boolean;

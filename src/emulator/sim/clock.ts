@@ -1,5 +1,6 @@
 import { Budget } from './budget.ts';
 import type { Micros } from './time.ts';
+import type { Trace } from './trace.ts';
 
 /*
  * Virtual time, and everything that waits in it: the clock with its queue of events, coroutines that run on it, and
@@ -27,6 +28,7 @@ export interface Hold {
  * come, first served, and takes no time. Nothing runs by itself: a driver calls `step` or `advance`.
  */
 export class Clock {
+  readonly trace: Trace | undefined;
   #now: Micros;
   #seq = 0;
   #ready: (() => void)[] = [];
@@ -37,7 +39,8 @@ export class Clock {
   #skipped: Micros = 0;
 
   /** @param start the first instant, microseconds since the Unix epoch */
-  constructor(start: Micros) {
+  constructor(start: Micros, trace?: Trace) {
+    this.trace = trace;
     this.#now = start;
   }
 
@@ -58,7 +61,7 @@ export class Clock {
 
   /** Runs `work` at the present instant, after the piece of work under way. */
   soon(work: () => void): void {
-    this.#ready.push(work);
+    this.#ready.push(this.trace?.bind(work) ?? work);
   }
 
   /** Runs `work` after `delay` microseconds (fractions are rounded up, negative counts as 0). */
@@ -70,7 +73,7 @@ export class Clock {
   at(time: Micros, work: () => void): Cancel {
     // Work scheduled at NaN would never run, and would block all work after it.
     if (Number.isNaN(time)) throw new RangeError('work scheduled at NaN');
-    const timer: Timer = { at: Math.max(time, this.#now), seq: this.#seq++, run: work };
+    const timer: Timer = { at: Math.max(time, this.#now), seq: this.#seq++, run: this.trace?.bind(work) ?? work };
     push(this.#timers, timer);
     return () => {
       timer.run = undefined;
@@ -341,15 +344,28 @@ class Running<T> implements Routine {
   /** Errors that have not been thrown into the coroutine yet. */
   #pending: unknown[] = [];
   readonly #budget = new Budget(MOST_WAITS);
+  /** A coroutine stays in its own activity, whoever wakes it up. */
+  #activity: unknown;
 
   constructor(clock: Clock, co: Co<T>, onEnd: (outcome: Settled<T>) => void) {
     this.#clock = clock;
     this.#co = co;
+    this.#activity = clock.trace?.current;
     this.#onEnd = onEnd;
   }
 
   /** Continues with the result of the last wait, up to the next wait that does not end immediately. */
   go(resumed: Settled<unknown>): void {
+    const { trace } = this.#clock;
+    if (!trace) return this.#go(resumed);
+    const outer = trace.current;
+    trace.current = this.#activity;
+    this.#go(resumed);
+    this.#activity = trace.current;
+    trace.current = outer;
+  }
+
+  #go(resumed: Settled<unknown>): void {
     let next: Settled<unknown> | undefined = resumed;
     while (next && !this.done) {
       this.#cancel = undefined;

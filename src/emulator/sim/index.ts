@@ -5,3 +5,4 @@ export * from './channel.ts';
 export * from './chance.ts';
 export * from './long-text.ts';
 export { readable, utf8Length } from './escaped.ts';
+export type * from './trace.ts';

@@ -6,6 +6,7 @@ import type { Answer, Call, Route } from './call.ts';
 import { toApiError } from './errors.ts';
 import { whyNotJson } from './json.ts';
 import { parseTarget } from './query.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 const headersOf = ({ version }: Daemon) => ({
   'api-version': apiOf(version),
@@ -63,9 +64,9 @@ export function createRouter(
     if (!route || rest === undefined) throw new ApiError(404, 'page not found');
     const id = idIn(route.pattern.exec(rest)?.[1] ?? '');
     const call: Call = { query, id, body: bodyOf(request), headers: request.headers, input: request.input };
-    return yield* route.abandon || request.method === 'GET'
-      ? route.handler(call)
-      : detached(daemon.clock, route.handler(call));
+    const work =
+      route.abandon || request.method === 'GET' ? route.handler(call) : detached(daemon.clock, route.handler(call));
+    return yield* daemon.clock.trace?.activity<EngineEvent>({ kind: 'api', host: daemon.host.name, id })(work) ?? work;
   }
 
   function* answer(request: HttpRequest): Co<HttpResponse> {

@@ -6,6 +6,7 @@ import type { Container, HealthState } from './container.ts';
 import { shortDuration } from './duration.ts';
 import { environmentOf, userOf } from './environment.ts';
 import { closedFile, sinkFile } from './streams.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 const kept = 5;
 const outputLimit = 4096;
@@ -44,11 +45,12 @@ export function watchHealth(daemon: Daemon, container: Container): void {
   const starting = (): boolean =>
     health.status === 'starting' && daemon.clock.now - (container.startedAt ?? 0) < plan.startPeriod;
 
-  const arm = (): void => {
+  const schedule = (): void => {
     const cancel = daemon.clock.after(starting() ? plan.startInterval : plan.interval, () => {
       container.timers.delete(cancel);
       if (container.status !== 'running') return arm();
       const start = daemon.clock.now;
+      daemon.clock.trace?.begin<EngineEvent>({ kind: 'probe' });
       // Whether a failure counts depends on when the probe began, not on when it ended.
       const counts = !starting();
       probe(daemon, container, plan, (code, output) => {
@@ -58,6 +60,7 @@ export function watchHealth(daemon: Daemon, container: Container): void {
     });
     container.timers.add(cancel);
   };
+  const arm = daemon.clock.trace?.bind(schedule) ?? schedule;
   arm();
 }
 
@@ -144,6 +147,15 @@ function judge(
     health.failingStreak++;
     if (health.failingStreak >= plan.retries) health.status = 'unhealthy';
   }
+  if (result.code !== 0 || health.status !== before)
+    daemon.clock.trace?.record<EngineEvent>({
+      kind: 'health',
+      about: container.id,
+      status: health.status,
+      failures: health.failingStreak,
+      command: plan.argv.join(' '),
+      output: result.output,
+    });
   if (health.status === before) return;
   daemon.events.emit('container', `health_status: ${health.status}`, container.id, container.attributes());
   container.changed.emit(container);

@@ -32,6 +32,7 @@ import { standardFiles } from './streams.ts';
 import { setSysctls, sysctlProblem } from './sysctls.ts';
 import { shortDuration } from './duration.ts';
 import { driverProblem, openLog } from './log-driver.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 /**
  * Creates a container from a request (models moby daemon/create). Takes no emulated time.
@@ -49,11 +50,13 @@ export function createContainer(
   const image = daemon.images.get(body.Image);
   const id = daemon.chance.hex('container', daemon.host.name);
   const chosen = chooseName(daemon, name);
-  if (daemon.host.diskFull)
+  if (daemon.host.diskFull) {
+    daemon.clock.trace?.record<EngineEvent>({ kind: 'obstacle', lacks: 'space' });
     throw new ApiError(
       500,
       `mkdir /var/lib/docker/overlay2/${daemon.chance.hex('layer', id)}-init: no space left on device`,
     );
+  }
   const config = mergeConfig(body, image, id);
   if (config.WorkingDir && !config.WorkingDir.startsWith('/'))
     throw new ApiError(400, `the working directory '${config.WorkingDir}' is invalid, it needs to be an absolute path`);
@@ -115,7 +118,7 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
     reportMounts(daemon, container, true);
     const unlogged = yield* driverProblem(daemon, container);
     if (unlogged) throw new ApiError(500, `${notCreated}: failed to initialize logging driver: ${unlogged}`);
-    launch(daemon, container);
+    (daemon.clock.trace?.bind(launch) ?? launch)(daemon, container);
   } catch (error) {
     disconnectAll(daemon, container);
     daemon.volumes.release(container.id);
@@ -186,7 +189,17 @@ function launch(daemon: Daemon, container: Container): void {
     if (!container.hostConfig.ReadonlyRootfs) space.files.mkdir(cwd, { parents: true });
   } else if (space.files.stat(cwd).kind !== 'directory')
     throw new ApiError(500, `Cannot mkdir: ${cwd} is not a directory`);
-  const argv = container.argv;
+  const { argv, id, name, task, mounts } = container;
+  const { trace } = daemon.clock;
+  trace?.begin<EngineEvent>({
+    kind: 'container',
+    about: id,
+    host: daemon.host.name,
+    name,
+    taskId: task?.taskId,
+    mounts: mounts.map(({ point }) => point),
+  });
+  trace?.record<EngineEvent>({ kind: 'mounted', files: space.files });
   let over = false;
   const onExit = (status: ExitStatus): void => {
     if (over) return;

@@ -7,6 +7,7 @@ import { anonymousLabel } from '../volumes/store.ts';
 import type { Container, ContainerMount } from './container.ts';
 import { copyTree } from './files.ts';
 import { runcFailure } from './runc.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 /** The device that `mount` shows for everything on the host's disk. */
 export const diskDevice = { type: 'ext4', source: '/dev/sda1' } as const;
@@ -92,7 +93,10 @@ function resolveMount(daemon: Daemon, mount: Mount, ofImage: ReturnType<MountRea
       if (Source === '') throw invalid(Type, 'field Source must not be empty');
       if (!Source.startsWith('/')) throw invalid(Type, `invalid mount path: '${Source}' mount path must be absolute`);
       if (!files.exists(Source)) {
-        if (!mount.BindOptions?.CreateMountpoint) throw invalid(Type, `bind source path does not exist: ${Source}`);
+        if (!mount.BindOptions?.CreateMountpoint) {
+          daemon.clock.trace?.record<EngineEvent>({ kind: 'obstacle', lacks: 'path', path: Source });
+          throw invalid(Type, `bind source path does not exist: ${Source}`);
+        }
         files.mkdir(Source, { parents: true });
       }
       const Propagation = mount.BindOptions?.Propagation || 'rprivate';

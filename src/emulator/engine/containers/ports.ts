@@ -5,6 +5,7 @@ import { wait, type Cancel } from '../../sim/index.ts';
 import { bridgeName } from '../networks/network.ts';
 import type { NetworkStore } from '../networks/store.ts';
 import type { Container } from './container.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 /** One published port while its container runs. */
 export interface Binding {
@@ -66,11 +67,14 @@ export class PortTable {
         const isFree = (hostPort: number): boolean => !all.some((other) => clash(other, { ...binding, hostPort }));
         const [first = 0, last = first] = HostPort.split('-').map(Number);
         const hostPort = first === 0 ? this.#next(protocol, isFree) : firstIn(first, last, isFree);
-        if (hostPort === undefined)
+        if (hostPort === undefined) {
+          const holder = all.find((other) => clash(other, { ...binding, hostPort: first }))?.containerId;
+          this.#host.clock.trace?.record<EngineEvent>({ kind: 'obstacle', lacks: 'port', port: first, holder });
           throw this.#unconnected(
             container,
             last > first ? 'all ports are allocated' : `Bind for ${hostIp}:${first} failed: port is already allocated`,
           );
+        }
         mine.push({ ...binding, hostPort });
         if (!this.#isOwn(hostIp))
           throw this.#unconnected(

@@ -3,6 +3,7 @@ import type { OpenFile } from '../../host/index.ts';
 import { Channel, ChannelBroken, run, type Co, type Source } from '../../sim/index.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Container } from './container.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 const closed = { terminal: undefined, dup: () => closedFile, close: () => undefined } as const;
 
@@ -78,12 +79,22 @@ function* offer(client: Channel<unknown>, frame: LogFrame): Co<void> {
  * Standard input, output and error of a container's first process: its terminal, or its log and the attached clients.
  */
 export function standardFiles(daemon: Daemon, container: Container): Map<number, OpenFile> {
-  const { log, output } = container;
+  const { log, output, id: containerId } = container;
+  const {
+    host,
+    clock: { trace },
+  } = daemon;
+  const write = (stream: 'stdout' | 'stderr', text: string, times?: number): void => {
+    const hadRoom = trace && !host.diskFull;
+    log.write(stream, text, times);
+    trace?.record<EngineEvent>({ kind: 'output', containerId, text });
+    if (hadRoom && host.diskFull) trace.record<EngineEvent>({ kind: 'disk-filled', about: host.name, containerId });
+  };
   if (container.config.Tty) {
     const terminal = daemon.host.openTerminal(80, 24);
     container.terminal = terminal;
     terminal.onOutput((data) => {
-      log.write('stdout', data);
+      write('stdout', data);
       for (const client of container.attached) client.push({ stream: 'stdout', data });
       output.emit({ stream: 'stdout', data });
     });
@@ -93,7 +104,7 @@ export function standardFiles(daemon: Daemon, container: Container): Map<number,
     sinkFile(
       stream,
       (frame, times) => {
-        log.write(stream, frame.data, times);
+        write(stream, frame.data, times);
         output.emit(frame);
       },
       container.attached,

@@ -162,6 +162,14 @@ export class Overlay implements LoadBalancer {
     if (!backend) return { fault: 'connection refused', after: 0 };
     backend.connections++;
     const source = this.#address;
-    return { to: chosen.plug, address: chosen.address, port, source, via: isVirtual ? vip : source, backend };
+    return {
+      to: chosen.plug,
+      address: chosen.address,
+      port,
+      source,
+      via: isVirtual ? vip : source,
+      backend,
+      candidates: behind,
+    };
   }
 }

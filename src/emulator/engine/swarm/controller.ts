@@ -15,6 +15,7 @@ import { needsPlugin, searchPlugin } from '../plugins.ts';
 import type { Attached } from './attachments.ts';
 import { containerOf, filesOf } from './task-container.ts';
 import { taskName } from './membership.ts';
+import type { EngineEvent } from '../trace-events.ts';
 
 /** The time between leaving the load balancers and the stop signal, so that open connections can end. */
 const drain = 2 * second;
@@ -90,7 +91,10 @@ class TaskController implements Controller {
     const isMissing = ({ network: { id, spec } }: Task['networks'][number]): boolean =>
       (spec.Driver ?? 'overlay') === 'overlay' && !networks.hasBalancerAddress(id);
     while (this.#task.networks.some(isMissing)) {
-      if (clock.now >= deadline) throw new ControllerError(noAttachment);
+      if (clock.now >= deadline) {
+        clock.trace?.record<EngineEvent>({ kind: 'obstacle', lacks: 'address' });
+        throw new ControllerError(noAttachment);
+      }
       yield* sleep(clock, attachmentPoll);
     }
   }
@@ -106,6 +110,9 @@ class TaskController implements Controller {
       else yield* pullImage(this.#daemon, ref, () => undefined);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
+      const { trace } = this.#daemon.clock;
+      if (trace && !this.#daemon.images.find(image))
+        trace.record<EngineEvent>({ kind: 'obstacle', lacks: 'image', error: error.message });
       this.#daemon.log('error', 'pulling image failed', { error: error.message, ...taskFields(this.#task) });
     }
   }

@@ -3,6 +3,7 @@ import { run, second, sleep, WaitQueue, type Clock, type Co, type Routine } from
 import { ControllerError, type Controller } from '../executor.ts';
 import type { Task, TaskStatus } from '../objects.ts';
 import { atMost, before } from '../states.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** The pause after a temporary failure, and after work that was broken off. */
 const PAUSE = second;
@@ -109,7 +110,9 @@ export class TaskLife {
   }
 
   #do(work: Co<void>): void {
-    this.#present = run(this.#o.clock, work, (outcome) => {
+    const { clock } = this.#o;
+    const traced = clock.trace?.activity<SwarmEvent>({ kind: 'agent', about: this.#task.id })(work);
+    this.#present = run(clock, traced ?? work, (outcome) => {
       this.#working = false;
       if (outcome.ok) return;
       if (!(outcome.error instanceof ControllerError)) throw outcome.error;

@@ -8,6 +8,7 @@ import type { Transaction } from '../store/transaction.ts';
 import { Addresses } from './addresses.ts';
 import { Ports } from './ports.ts';
 import { formatIp, formatSubnet, freeSubnet, overlaps, parseSubnet, type Subnet } from './subnet.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 export const DEFAULT_POOL = '10.0.0.0/8';
 const FIRST_VXLAN = 4096;
@@ -164,7 +165,7 @@ class Round {
     const attachments: Record<string, string> = {};
     for (const id of needed) {
       const network = this.#networks.get(id);
-      const address = node.attachments[id] ?? (network && this.#addresses.next(network));
+      const address = node.attachments[id] ?? (network && this.#address(node, network));
       if (address) attachments[id] = address;
       else if (network?.ipam)
         this.#report(node, `Failed to allocate network resources for node ${node.id}`, NO_ADDRESS);
@@ -188,7 +189,7 @@ class Round {
     if (!ports) return;
     const virtualIps: Endpoint['virtualIps'][number][] = [];
     for (const network of vips) {
-      const addr = old.find((vip) => vip.networkId === network.id)?.addr ?? this.#addresses.next(network);
+      const addr = old.find((vip) => vip.networkId === network.id)?.addr ?? this.#address(service, network);
       if (!addr)
         return this.#report(
           service,
@@ -254,7 +255,7 @@ class Round {
       const config = configs.find(({ Target }) => Target === network.id || Target === network.spec.Name);
       const [requested] = config?.Addresses ?? [];
       const needed = wanted(task) || task.jobIteration !== undefined;
-      const address = needed ? this.#address(network, requested) : '';
+      const address = needed ? this.#address(task, network, requested) : '';
       if (address === undefined)
         return this.#report(
           task,
@@ -267,7 +268,9 @@ class Round {
     this.#tx.update('task', { ...task, networks, endpoint: endpoint ?? task.endpoint, status });
   }
 
-  #address(network: Network, requested: string | undefined): string | undefined {
-    return requested === undefined ? this.#addresses.next(network) : this.#addresses.claim(network, requested);
+  #address(owner: Node | Service | Task, network: Network, requested?: string): string | undefined {
+    const address = requested === undefined ? this.#addresses.next(network) : this.#addresses.claim(network, requested);
+    if (!address) this.#tx.trace?.record<SwarmEvent>({ kind: 'no-address', about: owner.id, network });
+    return address;
   }
 }

@@ -25,6 +25,7 @@ import { fail, need } from '../errors.ts';
 import { nodeChanges } from './on-demand.ts';
 import { parts } from './parts.ts';
 import type { ServiceCount } from './services.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** How long a client waits for an answer. */
 const REQUEST_LIMIT = 20 * second;
@@ -86,7 +87,9 @@ export class ControlServer {
 
   constructor(options: ControlServerOptions) {
     this.#o = options;
-    const calls = methods.map((method) => [method, (...args: unknown[]) => this.#call({ method, args })] as const);
+    const calls = methods.map(
+      (method) => [method, (...args: unknown[]) => this.#traced(this.#call({ method, args }))] as const,
+    );
     const watch: Control['watch'] = (listener) =>
       options.store.changes.subscribe((changes) => {
         for (const change of changes) listener(change);
@@ -103,6 +106,11 @@ export class ControlServer {
   *execute({ method, args }: ControlCall): Co<unknown> {
     const leader = this.#leader as unknown as Readonly<Record<string, (...args: unknown[]) => Co<unknown>>>;
     return yield* leader[method]?.(...args) ?? fail('Unimplemented', `unknown method ${method}`);
+  }
+
+  #traced(call: Co<unknown>): Co<unknown> {
+    const { clock, raft } = this.#o;
+    return clock.trace?.activity<SwarmEvent>({ kind: 'control', ...raft.progress })(call) ?? call;
   }
 
   /** Handles a request of this node's clients. While there is no leader, the request is repeated. */

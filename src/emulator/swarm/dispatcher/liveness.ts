@@ -2,6 +2,7 @@ import { fromNanoseconds, hour, millisecond, second, type Cancel, type Chance, t
 import type { Node } from '../objects.ts';
 import { before, moved, terminal } from '../states.ts';
 import type { Leader } from '../store/store.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 const DEFAULT_PERIOD = 5 * second;
 const JITTER = 500 * millisecond;
@@ -38,13 +39,14 @@ export class Liveness {
         continue;
       }
       this.#mark(node.id, 'unknown', 'Node moved to "unknown" state due to leadership change in cluster');
-      this.#set(node.id, 2 * GRACE * this.#choose(node.id), () => {
+      const silence = 2 * GRACE * this.#choose(node.id);
+      this.#set(node.id, silence, () => {
         this.#leader.scope.log('info', `heartbeat expiration for node ${node.id} in state "unknown"`, {
           method: '(*Dispatcher).markNodesUnknown',
           module: 'dispatcher',
           node: node.id,
         });
-        this.#down(node.id, 'heartbeat failure for node in "unknown" state');
+        this.#down(node.id, silence, 'heartbeat failure for node in "unknown" state');
       });
     }
   }
@@ -52,7 +54,7 @@ export class Liveness {
   /** Called when a heartbeat has arrived; returns the time until the next one is due. */
   beat(nodeId: string): Micros {
     const period = this.#choose(nodeId);
-    this.#set(nodeId, GRACE * period, () => this.#down(nodeId, 'heartbeat failure'));
+    this.#set(nodeId, GRACE * period, () => this.#down(nodeId, GRACE * period, 'heartbeat failure'));
     return period;
   }
 
@@ -74,7 +76,8 @@ export class Liveness {
     this.#timers.set(nodeId, this.#leader.scope.after(delay, work));
   }
 
-  #down(nodeId: string, message: string): void {
+  #down(nodeId: string, silence: Micros, message: string): void {
+    this.#leader.scope.clock.trace?.record<SwarmEvent>({ kind: 'silent', about: nodeId, silence });
     this.#set(nodeId, ORPHAN_AFTER, () => this.#orphan(nodeId));
     const timer = this.#timers.get(nodeId);
     // While there is no quorum, the write waits. The node may report before it is done.

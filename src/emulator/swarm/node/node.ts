@@ -23,6 +23,7 @@ import { bootstrapSwarm } from './bootstrap.ts';
 import { blankDisk, copyDisk, type Backup, type NodeDisk } from './disk.ts';
 import { apply, enlist, HEALTH_CHECK } from './joining.ts';
 import { Manager } from './manager.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** How long it takes to create keys and certificates. */
 const KEYS = {
@@ -231,6 +232,7 @@ class SwarmNode implements Member {
 
   /** This machine is in no swarm. */
   #forget(): void {
+    if (this.#disk) this.#trace('left');
     this.#attempt = this.#disk = this.#applied = undefined;
     this.#state = 'inactive';
     this.#error = '';
@@ -258,8 +260,10 @@ class SwarmNode implements Member {
     this.#joinAddress = undefined;
     [this.#damage, this.#error] = [damage, ''];
     // A manager that had joined only shortly before may not know the cluster object yet.
-    if (this.#disk.manager?.store.all('cluster')[0]?.unlockKey !== undefined) this.#state = 'locked';
-    else
+    if (this.#disk.manager?.store.all('cluster')[0]?.unlockKey !== undefined) {
+      this.#state = 'locked';
+      this.#trace('locked');
+    } else
       try {
         this.#resume();
       } catch (error) {
@@ -273,7 +277,13 @@ class SwarmNode implements Member {
     const problem = (this.#disk && expiryError(this.nodeId, this.#disk, this.#o.clock.now)) ?? this.#damage;
     if (problem === undefined) return this.#run();
     [this.#state, this.#error] = ['error', problem];
+    this.#trace(problem === this.#damage ? 'damaged' : 'expired');
     fail('', problem);
+  }
+
+  #trace(state: Extract<SwarmEvent, { kind: 'membership' }>['state']): void {
+    const { clock, hostname: about } = this.#o;
+    clock.trace?.record<SwarmEvent>({ kind: 'membership', about, state, nodeId: this.nodeId, error: this.#error });
   }
 
   #keepCertified(): void {
@@ -337,6 +347,7 @@ class SwarmNode implements Member {
     if (!disk) return;
     const scope = (this.#scope ??= this.#newScope());
     this.#state = 'running';
+    this.#trace('member');
     this.#up = false;
     try {
       if (disk.manager) this.#manage(bootstrap);

@@ -7,6 +7,7 @@ import type { Attempts } from './attempts.ts';
 import type { Step } from './plans.ts';
 import type { Starts } from './starts.ts';
 import { createTask, placeOf } from './task.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** Carries out the steps of plans. */
 export class Changes {
@@ -25,7 +26,10 @@ export class Changes {
       if (step.do === 'create') createTask(tx, this.#leader.chance, service, step.place);
       else if (step.do === 'delete') tx.remove('task', step.task.id);
       else if (step.do === 'replace') this.#replace(tx, service, step.task);
-      else if (before(step.task.desiredState, step.do)) tx.update('task', { ...step.task, desiredState: step.do });
+      else if ('reason' in step && before(step.task.desiredState, step.do)) {
+        tx.trace?.record<SwarmEvent>({ kind: 'stop', about: step.task.id, reason: step.reason });
+        tx.update('task', { ...step.task, desiredState: step.do });
+      }
     }
   }
 
@@ -35,11 +39,14 @@ export class Changes {
     if (this.#starts.whenOver(task.id, () => this.#replaceLater(task.id))) return;
     if (before('complete', task.desiredState)) return;
     const old = tx.update('task', { ...task, desiredState: 'shutdown' });
-    if (!this.#attempts.allow(service, old)) return;
+    const isAllowed = this.#attempts.allow(service, old);
+    tx.trace?.record<SwarmEvent>({ kind: 'restart', about: task.id, task, isAllowed });
+    if (!isAllowed) return;
     const successor = createTask(tx, this.#leader.chance, service, placeOf(service, task), true);
     this.#attempts.add(service, successor, tx.now);
     const node = tx.get('node', task.nodeId);
     const delay = node?.spec.Availability === 'drain' ? 0 : restartOf(task).delay;
+    tx.trace?.record<SwarmEvent>({ kind: 'successor', about: successor.id, previous: task, by: 'restart', delay });
     this.#starts.plan(successor.id, node?.status.state === 'down' ? undefined : old, delay);
   }
 

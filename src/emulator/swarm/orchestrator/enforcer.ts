@@ -3,6 +3,7 @@ import { active, before, moved } from '../states.ts';
 import { watch, worklist, type Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { suits } from './task.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** Rejects tasks when their node changes so that it no longer suits them, or has too little for all of them. */
 export function enforceConstraints(leader: Leader): void {
@@ -29,6 +30,11 @@ function enforce(tx: Transaction, nodeId: string): void {
       memory -= claim.memory;
       cpus -= claim.cpus;
     } else {
+      tx.trace?.record<SwarmEvent>({
+        kind: 'evicted',
+        about: task.id,
+        requirement: suits(node, spec) ? 'resources' : 'constraints',
+      });
       const err = 'assigned node no longer meets constraints';
       const status = moved(task.status, 'rejected', 'task rejected by constraint enforcer', tx.now, err);
       tx.update('task', { ...task, status });

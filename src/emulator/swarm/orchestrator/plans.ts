@@ -5,6 +5,7 @@ import { atMost, byAge, terminal, wanted } from '../states.ts';
 import type { View } from '../store/transaction.ts';
 import type { Attempts } from './attempts.ts';
 import { isLost, isOutdated, suits, type Place } from './task.ts';
+import type { StopReason } from '../trace-events.ts';
 
 /*
  * What a service's tasks lack to be as its spec, the nodes and their own ends want them. Plans are made from what the
@@ -14,7 +15,8 @@ import { isLost, isOutdated, suits, type Place } from './task.ts';
 /** One change of a plan. A task's desired state only moves forward, so that a step may find nothing left to do. */
 export type Step =
   | { readonly do: 'create'; readonly place: Place }
-  | { readonly do: 'shutdown' | 'remove' | 'delete' | 'replace'; readonly task: Task };
+  | { readonly do: 'shutdown' | 'remove'; readonly task: Task; readonly reason: StopReason }
+  | { readonly do: 'delete' | 'replace'; readonly task: Task };
 
 /** The tasks that hold a place of a service. */
 export type Slot = readonly Task[];
@@ -27,8 +29,10 @@ export interface Plan {
 
 type Planner = (view: View, service: Service, attempts: Attempts) => Plan;
 
-const each = (what: 'shutdown' | 'remove' | 'delete' | 'replace', tasks: readonly Task[]): Step[] =>
-  tasks.map((task) => ({ do: what, task }));
+const each = (what: 'delete' | 'replace', tasks: readonly Task[]): Step[] => tasks.map((task) => ({ do: what, task }));
+
+const stop = (how: 'shutdown' | 'remove', reason: StopReason, tasks: readonly Task[]): Step[] =>
+  tasks.map((task) => ({ do: how, task, reason }));
 
 /** The lowest numbers from `first` on that are not taken. */
 function free(count: number, first: number, taken: ReadonlySet<number>): number[] {
@@ -63,7 +67,7 @@ const replicated: Planner = (view, service, attempts) => {
   return {
     rollout: slots.slice(0, replicas),
     steps: [
-      ...each('remove', slots.slice(replicas).flat()),
+      ...stop('remove', 'surplus', slots.slice(replicas).flat()),
       ...fresh.map((slot) => ({ do: 'create', place: { slot } }) as const),
       ...each('delete', [...vacant.values()].flat()),
     ],
@@ -94,26 +98,27 @@ const global: Planner = (view, service, attempts) => {
   for (const node of view.all('node').filter((one) => !isLost(one))) {
     const slot = holders(byNode.get(node.id) ?? [], service, attempts);
     byNode.delete(node.id);
-    if (!suits(node, service.spec.TaskTemplate)) steps.push(...each('shutdown', slot));
+    if (!suits(node, service.spec.TaskTemplate)) steps.push(...stop('shutdown', 'unsuited', slot));
     else if (node.spec.Availability === 'pause') continue;
     else if (slot.length > 0) rollout.push(slot);
     else steps.push({ do: 'create', place: { nodeId: node.id } });
   }
   // What is left is on nodes that are lost.
-  steps.push(...each('shutdown', [...byNode.values()].flat()));
+  steps.push(...stop('shutdown', 'node-lost', [...byNode.values()].flat()));
   return { steps, rollout: rollout.length > 0 ? rollout : undefined };
 };
 
 /** What a change of one node means for a global service: its task there follows at once, without a rolling update. */
 export function planNode(view: View, service: Service, node: Node, attempts: Attempts): Step[] {
   const tasks = view.tasksOn(node.id).filter(({ serviceId }) => serviceId === service.id);
-  if (isLost(node)) return each('shutdown', tasks);
+  if (isLost(node)) return stop('shutdown', 'node-lost', tasks);
   // The constraint enforcer rejects the task on a node that no longer suits it (recording 72).
   if (node.spec.Availability === 'pause' || !suits(node, service.spec.TaskTemplate)) return [];
   const slot = holders(tasks, service, attempts);
   const kept = slot.find((task) => !isOutdated(service, task, node));
-  const others = each(
+  const others = stop(
     'shutdown',
+    'outdated',
     slot.filter((task) => task !== kept),
   );
   return kept ? others : [{ do: 'create', place: { nodeId: node.id } }, ...others];
@@ -125,7 +130,8 @@ export function planEnd(view: View, service: Service, task: Task): Step[] {
     const node = view.get('node', task.nodeId);
     // The change of the node stops the task.
     if (!node || isLost(node)) return [];
-    if (node.spec.Availability === 'pause' || !suits(node, service.spec.TaskTemplate)) return each('shutdown', [task]);
+    if (node.spec.Availability === 'pause') return stop('shutdown', 'node-paused', [task]);
+    if (!suits(node, service.spec.TaskTemplate)) return stop('shutdown', 'unsuited', [task]);
   }
   return each('replace', [task]);
 }
@@ -153,8 +159,9 @@ const replicatedJob: Planner = (view, service) => {
   const taken = new Set([...complete, ...open].map(({ slot }) => slot));
   return {
     steps: [
-      ...each(
+      ...stop(
         'remove',
+        'outdated',
         earlier.filter((task) => !terminal(task)),
       ),
       ...free(missing, 0, taken).map((slot) => ({ do: 'create', place: { slot } }) as const),
@@ -172,14 +179,15 @@ const globalJob: Planner = (view, service) => {
     const own = byNode.get(node.id) ?? [];
     if (!suits(node, service.spec.TaskTemplate)) return [];
     if (isLost(node))
-      return each(
+      return stop(
         'shutdown',
+        'node-lost',
         own.filter((task) => !terminal(task)),
       );
     const open = node.spec.Availability === 'active' && node.status.state === 'ready';
     return open && own.length === 0 ? [{ do: 'create', place: { nodeId: node.id } }] : [];
   });
-  return { steps: [...each('remove', earlier), ...onNodes, ...each('replace', tasks.filter(failed))] };
+  return { steps: [...stop('remove', 'outdated', earlier), ...onNodes, ...each('replace', tasks.filter(failed))] };
 };
 
 const planners: Readonly<Record<Mode, Planner>> = {

@@ -9,6 +9,7 @@ import type { Starts } from './starts.ts';
 import { createTask, isOutdated, placeOf } from './task.ts';
 import { Trial } from './trial.ts';
 import { updatingOf, type Updating } from './updating.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** What a slot's turn leads to. */
 interface Turn {
@@ -36,6 +37,7 @@ const completed = (status: UpdateStatus, now: Micros): UpdateStatus =>
 /** Shuts tasks down that are to run; returns the last of them. */
 function shutDown(tx: Transaction, tasks: Slot): Task | undefined {
   const live = tasks.flatMap(({ id }) => tx.get('task', id) ?? []).filter(wanted);
+  for (const { id } of live) tx.trace?.record<SwarmEvent>({ kind: 'stop', about: id, reason: 'outdated' });
   return live.map((task) => tx.update('task', { ...task, desiredState: 'shutdown' })).at(-1);
 }
 
@@ -145,7 +147,10 @@ export class Rollout {
     const fitting = present.filter((task) => !this.#isOutdated(task));
     const kept = fitting.find(({ desiredState }) => desiredState === 'running') ?? fitting.at(-1);
     const task = kept ?? createTask(tx, this.#leader.chance, this.#service, placeOf(this.#service, first), true);
-    if (!kept) this.#trial?.made(task.id);
+    if (!kept) {
+      this.#trial?.made(task.id);
+      tx.trace?.record<SwarmEvent>({ kind: 'successor', about: task.id, previous: first, by: 'update', delay: 0 });
+    }
     const others = present.filter((one) => one !== kept);
     return {
       id: task.id,
@@ -180,6 +185,7 @@ export class Rollout {
   #judge(): void {
     const id = this.#trial?.judge(this.#leader.scope.clock.now, this.#probation);
     if (id === undefined) return;
+    this.#leader.scope.clock.trace?.record<SwarmEvent>({ kind: 'update-failed', about: this.#service.id, taskId: id });
     this.#queue = [];
     // A rollback cannot be rolled back: it pauses. SwarmKit completes it nevertheless.
     this.#failed = !(this.#isRollback && this.#config.action === 'rollback');

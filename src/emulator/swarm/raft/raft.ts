@@ -5,6 +5,7 @@ import { lostLeadership, type Proposer, type Store } from '../store/store.ts';
 import type { StoreChange } from '../store/tables.ts';
 import type { RaftLog } from './log.ts';
 import type { Body, Entry, Message, Peer, Voter } from './messages.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /**
  * The leader sends a heartbeat each tick. A follower starts an election after 10 to 19 ticks without one (HeartbeatTick
@@ -83,6 +84,7 @@ export class Raft implements Proposer {
     this.#commit = options.log.applied;
     this.#since = options.members.get(options.id)?.since ?? 0;
     this.#leaderlessSince = options.scope.clock.now;
+    this.#trace(undefined);
     this.#rest();
     this.#tick();
     if (options.members.size === 1 && options.members.has(options.id) && options.log.showsOnlyMember)
@@ -104,6 +106,13 @@ export class Raft implements Proposer {
 
   get members(): ReadonlyMap<string, Voter> {
     return this.#o.members;
+  }
+
+  /** This member, and the last index of each log that it knows about. Only the leader knows those of the others. */
+  get progress(): { nodeId: string; log: Map<string, number> } {
+    const { id, log } = this.#o;
+    const others = this.leading ? [...this.#progress].map(([peer, { match }]) => [peer, match] as const) : [];
+    return { nodeId: id, log: new Map(others).set(id, log.lastIndex) };
   }
 
   /** Whether a message comes from a removed member. */
@@ -211,6 +220,7 @@ export class Raft implements Proposer {
           this.#commit = snapshot.index;
           this.#o.members.clear();
           for (const peer of snapshot.members) this.#o.members.set(peer.id, peer);
+          this.#trace(this.#leader);
           this.#o.store.restore(snapshot.objects);
           if (!this.#o.members.has(this.#o.id)) this.#o.scope.clock.soon(this.#o.onRemoved);
         }
@@ -413,6 +423,7 @@ export class Raft implements Proposer {
       if (entry.changes) store.apply(entry.changes);
       if (entry.member) {
         this.#regroup(entry.index, entry.member);
+        this.#trace(this.#leader);
         this.#o.onRegroup();
       }
       const done = this.#waiting.get(entry.index);
@@ -465,6 +476,12 @@ export class Raft implements Proposer {
 
   #noteLeader(event: 'elected' | 'lost', leader: string): void {
     this.#note(`${event} leader ${raftId(leader)}`, 'raft.node: ');
+    this.#trace(event === 'elected' ? leader : undefined);
+  }
+
+  #trace(leader: string | undefined): void {
+    const { id, scope, store, members } = this.#o;
+    scope.clock.trace?.record<SwarmEvent>({ kind: 'raft', about: id, store, leader, members: [...members.keys()] });
   }
 
   #broadcast(body: Body): void {

@@ -1,6 +1,6 @@
 import type { Node } from '../objects.ts';
 
-interface Constraint {
+export interface Constraint {
   readonly key: string;
   readonly equal: boolean;
   readonly value: string;
@@ -64,6 +64,10 @@ export function labelNamed(key: string): ((node: NodeFacts) => string) | undefin
   const name = key.slice(prefix?.length);
   return prefix && name ? (node) => node[labels[prefix]!]?.[name] ?? '' : undefined;
 }
+
+/** Whether nodes can have a value for a key at all. */
+export const isKnownKey = (key: string): boolean =>
+  key.toLowerCase() === 'node.ip' || Object.hasOwn(facts, key.toLowerCase()) || labelNamed(key) !== undefined;
 
 export const factsOf = ({ id, role, status, spec, description }: Node): NodeFacts => ({
   id,

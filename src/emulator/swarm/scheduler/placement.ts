@@ -1,8 +1,10 @@
+import type { Trace } from '../../sim/index.ts';
 import { groupBy } from '../group.ts';
 import type { Task } from '../objects.ts';
 import { factsOf, labelNamed } from './constraint.ts';
-import { examine, explain, type Requirement, type Site } from './requirements.ts';
+import { examine, explain, unmetBy, type Requirement, type Site } from './requirements.ts';
 import { spread } from './spread.ts';
+import type { Assessment, SwarmEvent } from '../trace-events.ts';
 
 /** The node that a waiting task gets, or why it gets none. */
 export type Placement = { readonly task: Task } & ({ readonly nodeId: string } | { readonly reason: string });
@@ -22,29 +24,56 @@ interface Candidate extends Site {
  *
  * @param sites by the ID of the node; among equal ones the first is chosen
  */
-export function place(waiting: readonly Task[], sites: ReadonlyMap<string, Site>, against: Against): Placement[] {
+export function place(
+  waiting: readonly Task[],
+  sites: ReadonlyMap<string, Site>,
+  against: Against,
+  trace?: Trace,
+): Placement[] {
   const plan: Placement[] = [];
   for (const task of waiting) {
     const site = sites.get(task.nodeId);
-    if (site) plan.push(placeBound(task, site));
+    if (site) plan.push(placeBound(task, site, trace));
   }
   const free = waiting.filter(({ nodeId }) => !nodeId);
   const groups = groupBy(free, ({ serviceId, specVersion }) => `${serviceId}/${String(specVersion)}`);
-  for (const group of groups.values()) plan.push(...placeGroup(group, [...sites.values()], against));
+  for (const group of groups.values()) plan.push(...placeGroup(group, [...sites.values()], against, trace));
   return plan;
 }
 
+const assess = (task: Task, sites: readonly Site[], against: Against): Assessment[] =>
+  sites.map(({ node, load }) => ({
+    node,
+    unmet: unmetBy(task, { node, load }),
+    ranking: [against(node.id, task), load.tasksOf(task.serviceId), load.tasks],
+  }));
+
+const decision = (task: Task, nodes: readonly Assessment[], chosen?: string): SwarmEvent => ({
+  kind: 'placement',
+  about: task.id,
+  task,
+  chosen,
+  nodes,
+});
+
 /** Failures do not matter here: there is no other node to choose. */
-function placeBound(task: Task, site: Site): Placement {
+function placeBound(task: Task, site: Site, trace?: Trace): Placement {
   // An imported task stays where it is, even on a paused node.
   const refusal = task.imported ? undefined : examine(task)(site);
+  trace?.record<SwarmEvent>(
+    decision(
+      task,
+      assess(task, [site], () => 0),
+      refusal ? undefined : site.node.id,
+    ),
+  );
   if (refusal) return { task, reason: explain([refusal]) };
   site.load.book(task, 1);
   return { task, nodeId: site.node.id };
 }
 
 /** Places tasks that differ in nothing that matters here: what holds for the first holds for all. */
-function placeGroup(tasks: readonly Task[], sites: readonly Site[], against: Against): Placement[] {
+function placeGroup(tasks: readonly Task[], sites: readonly Site[], against: Against, trace?: Trace): Placement[] {
   const [first] = tasks as [Task];
   const { serviceId, spec } = first;
   const refusalBy = examine(first);
@@ -68,6 +97,7 @@ function placeGroup(tasks: readonly Task[], sites: readonly Site[], against: Aga
       const task = tasks[placed.length];
       if (!task || placed.length === end) break;
       if (hasRoom(candidate)) {
+        trace?.record<SwarmEvent>(decision(task, assess(task, sites, against), candidate.node.id));
         candidate.load.book(task, 1);
         candidate.population++;
         placed.push({ task, nodeId: candidate.node.id });
@@ -88,6 +118,10 @@ function placeGroup(tasks: readonly Task[], sites: readonly Site[], against: Aga
     return label ? [({ node }: Candidate) => label(factsOf(node))] : [];
   });
   spread(candidates, labels, tasks.length, fill);
+  if (trace) {
+    const nodes = assess(first, sites, against);
+    for (const task of tasks.slice(placed.length)) trace.record<SwarmEvent>(decision(task, nodes));
+  }
   const why = explain(refusals);
   const reason = why ? `no suitable node (${why})` : 'no suitable node';
   return [...placed, ...tasks.slice(placed.length).map((task) => ({ task, reason }))];

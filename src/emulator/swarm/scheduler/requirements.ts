@@ -37,7 +37,17 @@ const wishesOf = (task: Task) => ({
 
 type Wishes = ReturnType<typeof wishesOf>;
 
+export type RequirementName =
+  | 'available'
+  | 'resources'
+  | 'plugins'
+  | 'constraints'
+  | 'platform'
+  | 'ports'
+  | 'max-replicas';
+
 export interface Requirement {
+  readonly name: RequirementName;
   readonly met: (wishes: Wishes, site: Site) => boolean;
   /** What users read when nodes do not meet it; `nodes` is `1 node`, `2 nodes` … */
   readonly unmet: (nodes: string) => string;
@@ -46,10 +56,12 @@ export interface Requirement {
 /** A node that fails several requirements is reported for the first. */
 const requirements: readonly Requirement[] = [
   {
+    name: 'available',
     met: (_, { node }) => node.status.state === 'ready' && node.spec.Availability === 'active',
     unmet: (nodes) => `${nodes} not available for new tasks`,
   },
   {
+    name: 'resources',
     met: ({ memory, cpus, devices }, { node, load }) => {
       // A node whose tasks reserve more than it has still takes those that reserve nothing.
       if (memory <= 0 && cpus <= 0 && devices.length === 0) return true;
@@ -62,6 +74,7 @@ const requirements: readonly Requirement[] = [
     unmet: (nodes) => `insufficient resources on ${nodes}`,
   },
   {
+    name: 'plugins',
     met: ({ plugins }, { node }) => {
       if (plugins.length === 0) return true;
       const installed = (node.description?.Engine.Plugins ?? []).map(({ Type, Name }) => plugin(Type, Name));
@@ -70,10 +83,12 @@ const requirements: readonly Requirement[] = [
     unmet: (nodes) => `missing plugin on ${nodes}`,
   },
   {
+    name: 'constraints',
     met: ({ constraints }, { node }) => constraints.every((constraint) => matches(constraint, node)),
     unmet: (nodes) => `scheduling constraints not satisfied on ${nodes}`,
   },
   {
+    name: 'platform',
     met: ({ platforms }, { node: { description } }) =>
       platforms.length === 0 ||
       platforms.some(
@@ -85,10 +100,12 @@ const requirements: readonly Requirement[] = [
     unmet: (nodes) => `unsupported platform on ${nodes}`,
   },
   {
+    name: 'ports',
     met: ({ ports }, { load }) => !ports.some((port) => load.uses(port)),
     unmet: (nodes) => `host-mode port already in use on ${nodes}`,
   },
   {
+    name: 'max-replicas',
     met: ({ most, serviceId }, { load }) => most === 0 || load.tasksOf(serviceId) < most,
     unmet: () => 'max replicas per node limit exceed',
   },
@@ -98,6 +115,12 @@ const requirements: readonly Requirement[] = [
 export function examine(task: Task): (site: Site) => Requirement | undefined {
   const wishes = wishesOf(task);
   return (site) => requirements.find(({ met }) => !met(wishes, site));
+}
+
+/** All requirements of a task that a node doesn't meet. */
+export function unmetBy(task: Task, site: Site): RequirementName[] {
+  const wishes = wishesOf(task);
+  return requirements.filter(({ met }) => !met(wishes, site)).map(({ name }) => name);
 }
 
 /** Puts into words what nodes were refused for, one entry for each node; the most frequent reason comes first. */

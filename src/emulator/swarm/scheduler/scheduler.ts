@@ -6,6 +6,7 @@ import type { Transaction, View } from '../store/transaction.ts';
 import { Failures } from './failures.ts';
 import { Loads } from './load.ts';
 import { place, type Placement } from './placement.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** A round begins after a pause without commits, and is put off no more once the first is this long ago. */
 const PAUSE = 50 * millisecond;
@@ -24,7 +25,7 @@ export function schedule(leader: Leader): void {
     const sites = new Map(tx.all('node').map((node) => [node.id, { node, load: loads.of(node.id) }]));
     // Only an agent can report the end of a task, so even one that is given up needs a node, unless it is to be deleted.
     const tasks = waiting(tx).filter(({ desiredState }) => desiredState !== 'remove');
-    for (const placement of place(tasks, sites, (nodeId, task) => failures.against(nodeId, task, tx.now)))
+    for (const placement of place(tasks, sites, (nodeId, task) => failures.against(nodeId, task, tx.now), tx.trace))
       if (!write(tx, placement)) left.add(placement.task.id);
   };
 
@@ -66,7 +67,10 @@ function write(tx: Transaction, placement: Placement): boolean {
   if (!task.nodeId && service && service.specVersion > task.specVersion) {
     // SwarmKit expects an update to replace this task, and doesn't try it again. If the service was only scaled, no
     // update comes, and the task stays pending even when a node has room (recording 74).
-    if (before(task.desiredState, 'shutdown')) return false;
+    if (before(task.desiredState, 'shutdown')) {
+      tx.trace?.record<SwarmEvent>({ kind: 'abandoned', about: task.id });
+      return false;
+    }
     tx.update('task', { ...task, status: { ...status, state: 'shutdown', err: '' } });
   } else if (task.status.err !== placement.reason)
     tx.update('task', { ...task, status: { ...status, err: placement.reason } });

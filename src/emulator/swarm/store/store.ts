@@ -4,6 +4,7 @@ import type { Cluster, StoreObject, Task } from '../objects.ts';
 import { rethrowBugs, type Scope } from '../scope.ts';
 import { placeOf, Tables, type Kind, type StoreChange, type Waiting } from './tables.ts';
 import { Transaction, type View } from './transaction.ts';
+import type { SwarmEvent } from '../trace-events.ts';
 
 /** Turns the writes of a store into log entries (raft). */
 export interface Proposer {
@@ -17,8 +18,8 @@ export interface Proposer {
 }
 
 interface Pending {
-  work: (tx: Transaction) => unknown;
-  done: (outcome: Settled<unknown>) => void;
+  run: () => void;
+  done: (outcome: Settled<never>) => void;
 }
 
 /**
@@ -77,7 +78,8 @@ export class Store implements View {
 
   /** Queues a write. `done` is called with its result, or with the error of `work` or of the commit. */
   update<T>(work: (tx: Transaction) => T, done: (outcome: Settled<T>) => void = rethrowBugs): void {
-    this.#queue.push({ work, done: done as Pending['done'] });
+    const run = (): void => this.#run(work, done);
+    this.#queue.push({ run: this.#clock.trace?.bind(run) ?? run, done });
     if (!this.#busy) this.#clock.soon(() => this.#next());
   }
 
@@ -94,18 +96,18 @@ export class Store implements View {
     while (!this.#busy) {
       const pending = this.#queue.shift();
       if (!pending) return;
-      this.#run(pending);
+      pending.run();
     }
   }
 
-  #run({ work, done }: Pending): void {
+  #run<T>(work: (tx: Transaction) => T, done: (outcome: Settled<T>) => void): void {
     const proposer = this.#proposer;
     if (!proposer) {
       done({ ok: false, error: lostLeadership() });
       return;
     }
-    const tx = new Transaction(this.#tables, proposer.nextIndex, this.#clock.now);
-    let value: unknown;
+    const tx = new Transaction(this.#tables, proposer.nextIndex, this.#clock.now, this.#clock.trace);
+    let value: T;
     try {
       value = work(tx);
     } catch (error) {
@@ -118,6 +120,7 @@ export class Store implements View {
       return;
     }
     this.#busy = true;
+    tx.trace?.record<SwarmEvent>({ kind: 'propose', store: this, changes });
     proposer.propose(changes, (error) => {
       this.#busy = false;
       done(error ? { ok: false, error } : { ok: true, value });
@@ -127,6 +130,7 @@ export class Store implements View {
 
   /** Applies a committed entry. */
   apply(changes: readonly StoreChange[]): void {
+    this.#clock.trace?.record<SwarmEvent>({ kind: 'apply', store: this, changes });
     for (const { kind, before, after } of changes) this.#tables.set(kind, (after ?? before)?.id ?? '', after);
     this.#notify(changes);
   }

@@ -1,4 +1,4 @@
-import type { Micros } from '../../sim/index.ts';
+import type { Micros, Trace } from '../../sim/index.ts';
 import type { Kinds } from '../control.ts';
 import type { Cluster, Meta, StoreObject, Task } from '../objects.ts';
 import { isUnder, placeOf, Tables, type Kind, type StoreChange, type TaskKey, type Waiting } from './tables.ts';
@@ -28,6 +28,8 @@ interface Write {
 /** Writes that become one log entry. The transaction sets the objects' versions and times. */
 export class Transaction implements View {
   readonly now: Micros;
+  /** Takes the reasons for the writes. */
+  readonly trace: Trace | undefined;
   readonly #tables: Tables;
   readonly #index: number;
   /** The transaction's writes: in their order, by kind and ID, and in indexes. */
@@ -36,7 +38,8 @@ export class Transaction implements View {
   readonly #own = new Tables();
 
   /** @param index number of the log entry that the transaction becomes */
-  constructor(tables: Tables, index: number, now: Micros) {
+  constructor(tables: Tables, index: number, now: Micros, trace?: Trace) {
+    this.trace = trace;
     this.#tables = tables;
     this.#index = index;
     this.now = now;

@@ -1,0 +1,15 @@
+import type { Signal } from './signals.ts';
+import type { FileSystem } from './types.ts';
+
+export type HostEvent =
+  /** A file was written, or its owner or mode changed, or it was removed. */
+  | {
+      readonly kind: 'write';
+      readonly files: FileSystem;
+      readonly path: string;
+      readonly change: 'written' | 'access' | 'removed';
+    }
+  /** A program sends a request to a Unix socket. */
+  | { readonly kind: 'socket'; readonly host: string; readonly path: string }
+  /** The first process of this container got a signal. */
+  | { readonly kind: 'signal'; readonly about: string; readonly signal: Signal };
