@@ -1,0 +1,36 @@
+import type { Entry, Moment } from './entries.ts';
+import type { ChainEvent, DecisionTable, Facts, Phrase, Role, TermKind } from './types.ts';
+
+/**
+ * Something to look into, if the chain isn't too long yet. Tasks fail because of requests and requests because of tasks,
+ * so the modules that explain them refer to each other in this way.
+ */
+export type Lead = { readonly moment: Moment } & ({ readonly requestsOf: Entry } | { readonly endOf: string });
+
+/** A node in the tree of reasons. One without an event only groups its causes. */
+export interface Cause {
+  readonly event?: Omit<ChainEvent, 'role'> & Moment;
+  readonly table?: DecisionTable | undefined;
+  /** The most telling one first. All of them were needed, unless `isAny` is set. */
+  readonly causes: readonly Cause[];
+  /** Each of the causes would have been enough. */
+  readonly isAny?: true;
+  /** Also applies to the causes. */
+  readonly role?: Role;
+  readonly lead?: Lead;
+}
+
+export const term = (kind: TermKind, facts: Facts = {}): Phrase<TermKind> => ({ kind, facts });
+
+export const allOf = (causes: readonly Cause[]): Cause => ({ causes });
+export const anyOf = (causes: readonly Cause[]): Cause[] =>
+  causes.length > 1 ? [{ causes, isAny: true }] : [...causes];
+export const inRole = (role: Role, causes: readonly Cause[]): Cause[] => causes.map((cause) => ({ ...cause, role }));
+
+/** When the last input behind a cause came; -1 if there is none. */
+export const lastInputOf = ({ event, causes }: Cause): number =>
+  Math.max(event?.input === undefined ? -1 : event.order, ...causes.map(lastInputOf));
+
+/** Of several conditions, the one that came last is what people mean by the cause. */
+export const latestFirst = (causes: readonly Cause[]): Cause[] =>
+  causes.toSorted((a, b) => lastInputOf(b) - lastInputOf(a));

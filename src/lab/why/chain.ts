@@ -1,0 +1,80 @@
+import type { Cause } from './cause.ts';
+import type { Past } from './past.ts';
+import { inquire } from './questions.ts';
+import { whyRequestsFailed } from './requests.ts';
+import { whyEnded } from './tasks.ts';
+import type { Chain, DecisionTable, Question, Role } from './types.ts';
+
+/** How many leads in a row are followed. Two services that crash for want of each other would have no end of them. */
+const maxLeads = 3;
+const maxBlamed = 32;
+const roles: readonly Role[] = ['cause', 'suspect', 'context'];
+
+/** Follows the leads in a tree, and passes its roles down. */
+function expand(past: Past, cause: Cause, inherited: Role, leadsLeft: number): Cause {
+  const { lead } = cause;
+  const role = roles.findLast((each) => each === inherited || each === cause.role)!;
+  let { causes } = cause;
+  if (lead && leadsLeft > 0) {
+    const then = past.at(lead.moment);
+    causes =
+      'endOf' in lead ? [whyEnded(then, then.known('task', lead.endOf)!)] : whyRequestsFailed(then, lead.requestsOf);
+  }
+  return { ...cause, role, causes: causes.map((each) => expand(past, each, role, leadsLeft - (lead ? 1 : 0))) };
+}
+
+/** The events of a tree, each after its causes. */
+const eventsIn = (cause: Cause): Cause[] => [...cause.causes.flatMap(eventsIn), ...(cause.event ? [cause] : [])];
+
+function mainLineOf(cause: Cause): Cause[] {
+  if (cause.role === 'context') return [];
+  const rest = cause.causes.map(mainLineOf).find((line) => line.length > 0) ?? [];
+  return cause.event ? [cause, ...rest] : rest;
+}
+
+/** The sets of inputs whose removal would prevent something: the cut sets of a fault tree. */
+function cutSetsOf({ event, causes, isAny, role }: Cause): number[][] {
+  if (role !== 'cause') return [];
+  if (event?.input !== undefined) return [[event.input]];
+  const each = causes.map(cutSetsOf);
+  const sets = isAny
+    ? each.reduce((all, next) => all.flatMap((a) => next.map((b) => [...new Set([...a, ...b])])).slice(0, maxBlamed))
+    : each.flat();
+  return sets
+    .sort((a, b) => a.length - b.length)
+    .filter((set, n) => !sets.slice(0, n).some((smaller) => smaller.every((seq) => set.includes(seq))));
+}
+
+const keyOf = ({ event }: Cause): string =>
+  `${event!.order} ${event!.kind} ${JSON.stringify(event!.facts['host'] ?? event!.facts['service'])}`;
+
+/** Answers a question from a recording. */
+export function chainFor(past: Past, asked: Question): Chain {
+  const { question, cause } = inquire(past, asked) ?? {
+    question: { kind: 'unknown', facts: {} },
+    cause: past.event('unknown.subject', {}),
+  };
+  const tree = expand(past, cause, 'cause', maxLeads);
+  const mainLine = mainLineOf(tree);
+  const all = eventsIn(tree);
+  // An event that several branches share is shown once, as the most important of them has it.
+  const best = [...mainLine, ...roles.flatMap((role) => all.filter((each) => each.role === role))];
+  const byKey = new Map(best.toReversed().map((each) => [keyOf(each), each]));
+  const keys = [...new Set(all.sort((a, b) => a.event!.order - b.event!.order).map(keyOf))];
+  const table: DecisionTable | undefined = (
+    mainLine.findLast((each) => each.table) ?? all.findLast((each) => each.table)
+  )?.table;
+  const machines = [...past.machines.values()];
+  return {
+    question,
+    events: keys.map((key) => {
+      const { event, role } = byKey.get(key)!;
+      const { order: _order, host, quote, ...rest } = event!;
+      return { ...rest, role: role!, ...(host && past.machines.has(host) && { host }), ...(quote && { quote }) };
+    }),
+    mainLine: mainLine.map((each) => keys.indexOf(keyOf(each))),
+    table,
+    blamed: cutSetsOf(tree),
+    manager: (machines.find(({ engine }) => engine.member.isManager) ?? machines[0]!).host.name,
+  };
+}

@@ -1,0 +1,78 @@
+import { toApiError } from '../../emulator/engine/api/errors.ts';
+import { anyOf, type Cause } from './cause.ts';
+import { originOf, stepsOf, type Entry } from './entries.ts';
+import { whyAbsent, whyEngineDown } from './hosts.ts';
+import type { Past } from './past.ts';
+import { whyNoLeader } from './quorum.ts';
+import { tailOf } from './quotes.ts';
+import { whyRequestsFailed } from './requests.ts';
+import { recentRestart, whyShort, whyUpdate } from './services.ts';
+
+/** The status with which an engine says that it can't act as a manager. */
+const unavailable = 503;
+
+/** An activity, and those that it started through engines and other hosts. */
+const withInner = (activity: Entry): Entry[] => [
+  activity,
+  ...activity.steps.filter(({ kind }) => /^(api|call|container)$/.test(kind)).flatMap(withInner),
+];
+
+function whyRefused(past: Past, request: Entry<'api'>): Cause[] {
+  const { host, result } = request;
+  const control = stepsOf(request, 'control').at(-1);
+  const quorum = control && !control.result?.ok ? whyNoLeader(past.at(control), control.nodeId, control.log) : [];
+  const causes = control ? quorum : whyRequestsFailed(past, request);
+  if (!result || result.ok || quorum.length > 0) return causes;
+  const { status, message } = toApiError(result.error);
+  if (status === unavailable && !control && causes.length === 0) {
+    const membership = past.last('membership', host);
+    const isWorker = membership?.state === 'member' && past.get('node', membership.nodeId)?.role === 'worker';
+    causes.push(
+      ...(!membership
+        ? [past.event('host.outside', { host })]
+        : isWorker
+          ? [past.event('engine.worker', { host })]
+          : anyOf(whyAbsent(past, host))),
+    );
+  }
+  return [past.event('engine.refused', { host, message }, causes)];
+}
+
+/** Why a service that a command has changed isn't settled. */
+function whyUnsettled(past: Past, command: Entry): Cause[] {
+  const changed = past
+    .list('service')
+    .filter(({ id }) =>
+      past
+        .versions('service', id)
+        .some((version) => version.change.before?.spec !== version.change.after?.spec && originOf(version) === command),
+    );
+  const causes = changed.flatMap((service) => {
+    const isUpdating = service.updateStatus && service.updateStatus.state !== 'completed';
+    const reasons = isUpdating
+      ? [whyUpdate(past, service)]
+      : [...whyShort(past, service), ...recentRestart(past, service)].slice(0, 1);
+    return past.event('program.waiting', { service: service.spec.Name }, reasons);
+  });
+  return causes.sort((a, b) => b.causes.length - a.causes.length).slice(0, 1);
+}
+
+/** Why a command failed, or hasn't ended. */
+export function whyCommand(now: Past, command: Entry, host: string, end: Entry<'finished'> | undefined): Cause {
+  const past = now.at(end ?? now.moment);
+  const activities = withInner(command).filter(({ order }) => order <= past.moment.order);
+  const socket = activities.flatMap((each) => stepsOf(each, 'socket')).at(-1);
+  const request = activities.findLast((each) => each.kind === 'api');
+  // A request that changed the swarm also has the managers' own traffic among its steps.
+  const programs = activities.filter((each) => each.kind !== 'call' && stepsOf(each, 'control').length === 0);
+  const inquiries = [
+    () => (socket?.path.endsWith('docker.sock') ? anyOf(whyEngineDown(past, socket.host)) : []),
+    () => (request && !request.result?.ok ? whyRefused(past, request) : []),
+    () => whyUnsettled(past, command).filter(({ causes }) => !end || causes.length > 0),
+    () => programs.flatMap((each) => whyRequestsFailed(past, each)).slice(-1),
+    () => (originOf(past.last('engine', host)) === command ? whyEngineDown(past, host) : []),
+  ];
+  const causes = inquiries.reduce<Cause[]>((found, inquire) => (found.length > 0 ? found : inquire()), []);
+  if (!end) return past.event('program.running', { host }, past.orUnknown(causes));
+  return past.event('program.exited', { host, exit: end.exit }, past.orUnknown(causes), { quote: tailOf(end.output) });
+}

@@ -1,0 +1,36 @@
+import type { Lab } from '../lab.ts';
+import { chainFor } from './chain.ts';
+import { LabRecording } from './lab-recording.ts';
+import { Past } from './past.ts';
+import type { Chain, Question } from './types.ts';
+
+/**
+ * Answers questions about a lab. The lab itself records nothing. A copy replays its script with recording switched on,
+ * and only has to catch up for later questions.
+ */
+export class Explainer {
+  readonly #lab: Lab;
+  readonly #recording = new LabRecording();
+  readonly copy: Lab;
+  #replayed = 0;
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+    this.copy = lab.blankCopy(this.#recording);
+    this.#recording.watchCommands(this.copy);
+  }
+
+  /**
+   * Answers a question about the lab's present moment. As with `runProbes`, the generator yields the copy whenever that
+   * holds for an import or `shouldPause` returns true: settle its holds, then go on. Ask one question at a time.
+   */
+  *ask(question: Question, shouldPause?: () => boolean): Generator<Lab, Chain> {
+    const { copy } = this;
+    const { now } = this.#lab;
+    const { lines } = this.#lab.script();
+    copy.replay(lines.slice(this.#replayed));
+    this.#replayed = lines.length;
+    while (copy.advance(now, shouldPause) !== 'reached') yield copy;
+    return chainFor(new Past(this.#recording, copy.cluster.machines), question);
+  }
+}

@@ -1,0 +1,84 @@
+import type { Netns, Table } from '../../emulator/net/index.ts';
+import type { Cluster, Machine, Recorder } from '../cluster.ts';
+import type { Lab } from '../lab.ts';
+import type { Recorded } from './entries.ts';
+import { Recording } from './recording.ts';
+
+/** The characters that are kept from the end of a command's output. */
+const keptOutput = 1000;
+
+const copyOf = (table: Table | undefined): Table =>
+  new Map([...(table ?? [])].map(([name, chain]) => [name, { ...chain, rules: [...chain.rules] }]));
+
+/** A recording that also notes what a lab announces anyway: power cuts, engine events, commands and requests. */
+export class LabRecording extends Recording implements Recorder {
+  watch({ clock, fabric, machines, hostAdded, powerChanged }: Cluster): void {
+    this.clock = clock;
+    let requests = 0;
+    hostAdded.subscribe((machine) => this.#watchMachine(machine));
+    powerChanged.subscribe(({ name, powered }) => this.add({ kind: 'power', about: name, isOn: powered }));
+    fabric.exchanged.subscribe(() => this.add({ kind: 'request', about: 'view', requestId: requests++ }));
+    fabric.changed.subscribe(() => {
+      for (const { host } of machines.values()) this.#noteRules(host.plug);
+    });
+  }
+
+  watchCommands({ output }: Lab): void {
+    const lastEnter = new Map<string, number>();
+    const running = new Map<number, { terminal: string; printed: string }>();
+    const finish = (commandId: number | string, exit: number, printed: string): void =>
+      void this.add({ kind: 'finished', about: 'script', commandId, exit, output: printed.slice(-keptOutput) });
+    output.subscribe((message) => {
+      if (message.type === 'script.line') {
+        const { input, seq } = message.line;
+        if (input.type === 'terminal.input' && /[\r\n]/.test(input.data)) lastEnter.set(input.terminal, seq);
+      } else if (message.type === 'command') {
+        const { id: commandId, host, text, terminal } = message;
+        const typed: Recorded = {
+          kind: 'typed',
+          about: 'script',
+          commandId,
+          host,
+          text,
+          seq: lastEnter.get(terminal) ?? 0,
+        };
+        running.set(commandId, { terminal, printed: '' });
+        this.begin(typed);
+      } else if (message.type === 'terminal.output') {
+        for (const command of running.values())
+          if (command.terminal === message.terminal)
+            command.printed = (command.printed + message.data).slice(-keptOutput);
+      } else if (message.type === 'command.done') {
+        finish(message.id, message.exit, running.get(message.id)?.printed ?? '');
+        running.delete(message.id);
+      } else if (message.type === 'exec.done') finish(message.id, message.exit, message.stderr || message.stdout);
+    });
+  }
+
+  #watchMachine({ host, engine }: Machine): void {
+    this.owners.set(host.root.files, host.name);
+    engine.daemon.events.subscribe(({ Action, Actor: { ID: about, Attributes } }) => {
+      if (Action === 'die') this.add({ kind: 'died', about, exit: Number(Attributes['exitCode']) });
+      else if (Action === 'oom') this.add({ kind: 'oom', about });
+    });
+  }
+
+  /** Keeps each version of a firewall, so that a packet can be tried against earlier ones. */
+  #noteRules({ name: about, netfilter, sysctls }: Netns): void {
+    const { raw, mangle, filter } = netfilter.tables;
+    const forwards = sysctls.get('net.ipv4.ip_forward') !== '0';
+    const chains = [raw, mangle, filter].flatMap((table) => [...(table ?? [])]);
+    const digest = [
+      forwards,
+      ...chains.flatMap(([name, { policy, rules }]) => [name, policy, ...rules.map(({ text }) => text)]),
+    ].join();
+    if (this.entries('rules', about).at(-1)?.digest === digest) return;
+    this.add({
+      kind: 'rules',
+      about,
+      forwards,
+      digest,
+      tables: { raw: copyOf(raw), mangle: copyOf(mangle), filter: copyOf(filter) },
+    });
+  }
+}

@@ -1,0 +1,58 @@
+import type { Blocker, Flow } from '../../emulator/net/index.ts';
+import { tunnelOf } from '../../emulator/net/trip.ts';
+import { anyOf, type Cause } from './cause.ts';
+import { whyJustEnded } from './discovery.ts';
+import { whyFiltered, whyNotForwarded } from './firewall.ts';
+import { linkFaults, smallMtu, whyOff } from './hosts.ts';
+import { byInput } from './inputs.ts';
+import type { Past } from './past.ts';
+import type { DecisionTable } from './types.ts';
+
+/** The load balancers and tunnels on a connection's way. */
+export function hopsOf(past: Past, { legs }: Flow): Cause[] {
+  return legs.flatMap((leg) => {
+    const {
+      from,
+      to,
+      hop: { candidates, address },
+    } = leg;
+    const host = from.machine;
+    const tunnel = tunnelOf(leg) ? [past.event('net.tunnel', { host, other: to.machine })] : [];
+    if (!candidates) return tunnel;
+    const table: DecisionTable = {
+      kind: 'balancer',
+      rows: candidates.map(({ plug, address: each }) => ({
+        cells: [past.containerName(plug.name), plug.machine, each],
+        verdict: plug === to ? 'chosen' : undefined,
+      })),
+    };
+    const facts = { host, task: past.containerName(to.name), address, tasks: candidates.length, sandbox: from.name };
+    return [past.event('balancer.picked', facts, [], { table, taskId: past.taskIn(to.name)?.id }), ...tunnel];
+  });
+}
+
+export function whyDropped(past: Past, blocker: Blocker): Cause {
+  const host = blocker.at.machine;
+  const lost = (causes: readonly Cause[], where = host): Cause =>
+    past.event('net.lost', { host: where }, past.orUnknown(anyOf(causes)));
+  switch (blocker.by) {
+    case 'firewall':
+      return lost(whyFiltered(past, blocker.at.name, blocker));
+    case 'forwarding':
+      return lost(whyNotForwarded(past, blocker.at.name));
+    case 'checksum': {
+      const card = past.inputs('nic').findLast(({ line }) => line.input.host === host)!;
+      return past.event('net.checksum', { host }, [
+        byInput(past, card, 'input.nic', { host, driver: card.line.input.driver }),
+      ]);
+    }
+    case 'link': {
+      const other = blocker.to.machine;
+      const faults = [...whyOff(past, other), ...linkFaults(past, host, other)];
+      const mtu = faults.length > 0 ? [] : smallMtu(past, host, other);
+      if (mtu.length > 0) return past.event('net.too-large', { host, other }, mtu);
+      const task = past.taskIn(blocker.to.name);
+      return lost(faults.length === 0 && task ? whyJustEnded(past, task) : faults, other);
+    }
+  }
+}

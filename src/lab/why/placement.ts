@@ -1,0 +1,197 @@
+import { groupBy } from '../../emulator/swarm/group.ts';
+import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
+import { isKnownKey, matches, parseConstraints } from '../../emulator/swarm/scheduler/constraint.ts';
+import { claimOf } from '../../emulator/swarm/scheduler/load.ts';
+import type { RequirementName } from '../../emulator/swarm/scheduler/requirements.ts';
+import { terminal } from '../../emulator/swarm/states.ts';
+import type { Assessment } from '../../emulator/swarm/trace-events.ts';
+import { allOf, anyOf, latestFirst, term, type Cause } from './cause.ts';
+import type { Entry } from './entries.ts';
+import { whoChangedMatch, whyUnavailable } from './nodes.ts';
+import type { Past } from './past.ts';
+import { memorySize, whoSet } from './settings.ts';
+import type { DecisionTable, EventKind, Fact, Phrase, TermKind } from './types.ts';
+
+/** One reason why a node can't run a task. */
+export interface Refusal extends Cause {
+  readonly reason: Phrase<TermKind>;
+}
+
+export function unmetConstraints(
+  past: Past,
+  { serviceId, spec }: Pick<Task, 'serviceId' | 'spec'>,
+  node: Node,
+): Refusal[] {
+  const texts = spec.Placement?.Constraints ?? [];
+  return parseConstraints(texts).flatMap((parsed, n) => {
+    if (matches(parsed, node)) return [];
+    const constraint = texts[n]!;
+    const setting = whoSet(past, serviceId, (line) => line === `Placement.Constraints: ${constraint}`);
+    const reason = term(isKnownKey(parsed.key) ? 'unmet.constraints' : 'unmet.key', { constraint, key: parsed.key });
+    return { reason, causes: latestFirst([...whoChangedMatch(past, node.id, parsed), ...setting]) };
+  });
+}
+
+function unavailability(past: Past, { id, status, spec }: Node): Refusal[] {
+  const reason =
+    status.state === 'ready'
+      ? term('unmet.availability', { availability: spec.Availability })
+      : term('unmet.state', { state: stateName(status.state) });
+  const causes = anyOf(whyUnavailable(past, id));
+  return causes.length > 0 ? [{ reason, causes }] : [];
+}
+
+/** A state as `docker` prints it. */
+export const stateName = (state: string): string => state.replace(/^./, (letter) => letter.toUpperCase());
+
+export function refusalsFor(past: Past, task: Task, node: Node, requirement: RequirementName): Refusal[] {
+  const set = (keys: RegExp): Cause[] => whoSet(past.atCreationOf(task), task.serviceId, keys);
+  const neighbors = (): Task[] =>
+    past
+      .list('task')
+      .filter((other) => other.nodeId === node.id && other.status.state !== 'pending' && !terminal(other));
+  const { memory, cpus, ports, devices } = claimOf(task);
+  switch (requirement) {
+    case 'available':
+      return unavailability(past, node);
+    case 'constraints':
+      return unmetConstraints(past, task, node);
+    case 'resources': {
+      const { MemoryBytes = 0, NanoCPUs = 0 } = node.description?.Resources ?? {};
+      const claims = neighbors().map(claimOf);
+      const freeMemory = claims.reduce((left, claim) => left - claim.memory, MemoryBytes);
+      const freeCpus = claims.reduce((left, claim) => left - claim.cpus, NanoCPUs);
+      const [wanted, free] =
+        memory > freeMemory
+          ? [memory, freeMemory].map(memorySize)
+          : cpus > freeCpus
+            ? [cpus, freeCpus].map((nano) => `${nano / 1e9} CPU`)
+            : [];
+      const reason =
+        wanted && free
+          ? term('unmet.resources', { wanted, free })
+          : term('unmet.devices', { kinds: devices.map(([kind]) => kind) });
+      return [{ reason, causes: set(/^Resources\.Reservations/) }];
+    }
+    case 'ports': {
+      const holder = neighbors().find((other) => claimOf(other).ports.some((port) => ports.includes(port))) ?? task;
+      const port = claimOf(holder)
+        .ports.find((each) => ports.includes(each))!
+        .split('/')
+        .reverse()
+        .join('/');
+      const causes = latestFirst([...set(/^Ports/), ...whoSet(past.atCreationOf(holder), holder.serviceId, /^Ports/)]);
+      return [{ reason: term('unmet.ports', { port, service: holder.serviceName }), causes }];
+    }
+    case 'max-replicas':
+      return [
+        {
+          reason: term('unmet.max-replicas', { limit: task.spec.Placement?.MaxReplicas ?? 0 }),
+          causes: set(/MaxReplicas/),
+        },
+      ];
+    case 'plugins':
+      return [{ reason: term('unmet.plugins'), causes: set(/^(Mounts|LogDriver|Networks)/) }];
+    case 'platform':
+      return [{ reason: term('unmet.platform'), causes: set(/^Image/) }];
+  }
+}
+
+interface Verdict {
+  readonly host: string;
+  readonly refusals: readonly Refusal[];
+}
+
+const verdictsOf = (past: Past, { task, nodes }: Entry<'placement'>): (Verdict & Assessment)[] =>
+  nodes.map((each) => ({
+    ...each,
+    host: past.hostOf(each.node.id),
+    refusals: each.unmet.flatMap((name) => refusalsFor(past, task, each.node, name)),
+  }));
+
+const tableOf = (verdicts: readonly (Verdict & Assessment)[], chosen?: string): DecisionTable => ({
+  kind: 'scheduler',
+  rows: verdicts.map(({ node, host, refusals, ranking: [, ofService, total] }) => ({
+    cells: [host, refusals.length > 0 ? refusals.map(({ reason }) => reason) : term('yes'), ofService, total],
+    verdict: node.id === chosen ? 'chosen' : refusals.length > 0 ? 'excluded' : undefined,
+  })),
+});
+
+/** Each node's last reason, with the nodes that share it, and the causes of all reasons. */
+function summaryOf(verdicts: readonly Verdict[]): { reasons: Fact; causes: Cause[] } {
+  const refused = verdicts.filter(({ refusals }) => refusals.length > 0);
+  const groups = groupBy(refused, ({ refusals }) => JSON.stringify(refusals.at(-1)!.reason));
+  const causesOf = (isClose: boolean): Cause[] =>
+    latestFirst(
+      refused
+        .filter(({ refusals }) => (refusals.length === 1) === isClose)
+        .map(({ refusals }) => allOf(anyOf(refusals))),
+    );
+  return {
+    reasons: [...groups.values()].map((group) =>
+      term('on-hosts', { reason: group[0]!.refusals.at(-1)!.reason, hosts: group.map(({ host }) => host) }),
+    ),
+    causes: [...causesOf(true), ...causesOf(false)],
+  };
+}
+
+/** @param creation why the task exists */
+export function whyPending(past: Past, task: Task, creation: readonly Cause[]): Cause {
+  const facts = { task: past.nameOf(task), service: task.serviceName };
+  const place = { host: past.leaderOf(task), taskId: task.id };
+  const decision = past.last('placement', task.id);
+  if (!decision || decision.chosen) return past.event('scheduler.queued', facts, creation, place);
+  const then = past.at(decision);
+  const verdicts = verdictsOf(then, decision);
+  const { reasons, causes } = summaryOf(verdicts);
+  const pending = then.event('scheduler.pending', { ...facts, reasons }, [...causes, ...creation], {
+    ...place,
+    table: tableOf(verdicts),
+  });
+  const abandoned = past.last('abandoned', task.id);
+  return abandoned ? past.at(abandoned).event('scheduler.abandoned', facts, [pending], place) : pending;
+}
+
+/** Why a global service has no task on any of these nodes. */
+export function whyNowhere(past: Past, { id: serviceId, spec }: Service, nodes: readonly Node[]): Cause[] {
+  const verdicts = nodes.map((node) => ({
+    host: past.hostOf(node.id),
+    refusals: [...unavailability(past, node), ...unmetConstraints(past, { serviceId, spec: spec.TaskTemplate }, node)],
+  }));
+  const { reasons, causes } = summaryOf(verdicts);
+  return causes.length > 0 ? [past.event('service.nowhere', { service: spec.Name, reasons }, causes)] : [];
+}
+
+/** The criterion by which the chosen node beat its closest rival. */
+function criterionOf({ task, nodes, chosen }: Entry<'placement'>): EventKind {
+  const winner = nodes.find(({ node }) => node.id === chosen)!;
+  const rivals = nodes.filter((each) => each !== winner && each.unmet.length === 0);
+  if (rivals.length === 0) return 'scheduler.only';
+  if (task.spec.Placement?.Preferences?.length) return 'scheduler.spread';
+  const deciding = rivals.map(({ ranking }) => ranking.findIndex((value, n) => value !== winner.ranking[n]));
+  if (rivals.some(({ ranking }, n) => ranking[deciding[n]!]! < winner.ranking[deciding[n]!]!))
+    return 'scheduler.in-turn';
+  if (deciding.includes(-1)) return 'scheduler.tie';
+  return (['scheduler.failures', 'scheduler.fewest', 'scheduler.least-busy'] as const)[Math.max(...deciding)]!;
+}
+
+/** The scheduler's choice of a node. A task that belongs to one node has only its creation to show. */
+export function whyPlaced(past: Past, task: Task, creation: readonly Cause[]): readonly Cause[] {
+  const decision = past.last('placement', task.id);
+  if (!decision?.chosen || decision.task.nodeId) return creation;
+  const then = past.at(decision);
+  const verdicts = verdictsOf(then, decision);
+  const name = past.nameOf(task);
+  const facts = {
+    task: past.last('successor', task.id) ? term('replacement', { task: name }) : name,
+    service: task.serviceName,
+    host: past.hostOf(decision.chosen),
+    labels: (task.spec.Placement?.Preferences ?? []).map(({ Spread }) => Spread.SpreadDescriptor),
+  };
+  return [
+    then.event(criterionOf(decision), facts, creation, {
+      host: then.leaderOf(task),
+      table: tableOf(verdicts, decision.chosen),
+    }),
+  ];
+}

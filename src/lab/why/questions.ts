@@ -1,0 +1,172 @@
+import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
+import { allOf, anyOf, inRole, type Cause } from './cause.ts';
+import { whyCommand } from './commands.ts';
+import { factsOf } from './containers.ts';
+import { hasFailed, stepsOf, type Entry } from './entries.ts';
+import { whyEngineDown } from './hosts.ts';
+import { whoSetAvailability, whyAvailable, whyNotReady, whySilent, whyUnavailable } from './nodes.ts';
+import type { Past } from './past.ts';
+import { stateName, whyNowhere } from './placement.ts';
+import { whyFrozen, whyNoLeader } from './quorum.ts';
+import { whyCall } from './requests.ts';
+import { currentTasks, isRunning, recentRestart, whyPassedOver, whyShort, whySteady, whyUpdate } from './services.ts';
+import { isOver, whyTask } from './tasks.ts';
+import type { Facts, Phrase, Question, QuestionKind } from './types.ts';
+
+/* Decides what someone most likely wants to know about a thing, given its state. */
+
+export interface Inquiry {
+  readonly question: Phrase<QuestionKind>;
+  readonly cause: Cause;
+}
+
+const inquiry = (kind: QuestionKind, facts: Facts, ...causes: Cause[]): Inquiry => ({
+  question: { kind, facts },
+  cause: allOf(causes),
+});
+
+function aboutTask(past: Past, task: Task): Inquiry {
+  const kind = isOver(task) ? 'task.ended' : isRunning(task) ? 'task.placed' : 'task.waiting';
+  return inquiry(kind, { ...factsOf(past, task), state: stateName(task.status.state) }, whyTask(past, task));
+}
+
+function aboutUpdate(past: Past, service: Service): Inquiry {
+  const state = service.updateStatus?.state ?? '';
+  const kind = state.endsWith('paused')
+    ? 'paused'
+    : state.startsWith('rollback')
+      ? 'rolled-back'
+      : state === 'updating'
+        ? 'running'
+        : 'done';
+  return inquiry(`update.${kind}`, { service: service.spec.Name }, whyUpdate(past, service));
+}
+
+function aboutService(past: Past, service: Service): Inquiry {
+  const tasks = currentTasks(past, service);
+  const facts = { service: service.spec.Name, running: tasks.filter(isRunning).length, desired: tasks.length };
+  const [shortage] = whyShort(past, service);
+  if (!past.get('service', service.id)) return inquiry('service.gone', facts, shortage!);
+  const state = service.updateStatus?.state ?? 'completed';
+  if (!state.endsWith('completed')) return aboutUpdate(past, service);
+  if (shortage) return inquiry('service.replicas', facts, shortage);
+  const steady = whySteady(past, service);
+  const [restart] = recentRestart(past, service);
+  if (restart) return inquiry('service.restarting', facts, restart, ...inRole('context', [steady]));
+  return state === 'rollback_completed' ? aboutUpdate(past, service) : inquiry('service.replicas', facts, steady);
+}
+
+function aboutNode(past: Past, node: Node): Inquiry {
+  const host = past.hostOf(node.id);
+  const is = (state: string, ...causes: Cause[]): Inquiry =>
+    inquiry('node.state', { host, state: stateName(state) }, ...causes);
+  if (!past.get('node', node.id)) return inquiry('node.outside', { host }, ...whyUnavailable(past, node.id));
+  if (node.status.state !== 'ready') return is(node.status.state, ...whyNotReady(past, node));
+  const silence = anyOf(whySilent(past, node));
+  const frozen = whyFrozen(past, node);
+  if (frozen.length > 0)
+    return inquiry(
+      'node.leaderless',
+      { host },
+      ...(node.role === 'manager' && silence.length === 0 ? whyNoLeader(past, node.id) : frozen),
+    );
+  if (silence.length > 0)
+    return node.role === 'manager'
+      ? is('unreachable', past.event('raft.unreachable', { host }, silence))
+      : is('ready', past.event('dispatcher.unaware', { host }, silence));
+  if (node.spec.Availability !== 'active') return is(node.spec.Availability, whoSetAvailability(past, node));
+  const tasks = past.list('task').filter((task) => task.nodeId === node.id && task.serviceId && isRunning(task));
+  const services = past.list('service');
+  const [reason] = [
+    ...services.flatMap((service) => whyPassedOver(past, service, node)),
+    ...tasks.slice(-1).map((task) => whyTask(past, task)),
+    ...services.flatMap((service) => whyNowhere(past, service, [node])),
+  ];
+  if (reason) return inquiry('node.tasks', { host, tasks: tasks.length }, reason);
+  return is('ready', past.event('dispatcher.ready', { host }, whyAvailable(past, node)));
+}
+
+function aboutName(past: Past, name: string): Inquiry | undefined {
+  const services = past.allKnown('service');
+  const service = services.findLast(({ spec }) => spec.Name === name);
+  const nodes = past.allKnown('node');
+  const node = nodes.findLast(({ id, description }) => past.hostOf(id) === name || description?.Hostname === name);
+  const tasks = past.allKnown('task').filter(({ serviceId }) => serviceId);
+  const task = tasks.findLast((each) => {
+    const short = `${each.serviceName}.${each.slot || each.nodeId}`;
+    return [past.nameOf(each), short, `${short}.${each.id}`].includes(name);
+  });
+  if (service) return aboutService(past, service);
+  if (node) return aboutNode(past, node);
+  if (task) return aboutTask(past, task);
+  if (past.machines.has(name))
+    return inquiry(
+      'node.outside',
+      { host: name },
+      past.event('host.outside', { host: name }, inRole('context', whyEngineDown(past, name))),
+    );
+  // A word of up to three letters is more likely a mistyped name than the beginning of an ID.
+  const [found, another] =
+    name.length > 3 ? [...services, ...nodes, ...tasks].filter(({ id }) => id.startsWith(name)) : [];
+  if (!found || another) return undefined;
+  return 'slot' in found
+    ? aboutTask(past, found)
+    : 'role' in found
+      ? aboutNode(past, found)
+      : aboutService(past, found);
+}
+
+function aboutCall(past: Past, call: Entry | undefined, isWrong = false): Inquiry | undefined {
+  if (call?.kind !== 'call') return undefined;
+  return inquiry(
+    isWrong || hasFailed(call) ? 'request.failed' : 'request.answered',
+    { target: `${call.to}:${call.port}` },
+    whyCall(past, call, isWrong),
+  );
+}
+
+const aboutVisit = (past: Past, end: Entry<'visited'> | undefined): Inquiry | undefined =>
+  end && aboutCall(past.at(end), stepsOf(end.parent, 'call').at(-1), end.failure !== undefined);
+
+function aboutCommand(past: Past, id: number | string): Inquiry | undefined {
+  const typed = past.all('typed', 'script').find(({ commandId }) => commandId === id);
+  const exec = past.inputs('exec').findLast(({ line }) => line.input.id === id);
+  const [command, host] = typed ? [typed, typed.host] : [exec, exec?.line.input.host];
+  if (!command || !host) return undefined;
+  const end = past.all('finished', 'script').find(({ commandId, order }) => commandId === id && order > command.order);
+  return inquiry(end ? 'command.failed' : 'command.waiting', {}, whyCommand(past, command, host, end));
+}
+
+/** Undefined if the recording has no such thing. */
+export function inquire(past: Past, question: Question): Inquiry | undefined {
+  switch (question.about) {
+    case 'task': {
+      const task = past.known('task', question.id);
+      return task?.serviceId ? aboutTask(past, task) : undefined;
+    }
+    case 'service':
+    case 'update': {
+      const service = past.known('service', question.id);
+      return service && (question.about === 'service' ? aboutService : aboutUpdate)(past, service);
+    }
+    case 'node': {
+      const node = past.known('node', question.id);
+      return node && aboutNode(past, node);
+    }
+    case 'name':
+      return aboutName(past, question.name.trim());
+    case 'request': {
+      const end = past.all('request', 'view').find(({ requestId }) => requestId === question.id);
+      return end && aboutCall(past.at(end), end.parent);
+    }
+    case 'visit':
+      return aboutVisit(
+        past,
+        past.all('visited', 'visitors').find(({ visitId }) => visitId === question.id),
+      );
+    case 'traffic':
+      return aboutVisit(past, past.last('visited', 'traffic'));
+    case 'command':
+      return aboutCommand(past, question.id);
+  }
+}

@@ -1,0 +1,178 @@
+import { browserName } from '../browser-name.ts';
+import { allOf, inRole, type Cause } from './cause.ts';
+import { whyPaused } from './containers.ts';
+import { whyJustEnded, whyNoRoute, whyPortClosed, whyUnresolved } from './discovery.ts';
+import { hasFailed, stepsOf, type Entry } from './entries.ts';
+import { linkFaults, whyOff } from './hosts.ts';
+import { hopsOf, whyDropped } from './packets.ts';
+import { seconds, type Past } from './past.ts';
+import { keyLineOf, tailOf } from './quotes.ts';
+import { whoSet } from './settings.ts';
+import { expiredConnection, suspects } from './suspects.ts';
+
+/** The namespaces that took part in answering a request. */
+const serversOf = (call: Entry): string[] => [
+  ...stepsOf(call, 'flow').flatMap(({ flow }) => flow.legs.at(-1)?.to.name ?? []),
+  ...stepsOf(call, 'call').flatMap(serversOf),
+];
+
+const isProbe = (entry: Entry | undefined): boolean =>
+  entry !== undefined && (entry.kind === 'probe' || isProbe(entry.parent));
+
+function whyRefused(past: Past, refusal: Entry<'closed-port'>, { from, flow }: Entry<'flow'>): Cause {
+  const { server, port, listening } = refusal;
+  if (server === server.root) return whyPortClosed(past, server.name, port);
+  const task = past.taskIn(server.name);
+  const container = past.last('container', server.name);
+  // The mesh's own namespace refuses connections from when the last task has left until the port is closed.
+  if (!container) return whyPortClosed(past, server.machine, port);
+  const facts = {
+    container: past.containerName(server.name),
+    host: server.machine,
+    port,
+    listening: listening.map(String),
+    seconds: seconds(refusal.at - container.at),
+  };
+  const place = { taskId: task?.id };
+  if (server === from && !isProbe(refusal))
+    return past.event('port.loopback', facts, suspects(past, [from.name]), place);
+  if (listening.length === 0)
+    return past.event('port.closed', facts, task && server !== from ? whyJustEnded(past, task) : [], {
+      ...place,
+      quote: tailOf(past.recording.logs.get(server.name) ?? ''),
+    });
+  const isPublished = flow.legs.some(({ to }) => to === to.root);
+  const causes =
+    server === from
+      ? []
+      : task && isPublished
+        ? whoSet(past.atCreationOf(task), task.serviceId, /^(Ports|Image)/)
+        : suspects(past, [from.name, server.name]);
+  return past.event('port.wrong', facts, causes, place);
+}
+
+/** Why an activity's own last connection, or look-up, failed in the network. Undefined if it didn't. */
+function networkFailure(now: Past, activity: Entry): Cause | undefined {
+  const lookup = stepsOf(activity, 'lookup').at(-1);
+  const sent = stepsOf(activity, 'flow').at(-1);
+  if (lookup?.found.length === 0 && lookup.order > (sent?.order ?? 0)) {
+    const cause = whyUnresolved(now.at(lookup), lookup.from, lookup.name);
+    return cause.event?.kind === 'dns.unknown'
+      ? { ...cause, causes: suspects(now.at(lookup), [lookup.from.name]) }
+      : cause;
+  }
+  if (!sent) return undefined;
+  const since = activity.steps.filter(({ order }) => order > sent.order);
+  if (since.some(({ kind }) => kind === 'response')) return undefined;
+  const past = now.at(sent);
+  const refusal = since.find((step) => step.kind === 'closed-port');
+  const drop = since.find((step) => step.kind === 'drop');
+  const cause = refusal
+    ? whyRefused(now.at(refusal), refusal, sent)
+    : drop
+      ? whyDropped(now.at(drop), drop.blocker)
+      : sent.flow.state === 'SYN_SENT'
+        ? whyUnanswered(past, sent)
+        : undefined;
+  const client = past.taskIn(sent.from.name);
+  if (
+    !cause ||
+    lookup?.source !== 'hosts' ||
+    !client?.spec.ContainerSpec?.Hosts?.some((line) => line.split(' ').includes(lookup.name))
+  )
+    return cause;
+  const facts = { client: past.nameOf(client), host: sent.from.machine, name: lookup.name, address: sent.address };
+  return {
+    ...cause,
+    causes: [
+      now.at(lookup).event('dns.pinned', facts, whoSet(past.atCreationOf(client), client.serviceId, /^Hosts/)),
+      ...cause.causes,
+    ],
+  };
+}
+
+/** Why a first packet got nowhere, although nothing dropped it. */
+function whyUnanswered(past: Past, { from, address, flow }: Entry<'flow'>): Cause {
+  const host = [...past.machines.values()].find((machine) => machine.host.address === address)?.host.name;
+  // Machines outside the cluster can't reach a host whose links are all cut.
+  const lanes =
+    flow.legs.length > 0 || !host
+      ? flow.legs.map(({ lane }) => lane)
+      : [...past.machines.keys()].map((to) => ({ from: host, to }));
+  const faults = lanes.flatMap((lane) => linkFaults(past, lane.from, lane.to));
+  return faults.length > 0
+    ? past.event('net.lost', { host: host ?? from.machine }, faults)
+    : whyNoRoute(past, from, address);
+}
+
+/** What the server did with a request that reached it. */
+function whyAnswered(now: Past, call: Entry<'call'>, sent: Entry<'flow'>, isWrong: boolean): Cause {
+  const { name: id, machine: host } = sent.flow.legs.at(-1)!.to;
+  const response = stepsOf(call, 'response').findLast(({ order }) => order > sent.order);
+  const past = now.at(response ?? call.steps.at(-1)!);
+  const task = past.taskIn(id);
+  const facts = { container: past.containerName(id), id: id.slice(0, 12), host, status: response?.status ?? 0 };
+  const log = stepsOf(call, 'output')
+    .map(({ text }) => text)
+    .join('');
+  const details = { taskId: task?.id, quote: tailOf(log) || response?.text };
+  const [distrust] = stepsOf(call, 'untrusted');
+  if (distrust) return past.event('net.untrusted', { ...facts, reason: distrust.reason }, suspects(past, [id]));
+  if (response && !hasFailed(call)) {
+    const passedOn = stepsOf(call, 'call')
+      .filter((each) => stepsOf(each, 'response').at(-1)?.text === response.text)
+      .slice(-1);
+    const onward = passedOn.map((each) => whyCall(now, each));
+    return past.event(
+      isWrong ? 'program.unexpected' : 'program.answered',
+      facts,
+      isWrong ? [...suspects(past, serversOf(call)), ...inRole('context', onward)] : onward,
+      { ...details, quote: response.text },
+    );
+  }
+  const failed = stepsOf(call, 'call').findLast(hasFailed);
+  if (failed)
+    return response ? past.event('program.error', facts, [whyCall(now, failed)], details) : whyCall(now, failed);
+  if (!response) {
+    const expired = now.last('expired', call.from.name)?.parent === call ? expiredConnection(now, call.from.name) : [];
+    const slowLinks = sent.flow.legs.flatMap(({ lane }) => linkFaults(past, lane.from, lane.to));
+    const reasons = [expired, whyPaused(past, id), slowLinks, whyOff(now, host), task ? whyJustEnded(now, task) : []];
+    return past.event('program.silent', facts, past.orUnknown(reasons.find((each) => each.length > 0) ?? []), details);
+  }
+  const line = keyLineOf(log);
+  return past.event(
+    line ? 'program.logged' : 'program.error',
+    { ...facts, line: line ?? '' },
+    suspects(past, serversOf(call)),
+    details,
+  );
+}
+
+/**
+ * The way of a request, and why it ended as it did.
+ * @param isWrong whoever sent it expected another response, even if its status is fine
+ */
+export function whyCall(now: Past, call: Entry<'call'>, isWrong = false): Cause {
+  const past = now.at(call);
+  const { from, to, port } = call;
+  const target = `${to}:${port}`;
+  const start =
+    from.name === browserName
+      ? past.event('net.visited', { target })
+      : past.event('net.sent', { client: past.containerName(from.name), host: from.machine, target });
+  const flows = stepsOf(call, 'flow');
+  const sent = flows.findLast((each) => each.from === from);
+  const hops = sent ? hopsOf(past, sent.flow) : [];
+  const end =
+    networkFailure(now, call) ?? (sent ? whyAnswered(now, call, sent, isWrong) : past.event('unknown.cause', {}));
+  const isFine = !isWrong && !hasFailed(call) && end.event?.kind === 'program.answered';
+  if (isFine) return allOf([...inRole('context', [start]), { ...end, causes: [...end.causes, ...hops] }]);
+  return allOf([end, ...inRole('context', [start, ...hops])]);
+}
+
+/** Why the last request of a program failed; empty if it didn't. */
+export function whyRequestsFailed(past: Past, activity: Entry): Cause[] {
+  const call = stepsOf(activity, 'call').at(-1);
+  const cause = call && hasFailed(call) ? whyCall(past, call) : networkFailure(past, activity);
+  return cause ? [cause] : [];
+}

@@ -1,0 +1,135 @@
+import { minute } from '../../emulator/sim/index.ts';
+import { groupBy } from '../../emulator/swarm/group.ts';
+import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
+import { isOutdated, suits } from '../../emulator/swarm/orchestrator/task.ts';
+import { updatingOf } from '../../emulator/swarm/orchestrator/updating.ts';
+import { isJob, modeOf, replicasOf } from '../../emulator/swarm/service.ts';
+import { placeOf } from '../../emulator/swarm/store/tables.ts';
+import { inRole, type Cause } from './cause.ts';
+import { whyAvailable, whyUnavailable } from './nodes.ts';
+import { seconds, type Past } from './past.ts';
+import { whyNowhere } from './placement.ts';
+import { whyFrozen } from './quorum.ts';
+import { failedUpdate, specChange, taskSettings, whoSet } from './settings.ts';
+import { isOver, otherVolume, whyCreated, whyStale, whyTask } from './tasks.ts';
+
+export const isRunning = (task: Task): boolean => task.status.state === 'running' && !isOver(task);
+
+/** The newest task of each slot, or of each node, that the service still wants to be filled. */
+export function currentTasks(past: Past, { id, jobStatus }: Service): Task[] {
+  const tasks = past
+    .tasksOf(id)
+    .filter((task) => past.get('task', task.id) && task.jobIteration === jobStatus?.iteration);
+  const newest = [...groupBy(tasks, placeOf).values()].map(
+    (slot) => slot.findLast((task) => !isOver(task)) ?? slot.at(-1)!,
+  );
+  return newest.filter((task) => task.desiredState !== 'remove' && !past.last('stop', task.id));
+}
+
+/** Why a service lacks tasks, or has none to lack; empty if all of them work. */
+export function whyShort(past: Past, service: Service): Cause[] {
+  const version = past.versions('service', service.id).at(-1)!;
+  if (!version.change.after) return [specChange(past, version, taskSettings)];
+  const mode = modeOf(service.spec);
+  if (mode === 'replicated' && replicasOf(service) === 0) return whoSet(past, service.id, /^Replicas/);
+  const tasks = currentTasks(past, service);
+  if (tasks.length === 0)
+    return mode.startsWith('global') ? whyNowhere(past, service, past.list('node')) : whyFrozen(past, service);
+  const missing = tasks.filter(
+    (task) => !isRunning(task) && !(isJob(service.spec) && task.status.state === 'complete'),
+  );
+  const worst =
+    missing.find(({ status }) => status.err) ?? missing.find(({ id }) => past.last('successor', id)) ?? missing[0];
+  return worst ? [whyTask(past, worst)] : tasks.flatMap((task) => whyStale(past, task)).slice(0, 1);
+}
+
+/** The last restart of one of a service's tasks, if that was within a minute. */
+export function recentRestart(past: Past, service: Service): Cause[] {
+  const task = past.tasksOf(service.id).at(-1);
+  const succession = task && past.last('successor', task.id);
+  return task && succession?.by === 'restart' && past.moment.at - succession.at < minute
+    ? [whyCreated(past, task)]
+    : [];
+}
+
+/** Why a node has no task of a service that runs several on another node, although its constraints allow it. */
+export function whyPassedOver(past: Past, service: Service, node: Node): Cause[] {
+  const tasks = currentTasks(past, service).filter(isRunning);
+  const used = new Set(tasks.map(({ nodeId }) => nodeId));
+  if (used.size === tasks.length || used.has(node.id) || !suits(node, service.spec.TaskTemplate)) return [];
+  const unavailable = whyUnavailable(past, node.id);
+  if (unavailable.length > 0) return unavailable;
+  const wasCandidate = tasks.every(({ id }) =>
+    past.last('placement', id)?.nodes.some((each) => each.node.id === node.id && !each.unmet.includes('available')),
+  );
+  return wasCandidate
+    ? []
+    : [
+        past.event(
+          'orchestrator.no-rebalance',
+          { service: service.spec.Name, host: past.hostOf(node.id) },
+          inRole('context', whyAvailable(past, node)),
+        ),
+      ];
+}
+
+/** Why a service that lacks nothing has its tasks where they are. */
+export function whySteady(past: Past, service: Service): Cause {
+  const tasks = currentTasks(past, service);
+  const nodes = past.list('node');
+  const notes =
+    modeOf(service.spec) === 'global'
+      ? whyNowhere(
+          past,
+          service,
+          nodes.filter(({ id }) => !tasks.some(({ nodeId }) => nodeId === id)),
+        )
+      : nodes.flatMap((node) => whyPassedOver(past, service, node));
+  const volumes = tasks.flatMap((task) => otherVolume(past, task)).slice(0, 1);
+  const isDone = tasks.length > 0 && !tasks.some(isRunning);
+  return past.event(
+    isDone ? 'service.completed' : 'service.steady',
+    { service: service.spec.Name, tasks: tasks.length },
+    [...volumes, ...notes, ...whoSet(past, service.id, /^(Replicas|Mode)/)],
+    { host: past.leaderOf(service) },
+  );
+}
+
+/** Why a service's last update is in its present state. */
+export function whyUpdate(past: Past, service: Service): Cause {
+  const { id, spec, updateStatus } = service;
+  const place = { host: past.leaderOf(service) };
+  if (!updateStatus) return past.event('updater.none', { service: spec.Name }, [], place);
+  const { state } = updateStatus;
+  const version = past.lastChange('service', id, (each) => each.updateStatus?.state)!;
+  const failure = state.endsWith('paused') && failedUpdate(past.at(version), version);
+  if (failure) return failure;
+  const change = whoSet(past, id, taskSettings);
+  const waiting = whyShort(past, service);
+  if (state.endsWith('completed'))
+    return past
+      .at(version)
+      .event('updater.done', { service: spec.Name }, [...change, ...inRole('context', waiting)], place);
+  const { parallelism, delay, monitor, order } = updatingOf(
+    state === 'updating' ? spec.UpdateConfig : spec.RollbackConfig,
+  );
+  const tasks = currentTasks(past, service);
+  const done = tasks.filter(
+    (task) => isRunning(task) && !isOutdated(service, task, past.get('node', task.nodeId)),
+  ).length;
+  const facts = {
+    service: spec.Name,
+    done,
+    tasks: tasks.length,
+    parallelism: parallelism || tasks.length,
+    delay: seconds(delay),
+    monitor: seconds(monitor),
+    order,
+  };
+  return past.event(
+    'updater.progress',
+    facts,
+    state === 'updating' ? [...waiting, ...change] : [...change, ...waiting],
+    place,
+  );
+}

@@ -1,0 +1,108 @@
+import type { Micros } from '../../emulator/sim/index.ts';
+
+/* Questions about a lab, and their answers as plain data. src/why puts the answers into words. */
+
+export type Question =
+  /** By the IDs in the view. `update` takes a service's ID. */
+  | { readonly about: 'task' | 'service' | 'update' | 'node'; readonly id: string }
+  /** A service, task or node, as `docker` accepts it: `web`, `web.2`, a host name, or the beginning of an ID. */
+  | { readonly about: 'name'; readonly name: string }
+  /** One of the view's `requests`, or of its visitors' `recent` ones. */
+  | { readonly about: 'request' | 'visit'; readonly id: number }
+  /** The `lastFailure` of the view's `traffic`. */
+  | { readonly about: 'traffic' }
+  /** By the ID of a `command` message, or that of an `exec` input. */
+  | { readonly about: 'command'; readonly id: number | string };
+
+export type QuestionKind =
+  | `task.${'placed' | 'waiting' | 'ended'}`
+  | `service.${'replicas' | 'restarting' | 'gone'}`
+  | `update.${'running' | 'paused' | 'rolled-back' | 'done'}`
+  | `node.${'state' | 'tasks' | 'outside' | 'leaderless'}`
+  | `request.${'failed' | 'answered'}`
+  | `command.${'failed' | 'waiting'}`
+  | 'unknown';
+
+export type EventKind =
+  | `input.${'typed' | 'command' | 'cut' | 'lossy' | 'slow' | 'mtu' | 'nic' | 'registry' | 'skip' | 'clock' | 'image'}`
+  | `host.${'off' | 'disk-full' | 'log-flood' | 'written' | 'access' | 'removed' | 'outside'}`
+  | `engine.${'stopped' | 'misconfigured' | 'damaged' | 'refused' | 'worker'}`
+  | `node.${'left' | 'locked' | 'expired' | 'damaged' | 'joined' | 'removed' | 'availability' | 'role' | 'labeled' | 'unlabeled' | 'ready'}`
+  | `dispatcher.${'down' | 'unknown' | 'unaware' | 'ready'}`
+  | `raft.${'no-quorum' | 'electing' | 'unreachable'}`
+  | `service.${'created' | 'changed' | 'forced' | 'scaled' | 'rolled-back' | 'removed' | 'steady' | 'completed' | 'nowhere'}`
+  | `orchestrator.${'created' | 'global' | 'replaced' | 'surplus' | 'node-lost' | 'unsuited' | 'no-restart' | 'gave-up' | 'no-rebalance'}`
+  | `updater.${'replaced' | 'stopped' | 'paused' | 'rolled-back' | 'progress' | 'done' | 'none'}`
+  | `allocator.${'exhausted' | 'waiting'}`
+  | `scheduler.${'pending' | 'abandoned' | 'queued' | 'only' | 'spread' | 'failures' | 'fewest' | 'least-busy' | 'tie' | 'in-turn'}`
+  | `agent.${'preparing' | 'delay' | 'predecessor' | 'started' | 'no-image' | 'no-login' | 'no-path' | 'port-taken' | 'rejected' | 'lost'}`
+  | `health.${'waiting' | 'failing' | 'unhealthy'}`
+  | `container.${'started' | 'exited' | 'crashed' | 'finished' | 'signaled' | 'oom' | 'paused' | 'changed' | 'other-volume'}`
+  | `dns.${'unknown' | 'outside' | 'other-network' | 'pinned' | 'ambiguous'}`
+  | `balancer.${'picked' | 'no-tasks' | 'no-gossip' | 'expired'}`
+  | `firewall.${'rule' | 'policy' | 'forwarding'}`
+  | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted'}`
+  | `port.${'wrong' | 'closed' | 'loopback' | 'unpublished' | 'host-mode' | 'no-mesh'}`
+  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting'}`
+  | `unknown.${'cause' | 'subject'}`;
+
+/** Parts of sentences, and cells of tables. */
+export type TermKind =
+  | `unmet.${'state' | 'availability' | 'resources' | 'devices' | 'plugins' | 'constraints' | 'key' | 'platform' | 'ports' | 'max-replicas'}`
+  | 'on-hosts'
+  | 'replacement'
+  | 'yes'
+  | 'no'
+  | 'added'
+  | 'dropped';
+
+/** A string is a name or other literal text. Spans are in seconds. */
+export type Fact = string | number | Phrase<TermKind> | readonly (string | Phrase<TermKind>)[];
+export interface Facts {
+  readonly [name: string]: Fact;
+}
+
+export interface Phrase<Kind> {
+  readonly kind: Kind;
+  readonly facts: Facts;
+}
+
+/**
+ * A `cause` led to the outcome. A `suspect` is a recent change to a program, which may or may not explain what the
+ * program did. `context` only helps to follow the rest.
+ */
+export type Role = 'cause' | 'suspect' | 'context';
+
+export interface ChainEvent extends Phrase<EventKind> {
+  readonly at: Micros;
+  readonly role: Role;
+  /** Where it happened, for a pin on the map. */
+  readonly host?: string | undefined;
+  readonly taskId?: string | undefined;
+  /** A command line, an error, the end of a log, or the lines of a spec that changed. */
+  readonly quote?: string | undefined;
+  /** The `seq` of the script line, if the event is an input. For a typed command, that of its Enter key. */
+  readonly input?: number | undefined;
+}
+
+/** The facts behind one decision. */
+export interface DecisionTable {
+  readonly kind: 'scheduler' | 'managers' | 'balancer';
+  readonly rows: readonly { readonly cells: readonly Fact[]; readonly verdict?: 'chosen' | 'excluded' | undefined }[];
+}
+
+export interface Chain {
+  /** `unknown` if the lab has no such thing, or no longer remembers the request. */
+  readonly question: Phrase<QuestionKind>;
+  /** In the order in which they happened. */
+  readonly events: readonly ChainEvent[];
+  /** The indexes of the events on the main line of reasoning, from the outcome back to its root. */
+  readonly mainLine: readonly number[];
+  readonly table?: DecisionTable | undefined;
+  /**
+   * Sets of inputs, by their `seq`, without which the outcome would differ. A set has several if each is enough by itself.
+   */
+  readonly blamed: readonly (readonly number[])[];
+  /** The host on which to run commands that need a manager. */
+  readonly manager: string;
+}
