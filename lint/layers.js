@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-const core = ['course', 'client', 'lessons', 'lab', 'sharing', 'twin', 'blocks', 'text'];
+const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'blocks', 'text'];
 
 /**
  * The layers of the source, and the layers that each may import. `packages` are the npm packages that it may use.
@@ -18,9 +18,10 @@ export const layers = {
   content: { may: ['lessons'] },
   course: { may: ['lessons', 'lab', 'blocks', 'text'], packages: 'any' },
   client: { may: ['lessons', 'lab', 'sharing', 'text', 'emulator/sim'], packages: ['@preact/signals-core', 'idb'] },
+  why: { may: ['lessons', 'lab', 'text'] },
   lessons: { may: ['lab', 'text'] },
   library: {
-    may: ['lab', 'twin', 'text', 'emulator/sim'],
+    may: ['why', 'lab', 'twin', 'text', 'emulator/sim'],
     packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
   },
   sharing: { may: ['lab'] },

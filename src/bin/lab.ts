@@ -2,8 +2,14 @@ import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../lab/i
 import { second } from '../emulator/sim/index.ts';
 import { startImportedSwarm } from '../twin/start.ts';
 import { twinOf } from '../twin/index.ts';
+import { Explainer } from '../lab/why/explainer.ts';
+import { ask } from '../why/ask.ts';
+import { noSuchName } from '../why/names.ts';
+import { asPlainText } from '../why/plain-text.ts';
 import { fail, readOptions, secondsOf } from './options.ts';
 import { printDifferences, readTwin } from './read-twin.ts';
+
+const settlingSeconds = 30;
 
 const usage = `usage: swarmbox lab [OPTIONS] 'docker service ls' …
   Runs commands in order on one host of a fresh lab, and prints what a learner would see. Exits with the status of the
@@ -11,7 +17,8 @@ const usage = `usage: swarmbox lab [OPTIONS] 'docker service ls' …
   one: write 'cd /tmp && pwd' as one argument.
   --host NAME   the host to run them on (default: swarm-manager)
   --tty         run them in a 120 × 40 terminal
-  --wait N      virtual seconds to wait between commands (default: 0)
+  --wait N      virtual seconds to wait after each command (default: 0)
+  --why NAME    explain a service, task (web.1) or node, at least ${settlingSeconds} virtual seconds after the last command
   --no-swarm    start with hosts that haven't joined a swarm
   --swarm FILE  import the swarm described in FILE (docs/twin.md)
   --show-values keep its variables, arguments, labels and configs, and so its passwords
@@ -21,6 +28,7 @@ const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
   options: {
     host: { type: 'string' },
+    why: { type: 'string', multiple: true, default: [] },
     seed: { type: 'string', default: 'lab' },
     wait: { type: 'string', default: '0' },
     tty: { type: 'boolean', default: false },
@@ -30,7 +38,7 @@ const { values, positionals } = readOptions(usage, {
   },
 });
 
-if (positionals.length === 0) fail(usage);
+if (positionals.length + values.why.length === 0) fail(usage);
 const wait = secondsOf('wait', values.wait);
 const imported =
   values.swarm === undefined ? undefined : twinOf(readTwin(values.swarm), { keepValues: values['show-values'] });
@@ -54,4 +62,14 @@ for (const line of positionals) {
   console.log(`root@${host}:~# ${line}\n${stdout}${stderr}[exit ${exit}, ${took} s]`);
   if (exit !== 0) process.exitCode = exit === -1 ? 124 : exit;
   await advanceTo(lab, lab.now + wait * second);
+}
+
+if (values.why.length > 0) {
+  // A command that doesn't wait, such as `docker stack deploy`, returns before Swarm has decided anything.
+  await advanceTo(lab, lab.now + Math.max(0, settlingSeconds - wait) * second);
+  const explainer = new Explainer(lab);
+  for (const name of values.why) {
+    const explanation = (await ask(explainer, { about: 'name', name })) ?? fail(noSuchName(name, lab.view()));
+    console.log(`\n${asPlainText(explanation, lab.header.start)}`);
+  }
 }

@@ -1,5 +1,8 @@
 import { advanceTo, inputProblem, isInput, runCommand } from '../lab/index.ts';
 import type { Input, Lab as Emulated } from '../lab/index.ts';
+import { Explainer } from '../lab/why/explainer.ts';
+import { ask } from '../why/ask.ts';
+import { noSuchName } from '../why/names.ts';
 import { absolute, span } from './checks.ts';
 import type { Fault, Lab } from './types.ts';
 import { Warnings } from './warnings.ts';
@@ -30,6 +33,7 @@ export function internalsOf(lab: Lab): LabInternals {
  */
 export function open(first: Emulated, make: () => Emulated | Promise<Emulated>, prepare?: () => Promise<unknown>): Lab {
   let lab = first;
+  let explainer: Explainer | undefined;
   const listeners = new Set<() => void>();
   const warnings = new Warnings();
   const hosts = [...lab.cluster.machines.keys()];
@@ -101,6 +105,16 @@ export function open(first: Emulated, make: () => Emulated | Promise<Emulated>, 
         if ('between' in fault) fault.between.forEach(known);
         return input(fault);
       }),
+    why: (name, options = {}) =>
+      inTurn(async () => {
+        warnings.unknownOptions('why', options, ['language']);
+        const { language = 'en' } = options;
+        if (typeof name !== 'string') throw new TypeError('why takes the name or ID of a service, task or node.');
+        if (!['en', 'ko'].includes(language)) throw new TypeError('language must be "en" or "ko".');
+        const explanation = await ask((explainer ??= new Explainer(lab)), { about: 'name', name }, language);
+        if (!explanation) throw new Error(noSuchName(name, lab.view()));
+        return explanation;
+      }),
     script: () => {
       // A replay ends with the script's last line, so add one at the present time.
       lab.input({ type: 'mark', name: 'end' });
@@ -110,6 +124,7 @@ export function open(first: Emulated, make: () => Emulated | Promise<Emulated>, 
     reset: () =>
       inTurn(async () => {
         lab = await make();
+        explainer = undefined;
         for (const listener of [...listeners]) listener();
       }),
   };

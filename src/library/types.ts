@@ -1,4 +1,7 @@
 import type { Input, OwnImage, Script, View } from '../lab/index.ts';
+import type { Explanation } from '../why/types.ts';
+
+export type { Explanation };
 
 /* The types of `import … from 'swarmbox'`. docs/library.md describes them for users. */
 
@@ -100,6 +103,11 @@ export interface Lab<Seen extends View = View> {
   readFile: (path: string, options?: Lenient<Pick<RunOptions, 'host'>>) => string | undefined;
   /** Breaks or repairs something. */
   inject: (fault: Lenient<Fault>) => Promise<void>;
+  /**
+   * Explains why a service, task (`web.1`) or node is in its present state. Asking changes nothing in the lab.
+   * Rejects if nothing has that name or ID.
+   */
+  why: (name: string, options?: { language?: 'en' | 'ko' }) => Promise<Explanation>;
   /** All inputs to the lab so far, as plain data for `replayLab`. */
   script: () => Script;
   /** A hash of the view, 32 hexadecimal digits: two labs in the same state have the same. */

@@ -1,0 +1,90 @@
+import type { Chain, ChainEvent, Fact, Facts } from '../lab/why/types.ts';
+import { fill, type Language, type Text } from '../lessons/model/text.ts';
+import { answerOf } from './answer.ts';
+import { topics, type Topic } from './topics.ts';
+import type { Explanation } from './types.ts';
+import { eventWords, otherWords, questionWords, tableWords, termWords } from './words/index.ts';
+
+const maxCommands = 3;
+const maxListed = 4;
+
+function wordsFor(fact: Fact, language: Language): string | number {
+  if (typeof fact === 'number') return fact;
+  if (typeof fact === 'string') return `\`${fact.replaceAll('`', "'")}\``;
+  if ('kind' in fact) return sentence(termWords[fact.kind], fact.facts, language);
+  const items = fact.map((each) => String(wordsFor(each, language)));
+  if (items.length > maxListed)
+    items.push(sentence(otherWords.others, { n: items.splice(maxListed - 1).length }, language));
+  if (typeof fact[0] === 'object') return items.join(language === 'en' ? '; ' : ' / ');
+  return language === 'en' && items.length > 1
+    ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
+    : items.join(', ');
+}
+
+const sentence = (template: Text, facts: Facts, language: Language): string =>
+  fill(
+    template[language],
+    Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, wordsFor(fact, language)])),
+    language,
+  );
+
+function topicOf({ kind }: ChainEvent): Topic | undefined {
+  const { topic } = eventWords[kind];
+  return topic && topics[topic];
+}
+
+const shellWord = (text: string): string =>
+  /^[\w./:-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+function commandsFor(event: ChainEvent, manager: string): Explanation['commands'] {
+  const { onManager = [], onHost = [] } = topicOf(event) ?? {};
+  const words = Object.fromEntries(
+    Object.entries(event.facts).flatMap(([name, fact]) => (typeof fact === 'string' ? [[name, shellWord(fact)]] : [])),
+  );
+  const on = (host: string | undefined, templates: readonly string[]) =>
+    templates.flatMap((template) =>
+      host && [...template.matchAll(/\{(\w+)\}/g)].every(([, name]) => name! in words)
+        ? { host, line: fill(template, words, 'en') }
+        : [],
+    );
+  return [...on(manager, onManager), ...on(event.host, onHost)];
+}
+
+/** Puts a chain of events into words. */
+export function describe(chain: Chain, language: Language): Explanation {
+  const { question, events, mainLine, table, blamed, manager } = chain;
+  const say = (template: Text, facts: Facts): string => sentence(template, facts, language);
+  const answer = answerOf(chain);
+  const told = answer.map(({ kind, facts, role }) => {
+    const text = say({ ...eventWords[kind], [language]: eventWords[kind][language].replaceAll('**', '') }, facts);
+    return role === 'suspect' ? fill(otherWords.suspect[language], { sentence: text }, language) : text;
+  });
+  const isChange = ({ kind }: ChainEvent): number => Number(eventWords[kind].rank === 'change');
+  const byRelevance = [
+    ...answer.toSorted((a, b) => isChange(a) - isChange(b)),
+    ...mainLine.map((index) => events[index]!),
+    ...events,
+  ];
+  const commands = new Map(
+    byRelevance.flatMap((event) => commandsFor(event, manager)).map((each) => [`${each.host} ${each.line}`, each]),
+  );
+  const lesson = byRelevance.map(topicOf).find(Boolean)?.lesson;
+  const [title = '', ...columns] = table ? tableWords[table.kind][language] : [];
+  const rows = table?.rows.map((row) => ({ ...row, cells: row.cells.map((cell) => String(wordsFor(cell, language))) }));
+  return {
+    question: say(questionWords[question.kind], question.facts),
+    answer: told.join(' '),
+    events: events.map((event) => {
+      const words = eventWords[event.kind];
+      return {
+        ...event,
+        text: say(words, event.facts),
+        ...(words.detail && { detail: say(words.detail, event.facts) }),
+      };
+    }),
+    ...(rows && { table: { title, columns, rows } }),
+    blamed,
+    commands: [...commands.values()].slice(0, maxCommands),
+    ...(lesson && { lesson }),
+  };
+}

@@ -1,0 +1,71 @@
+/** Where to learn about a kind of event, and how to see it on a real swarm. */
+export interface Topic {
+  /** The ID of a lesson in our course. */
+  readonly lesson: string;
+  /** Commands for a manager, and for the event's `host`. Those that need a fact which the event lacks are left out. */
+  readonly onManager?: readonly string[];
+  readonly onHost?: readonly string[];
+}
+
+const tasks = 'docker service ps --no-trunc {service}';
+const inspect = (field: string): string => `docker service inspect -f '{{json .${field}}}' {service}`;
+const journal = 'journalctl -u docker -n 20 --no-pager';
+const state = "docker info -f '{{.Swarm.LocalNodeState}}'";
+
+export const topics = {
+  tasks: { lesson: 'services-and-tasks', onManager: [tasks] },
+  spec: { lesson: 'rolling-updates', onManager: ['docker service inspect --pretty {service}'] },
+  modes: { lesson: 'service-modes', onManager: [tasks] },
+  jobs: { lesson: 'jobs', onManager: [tasks] },
+  restarts: { lesson: 'self-healing', onManager: [tasks, inspect('Spec.TaskTemplate.RestartPolicy')] },
+  logs: { lesson: 'self-healing', onManager: [tasks, 'docker service logs --tail 10 {service}'] },
+  log: { lesson: 'operations', onHost: ['docker logs --tail 10 {id}'] },
+  containers: { lesson: 'health-checks', onHost: ['docker ps'] },
+  health: { lesson: 'health-checks', onManager: [tasks], onHost: ["docker inspect -f '{{json .State.Health}}' {id}"] },
+  memory: { lesson: 'placement', onManager: [tasks], onHost: ['dmesg | grep -i "out of memory"'] },
+  placement: { lesson: 'placement', onManager: [tasks, inspect('Spec.TaskTemplate.Placement')] },
+  labels: {
+    lesson: 'placement',
+    onManager: ["docker node inspect -f '{{.Description.Hostname}} {{.Spec.Labels}}' $(docker node ls -q)"],
+  },
+  rebalancing: { lesson: 'rebalancing', onManager: [tasks] },
+  updates: { lesson: 'rolling-updates', onManager: [inspect('UpdateStatus'), tasks] },
+  failures: { lesson: 'failed-updates', onManager: [inspect('UpdateStatus'), tasks] },
+  images: {
+    lesson: 'delivery',
+    onManager: [tasks],
+    onHost: ['journalctl -u docker | grep "pulling image" | tail -n 1'],
+  },
+  volumes: { lesson: 'volumes', onManager: [tasks], onHost: ['docker volume inspect {volume}', 'ls -ld {path}'] },
+  nodes: {
+    lesson: 'node-failure',
+    onManager: ['docker node ls', "docker node inspect -f '{{.Status.Message}}' {node}"],
+  },
+  availability: { lesson: 'nodes', onManager: ['docker node ls'] },
+  membership: { lesson: 'first-swarm', onHost: [state] },
+  locked: { lesson: 'operations', onHost: [state] },
+  quorum: { lesson: 'quorum', onHost: ['journalctl -u docker | grep raft | tail -n 5'] },
+  engine: { lesson: 'operations', onHost: ['systemctl status docker --no-pager', journal] },
+  disk: { lesson: 'operations', onHost: ['df -h /', 'du -sh /var/lib/docker/containers/*'] },
+  file: { lesson: 'operations', onHost: ['ls -ld {path}'] },
+  addresses: { lesson: 'overlay-networks', onManager: ['journalctl -u docker | grep -i allocat | tail -n 3'] },
+  dns: {
+    lesson: 'service-discovery',
+    onManager: [
+      "docker service inspect -f '{{.Spec.Name}} {{json .Spec.TaskTemplate.Networks}}' $(docker service ls -q)",
+    ],
+  },
+  ports: { lesson: 'ingress', onManager: ['docker service ls'], onHost: ['ss -ltnp'] },
+  mesh: { lesson: 'ingress', onHost: ['nsenter --net=/var/run/docker/netns/{sandbox} ipvsadm -Ln'] },
+  tls: { lesson: 'front-door', onManager: ['docker secret ls'] },
+  tunnel: { lesson: 'overlay-networks', onHost: ['timeout 5 tcpdump -ni eth0 -c 10 udp port 4789'] },
+  link: { lesson: 'network-faults', onHost: ['ping -c 3 {other}'] },
+  gossip: { lesson: 'network-faults', onHost: ["docker network inspect -f '{{json .Peers}}' ingress"] },
+  firewall: { lesson: 'network-faults', onHost: ['iptables -nvL | grep -E "DROP|REJECT"'] },
+  forwarding: { lesson: 'network-faults', onHost: ['sysctl net.ipv4.ip_forward'] },
+  mtu: { lesson: 'network-faults', onHost: ['ping -c 1 -W 1 -M do -s 1472 {other}'] },
+  card: { lesson: 'network-faults', onHost: ['ethtool -k eth0 | grep checksum'] },
+  idle: { lesson: 'network-faults', onHost: ['ipvsadm -L --timeout'] },
+} satisfies Record<string, Topic>;
+
+export type TopicName = keyof typeof topics;

@@ -1,0 +1,25 @@
+import type { ChainEvent } from '../lab/why/types.ts';
+
+/** Texts mark `code` with backticks, and **who acted** with asterisks. Quotes and commands are plain text. */
+export interface Explanation {
+  readonly question: string;
+  /** One or two sentences. */
+  readonly answer: string;
+  /** In the order in which they happened. `at` is in microseconds since the Unix epoch. */
+  readonly events: readonly (ChainEvent & { readonly text: string; readonly detail?: string })[];
+  /** The facts behind the main decision. */
+  readonly table?: {
+    readonly title: string;
+    readonly columns: readonly string[];
+    readonly rows: readonly {
+      readonly cells: readonly string[];
+      readonly verdict?: 'chosen' | 'excluded' | undefined;
+    }[];
+  };
+  /** Sets of script lines, by their `seq`, without which the outcome would differ. A set has several if each is enough. */
+  readonly blamed: readonly (readonly number[])[];
+  /** Commands that show the same on a real swarm. */
+  readonly commands: readonly { readonly host: string; readonly line: string }[];
+  /** The ID of the lesson of our course that explains it. */
+  readonly lesson?: string;
+}

@@ -1,0 +1,196 @@
+import type { SomeEventWords } from './event-words.ts';
+
+export const containerWords = {
+  'agent.preparing': {
+    topic: 'tasks',
+    en: 'The **agent** on {host} is still getting the image and the container of {task} ready.',
+    ko: '{host}의 **에이전트**가 {task}의 이미지와 컨테이너를 준비하고 있어요.',
+  },
+  'agent.delay': {
+    topic: 'restarts',
+    en: 'The new {task} is waiting out the restart delay of {seconds|second/seconds}.',
+    ko: '새 {task|이/가} 재시작 지연 시간 {seconds}초가 지나기를 기다리고 있어요.',
+  },
+  'agent.predecessor': {
+    rank: 'reason',
+    topic: 'updates',
+    en: 'The new {task} is waiting for the old one to stop.',
+    ko: '새 {task|이/가} 이전 태스크가 끝나기를 기다리고 있어요.',
+  },
+  'agent.started': {
+    topic: 'tasks',
+    en: 'The **agent** on {host} started the container.',
+    ko: '{host}의 **에이전트**가 컨테이너를 띄웠어요.',
+  },
+  'agent.no-image': {
+    rank: 'reason',
+    topic: 'images',
+    en: "{host} doesn't have the image {image} and couldn't pull it, so its **agent** rejected {task}.",
+    ko: '{host}에 {image} 이미지가 없고 받아 올 수도 없어서 **에이전트**가 {task|을/를} 거부했어요.',
+  },
+  'agent.no-login': {
+    rank: 'reason',
+    topic: 'images',
+    en: "{host} doesn't have the image {image}, and the registry denied an anonymous pull, so the **agent** rejected {task}.",
+    ko: '{host}에 {image} 이미지가 없고 레지스트리가 익명 요청을 거절해서 **에이전트**가 {task|을/를} 거부했어요.',
+    detail: {
+      en: "Either the image was never pushed under that name, or it's private. Nodes don't share images, and only get your login with `--with-registry-auth`.",
+      ko: '그 이름으로 푸시된 적이 없거나 비공개 이미지예요. 노드끼리는 이미지를 공유하지 않고, 로그인 정보도 `--with-registry-auth`를 붙여야 전달돼요.',
+    },
+  },
+  'agent.no-path': {
+    rank: 'reason',
+    topic: 'volumes',
+    en: "The bind mount's source {path} doesn't exist on {host}, so its **agent** rejected {task}.",
+    ko: '바인드 마운트할 {path} 경로가 {host}에 없어서 **에이전트**가 {task|을/를} 거부했어요.',
+  },
+  'agent.port-taken': {
+    rank: 'reason',
+    topic: 'ports',
+    en: "{task} couldn't start on {host}, because {container} already uses port {port} there.",
+    ko: '{host}의 {port}번 포트를 {container|이/가} 쓰고 있어서 {task|을/를} 띄우지 못했어요.',
+  },
+  'agent.rejected': {
+    rank: 'reason',
+    topic: 'tasks',
+    en: "The **agent** on {host} couldn't start the container of {task}.",
+    ko: '{host}의 **에이전트**가 {task}의 컨테이너를 띄우지 못했어요.',
+  },
+  'agent.lost': {
+    rank: 'reason',
+    topic: 'restarts',
+    en: 'The container of {task} went down with Docker on {host}.',
+    ko: '{host}의 Docker가 내려가면서 {task}의 컨테이너도 끝났어요.',
+  },
+  'health.waiting': {
+    rank: 'decision',
+    topic: 'health',
+    en: '{task} stays Starting, and gets no traffic, until its **health check** passes for the first time.',
+    ko: '{task|은/는} **헬스 체크**를 처음 통과할 때까지 Starting 상태로 남고 요청도 받지 않아요.',
+  },
+  'health.failing': {
+    rank: 'decision',
+    topic: 'health',
+    en: 'The **health check** of {task} is failing.',
+    ko: '{task}의 **헬스 체크**가 실패하고 있어요.',
+  },
+  'health.unhealthy': {
+    rank: 'decision',
+    topic: 'health',
+    en: 'The **health check** of {task} failed {failures|time/times} in a row, so the agent stopped the container after {seconds|second/seconds}.',
+    ko: '{task}의 **헬스 체크**가 {failures}회 연속 실패해서, 에이전트가 시작 {seconds}초 만에 컨테이너를 내렸어요.',
+  },
+  'container.started': {
+    en: 'The container {container} was started on {host}.',
+    ko: '{host}에서 {container} 컨테이너가 시작됐어요.',
+  },
+  'container.exited': {
+    rank: 'reason',
+    topic: 'logs',
+    en: 'The **program** in {task} exited with {exit} after {seconds|second/seconds}, without printing anything.',
+    ko: '{task}의 **프로그램**이 {seconds}초 만에 아무 출력 없이 종료 코드 {exit|으로/로} 끝났어요.',
+  },
+  'container.crashed': {
+    rank: 'reason',
+    topic: 'logs',
+    en: 'The **program** in {task} exited with {exit} after printing {line}.',
+    ko: '{task}의 **프로그램**이 {line} 메시지를 남기고 종료 코드 {exit|으로/로} 끝났어요.',
+  },
+  'container.finished': {
+    rank: 'reason',
+    topic: 'logs',
+    en: 'The **program** in {task} finished by itself after {seconds|second/seconds}, with exit code 0.',
+    ko: '{task}의 **프로그램**이 {seconds}초 만에 스스로 정상 종료했어요.',
+    detail: {
+      en: 'A container only runs as long as its main process.',
+      ko: '컨테이너는 메인 프로세스가 살아 있는 동안만 실행돼요.',
+    },
+  },
+  'container.signaled': {
+    rank: 'reason',
+    topic: 'restarts',
+    en: 'The container of {task} was sent {signal} from outside Swarm, and exited with {exit}.',
+    ko: '{task}의 컨테이너가 스웜 밖에서 보낸 {signal} 시그널을 받고 종료 코드 {exit|으로/로} 끝났어요.',
+  },
+  'container.oom': {
+    rank: 'reason',
+    topic: 'memory',
+    en: 'The **kernel** killed {task}, because it needed more than its {limit} of memory.',
+    ko: '{task|이/가} 메모리 한도({limit})를 넘어서 **커널**이 강제 종료했어요.',
+  },
+  'container.paused': {
+    rank: 'reason',
+    topic: 'containers',
+    en: "The container of {container} was paused, which Swarm doesn't notice.",
+    ko: '{container}의 컨테이너가 일시 정지됐는데, 스웜은 이를 알아채지 못해요.',
+  },
+  'container.changed': {
+    rank: 'change',
+    en: 'A command changed files or data inside {container}.',
+    ko: '명령이 {container} 안의 파일이나 데이터를 바꿨어요.',
+  },
+  'container.other-volume': {
+    rank: 'decision',
+    topic: 'volumes',
+    en: "{task} uses the volume {volume} on {host}, which doesn't have what the service stored on {other}.",
+    ko: '{task|은/는} {host}의 {volume} 볼륨을 쓰는데, 여기에는 {other}에 저장한 데이터가 없어요.',
+    detail: {
+      en: 'A local volume belongs to one node. Another node creates an empty one of the same name.',
+      ko: '로컬 볼륨은 노드마다 따로라서, 다른 노드에서는 같은 이름의 빈 볼륨이 새로 생겨요.',
+    },
+  },
+  'program.answered': {
+    rank: 'decision',
+    en: '{container} answered with status {status}.',
+    ko: '{container|이/가} 상태 코드 {status|으로/로} 응답했어요.',
+  },
+  'program.unexpected': {
+    topic: 'log',
+    en: '{container} answered, but not with the expected page.',
+    ko: '{container|이/가} 응답했지만 기대한 페이지가 아니었어요.',
+  },
+  'program.error': {
+    topic: 'log',
+    en: '{container} answered with status {status}.',
+    ko: '{container|이/가} 상태 코드 {status|으로/로} 응답했어요.',
+  },
+  'program.logged': {
+    rank: 'reason',
+    topic: 'log',
+    en: '{container} answered with status {status}, and logged {line}.',
+    ko: '{container|이/가} 상태 코드 {status|으로/로} 응답하면서 {line} 로그를 남겼어요.',
+  },
+  'program.silent': {
+    rank: 'reason',
+    topic: 'log',
+    en: '{container} accepted the connection, but no answer came.',
+    ko: '{container|이/가} 연결은 받았지만 응답이 오지 않았어요.',
+  },
+  'program.exited': {
+    en: 'The command exited with {exit}.',
+    ko: '명령이 종료 코드 {exit|으로/로} 끝났어요.',
+  },
+  'program.running': {
+    en: 'The command is still running.',
+    ko: '명령이 아직 실행 중이에요.',
+  },
+  'program.waiting': {
+    topic: 'tasks',
+    en: 'The command waits until all tasks of {service} have been running for a few seconds.',
+    ko: '이 명령은 {service}의 태스크가 모두 몇 초 동안 실행될 때까지 기다려요.',
+    detail: {
+      en: 'Ctrl-C only ends the waiting. The swarm carries on.',
+      ko: 'Ctrl-C는 기다리기만 멈추고, 스웜은 하던 일을 계속해요.',
+    },
+  },
+  'unknown.cause': {
+    rank: 'reason',
+    en: 'Swarmbox recorded no decision of the cluster that explains this.',
+    ko: '이를 설명할 만한 클러스터의 결정은 기록에 없어요.',
+  },
+  'unknown.subject': {
+    rank: 'reason',
+    en: 'Swarmbox has no record of this. It only remembers the latest requests.',
+    ko: '이에 대한 기록이 없어요. 요청은 최근 것만 기억해요.',
+  },
+} satisfies SomeEventWords;

@@ -1,0 +1,272 @@
+import type { SomeEventWords } from './event-words.ts';
+
+export const hostWords = {
+  'input.typed': {
+    en: '**You** ran a command on {host}.',
+    ko: '{host}에서 명령을 실행했어요.',
+  },
+  'input.command': {
+    en: 'A command was run on {host}.',
+    ko: '{host}에서 명령이 실행됐어요.',
+  },
+  'input.cut': {
+    rank: 'reason',
+    topic: 'link',
+    en: 'The link between {host} and {other} was cut.',
+    ko: '{host|과/와} {other} 사이의 연결이 끊겼어요.',
+  },
+  'input.lossy': {
+    rank: 'reason',
+    topic: 'link',
+    en: 'The link between {host} and {other} began to lose {percent}% of its packets.',
+    ko: '{host|과/와} {other} 사이에서 패킷이 {percent}% 유실되기 시작했어요.',
+  },
+  'input.slow': {
+    rank: 'reason',
+    topic: 'link',
+    en: 'Packets between {host} and {other} began to take {seconds|second/seconds}.',
+    ko: '{host|과/와} {other} 사이의 지연이 {seconds}초로 늘었어요.',
+  },
+  'input.mtu': {
+    rank: 'reason',
+    topic: 'mtu',
+    en: 'The MTU of the link between {host} and {other} dropped to {mtu} bytes.',
+    ko: '{host|과/와} {other} 사이의 MTU가 {mtu}바이트로 줄었어요.',
+  },
+  'input.nic': {
+    rank: 'reason',
+    topic: 'card',
+    en: '{host} got a {driver} network card.',
+    ko: '{host}의 네트워크 카드가 {driver|으로/로} 바뀌었어요.',
+  },
+  'input.registry': {
+    rank: 'reason',
+    en: 'The registry became unreachable.',
+    ko: '레지스트리에 접속할 수 없게 됐어요.',
+  },
+  'input.skip': {
+    en: '{minutes|minute/minutes} passed without any activity.',
+    ko: '아무 일 없이 {minutes}분이 지났어요.',
+  },
+  'input.clock': {
+    rank: 'reason',
+    topic: 'engine',
+    en: 'The clock on {host} was set to the wrong time.',
+    ko: '{host}의 시계가 어긋났어요.',
+  },
+  'input.image': {
+    rank: 'change',
+    en: 'A new build of {image} was pushed.',
+    ko: '{image}의 새 빌드가 푸시됐어요.',
+  },
+  'host.off': {
+    rank: 'reason',
+    topic: 'nodes',
+    en: '{host} was powered off.',
+    ko: '{host}의 전원이 꺼졌어요.',
+  },
+  'host.disk-full': {
+    rank: 'reason',
+    topic: 'disk',
+    en: 'The disk of {host} filled up.',
+    ko: '{host}의 디스크가 가득 찼어요.',
+  },
+  'host.log-flood': {
+    rank: 'reason',
+    topic: 'disk',
+    en: 'The log of {container} filled the disk of {host}.',
+    ko: '{container}의 로그가 {host}의 디스크를 가득 채웠어요.',
+    detail: {
+      en: "By default, Docker never rotates a container's log.",
+      ko: 'Docker는 기본적으로 컨테이너 로그를 로테이션하지 않아요.',
+    },
+  },
+  'host.written': {
+    rank: 'change',
+    topic: 'file',
+    en: '{path} was changed on {host}.',
+    ko: '{host}의 {path} 파일이 바뀌었어요.',
+  },
+  'host.access': {
+    rank: 'change',
+    topic: 'file',
+    en: 'The owner or mode of {path} was changed on {host}.',
+    ko: '{host}에서 {path}의 소유자나 권한이 바뀌었어요.',
+  },
+  'host.removed': {
+    rank: 'change',
+    topic: 'file',
+    en: '{path} was removed on {host}.',
+    ko: '{host}에서 {path} 경로가 삭제됐어요.',
+  },
+  'host.outside': {
+    rank: 'reason',
+    topic: 'membership',
+    en: "{host} hasn't created or joined a swarm.",
+    ko: '{host|은/는} 스웜을 만들거나 스웜에 참가한 적이 없어요.',
+  },
+  'engine.stopped': {
+    rank: 'reason',
+    topic: 'engine',
+    en: 'Docker was stopped on {host}.',
+    ko: '{host}의 Docker가 중지됐어요.',
+  },
+  'engine.misconfigured': {
+    rank: 'reason',
+    topic: 'engine',
+    en: "**Docker** on {host} rejected its configuration and didn't start.",
+    ko: '{host}의 **Docker**가 설정 오류로 시작하지 못했어요.',
+  },
+  'engine.damaged': {
+    rank: 'reason',
+    topic: 'engine',
+    en: '**Docker** on {host} crashed on startup, because its Raft log is damaged.',
+    ko: 'Raft 로그가 손상돼서 {host}의 **Docker**가 시작하다가 죽었어요.',
+  },
+  'engine.refused': {
+    en: '**Docker** on {host} refused the request: {message}',
+    ko: '{host}의 **Docker**가 요청을 거부했어요: {message}',
+  },
+  'engine.worker': {
+    rank: 'reason',
+    topic: 'membership',
+    en: "{host} is a worker, and only managers can show or change the swarm's state.",
+    ko: '{host|은/는} 워커인데, 스웜의 상태는 매니저에서만 보고 바꿀 수 있어요.',
+  },
+  'node.left': {
+    rank: 'reason',
+    topic: 'membership',
+    en: '{host} left the swarm.',
+    ko: '{host|이/가} 스웜을 떠났어요.',
+    detail: {
+      en: "The managers aren't told, so they keep the node in their list. A host that joins again is a new node, without the old one's labels.",
+      ko: '매니저는 이 사실을 통보받지 않아서 노드를 목록에 그대로 둬요. 같은 호스트가 다시 참가하면 라벨이 없는 새 노드가 돼요.',
+    },
+  },
+  'node.locked': {
+    rank: 'reason',
+    topic: 'locked',
+    en: 'Docker restarted on {host} with autolock on, so that manager is waiting for `docker swarm unlock`.',
+    ko: '자동 잠금이 켜진 채 {host}의 Docker가 재시작돼서, 매니저가 `docker swarm unlock`을 기다리고 있어요.',
+  },
+  'node.expired': {
+    rank: 'reason',
+    topic: 'engine',
+    en: "{host} couldn't rejoin, because its node certificate had expired.",
+    ko: '노드 인증서가 만료돼서 {host|이/가} 스웜에 복귀하지 못했어요.',
+    detail: {
+      en: "A node only renews its certificate while it's connected.",
+      ko: '노드는 매니저와 연결돼 있을 때만 인증서를 갱신해요.',
+    },
+  },
+  'node.damaged': {
+    rank: 'reason',
+    topic: 'engine',
+    en: "{host} couldn't rejoin, because its swarm files are damaged.",
+    ko: '스웜 파일이 손상돼서 {host|이/가} 복귀하지 못했어요.',
+  },
+  'node.joined': {
+    rank: 'change',
+    topic: 'membership',
+    en: '{host} joined the swarm.',
+    ko: '{host|이/가} 스웜에 참가했어요.',
+  },
+  'node.removed': {
+    rank: 'reason',
+    topic: 'nodes',
+    en: '{host} was removed from the swarm.',
+    ko: '{host|이/가} 스웜에서 제거됐어요.',
+  },
+  'node.availability': {
+    rank: 'reason',
+    topic: 'availability',
+    en: 'The availability of {host} was set to {availability}.',
+    ko: '{host}의 가용성이 {availability|으로/로} 바뀌었어요.',
+    detail: {
+      en: 'Only `active` nodes get new tasks, and `drain` also stops those that are there.',
+      ko: '새 태스크는 `active` 노드에만 배치되고, `drain`은 실행 중인 태스크까지 내려요.',
+    },
+  },
+  'node.role': {
+    rank: 'reason',
+    topic: 'availability',
+    en: '{host} was made a {role}.',
+    ko: '{host}의 역할이 {role|으로/로} 바뀌었어요.',
+  },
+  'node.labeled': {
+    rank: 'reason',
+    topic: 'labels',
+    en: '{host} got the label {label}.',
+    ko: '{host}에 {label} 라벨이 붙었어요.',
+  },
+  'node.unlabeled': {
+    rank: 'reason',
+    topic: 'labels',
+    en: 'The label {label} was removed from {host}.',
+    ko: '{host}에서 {label} 라벨이 삭제됐어요.',
+  },
+  'node.ready': {
+    rank: 'change',
+    topic: 'nodes',
+    en: '{host} reconnected and became Ready again.',
+    ko: '{host|이/가} 다시 연결돼 Ready로 돌아왔어요.',
+  },
+  'dispatcher.down': {
+    rank: 'reason',
+    topic: 'nodes',
+    en: 'The **dispatcher** marked {host} Down after {seconds|second/seconds} without a heartbeat.',
+    ko: '{seconds}초 동안 하트비트가 없어서 **디스패처**가 {host|을/를} Down으로 표시했어요.',
+    detail: {
+      en: 'The dispatcher is the part of the leader that stays in touch with the nodes, over port 2377.',
+      ko: '디스패처는 리더에서 2377번 포트로 노드와 통신하는 부분이에요.',
+    },
+  },
+  'dispatcher.unknown': {
+    rank: 'reason',
+    topic: 'nodes',
+    en: "The **leader** hasn't heard from {host} yet, so it lists the node as Unknown.",
+    ko: '**리더**가 아직 {host}의 보고를 받지 못해서 Unknown으로 표시하고 있어요.',
+  },
+  'dispatcher.unaware': {
+    rank: 'reason',
+    topic: 'nodes',
+    en: '{host} no longer reports, so the managers still show its last known state.',
+    ko: '{host}의 보고가 끊겨서, 매니저는 마지막으로 받은 상태를 그대로 보여 줘요.',
+    detail: {
+      en: 'The leader only marks a node Down after three missed heartbeats.',
+      ko: '리더는 하트비트를 세 번 놓친 뒤에야 노드를 Down으로 표시해요.',
+    },
+  },
+  'dispatcher.ready': {
+    rank: 'decision',
+    topic: 'nodes',
+    en: 'The leader keeps getting heartbeats from {host}, so the node counts as Ready.',
+    ko: '{host}의 하트비트가 리더에 계속 도착하고 있어서 Ready 상태예요.',
+  },
+  'raft.no-quorum': {
+    rank: 'decision',
+    topic: 'quorum',
+    en: '**Raft** needs a majority, {needed} of {total|manager/managers}, but only {reachable} can be reached from {host}, counting itself.',
+    ko: '**Raft**는 매니저 {total}대 중 과반인 {needed}대가 있어야 하는데, {host}에서 닿는 매니저는 자신을 포함해 {reachable}대뿐이에요.',
+    detail: {
+      en: "Without this quorum there's no leader, and nothing can be changed or rescheduled. Running containers aren't affected.",
+      ko: '쿼럼이 없으면 리더도 없어서 변경과 재배치가 모두 멈춰요. 실행 중인 컨테이너는 영향을 받지 않아요.',
+    },
+  },
+  'raft.electing': {
+    rank: 'decision',
+    topic: 'quorum',
+    en: '{host} has no working leader until the **managers** elect one.',
+    ko: '**매니저**들이 새 리더를 뽑을 때까지 {host}에는 요청을 처리할 리더가 없어요.',
+    detail: {
+      en: 'An election starts after 10 to 20 seconds without a message from the leader.',
+      ko: '리더의 메시지가 10~20초 동안 없으면 선거가 시작돼요.',
+    },
+  },
+  'raft.unreachable': {
+    rank: 'reason',
+    topic: 'quorum',
+    en: 'The **leader** gets no answer from the manager on {host}.',
+    ko: '**리더**가 {host} 매니저의 응답을 받지 못하고 있어요.',
+  },
+} satisfies SomeEventWords;

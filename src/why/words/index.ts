@@ -1,0 +1,91 @@
+import type { DecisionTable, EventKind, QuestionKind, TermKind } from '../../lab/why/types.ts';
+import type { Language, Text } from '../../lessons/model/text.ts';
+import { containerWords } from './containers.ts';
+import type { EventWords } from './event-words.ts';
+import { hostWords } from './hosts.ts';
+import { networkWords } from './network.ts';
+import { swarmWords } from './swarm.ts';
+
+export const eventWords: Readonly<Record<EventKind, EventWords>> = {
+  ...hostWords,
+  ...swarmWords,
+  ...containerWords,
+  ...networkWords,
+};
+
+export const questionWords: Readonly<Record<QuestionKind, Text>> = {
+  'task.placed': { en: 'Why is {task} on {host}?', ko: '{task|은/는} 왜 {host}에 있나요?' },
+  'task.waiting': { en: 'Why is {task} {state}?', ko: '{task|은/는} 왜 {state} 상태인가요?' },
+  'task.ended': { en: 'Why did {task} end?', ko: '{task|은/는} 왜 끝났나요?' },
+  'service.replicas': {
+    en: 'Why is {service} at {running}/{desired}?',
+    ko: '{service|은/는} 왜 {running}/{desired}인가요?',
+  },
+  'service.restarting': { en: 'Why did a task of {service} restart?', ko: '{service}의 태스크는 왜 다시 시작됐나요?' },
+  'service.gone': { en: 'Why is {service} gone?', ko: '{service|은/는} 왜 사라졌나요?' },
+  'update.running': { en: 'Why is {service} still updating?', ko: '{service|은/는} 왜 아직 업데이트 중인가요?' },
+  'update.paused': { en: 'Why is the update of {service} paused?', ko: '{service}의 업데이트는 왜 멈췄나요?' },
+  'update.rolled-back': { en: 'Why was {service} rolled back?', ko: '{service|은/는} 왜 롤백됐나요?' },
+  'update.done': { en: 'Why was {service} updated?', ko: '{service|은/는} 왜 업데이트됐나요?' },
+  'node.state': { en: 'Why is {host} listed as {state}?', ko: '{host|은/는} 왜 {state} 상태인가요?' },
+  'node.tasks': { en: 'Why does {host} run {tasks|task/tasks}?', ko: '{host}의 태스크는 왜 {tasks}개인가요?' },
+  'node.outside': { en: "Why isn't {host} in the swarm?", ko: '{host|은/는} 왜 스웜에 없나요?' },
+  'node.leaderless': { en: 'Why does {host} have no leader?', ko: '{host}에는 왜 리더가 없나요?' },
+  'request.failed': { en: 'Why did this request to {target} fail?', ko: '{target|으로/로} 보낸 요청은 왜 실패했나요?' },
+  'request.answered': { en: 'Why did {target} give this answer?', ko: '{target}에서 왜 이 응답이 왔나요?' },
+  'command.failed': { en: 'Why did this command fail?', ko: '이 명령은 왜 실패했나요?' },
+  'command.waiting': { en: "Why hasn't this command finished?", ko: '이 명령은 왜 끝나지 않나요?' },
+  unknown: { en: 'Why?', ko: '왜 그럴까요?' },
+};
+
+export const termWords: Readonly<Record<TermKind, Text>> = {
+  'unmet.state': { en: 'the status is {state}', ko: '노드 상태 {state}' },
+  'unmet.availability': { en: 'the availability is {availability}', ko: '가용성 {availability}' },
+  'unmet.resources': {
+    en: 'it reserves {wanted}, but only {free} is unreserved',
+    ko: '예약할 양은 {wanted}, 남은 양은 {free}',
+  },
+  'unmet.devices': { en: "there's no free {kinds}", ko: '{kinds} 자원 부족' },
+  'unmet.plugins': { en: 'a volume, network or log plugin is missing', ko: '볼륨·네트워크·로그 플러그인 없음' },
+  'unmet.constraints': { en: "the constraint {constraint} isn't met", ko: '제약 조건 {constraint} 불일치' },
+  'unmet.key': {
+    en: "{key} isn't a key that Swarm knows, so {constraint} fails",
+    ko: '{constraint}의 {key|은/는} 스웜에 없는 키',
+  },
+  'unmet.platform': { en: "the image's platform isn't supported", ko: '이미지와 플랫폼 불일치' },
+  'unmet.ports': {
+    en: 'a task of {service} already has the host-mode port {port}',
+    ko: '{service} 태스크가 호스트 모드 포트 {port} 사용 중',
+  },
+  'unmet.max-replicas': {
+    en: 'the limit of {limit|replica/replicas} per node is reached',
+    ko: '노드당 최대 레플리카 {limit}개에 도달',
+  },
+  'on-hosts': { en: '{reason} on {hosts}', ko: '{hosts}: {reason}' },
+  replacement: { en: 'the replacement for {task}', ko: '{task}의 대체 태스크' },
+  yes: { en: 'yes', ko: '예' },
+  no: { en: 'no', ko: '아니요' },
+  added: { en: 'set {lines}', ko: '{lines} 설정이 적용됐어요' },
+  dropped: { en: 'removed {lines}', ko: '{lines} 설정이 빠졌어요' },
+};
+
+/** The title of each table, followed by its columns. */
+export const tableWords: Readonly<Record<DecisionTable['kind'], Record<Language, readonly [string, ...string[]]>>> = {
+  scheduler: {
+    en: ['How the scheduler saw the nodes', 'Node', 'Can run it?', 'Tasks of this service', 'All tasks'],
+    ko: ['스케줄러가 본 노드', '노드', '실행 가능', '이 서비스의 태스크', '전체 태스크'],
+  },
+  managers: {
+    en: ['The managers', 'Manager', 'Reachable?', 'Last log entry'],
+    ko: ['매니저 상태', '매니저', '연결 가능', '마지막 로그 번호'],
+  },
+  balancer: {
+    en: ["The load balancer's choices", 'Task', 'Node', 'Address'],
+    ko: ['로드 밸런서의 후보', '태스크', '노드', '주소'],
+  },
+};
+
+export const otherWords = {
+  suspect: { en: 'Possible cause: {sentence}', ko: '추정 원인: {sentence}' },
+  others: { en: '{n} more', ko: '그 밖에 {n}개' },
+} satisfies Record<string, Text>;

@@ -1,0 +1,179 @@
+import type { SomeEventWords } from './event-words.ts';
+
+export const networkWords = {
+  'dns.unknown': {
+    rank: 'reason',
+    topic: 'dns',
+    en: '**DNS** knows nothing named {name} on the networks of {client}.',
+    ko: '{client}의 네트워크에는 {name|이라는/라는} 이름이 없어서 **DNS** 조회가 실패했어요.',
+  },
+  'dns.outside': {
+    rank: 'reason',
+    topic: 'dns',
+    en: "Service names such as {name} only resolve inside containers on the service's overlay networks, not on {host} itself.",
+    ko: '{name} 같은 서비스 이름은 같은 오버레이 네트워크의 컨테이너 안에서만 조회되고, {host} 호스트에서는 조회되지 않아요.',
+  },
+  'dns.other-network': {
+    rank: 'reason',
+    topic: 'dns',
+    en: "**DNS** didn't resolve {name}, because {client} shares no overlay network with {service}.",
+    ko: '{client|과/와} {service|이/가} 함께 쓰는 오버레이 네트워크가 없어서 **DNS**가 {name|을/를} 찾지 못했어요.',
+    detail: {
+      en: "The ingress network doesn't count: it has no names.",
+      ko: '인그레스 네트워크에서는 이름을 조회할 수 없어요.',
+    },
+  },
+  'dns.pinned': {
+    rank: 'reason',
+    topic: 'dns',
+    en: "`/etc/hosts` in {client} points {name} at {address}, so DNS wasn't asked.",
+    ko: '{client}의 `/etc/hosts`에 {name|이/가} {address|으로/로} 적혀 있어서 DNS를 거치지 않았어요.',
+  },
+  'dns.ambiguous': {
+    rank: 'reason',
+    topic: 'dns',
+    en: 'On the network {network}, the name {name} resolves to both {services}.',
+    ko: '{network} 네트워크에서 {name|이라는/라는} 이름이 두 서비스({services})로 조회돼요.',
+  },
+  'balancer.picked': {
+    rank: 'reason',
+    topic: 'mesh',
+    en: 'The **load balancer** on {host} picked {task}, at {address}.',
+    ko: '{host}의 **로드 밸런서**가 {task}({address}) 쪽으로 연결을 넘겼어요.',
+    detail: {
+      en: "It takes the service's running tasks in turn, one for each connection, whichever node they're on.",
+      ko: '실행 중인 태스크가 어느 노드에 있든, 연결마다 하나씩 돌아가며 골라요.',
+    },
+  },
+  'balancer.no-tasks': {
+    rank: 'reason',
+    topic: 'tasks',
+    en: '{service} had no running task to send the request to.',
+    ko: '{service}에 요청을 받을 실행 중인 태스크가 없었어요.',
+    detail: {
+      en: 'Without one, a service has no DNS record, and its published ports are closed.',
+      ko: '이때는 서비스의 DNS 레코드가 없고, 공개한 포트도 닫혀요.',
+    },
+  },
+  'balancer.no-gossip': {
+    rank: 'reason',
+    topic: 'gossip',
+    en: "{host} didn't know about the tasks of {service}, because nodes learn those from each other over port 7946.",
+    ko: '노드끼리 7946번 포트로 주고받는 정보가 끊겨서, {host|은/는} {service}의 태스크를 알지 못했어요.',
+  },
+  'balancer.expired': {
+    rank: 'reason',
+    topic: 'idle',
+    en: 'The **load balancer** reset a connection of {client} that had been idle for {idle|minute/minutes}, because it forgets them after {limit}.',
+    ko: '**로드 밸런서**는 유휴 연결을 {limit}분 뒤에 잊기 때문에, {idle}분 동안 쉬던 {client}의 연결을 끊었어요.',
+  },
+  'firewall.rule': {
+    rank: 'reason',
+    topic: 'firewall',
+    en: 'A **firewall** rule on {host} began to block {port}.',
+    ko: '{host}의 **방화벽** 규칙이 {port} 트래픽을 막기 시작했어요.',
+  },
+  'firewall.policy': {
+    rank: 'reason',
+    topic: 'firewall',
+    en: 'The **firewall** on {host} began to block {port}, which no rule allows.',
+    ko: '{host}의 **방화벽**이 허용 규칙이 없는 {port} 트래픽을 막기 시작했어요.',
+  },
+  'firewall.forwarding': {
+    rank: 'reason',
+    topic: 'forwarding',
+    en: 'IP forwarding was turned off on {host}.',
+    ko: '{host}의 IP 포워딩이 꺼졌어요.',
+  },
+  'net.sent': {
+    en: '{client} sent a request to {target}.',
+    ko: '{client|이/가} {target|으로/로} 요청을 보냈어요.',
+  },
+  'net.visited': {
+    en: 'A browser sent a request to {target}.',
+    ko: '브라우저가 {target|으로/로} 요청을 보냈어요.',
+  },
+  'net.tunnel': {
+    topic: 'tunnel',
+    en: 'The **overlay network** wrapped it for the way from {host} to {other}.',
+    ko: '**오버레이 네트워크**가 패킷을 감싸서 {host}에서 {other|으로/로} 보냈어요.',
+    detail: {
+      en: 'Between hosts, it travels in VXLAN packets on 4789/udp.',
+      ko: '호스트 사이에서는 4789/udp의 VXLAN 패킷에 실려 가요.',
+    },
+  },
+  'net.lost': {
+    rank: 'reason',
+    en: "The connection's packets didn't get past {host}.",
+    ko: '이 연결의 패킷이 {host}에서 더 나아가지 못했어요.',
+  },
+  'net.too-large': {
+    rank: 'reason',
+    topic: 'mtu',
+    en: "A large packet was lost between {host} and {other}, because the overlay network's MTU is too high for that link.",
+    ko: '오버레이 네트워크의 MTU가 {host|과/와} {other} 사이의 링크보다 커서 큰 패킷이 유실됐어요.',
+    detail: {
+      en: 'VXLAN adds 50 bytes to each packet. Small ones still fit.',
+      ko: 'VXLAN은 패킷마다 50바이트를 더해요. 작은 패킷은 그대로 통과해요.',
+    },
+  },
+  'net.checksum': {
+    rank: 'reason',
+    topic: 'card',
+    en: "The card's checksum offload on {host} corrupted the VXLAN packets, so the receiver dropped them.",
+    ko: '{host}의 체크섬 오프로드가 VXLAN 패킷을 손상시켜서 받는 쪽이 버렸어요.',
+  },
+  'net.no-route': {
+    rank: 'reason',
+    en: 'Nothing on the networks of {client} has the address {address}.',
+    ko: '{client}의 네트워크에는 {address} 주소를 쓰는 곳이 없어요.',
+  },
+  'net.stale': {
+    rank: 'decision',
+    topic: 'dns',
+    en: '{client} still used the address {address}, which belonged to a {task} that has ended.',
+    ko: '{client|이/가} 이미 끝난 {task}의 주소({address})를 계속 쓰고 있었어요.',
+  },
+  'net.untrusted': {
+    rank: 'reason',
+    topic: 'tls',
+    en: 'The browser rejected the certificate of {container}: {reason}.',
+    ko: '브라우저가 {container}의 인증서를 거부했어요({reason}).',
+  },
+  'port.wrong': {
+    rank: 'reason',
+    topic: 'ports',
+    en: 'The connection went to port {port} of {container}, but its program listens on {listening}.',
+    ko: '연결은 {container}의 {port}번 포트로 갔는데, 프로그램이 듣고 있는 포트는 {listening|이에요/예요}.',
+  },
+  'port.closed': {
+    rank: 'reason',
+    topic: 'health',
+    en: "{container} refused a connection to port {port}, because it wasn't listening on any port {seconds|second/seconds} after its start.",
+    ko: '{container|은/는} 시작하고 {seconds}초가 지난 시점에 열어 둔 포트가 없어서 {port}번 포트의 연결을 거부했어요.',
+  },
+  'port.loopback': {
+    rank: 'reason',
+    topic: 'dns',
+    en: '{container} connected to itself on port {port}, because `localhost` in a container is only that container.',
+    ko: '컨테이너 안의 `localhost`는 그 컨테이너 자신이라서, {container|이/가} 자신의 {port}번 포트에 접속했어요.',
+  },
+  'port.unpublished': {
+    rank: 'reason',
+    topic: 'ports',
+    en: 'Nothing listens on port {port} of {host}, and no service publishes it.',
+    ko: '{host}의 {port}번 포트는 듣고 있는 프로그램도, 공개한 서비스도 없어요.',
+  },
+  'port.host-mode': {
+    rank: 'reason',
+    topic: 'ports',
+    en: '{service} publishes port {port} in host mode, which only opens it where a task runs, and {host} has none.',
+    ko: '{service}의 {port}번 포트는 호스트 모드라서 태스크가 있는 노드에서만 열리는데, {host}에는 실행 중인 태스크가 없어요.',
+  },
+  'port.no-mesh': {
+    rank: 'reason',
+    topic: 'ports',
+    en: 'Port {port} is closed on {host}, because only working nodes take part in the routing mesh.',
+    ko: '라우팅 메시에는 정상인 노드만 참여하기 때문에 {host}의 {port}번 포트가 닫혀 있어요.',
+  },
+} satisfies SomeEventWords;
