@@ -9,8 +9,13 @@ export function answerOf({ events, mainLine }: Chain): ChainEvent[] {
   const line = mainLine.map((index) => events[index]!);
   const rankOf = ({ kind }: ChainEvent) => eventWords[kind].rank;
   const doubt = line.findIndex(({ kind, role }) => role === 'suspect' || kind === 'unknown.cause');
+  // That a program was started says nothing about the wrong name or port that it then used.
+  if (/^(dns|port)\./.test(line[doubt - 1]?.kind ?? '') && /created|started/.test(line[doubt]!.kind))
+    return [line[doubt - 1]!];
   if (doubt >= 0) return line.slice(Math.max(0, doubt - 1), doubt + 1);
-  const ranked = line.filter(rankOf);
+  // In a crash loop, it's chance whether the newest task happens to be starting.
+  const hasCrashed = line.some(({ kind }) => /^(container\.|health\.unhealthy)/.test(kind));
+  const ranked = line.filter((event) => rankOf(event) && !(hasCrashed && event.kind === 'health.waiting'));
   if (ranked.length === 0) return [line.find(({ kind }) => !/^program\.(exited|running)/.test(kind)) ?? line[0]!];
   const decision = ranked.findIndex((event) => rankOf(event) === 'decision');
   if (decision < 0 || decision === ranked.length - 1) return ranked.slice(-2).reverse();

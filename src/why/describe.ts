@@ -3,7 +3,7 @@ import { fill, type Language, type Text } from '../lessons/model/text.ts';
 import { answerOf } from './answer.ts';
 import { topics, type Topic } from './topics.ts';
 import type { Explanation } from './types.ts';
-import { eventWords, otherWords, questionWords, tableWords, termWords } from './words/index.ts';
+import { eventWords, joined, otherWords, questionWords, tableWords, termWords } from './words/index.ts';
 
 const maxCommands = 3;
 const maxListed = 4;
@@ -36,28 +36,35 @@ function topicOf({ kind }: ChainEvent): Topic | undefined {
 const shellWord = (text: string): string =>
   /^[\w./:-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-function commandsFor(event: ChainEvent, manager: string): Explanation['commands'] {
+function commandsFor(event: ChainEvent, { manager, isLeaderless, gone = [] }: Chain): Explanation['commands'] {
   const { onManager = [], onHost = [] } = topicOf(event) ?? {};
   const words = Object.fromEntries(
-    Object.entries(event.facts).flatMap(([name, fact]) => (typeof fact === 'string' ? [[name, shellWord(fact)]] : [])),
+    Object.entries(event.facts).flatMap(([name, fact]) =>
+      typeof fact === 'string' && !gone.includes(fact) ? [[name, shellWord(fact)]] : [],
+    ),
   );
   const on = (host: string | undefined, templates: readonly string[]) =>
     templates.flatMap((template) =>
-      host && [...template.matchAll(/\{(\w+)\}/g)].every(([, name]) => name! in words)
+      host && !gone.includes(host) && [...template.matchAll(/\{(\w+)\}/g)].every(([, name]) => name! in words)
         ? { host, line: fill(template, words, 'en') }
         : [],
     );
-  return [...on(manager, onManager), ...on(event.host, onHost)];
+  return [...on(manager, isLeaderless ? [] : onManager), ...on(event.host, onHost)];
 }
 
 /** Puts a chain of events into words. */
 export function describe(chain: Chain, language: Language): Explanation {
-  const { question, events, mainLine, table, blamed, manager } = chain;
+  const { question, events, mainLine, table, blamed, secondRoot = -1 } = chain;
   const say = (template: Text, facts: Facts): string => sentence(template, facts, language);
   const answer = answerOf(chain);
-  const told = answer.map(({ kind, facts, role }) => {
-    const text = say({ ...eventWords[kind], [language]: eventWords[kind][language].replaceAll('**', '') }, facts);
-    return role === 'suspect' ? fill(otherWords.suspect[language], { sentence: text }, language) : text;
+  const tell = ({ kind, facts }: ChainEvent): string =>
+    say({ ...eventWords[kind], [language]: eventWords[kind][language].replaceAll('**', '') }, facts);
+  const root = mainLine.map((index) => events[index]!).findLast(({ kind }) => eventWords[kind].rank);
+  const second = events[secondRoot];
+  const told = answer.map((event) => {
+    const hasSecond = event === root && second && eventWords[second.kind].rank && tell(second) !== tell(event);
+    const text = hasSecond ? joined[language](tell(event), tell(second)) : tell(event);
+    return event.role === 'suspect' ? fill(otherWords.suspect[language], { sentence: text }, language) : text;
   });
   const isChange = ({ kind }: ChainEvent): number => Number(eventWords[kind].rank === 'change');
   const byRelevance = [
@@ -66,7 +73,7 @@ export function describe(chain: Chain, language: Language): Explanation {
     ...events,
   ];
   const commands = new Map(
-    byRelevance.flatMap((event) => commandsFor(event, manager)).map((each) => [`${each.host} ${each.line}`, each]),
+    byRelevance.flatMap((event) => commandsFor(event, chain)).map((each) => [`${each.host} ${each.line}`, each]),
   );
   const lesson = byRelevance.map(topicOf).find(Boolean)?.lesson;
   const [title = '', ...columns] = table ? tableWords[table.kind][language] : [];

@@ -46,13 +46,13 @@ export const topics = {
   locked: { lesson: 'operations', onHost: [state] },
   quorum: { lesson: 'quorum', onHost: ['journalctl -u docker | grep raft | tail -n 5'] },
   engine: { lesson: 'operations', onHost: ['systemctl status docker --no-pager', journal] },
-  disk: { lesson: 'operations', onHost: ['df -h /', 'du -sh /var/lib/docker/containers/*'] },
+  disk: { lesson: 'operations', onHost: ['df -h /', 'du -h -d 1 /var/lib/docker/containers'] },
   file: { lesson: 'operations', onHost: ['ls -ld {path}'] },
   addresses: { lesson: 'overlay-networks', onManager: ['journalctl -u docker | grep -i allocat | tail -n 3'] },
   dns: {
     lesson: 'service-discovery',
     onManager: [
-      "docker service inspect -f '{{.Spec.Name}} {{json .Spec.TaskTemplate.Networks}}' $(docker service ls -q)",
+      "docker service ls -q | xargs -r docker service inspect -f '{{.Spec.Name}} {{json .Spec.TaskTemplate.Networks}}'",
     ],
   },
   ports: { lesson: 'ingress', onManager: ['docker service ls'], onHost: ['ss -ltnp'] },

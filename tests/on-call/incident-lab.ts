@@ -48,6 +48,10 @@ export class IncidentLab {
     return new IncidentLab(local);
   }
 
+  get lab(): LocalLab['lab'] {
+    return this.#local.lab;
+  }
+
   get view(): View {
     return this.#local.view;
   }

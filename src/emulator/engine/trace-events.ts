@@ -30,12 +30,13 @@ export type EngineEvent =
   /** The file system of the current container. */
   | { readonly kind: 'mounted'; readonly files: FileSystem }
   | ({ readonly kind: 'obstacle' } & Obstacle)
+  | { readonly kind: 'no-registry' }
   | { readonly kind: 'output'; readonly containerId: string; readonly text: string }
   /** About a host, on which this container's log has taken the last free block. */
   | { readonly kind: 'disk-filled'; readonly about: string; readonly containerId: string }
   /** An activity: one run of a health check. */
   | { readonly kind: 'probe' }
-  /** About a container. Checks that pass are only recorded if they change its status. */
+  /** About a container. Checks that pass are only recorded if they change its status or follow a failure. */
   | {
       readonly kind: 'health';
       readonly about: string;

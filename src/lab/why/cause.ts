@@ -27,9 +27,11 @@ export const anyOf = (causes: readonly Cause[]): Cause[] =>
   causes.length > 1 ? [{ causes, isAny: true }] : [...causes];
 export const inRole = (role: Role, causes: readonly Cause[]): Cause[] => causes.map((cause) => ({ ...cause, role }));
 
-/** When the last input behind a cause came; -1 if there is none. */
-export const lastInputOf = ({ event, causes }: Cause): number =>
-  Math.max(event?.input === undefined ? -1 : event.order, ...causes.map(lastInputOf));
+/** When the last input that a cause needed came; -1 if there is none. */
+export const lastInputOf = ({ event, causes, isAny }: Cause): number =>
+  isAny
+    ? Math.min(...causes.map(lastInputOf))
+    : Math.max(event?.input === undefined ? -1 : event.order, ...causes.map(lastInputOf));
 
 /** Of several conditions, the one that came last is what people mean by the cause. */
 export const latestFirst = (causes: readonly Cause[]): Cause[] =>

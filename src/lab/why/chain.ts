@@ -1,6 +1,7 @@
 import type { Cause } from './cause.ts';
 import type { Past } from './past.ts';
 import { inquire } from './questions.ts';
+import { whyNoLeader } from './quorum.ts';
 import { whyRequestsFailed } from './requests.ts';
 import { whyEnded } from './tasks.ts';
 import type { Chain, DecisionTable, Question, Role } from './types.ts';
@@ -30,6 +31,31 @@ function mainLineOf(cause: Cause): Cause[] {
   if (cause.role === 'context') return [];
   const rest = cause.causes.map(mainLineOf).find((line) => line.length > 0) ?? [];
   return cause.event ? [cause, ...rest] : rest;
+}
+
+/** The root of the second branch, where the main line last passes causes of equal weight. */
+function secondRootOf({ causes, isAny, event }: Cause): Cause | undefined {
+  const [first, second] = causes.filter((each) => mainLineOf(each).length > 0);
+  const line = second && (isAny || event?.kind === 'raft.no-quorum') ? mainLineOf(second) : [];
+  return (first && secondRootOf(first)) ?? line.findLast((each) => !/^input\.(typed|command)/.test(each.event!.kind));
+}
+
+/** Where suggested commands can run, and what they can refer to. */
+function reachOf(past: Past): Pick<Chain, 'manager' | 'isLeaderless' | 'gone'> {
+  const machines = [...past.machines.values()];
+  const manager = machines.find(
+    ({ engine: { member } }) => member.isManager && whyNoLeader(past, member.nodeId).length === 0,
+  );
+  const services = new Set(past.list('service').map(({ spec }) => spec.Name));
+  return {
+    manager: (manager ?? machines[0]!).host.name,
+    isLeaderless: !manager,
+    gone: [
+      ...machines.flatMap(({ host }) => (host.powered ? [] : host.name)),
+      ...past.allKnown('service').flatMap(({ spec }) => (services.has(spec.Name) ? [] : spec.Name)),
+      ...past.allKnown('node').flatMap(({ id }) => (past.get('node', id) ? [] : id)),
+    ],
+  };
 }
 
 /** The sets of inputs whose removal would prevent something: the cut sets of a fault tree. */
@@ -64,7 +90,7 @@ export function chainFor(past: Past, asked: Question): Chain {
   const table: DecisionTable | undefined = (
     mainLine.findLast((each) => each.table) ?? all.findLast((each) => each.table)
   )?.table;
-  const machines = [...past.machines.values()];
+  const secondRoot = secondRootOf(tree);
   return {
     question,
     events: keys.map((key) => {
@@ -73,8 +99,9 @@ export function chainFor(past: Past, asked: Question): Chain {
       return { ...rest, role: role!, ...(host && past.machines.has(host) && { host }), ...(quote && { quote }) };
     }),
     mainLine: mainLine.map((each) => keys.indexOf(keyOf(each))),
+    secondRoot: secondRoot && keys.indexOf(keyOf(secondRoot)),
     table,
     blamed: cutSetsOf(tree),
-    manager: (machines.find(({ engine }) => engine.member.isManager) ?? machines[0]!).host.name,
+    ...reachOf(past),
   };
 }

@@ -1,10 +1,11 @@
 import { toApiError } from '../../emulator/engine/api/errors.ts';
 import { anyOf, type Cause } from './cause.ts';
 import { originOf, stepsOf, type Entry } from './entries.ts';
-import { whyAbsent, whyEngineDown } from './hosts.ts';
+import { registryOutage, whoStarted, whyAbsent, whyDiskFull, whyEngineDown } from './hosts.ts';
+import { whoSetRole } from './nodes.ts';
 import type { Past } from './past.ts';
 import { whyNoLeader } from './quorum.ts';
-import { tailOf } from './quotes.ts';
+import { keyLineOf, tailOf } from './quotes.ts';
 import { whyRequestsFailed } from './requests.ts';
 import { recentRestart, whyShort, whyUpdate } from './services.ts';
 
@@ -17,11 +18,22 @@ const withInner = (activity: Entry): Entry[] => [
   ...activity.steps.filter(({ kind }) => /^(api|call|container)$/.test(kind)).flatMap(withInner),
 ];
 
+function obstaclesOf(past: Past, request: Entry<'api'>): Cause[] {
+  const { host } = request;
+  const [outage] = stepsOf(request, 'no-registry');
+  const obstacle = stepsOf(request, 'obstacle').at(-1);
+  if (outage) return registryOutage(past.at(outage));
+  if (obstacle?.lacks === 'space') return whyDiskFull(past, host);
+  if (obstacle?.lacks !== 'port' || !obstacle.holder) return whyRequestsFailed(past, request);
+  const { port, holder } = obstacle;
+  return [past.event('port.taken', { host, port, container: past.containerName(holder) }, whoStarted(past, holder))];
+}
+
 function whyRefused(past: Past, request: Entry<'api'>): Cause[] {
   const { host, result } = request;
   const control = stepsOf(request, 'control').at(-1);
   const quorum = control && !control.result?.ok ? whyNoLeader(past.at(control), control.nodeId, control.log) : [];
-  const causes = control ? quorum : whyRequestsFailed(past, request);
+  const causes = control ? quorum : obstaclesOf(past, request);
   if (!result || result.ok || quorum.length > 0) return causes;
   const { status, message } = toApiError(result.error);
   if (status === unavailable && !control && causes.length === 0) {
@@ -31,7 +43,7 @@ function whyRefused(past: Past, request: Entry<'api'>): Cause[] {
       ...(!membership
         ? [past.event('host.outside', { host })]
         : isWorker
-          ? [past.event('engine.worker', { host })]
+          ? [past.event('engine.worker', { host }, whoSetRole(past, membership.nodeId))]
           : anyOf(whyAbsent(past, host))),
     );
   }
@@ -74,5 +86,14 @@ export function whyCommand(now: Past, command: Entry, host: string, end: Entry<'
   ];
   const causes = inquiries.reduce<Cause[]>((found, inquire) => (found.length > 0 ? found : inquire()), []);
   if (!end) return past.event('program.running', { host }, past.orUnknown(causes));
-  return past.event('program.exited', { host, exit: end.exit }, past.orUnknown(causes), { quote: tailOf(end.output) });
+  const { exit, output } = end;
+  const details = { quote: tailOf(output) };
+  if (causes.length === 0 && exit === 0) return past.event('program.succeeded', { host });
+  const line = causes.length === 0 && keyLineOf(output);
+  return past.event(
+    line ? 'program.complained' : 'program.exited',
+    { host, exit, ...(line && { line }) },
+    past.orUnknown(causes),
+    details,
+  );
 }

@@ -1,8 +1,8 @@
 import type { Task } from '../../emulator/swarm/objects.ts';
 import { whyNoAddress } from './addresses.ts';
-import { inRole, lastInputOf, latestFirst, type Cause } from './cause.ts';
+import { anyOf, inRole, lastInputOf, latestFirst, type Cause } from './cause.ts';
 import { originOf, stepsOf, type Entry } from './entries.ts';
-import { interruptionSince, whoStarted, whyDiskFull } from './hosts.ts';
+import { interruptionsSince, registryOutage, whoStarted, whyDiskFull } from './hosts.ts';
 import { byInput, fileChange, isWithin } from './inputs.ts';
 import { seconds, type Past } from './past.ts';
 import { keyLineOf, tailOf } from './quotes.ts';
@@ -83,15 +83,13 @@ function whyNotStarted(past: Past, task: Task): Cause {
   const then = past.at(obstacle ?? past.moment);
   switch (obstacle?.lacks) {
     case 'image': {
-      const registry = then.inputs('registry').at(-1);
-      const outage = registry && !registry.line.input.reachable ? [byInput(past, registry, 'input.registry', {})] : [];
       const { Image, PullOptions } = task.spec.ContainerSpec ?? {};
       const kind =
         PullOptions?.RegistryAuth || !/denied|auth/.test(obstacle.error) ? 'agent.no-image' : 'agent.no-login';
       return then.event(
         kind,
         { ...facts, image: withoutDigest(Image) },
-        [...outage, ...whoSetUp(past, task, /^Image/)],
+        [...registryOutage(then), ...whoSetUp(past, task, /^Image/)],
         { ...details, quote: obstacle.error },
       );
     }
@@ -122,7 +120,7 @@ function whyNotStarted(past: Past, task: Task): Cause {
     case 'address':
       return then.event('agent.rejected', facts, whyNoAddress(then, task.nodeId), details);
     case undefined: {
-      const interruption = work[0] ? interruptionSince(past, host, work[0]) : [];
+      const interruption = work[0] ? anyOf(interruptionsSince(past, host, work[0])) : [];
       if (interruption.length > 0) return past.event('agent.lost', facts, interruption, details);
       return past.event('agent.rejected', facts, whoSetUp(past, task, programSettings), details);
     }
@@ -137,8 +135,9 @@ export function whyContainerEnded(past: Past, task: Task): Cause {
   const place = { taskId: task.id };
   const death = past.last('died', container.about);
   const then = past.at(death ?? past.moment);
-  const interruption = interruptionSince(then, container.host, container);
-  if (interruption.length > 0) return then.event('agent.lost', facts, interruption, place);
+  const interruptions = interruptionsSince(past, container.host, container);
+  if (interruptions.some(({ event }) => then.includes(event!)))
+    return then.event('agent.lost', facts, anyOf(interruptions), place);
   if (!death) return whyNotStarted(past, task);
 
   const [health] = whyUnhealthy(past, task);

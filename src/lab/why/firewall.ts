@@ -10,27 +10,44 @@ type Filtered = Pick<Extract<Blocker, { by: 'firewall' }>, 'table' | 'hook' | 'p
 
 const clientPort = 49_152;
 
-/** The rule or policy with which one version of a firewall stops a packet, as `iptables -S` prints it. */
-function stoppedBy({ tables }: Entry<'rules'>, { table: name, hook, packet }: Filtered): string | undefined {
-  const table = tables[name];
-  const chain = table?.get(hook);
-  if (!table || !chain) return undefined;
-  const rule: Rule | undefined = decide(table, chain, { ...packet }, []);
-  if (!/^(DROP|REJECT)$/.test(rule?.target ?? chain.policy ?? '')) return undefined;
-  return rule ? `-A ${[...table].find(([, { rules }]) => rules.includes(rule))![0]} ${rule.text}` : `-P ${hook} DROP`;
+/** The rules, and maybe the policy, each of which would stop a packet in one version of a firewall, as `iptables -S` prints them. */
+function blockersIn({ tables }: Entry<'rules'>, { table: name, hook, packet }: Filtered): string[] {
+  const table = new Map(tables[name]);
+  const blockers: string[] = [];
+  for (let chain = table.get(hook); chain; chain = table.get(hook)) {
+    const rule: Rule | undefined = decide(table, chain, { ...packet }, []);
+    if (!/^(DROP|REJECT)$/.test(rule?.target ?? chain.policy ?? '')) break;
+    if (!rule) return [...blockers, `-P ${hook} DROP`];
+    const [owner, rest] = [...table].find(([, { rules }]) => rules.includes(rule))!;
+    blockers.push(`-A ${owner} ${rule.text}`);
+    table.set(owner, { ...rest, rules: rest.rules.filter((each) => each !== rule) });
+  }
+  return blockers;
 }
 
-/** The change since which a host's firewall stops a packet. That may also be the removal of a rule that let it pass. */
+/**
+ * The changes since which a host's firewall stops a packet, each of which is enough. One may also be the removal of a rule that
+ * let it pass.
+ */
 export function whyFiltered(past: Past, host: string, filtered: Filtered): Cause[] {
   const versions = past.all('rules', host);
-  const since = versions[versions.findLastIndex((version) => !stoppedBy(version, filtered)) + 1];
-  if (!since) return [];
-  const quote = stoppedBy(versions.at(-1)!, filtered)!;
+  const blockers = versions.slice(-1).flatMap((version) => blockersIn(version, filtered));
   const { protocol, original, header, isReply } = filtered.packet;
   const port = /tcp|udp/.test(protocol) ? `${isReply ? header.sourcePort : original.port}/${protocol}` : protocol;
-  return [
-    byInput(past, since, quote.startsWith('-P') ? 'firewall.policy' : 'firewall.rule', { host, port }, { quote }),
-  ];
+  return blockers.map((quote, n) => {
+    // The same rule may have been added twice.
+    const copies = (list: readonly string[]): number => list.filter((each) => each === quote).length;
+    const without = versions.findLastIndex(
+      (version) => copies(blockersIn(version, filtered)) <= copies(blockers.slice(0, n)),
+    );
+    return byInput(
+      past,
+      versions[without + 1]!,
+      quote.startsWith('-P') ? 'firewall.policy' : 'firewall.rule',
+      { host, port },
+      { quote },
+    );
+  });
 }
 
 export function whyNotForwarded(past: Past, host: string): Cause[] {

@@ -52,14 +52,16 @@ function whyExpired(past: Past, host: string): Cause[] {
   return [...offline, ...skipSince(past, offline[0]?.event?.at ?? 0)];
 }
 
-/** The first time since an entry that a host lost its power or its engine. */
-export function interruptionSince(past: Past, host: string, since: Entry): Cause[] {
+/** The times since an entry that a host lost its power or its engine. */
+export function interruptionsSince(past: Past, host: string, since: Entry): Cause[] {
   const stops = [
     ...past.all('power', host).filter(({ isOn }) => !isOn),
     ...past.all('engine', host).filter(({ state }) => state === 'stopped'),
   ];
-  const [first] = stops.filter(({ order }) => order > since.order).sort((a, b) => a.order - b.order);
-  return first ? whyEngineDown(past.at(first), host) : [];
+  return stops
+    .filter(({ order }) => order > since.order)
+    .sort((a, b) => a.order - b.order)
+    .map((stop) => byInput(past, stop, stop.kind === 'power' ? 'host.off' : 'engine.stopped', { host }));
 }
 
 const covers = (
@@ -127,4 +129,9 @@ export function whoStarted(past: Past, containerId: string): Cause[] {
   return container
     ? [byInput(past, container, 'container.started', { host: container.host, container: container.name })]
     : [];
+}
+
+export function registryOutage(past: Past): Cause[] {
+  const entry = past.inputs('registry').at(-1);
+  return entry && !entry.line.input.reachable ? [byInput(past, entry, 'input.registry', {})] : [];
 }

@@ -1,5 +1,5 @@
 import { minute } from '../../emulator/sim/index.ts';
-import type { Cause } from './cause.ts';
+import { anyOf, type Cause } from './cause.ts';
 import { originOf, type Entry } from './entries.ts';
 import type { Past } from './past.ts';
 import type { EventKind, Facts } from './types.ts';
@@ -30,6 +30,21 @@ function commandOf(past: Past, origin: Entry<'input' | 'typed'>): Cause[] {
   return input.type === 'exec'
     ? [past.event('input.command', { host: input.host }, [], { quote: input.command, input: seq })]
     : [];
+}
+
+const wordsOf = (text: string): string => ` ${text.replace(/:latest\b/g, '').replace(/[\s='";]+/g, ' ')} `;
+
+/**
+ * Adds the later commands that asked for the same change again, since each would have been enough. The API only gets whole
+ * specs, so a repeat is recognized by its command line: one that wrote the same object, and has one of these phrases.
+ */
+export function withRepeats(past: Past, version: Entry<'version'>, change: Cause, phrases: readonly string[]): Cause {
+  if (change.causes[0]?.event?.input === undefined) return change;
+  const writers = new Set(past.all('version', version.about).flatMap((each) => originOf(each) ?? []));
+  const repeats = [...writers]
+    .flatMap((origin) => (origin.order > version.order ? commandOf(past.at(origin), origin) : []))
+    .filter(({ event }) => phrases.some((phrase) => wordsOf(event!.quote!).includes(wordsOf(phrase))));
+  return { ...change, causes: anyOf([...change.causes, ...repeats]) };
 }
 
 export const isWithin = (path: string, folder: string): boolean =>

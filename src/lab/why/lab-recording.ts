@@ -10,6 +10,26 @@ const keptOutput = 1000;
 const copyOf = (table: Table | undefined): Table =>
   new Map([...(table ?? [])].map(([name, chain]) => [name, { ...chain, rules: [...chain.rules] }]));
 
+/** The lines typed into a terminal since its last command began. Several may be waiting behind a slow one. */
+class UnreadKeys {
+  readonly #lines: { text: string; seq: number }[] = [];
+  #unfinished = '';
+  #lastEnter = 0;
+
+  add(data: string, seq: number): void {
+    const lines = (this.#unfinished + data).split(/[\r\n]/);
+    this.#unfinished = lines.pop()!;
+    for (const text of lines) this.#lines.push({ text, seq: (this.#lastEnter = seq) });
+  }
+
+  /** The input that ended the keys which a shell has read. */
+  read(keys: string): number {
+    const last = keys.split(/[\r\n]/).at(-2);
+    const index = last ? this.#lines.findIndex(({ text }) => text.endsWith(last)) : -1;
+    return this.#lines.splice(0, index < 0 ? Infinity : index + 1).at(-1)?.seq ?? this.#lastEnter;
+  }
+}
+
 /** A recording that also notes what a lab announces anyway: power cuts, engine events, commands and requests. */
 export class LabRecording extends Recording implements Recorder {
   watch({ clock, fabric, machines, hostAdded, powerChanged }: Cluster): void {
@@ -24,14 +44,16 @@ export class LabRecording extends Recording implements Recorder {
   }
 
   watchCommands({ output }: Lab): void {
-    const lastEnter = new Map<string, number>();
+    const keyboards = new Map<string, UnreadKeys>();
     const running = new Map<number, { terminal: string; printed: string }>();
     const finish = (commandId: number | string, exit: number, printed: string): void =>
       void this.add({ kind: 'finished', about: 'script', commandId, exit, output: printed.slice(-keptOutput) });
     output.subscribe((message) => {
       if (message.type === 'script.line') {
         const { input, seq } = message.line;
-        if (input.type === 'terminal.input' && /[\r\n]/.test(input.data)) lastEnter.set(input.terminal, seq);
+        if (input.type !== 'terminal.input') return;
+        if (!keyboards.has(input.terminal)) keyboards.set(input.terminal, new UnreadKeys());
+        keyboards.get(input.terminal)!.add(input.data, seq);
       } else if (message.type === 'command') {
         const { id: commandId, host, text, terminal } = message;
         const typed: Recorded = {
@@ -40,7 +62,7 @@ export class LabRecording extends Recording implements Recorder {
           commandId,
           host,
           text,
-          seq: lastEnter.get(terminal) ?? 0,
+          seq: keyboards.get(terminal)?.read(message.keys) ?? 0,
         };
         running.set(commandId, { terminal, printed: '' });
         this.begin(typed);

@@ -2,14 +2,15 @@ import type { Node } from '../../emulator/swarm/objects.ts';
 import { labelNamed, factsOf, matches, type Constraint } from '../../emulator/swarm/scheduler/constraint.ts';
 import { allOf, anyOf, inRole, type Cause } from './cause.ts';
 import { whyAbsent } from './hosts.ts';
-import { byInput } from './inputs.ts';
+import { byInput, withRepeats } from './inputs.ts';
 import { seconds, type Past } from './past.ts';
 import { managersOf, whyUnreachable } from './quorum.ts';
 
 /** Why a node's heartbeats don't reach the leader. Each cause is enough by itself. */
 export function whySilent(past: Past, node: Node): Cause[] {
   const host = past.hostOf(node.id);
-  const managers = managersOf(past, node).filter((id) => id !== node.id);
+  const all = managersOf(past, node);
+  const managers = all[0] === node.id ? [] : all.filter((id) => id !== node.id);
   // Any manager passes a session on to the leader.
   const ways = managers.map((id) =>
     anyOf([
@@ -42,7 +43,11 @@ export function whyNotReady(past: Past, node: Node): Cause[] {
 
 export function whoSetAvailability(past: Past, { id, spec }: Node): Cause {
   const version = past.lastChange('node', id, (node) => node.spec.Availability)!;
-  return byInput(past, version, 'node.availability', { host: past.hostOf(id), availability: spec.Availability });
+  const change = byInput(past, version, 'node.availability', {
+    host: past.hostOf(id),
+    availability: spec.Availability,
+  });
+  return withRepeats(past, version, change, [`--availability ${spec.Availability}`]);
 }
 
 /**
@@ -60,30 +65,27 @@ export function whyUnavailable(past: Past, nodeId: string, states = ['drain', 'p
   ];
 }
 
+/** Empty if a node has the role with which it joined. */
+export function whoSetRole(past: Past, nodeId: string): Cause[] {
+  const version = past.lastChange('node', nodeId, ({ spec }) => spec.Role);
+  return version?.change.before
+    ? [byInput(past, version, 'node.role', { host: past.hostOf(nodeId), role: version.change.after!.spec.Role })]
+    : [];
+}
+
 /** The change of a node's label or role since which it meets a constraint, or fails it. Empty if it always has. */
 export function whoChangedMatch(past: Past, nodeId: string, constraint: Constraint): Cause[] {
   const version = past.lastChange('node', nodeId, (node) => matches(constraint, node));
   const { before, after } = version?.change ?? {};
   if (!version || !before?.description || !after) return [];
   const host = past.hostOf(nodeId);
-  if (before.role !== after.role)
-    return [
-      byInput(
-        past,
-        past.at(version).lastChange('node', nodeId, ({ spec }) => spec.Role)!,
-        'node.role',
-        { host, role: after.role },
-      ),
-    ];
+  if (before.role !== after.role) return whoSetRole(past.at(version), nodeId);
   const value = labelNamed(constraint.key)?.(factsOf(after));
   if (value === undefined || before.spec === after.spec) return [];
   const name = constraint.key.replace(/^node\.labels\./i, '');
-  return [
-    byInput(past, version, value ? 'node.labeled' : 'node.unlabeled', {
-      host,
-      label: value ? `${name}=${value}` : name,
-    }),
-  ];
+  const label = value ? `${name}=${value}` : name;
+  const change = byInput(past, version, value ? 'node.labeled' : 'node.unlabeled', { host, label });
+  return [withRepeats(past, version, change, [label])];
 }
 
 /** How a node last became able to take tasks: by joining, by coming back, or by being made active. */

@@ -33,8 +33,7 @@ export function hopsOf(past: Past, { legs }: Flow): Cause[] {
 
 export function whyDropped(past: Past, blocker: Blocker): Cause {
   const host = blocker.at.machine;
-  const lost = (causes: readonly Cause[], where = host): Cause =>
-    past.event('net.lost', { host: where }, past.orUnknown(anyOf(causes)));
+  const lost = (causes: readonly Cause[]): Cause => past.event('net.lost', { host }, past.orUnknown(anyOf(causes)));
   switch (blocker.by) {
     case 'firewall':
       return lost(whyFiltered(past, blocker.at.name, blocker));
@@ -52,7 +51,11 @@ export function whyDropped(past: Past, blocker: Blocker): Cause {
       const mtu = faults.length > 0 ? [] : smallMtu(past, host, other);
       if (mtu.length > 0) return past.event('net.too-large', { host, other }, mtu);
       const task = past.taskIn(blocker.to.name);
-      return lost(faults.length === 0 && task ? whyJustEnded(past, task) : faults, other);
+      return past.event(
+        'net.unreached',
+        { host: other },
+        past.orUnknown(anyOf(faults.length === 0 && task ? whyJustEnded(past, task) : faults)),
+      );
     }
   }
 }

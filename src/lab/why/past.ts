@@ -22,6 +22,7 @@ export class Past {
   readonly recording: Recording;
   readonly machines: Cluster['machines'];
   readonly moment: Moment;
+  readonly #known = new Map<Kind, readonly unknown[]>();
 
   constructor(recording: Recording, machines: Cluster['machines'], { at, order } = recording.now) {
     this.recording = recording;
@@ -37,13 +38,16 @@ export class Past {
     return this.at({ ...this.moment, at: this.moment.at - span });
   }
 
+  includes({ at, order }: Moment): boolean {
+    return order <= this.moment.order && at <= this.moment.at;
+  }
+
   all<K extends EntryKind>(kind: K, about: string): Entry<K>[] {
-    const { at, order } = this.moment;
-    return this.recording.entries(kind, about).filter((entry) => entry.order <= order && entry.at <= at);
+    return this.recording.entries(kind, about).filter((entry) => this.includes(entry));
   }
 
   last<K extends EntryKind>(kind: K, about: string): Entry<K> | undefined {
-    return this.all(kind, about).at(-1);
+    return this.recording.entries(kind, about).findLast((entry) => this.includes(entry));
   }
 
   inputs<T extends Input['type']>(type: T): InputEntry<T>[] {
@@ -54,19 +58,29 @@ export class Past {
     return this.all('version', id).filter(({ change }) => change.kind === kind) as Version<K>[];
   }
 
+  #latest<K extends Kind>(kind: K, id: string): Version<K> | undefined {
+    const version = this.last('version', id);
+    return version?.change.kind === kind ? (version as Version<K>) : undefined;
+  }
+
   get<K extends Kind>(kind: K, id: string): Kinds[K] | undefined {
-    return this.versions(kind, id).at(-1)?.change.after;
+    return this.#latest(kind, id)?.change.after;
   }
 
   /** An object as it was last seen, even if it has been removed. */
   known<K extends Kind>(kind: K, id: string): Kinds[K] | undefined {
-    const change = this.versions(kind, id).at(-1)?.change;
+    const change = this.#latest(kind, id)?.change;
     return change?.after ?? change?.before;
   }
 
   /** Oldest first, including those that have been removed. */
-  allKnown<K extends Kind>(kind: K): Kinds[K][] {
-    return [...(this.recording.objects.get(kind) ?? [])].flatMap<Kinds[K]>((id) => this.known(kind, id) ?? []);
+  allKnown<K extends Kind>(kind: K): readonly Kinds[K][] {
+    if (!this.#known.has(kind))
+      this.#known.set(
+        kind,
+        [...(this.recording.objects.get(kind) ?? [])].flatMap<Kinds[K]>((id) => this.known(kind, id) ?? []),
+      );
+    return this.#known.get(kind) as Kinds[K][];
   }
 
   list<K extends Kind>(kind: K): Kinds[K][] {

@@ -12,6 +12,8 @@ import type { Past } from './past.ts';
 import { memorySize, whoSet } from './settings.ts';
 import type { DecisionTable, EventKind, Fact, Phrase, TermKind } from './types.ts';
 
+const reservations = /^Resources\.Reservations/;
+
 /** One reason why a node can't run a task. */
 export interface Refusal extends Cause {
   readonly reason: Phrase<TermKind>;
@@ -33,10 +35,8 @@ export function unmetConstraints(
 }
 
 function unavailability(past: Past, { id, status, spec }: Node): Refusal[] {
-  const reason =
-    status.state === 'ready'
-      ? term('unmet.availability', { availability: spec.Availability })
-      : term('unmet.state', { state: stateName(status.state) });
+  const kind = status.state === 'ready' ? 'availability' : spec.Availability === 'active' ? 'state' : 'both';
+  const reason = term(`unmet.${kind}`, { state: stateName(status.state), availability: spec.Availability });
   const causes = anyOf(whyUnavailable(past, id));
   return causes.length > 0 ? [{ reason, causes }] : [];
 }
@@ -58,7 +58,8 @@ export function refusalsFor(past: Past, task: Task, node: Node, requirement: Req
       return unmetConstraints(past, task, node);
     case 'resources': {
       const { MemoryBytes = 0, NanoCPUs = 0 } = node.description?.Resources ?? {};
-      const claims = neighbors().map(claimOf);
+      const others = neighbors();
+      const claims = others.map(claimOf);
       const freeMemory = claims.reduce((left, claim) => left - claim.memory, MemoryBytes);
       const freeCpus = claims.reduce((left, claim) => left - claim.cpus, NanoCPUs);
       const [wanted, free] =
@@ -71,7 +72,13 @@ export function refusalsFor(past: Past, task: Task, node: Node, requirement: Req
         wanted && free
           ? term('unmet.resources', { wanted, free })
           : term('unmet.devices', { kinds: devices.map(([kind]) => kind) });
-      return [{ reason, causes: set(/^Resources\.Reservations/) }];
+      // Another service shares the blame if the task would fit without it.
+      const rivals = [...groupBy(others, ({ serviceId }) => serviceId)].flatMap(([id, tasks]) => {
+        const held = (key: 'memory' | 'cpus'): number => tasks.reduce((sum, each) => sum + claimOf(each)[key], 0);
+        const wouldFit = wanted && memory <= freeMemory + held('memory') && cpus <= freeCpus + held('cpus');
+        return wouldFit && id !== task.serviceId ? whoSet(past.atCreationOf(tasks[0]!), id, reservations) : [];
+      });
+      return [{ reason, causes: [...set(reservations), ...rivals] }];
     }
     case 'ports': {
       const holder = neighbors().find((other) => claimOf(other).ports.some((port) => ports.includes(port))) ?? task;

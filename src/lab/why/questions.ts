@@ -1,16 +1,18 @@
+import { countTasks } from '../../emulator/swarm/control/services.ts';
 import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
 import { allOf, anyOf, inRole, type Cause } from './cause.ts';
 import { whyCommand } from './commands.ts';
 import { factsOf } from './containers.ts';
 import { hasFailed, stepsOf, type Entry } from './entries.ts';
-import { whyEngineDown } from './hosts.ts';
+import { whyAbsent, whyEngineDown } from './hosts.ts';
 import { whoSetAvailability, whyAvailable, whyNotReady, whySilent, whyUnavailable } from './nodes.ts';
 import type { Past } from './past.ts';
-import { stateName, whyNowhere } from './placement.ts';
-import { whyFrozen, whyNoLeader } from './quorum.ts';
+import { stateName, whyNowhere, whyPlaced } from './placement.ts';
+import { managersOf, whyFrozen, whyNoLeader, whyUnreachable } from './quorum.ts';
 import { whyCall } from './requests.ts';
-import { currentTasks, isRunning, recentRestart, whyPassedOver, whyShort, whySteady, whyUpdate } from './services.ts';
-import { isOver, whyTask } from './tasks.ts';
+import { isRunning, recentRestart, whyPassedOver, whyShort, whySteady, whyUpdate } from './services.ts';
+import { whoCreated } from './settings.ts';
+import { isOver, whyCreated, whyTask } from './tasks.ts';
 import type { Facts, Phrase, Question, QuestionKind } from './types.ts';
 
 /* Decides what someone most likely wants to know about a thing, given its state. */
@@ -43,8 +45,8 @@ function aboutUpdate(past: Past, service: Service): Inquiry {
 }
 
 function aboutService(past: Past, service: Service): Inquiry {
-  const tasks = currentTasks(past, service);
-  const facts = { service: service.spec.Name, running: tasks.filter(isRunning).length, desired: tasks.length };
+  const stored = past.tasksOf(service.id).filter(({ id }) => past.get('task', id));
+  const facts = { service: service.spec.Name, ...countTasks({ tasksOf: () => stored }, service) };
   const [shortage] = whyShort(past, service);
   if (!past.get('service', service.id)) return inquiry('service.gone', facts, shortage!);
   const state = service.updateStatus?.state ?? 'completed';
@@ -53,7 +55,32 @@ function aboutService(past: Past, service: Service): Inquiry {
   const steady = whySteady(past, service);
   const [restart] = recentRestart(past, service);
   if (restart) return inquiry('service.restarting', facts, restart, ...inRole('context', [steady]));
-  return state === 'rollback_completed' ? aboutUpdate(past, service) : inquiry('service.replicas', facts, steady);
+  if (state === 'rollback_completed') return aboutUpdate(past, service);
+  for (const node of past.list('node')) {
+    const causes = whyPassedOver(past, service, node);
+    if (causes.length > 0)
+      return inquiry(
+        'service.uneven',
+        { ...facts, host: past.hostOf(node.id) },
+        ...causes,
+        ...inRole('context', [steady]),
+      );
+  }
+  return inquiry('service.replicas', facts, steady);
+}
+
+/** Why a node has a task. The node would usually have one even if that task hadn't replaced another. */
+function whyHosted(past: Past, task: Task): readonly Cause[] {
+  const creation = [whyCreated(past, task)];
+  const previous = past.last('successor', task.id)?.previous;
+  const service = whoCreated(past, task.serviceId);
+  if (task.imported) return creation;
+  if (!past.last('placement', task.id)?.task.nodeId) {
+    const wasDisplaced = previous && whyUnavailable(past.atCreationOf(task), previous.nodeId, ['drain']).length > 0;
+    return whyPlaced(past, task, [...(wasDisplaced ? creation : inRole('context', creation)), ...service]);
+  }
+  const first = past.tasksOf(task.serviceId).find(({ nodeId }) => nodeId === task.nodeId)!;
+  return [whyCreated(past, first)];
 }
 
 function aboutNode(past: Past, node: Node): Inquiry {
@@ -61,15 +88,17 @@ function aboutNode(past: Past, node: Node): Inquiry {
   const is = (state: string, ...causes: Cause[]): Inquiry =>
     inquiry('node.state', { host, state: stateName(state) }, ...causes);
   if (!past.get('node', node.id)) return inquiry('node.outside', { host }, ...whyUnavailable(past, node.id));
-  if (node.status.state !== 'ready') return is(node.status.state, ...whyNotReady(past, node));
-  const silence = anyOf(whySilent(past, node));
   const frozen = whyFrozen(past, node);
-  if (frozen.length > 0)
-    return inquiry(
-      'node.leaderless',
-      { host },
-      ...(node.role === 'manager' && silence.length === 0 ? whyNoLeader(past, node.id) : frozen),
-    );
+  const absence = anyOf(whyAbsent(past, host, node.id));
+  // Without a leader, nobody keeps the node's status up to date.
+  if (frozen.length > 0) {
+    if (absence.length > 0) return inquiry('node.silent', { host }, ...absence, ...inRole('context', frozen));
+    const own = node.role === 'manager' ? whyNoLeader(past, node.id) : [];
+    return inquiry('node.leaderless', { host }, ...(own.length > 0 ? own : frozen));
+  }
+  if (node.status.state !== 'ready') return is(node.status.state, ...whyNotReady(past, node));
+  const leader = past.hostOf(managersOf(past, node)[0]!);
+  const silence = anyOf(node.role === 'manager' ? whyUnreachable(past, leader, node.id) : whySilent(past, node));
   if (silence.length > 0)
     return node.role === 'manager'
       ? is('unreachable', past.event('raft.unreachable', { host }, silence))
@@ -79,7 +108,8 @@ function aboutNode(past: Past, node: Node): Inquiry {
   const services = past.list('service');
   const [reason] = [
     ...services.flatMap((service) => whyPassedOver(past, service, node)),
-    ...tasks.slice(-1).map((task) => whyTask(past, task)),
+    ...tasks.slice(0, 1).flatMap((task) => whyHosted(past, task)),
+
     ...services.flatMap((service) => whyNowhere(past, service, [node])),
   ];
   if (reason) return inquiry('node.tasks', { host, tasks: tasks.length }, reason);

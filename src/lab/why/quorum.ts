@@ -30,6 +30,7 @@ export function whyNoLeader(past: Past, nodeId: string, log?: ReadonlyMap<string
       verdict: causes.length > 0 ? 'excluded' : undefined,
     })),
   };
+  if (reachable === 0) return [past.event('raft.no-manager', {}, needed > 1 ? anyOf(missing) : missing, { table })];
   if (reachable < needed)
     return [
       past.event(
@@ -44,9 +45,19 @@ export function whyNoLeader(past: Past, nodeId: string, log?: ReadonlyMap<string
   return view.leader && lost.length === 0 ? [] : [past.event('raft.electing', { host }, lost, { table })];
 }
 
-/** The managers as the leader that last wrote an object knew them, that leader first. */
-export function managersOf(past: Past, object: { readonly id: string }): string[] {
-  const leader = past.last('membership', past.leaderOf(object) ?? '')?.nodeId ?? '';
+/** The managers of an object's swarm, beginning with the last one that was elected. */
+export function managersOf(past: Past, { id }: { readonly id: string }): string[] {
+  const version = past.last('version', id);
+  let leader = (version && past.at(version).last('membership', version.leader)?.nodeId) ?? '';
+  const ledAt = (nodeId: string): number =>
+    past.all('raft', nodeId).findLast((view) => view.leader === nodeId)?.order ?? -1;
+  // A set also visits what's added on the way, which finds leaders that joined later.
+  const candidates = new Set([leader]);
+  for (const each of candidates) {
+    if (ledAt(each) < ledAt(leader)) continue;
+    leader = each;
+    for (const member of past.last('raft', each)?.members ?? []) candidates.add(member);
+  }
   return [...new Set([leader, ...(past.last('raft', leader)?.members ?? [])])];
 }
 

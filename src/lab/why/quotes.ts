@@ -16,6 +16,8 @@ export const tailOf = (output: string): string => linesOf(output).join('\n');
 /** The line from there that's most worth repeating in a sentence. Nothing is concluded from it. */
 export function keyLineOf(output: string): string | undefined {
   const lines = linesOf(output);
-  const line = lines.findLast((each) => /error|fatal|emerg|panic|denied|no such|not found/i.test(each)) ?? lines.at(-1);
+  const line =
+    lines.findLast((each) => /error|fatal|emerg|panic|denied|no such|not found|unknown|invalid|requires/i.test(each)) ??
+    lines.at(-1);
   return line?.replace(/^\d{4}[-/]\d\d[-/]\d\d[T ]\S+ |\.$/g, '');
 }

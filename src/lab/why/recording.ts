@@ -1,4 +1,5 @@
 import type { Clock, Trace, TraceEvent } from '../../emulator/sim/index.ts';
+import type { Task } from '../../emulator/swarm/objects.ts';
 import type { Kind, StoreChange } from '../../emulator/swarm/store/tables.ts';
 import { originOf, type Entry, type EntryKind, type Moment, type Recorded } from './entries.ts';
 
@@ -16,6 +17,9 @@ const keptEntries: Readonly<Partial<Record<EntryKind, number>>> = {
 /** The characters that are kept from the end of each container's log. */
 const keptOutput = 2000;
 
+/** How many deleted tasks are remembered, besides the first of each version of a service. Crash loops never stop adding some. */
+const keptTasks = 1000;
+
 function append<T>(list: T[], item: T, kept = Infinity): void {
   if (list.push(item) > 2 * kept) list.splice(0, kept);
 }
@@ -32,7 +36,9 @@ export class Recording implements Trace {
   readonly owners = new WeakMap<object, string>();
   /** By container ID. */
   readonly logs = new Map<string, string>();
-  readonly #entries = new Map<string, Entry[]>();
+  readonly #entries = new Map<string, Partial<Record<EntryKind, Entry[]>>>();
+  readonly #deletedTasks: string[] = [];
+  readonly #sampledSpecs = new Set<string>();
   /** The nodes of stores, and the activities that proposed changes which haven't been committed yet. */
   readonly #managers = new WeakMap<object, string>();
   readonly #proposals = new WeakMap<readonly StoreChange[], { parent: Entry | undefined; leader: string }>();
@@ -43,7 +49,7 @@ export class Recording implements Trace {
   }
 
   entries<K extends EntryKind>(kind: K, about: string): readonly Entry<K>[] {
-    return (this.#entries.get(`${kind} ${about}`) ?? []) as Entry<K>[];
+    return (this.#entries.get(about)?.[kind] ?? []) as Entry<K>[];
   }
 
   record(given: TraceEvent): void {
@@ -129,10 +135,24 @@ export class Recording implements Trace {
   }
 
   #index(entry: Entry, about: string): void {
-    const key = `${entry.kind} ${about}`;
-    const list = this.#entries.get(key);
-    if (list) append(list, entry, keptEntries[entry.kind]);
-    else this.#entries.set(key, [entry]);
+    let lists = this.#entries.get(about);
+    if (!lists) this.#entries.set(about, (lists = {}));
+    append((lists[entry.kind] ??= []), entry, keptEntries[entry.kind]);
+  }
+
+  #noteDeleted({ id, serviceId, specVersion }: Task): void {
+    const spec = `${serviceId} ${specVersion}`;
+    const endedUpdate = this.entries('update-failed', serviceId).some(({ taskId }) => taskId === id);
+    if (this.#sampledSpecs.has(spec) && !endedUpdate) this.#deletedTasks.push(id);
+    this.#sampledSpecs.add(spec);
+    if (this.#deletedTasks.length <= keptTasks) return;
+    const oldest = this.#deletedTasks.shift()!;
+    for (const { about } of this.entries('container', oldest)) {
+      this.#entries.delete(about);
+      this.logs.delete(about);
+    }
+    this.#entries.delete(oldest);
+    this.objects.get('task')!.delete(oldest);
   }
 
   /** Changes count from when the first manager applies them, which may be under a later leader. */
@@ -146,6 +166,7 @@ export class Recording implements Trace {
       const { id } = (change.after ?? change.before)!;
       this.objects.set(change.kind, (this.objects.get(change.kind) ?? new Set<string>()).add(id));
       this.add({ kind: 'version', about: id, change, leader: proposal.leader });
+      if (change.kind === 'task' && !change.after) this.#noteDeleted(change.before!);
     }
     this.current = outer;
   }

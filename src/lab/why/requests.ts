@@ -53,8 +53,8 @@ function whyRefused(past: Past, refusal: Entry<'closed-port'>, { from, flow }: E
 
 /** Why an activity's own last connection, or look-up, failed in the network. Undefined if it didn't. */
 function networkFailure(now: Past, activity: Entry): Cause | undefined {
-  const lookup = stepsOf(activity, 'lookup').at(-1);
-  const sent = stepsOf(activity, 'flow').at(-1);
+  const lookup = stepsOf(activity, 'lookup').findLast((step) => now.includes(step));
+  const sent = stepsOf(activity, 'flow').findLast((step) => now.includes(step));
   if (lookup?.found.length === 0 && lookup.order > (sent?.order ?? 0)) {
     const cause = whyUnresolved(now.at(lookup), lookup.from, lookup.name);
     return cause.event?.kind === 'dns.unknown'
@@ -101,7 +101,7 @@ function whyUnanswered(past: Past, { from, address, flow }: Entry<'flow'>): Caus
       : [...past.machines.keys()].map((to) => ({ from: host, to }));
   const faults = lanes.flatMap((lane) => linkFaults(past, lane.from, lane.to));
   return faults.length > 0
-    ? past.event('net.lost', { host: host ?? from.machine }, faults)
+    ? past.event('net.unreached', { host: host ?? flow.legs.at(-1)!.to.machine }, faults)
     : whyNoRoute(past, from, address);
 }
 
@@ -143,7 +143,10 @@ function whyAnswered(now: Past, call: Entry<'call'>, sent: Entry<'flow'>, isWron
   return past.event(
     line ? 'program.logged' : 'program.error',
     { ...facts, line: line ?? '' },
-    suspects(past, serversOf(call)),
+    // If a server has never changed, a missing page is more likely the request's mistake.
+    suspects(past, serversOf(call), line).filter(
+      ({ event }) => response.status !== 404 || !/created|started/.test(event!.kind),
+    ),
     details,
   );
 }
@@ -172,7 +175,7 @@ export function whyCall(now: Past, call: Entry<'call'>, isWrong = false): Cause 
 
 /** Why the last request of a program failed; empty if it didn't. */
 export function whyRequestsFailed(past: Past, activity: Entry): Cause[] {
-  const call = stepsOf(activity, 'call').at(-1);
+  const call = stepsOf(activity, 'call').findLast((step) => past.includes(step));
   const cause = call && hasFailed(call) ? whyCall(past, call) : networkFailure(past, activity);
   return cause ? [cause] : [];
 }

@@ -3,9 +3,9 @@ import { groupBy } from '../../emulator/swarm/group.ts';
 import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
 import { isOutdated, suits } from '../../emulator/swarm/orchestrator/task.ts';
 import { updatingOf } from '../../emulator/swarm/orchestrator/updating.ts';
-import { isJob, modeOf, replicasOf } from '../../emulator/swarm/service.ts';
+import { isJob, jobSize, modeOf, replicasOf } from '../../emulator/swarm/service.ts';
 import { placeOf } from '../../emulator/swarm/store/tables.ts';
-import { inRole, type Cause } from './cause.ts';
+import { anyOf, inRole, type Cause } from './cause.ts';
 import { whyAvailable, whyUnavailable } from './nodes.ts';
 import { seconds, type Past } from './past.ts';
 import { whyNowhere } from './placement.ts';
@@ -47,9 +47,9 @@ export function whyShort(past: Past, service: Service): Cause[] {
 export function recentRestart(past: Past, service: Service): Cause[] {
   const task = past.tasksOf(service.id).at(-1);
   const succession = task && past.last('successor', task.id);
-  return task && succession?.by === 'restart' && past.moment.at - succession.at < minute
-    ? [whyCreated(past, task)]
-    : [];
+  if (!task || succession?.by !== 'restart' || past.moment.at - succession.at >= minute) return [];
+  const [volume] = succession.previous.nodeId === task.nodeId ? [] : otherVolume(past, task);
+  return [volume ?? whyCreated(past, task)];
 }
 
 /** Why a node has no task of a service that runs several on another node, although its constraints allow it. */
@@ -57,40 +57,36 @@ export function whyPassedOver(past: Past, service: Service, node: Node): Cause[]
   const tasks = currentTasks(past, service).filter(isRunning);
   const used = new Set(tasks.map(({ nodeId }) => nodeId));
   if (used.size === tasks.length || used.has(node.id) || !suits(node, service.spec.TaskTemplate)) return [];
-  const unavailable = whyUnavailable(past, node.id);
-  if (unavailable.length > 0) return unavailable;
-  const wasCandidate = tasks.every(({ id }) =>
-    past.last('placement', id)?.nodes.some((each) => each.node.id === node.id && !each.unmet.includes('available')),
-  );
-  return wasCandidate
-    ? []
-    : [
-        past.event(
-          'orchestrator.no-rebalance',
-          { service: service.spec.Name, host: past.hostOf(node.id) },
-          inRole('context', whyAvailable(past, node)),
-        ),
-      ];
+  // The decision that last put a second task on a node.
+  const extra = tasks.findLast((task, n) => tasks.findIndex(({ nodeId }) => nodeId === task.nodeId) < n)!;
+  const decision = past.last('placement', extra.id);
+  const unmet = decision?.nodes.find((each) => each.node.id === node.id)?.unmet ?? ['available'];
+  const present = whyUnavailable(past, node.id);
+  if (!decision || extra.imported || unmet.join() !== 'available') return anyOf(present);
+  const causes = anyOf([...present, ...whyUnavailable(past.at(decision), node.id)]);
+  if (present.length > 0) return causes;
+  const facts = { service: service.spec.Name, host: past.hostOf(node.id) };
+  return [past.event('orchestrator.no-rebalance', facts, [...causes, ...inRole('context', whyAvailable(past, node))])];
 }
 
-/** Why a service that lacks nothing has its tasks where they are. */
+/** Why a service that lacks nothing has as many tasks as it does. */
 export function whySteady(past: Past, service: Service): Cause {
   const tasks = currentTasks(past, service);
-  const nodes = past.list('node');
-  const notes =
-    modeOf(service.spec) === 'global'
-      ? whyNowhere(
-          past,
-          service,
-          nodes.filter(({ id }) => !tasks.some(({ nodeId }) => nodeId === id)),
-        )
-      : nodes.flatMap((node) => whyPassedOver(past, service, node));
-  const volumes = tasks.flatMap((task) => otherVolume(past, task)).slice(0, 1);
-  const isDone = tasks.length > 0 && !tasks.some(isRunning);
+  const mode = modeOf(service.spec);
+  const isGlobal = mode.startsWith('global');
+  const unused = past.list('node').filter(({ id }) => !tasks.some(({ nodeId }) => nodeId === id));
+  const moved = tasks.find((task) => past.last('successor', task.id) && otherVolume(past, task).length > 0);
+  const running = tasks.filter(isRunning).length;
+  const total = mode === 'replicated-job' ? jobSize(service.spec).total : tasks.length;
+  const ofJob = running > 0 ? 'working' : 'completed';
   return past.event(
-    isDone ? 'service.completed' : 'service.steady',
-    { service: service.spec.Name, tasks: tasks.length },
-    [...volumes, ...notes, ...whoSet(past, service.id, /^(Replicas|Mode)/)],
+    `service.${isJob(service.spec) ? ofJob : isGlobal ? 'global' : 'steady'}`,
+    { service: service.spec.Name, tasks: tasks.length, running, done: tasks.length - running, total },
+    [
+      ...(moved ? otherVolume(past, moved) : []),
+      ...(isGlobal ? whyNowhere(past, service, unused) : []),
+      ...whoSet(past, service.id, /^(Replicas|Mode)/),
+    ],
     { host: past.leaderOf(service) },
   );
 }
@@ -127,7 +123,7 @@ export function whyUpdate(past: Past, service: Service): Cause {
     order,
   };
   return past.event(
-    'updater.progress',
+    waiting.length === 0 && delay > 0 && done > 0 ? 'updater.delay' : 'updater.progress',
     facts,
     state === 'updating' ? [...waiting, ...change] : [...change, ...waiting],
     place,

@@ -2,7 +2,7 @@ import { withoutDefaults } from '../../emulator/swarm/defaults.ts';
 import type { Service } from '../../emulator/swarm/objects.ts';
 import { replicasOf } from '../../emulator/swarm/service.ts';
 import { term, type Cause } from './cause.ts';
-import { byInput } from './inputs.ts';
+import { byInput, withRepeats } from './inputs.ts';
 import type { Past, Version } from './past.ts';
 
 /* Who gave a service a setting. A spec is compared as lines such as `Placement.Constraints: node.role==worker`. */
@@ -60,7 +60,17 @@ export function settingsOf(past: Past, service: Service, keys: RegExp | ((line: 
 /** The change that last set some of a service's settings, or else its creation. */
 export function whoSet(past: Past, serviceId: string, keys: Parameters<typeof settingsOf>[2]): Cause[] {
   const version = past.lastChange('service', serviceId, (service) => settingsOf(past, service, keys).join('\n'));
-  return version ? [specChange(past.at(version), version, keys)] : [];
+  if (!version) return [];
+  const change = specChange(past.at(version), version, keys);
+  const { before, after } = version.change;
+  if (!before || !after) return [change];
+  const old = settingsOf(past, before, keys);
+  const phrases = settingsOf(past, after, keys).flatMap((line) => {
+    const [, key, value = ''] = /^(Replicas|Image|Env|Placement\.Constraints): (.*)/.exec(line) ?? [];
+    if (!key || old.includes(line)) return [];
+    return key === 'Replicas' ? [`--replicas ${value}`, `${after.spec.Name}=${value}`] : value;
+  });
+  return [withRepeats(past, version, change, [...phrases, 'stack deploy'])];
 }
 
 export function specChange(past: Past, version: Version<'service'>, keys: Parameters<typeof settingsOf>[2]): Cause {
@@ -71,7 +81,14 @@ export function specChange(past: Past, version: Version<'service'>, keys: Parame
   const service = (after ?? before)!.spec.Name;
   if (!after) return byInput(past, version, 'service.removed', { service }, { host });
   const now = settingsOf(past, after, keys);
-  if (!before) return byInput(past, version, 'service.created', { service }, { host, quote: now.join('\n') });
+  if (!before)
+    return byInput(
+      past,
+      version,
+      version.parent ? 'service.created' : 'service.imported',
+      { service },
+      { host, quote: now.join('\n') },
+    );
   const old = settingsOf(past, before, keys);
   const [added, dropped] = [now.filter((line) => !old.includes(line)), old.filter((line) => !now.includes(line))];
   const changed = [...dropped, ...added];
@@ -108,3 +125,5 @@ export function failedUpdate(
   const end: Cause = { causes: [], lead: { endOf: task.id, moment: failure } };
   return past.event(kind, { service: after.spec.Name, task: past.nameOf(task) }, [end], { host, quote });
 }
+
+export const whoCreated = (past: Past, serviceId: string): Cause[] => whoSet(past, serviceId, () => false);

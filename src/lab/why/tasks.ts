@@ -15,7 +15,8 @@ export const isOver = (task: Task): boolean => terminal(task) || !active(task);
 
 /** Why a task has ended, or was told to. */
 export function whyEnded(now: Past, { id }: Task): Cause {
-  const version = now.lastChange('task', id, isOver)!;
+  const version = now.lastChange('task', id, isOver);
+  if (!version) return now.event('unknown.cause', {});
   const task = version.change.after!;
   const past = now.at(version);
   const facts = factsOf(past, task);
@@ -56,6 +57,7 @@ export function whyCreated(now: Past, task: Task): Cause {
   const past = now.atCreationOf(task);
   const facts = factsOf(past, task);
   const place = { host: past.leaderOf(task) };
+  if (now.known('task', task.id)?.imported) return past.event('agent.imported', facts, [], { taskId: task.id });
   const succession = past.last('successor', task.id);
   if (succession?.by === 'update')
     return past.event('updater.replaced', facts, whoSet(past, task.serviceId, taskSettings), place);
@@ -115,6 +117,17 @@ export function whyStale(past: Past, task: Task): Cause[] {
   return whyPaused(past, past.last('container', task.id)?.about ?? '');
 }
 
+/** Why a pending task's slot needs a node. Replacing a task that was pending too, or never started, made no difference. */
+function whyVacant(past: Past, task: Task): Cause[] {
+  const creation = [whyCreated(past, task)];
+  const previous = past.known('task', past.last('successor', task.id)?.previous.id ?? '');
+  if (!previous || past.last('container', previous.id)) return creation;
+  return [
+    ...(past.last('placement', previous.id)?.chosen ? [] : whyVacant(past, previous)),
+    ...inRole('context', creation),
+  ];
+}
+
 function whyOver(past: Past, task: Task): Cause {
   const end = whyEnded(past, task);
   const restart = past.last('restart', task.id);
@@ -151,7 +164,7 @@ export function whyTask(past: Past, task: Task): Cause {
       host: past.leaderOf(task),
     });
   }
-  if (state === 'pending') return whyPending(past, task, creation);
+  if (state === 'pending') return whyPending(past, task, whyVacant(past, task));
   const [trouble] = [...whyStale(past, task), ...whyUnhealthy(past, task)];
   if (trouble) return trouble;
   const container = past.last('container', task.id);

@@ -16,9 +16,9 @@ export type Question =
 
 export type QuestionKind =
   | `task.${'placed' | 'waiting' | 'ended'}`
-  | `service.${'replicas' | 'restarting' | 'gone'}`
+  | `service.${'replicas' | 'restarting' | 'gone' | 'uneven'}`
   | `update.${'running' | 'paused' | 'rolled-back' | 'done'}`
-  | `node.${'state' | 'tasks' | 'outside' | 'leaderless'}`
+  | `node.${'state' | 'tasks' | 'outside' | 'leaderless' | 'silent'}`
   | `request.${'failed' | 'answered'}`
   | `command.${'failed' | 'waiting'}`
   | 'unknown';
@@ -29,26 +29,26 @@ export type EventKind =
   | `engine.${'stopped' | 'misconfigured' | 'damaged' | 'refused' | 'worker'}`
   | `node.${'left' | 'locked' | 'expired' | 'damaged' | 'joined' | 'removed' | 'availability' | 'role' | 'labeled' | 'unlabeled' | 'ready'}`
   | `dispatcher.${'down' | 'unknown' | 'unaware' | 'ready'}`
-  | `raft.${'no-quorum' | 'electing' | 'unreachable'}`
-  | `service.${'created' | 'changed' | 'forced' | 'scaled' | 'rolled-back' | 'removed' | 'steady' | 'completed' | 'nowhere'}`
+  | `raft.${'no-quorum' | 'electing' | 'unreachable' | 'no-manager'}`
+  | `service.${'created' | 'changed' | 'forced' | 'scaled' | 'rolled-back' | 'removed' | 'steady' | 'completed' | 'nowhere' | 'imported' | 'global' | 'working'}`
   | `orchestrator.${'created' | 'global' | 'replaced' | 'surplus' | 'node-lost' | 'unsuited' | 'no-restart' | 'gave-up' | 'no-rebalance'}`
-  | `updater.${'replaced' | 'stopped' | 'paused' | 'rolled-back' | 'progress' | 'done' | 'none'}`
+  | `updater.${'replaced' | 'stopped' | 'paused' | 'rolled-back' | 'progress' | 'done' | 'none' | 'delay'}`
   | `allocator.${'exhausted' | 'waiting'}`
   | `scheduler.${'pending' | 'abandoned' | 'queued' | 'only' | 'spread' | 'failures' | 'fewest' | 'least-busy' | 'tie' | 'in-turn'}`
-  | `agent.${'preparing' | 'delay' | 'predecessor' | 'started' | 'no-image' | 'no-login' | 'no-path' | 'port-taken' | 'rejected' | 'lost'}`
+  | `agent.${'preparing' | 'delay' | 'predecessor' | 'started' | 'no-image' | 'no-login' | 'no-path' | 'port-taken' | 'rejected' | 'lost' | 'imported'}`
   | `health.${'waiting' | 'failing' | 'unhealthy'}`
   | `container.${'started' | 'exited' | 'crashed' | 'finished' | 'signaled' | 'oom' | 'paused' | 'changed' | 'other-volume'}`
   | `dns.${'unknown' | 'outside' | 'other-network' | 'pinned' | 'ambiguous'}`
   | `balancer.${'picked' | 'no-tasks' | 'no-gossip' | 'expired'}`
   | `firewall.${'rule' | 'policy' | 'forwarding'}`
-  | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted'}`
-  | `port.${'wrong' | 'closed' | 'loopback' | 'unpublished' | 'host-mode' | 'no-mesh'}`
-  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting'}`
+  | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted' | 'unreached'}`
+  | `port.${'wrong' | 'closed' | 'loopback' | 'unpublished' | 'host-mode' | 'no-mesh' | 'taken'}`
+  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting' | 'complained' | 'succeeded'}`
   | `unknown.${'cause' | 'subject'}`;
 
 /** Parts of sentences, and cells of tables. */
 export type TermKind =
-  | `unmet.${'state' | 'availability' | 'resources' | 'devices' | 'plugins' | 'constraints' | 'key' | 'platform' | 'ports' | 'max-replicas'}`
+  | `unmet.${'state' | 'availability' | 'both' | 'resources' | 'devices' | 'plugins' | 'constraints' | 'key' | 'platform' | 'ports' | 'max-replicas'}`
   | 'on-hosts'
   | 'replacement'
   | 'yes'
@@ -98,6 +98,8 @@ export interface Chain {
   readonly events: readonly ChainEvent[];
   /** The indexes of the events on the main line of reasoning, from the outcome back to its root. */
   readonly mainLine: readonly number[];
+  /** The index of an event that matters as much as the main line's root, such as a second manager's power cut. */
+  readonly secondRoot?: number | undefined;
   readonly table?: DecisionTable | undefined;
   /**
    * Sets of inputs, by their `seq`, without which the outcome would differ. A set has several if each is enough by itself.
@@ -105,4 +107,8 @@ export interface Chain {
   readonly blamed: readonly (readonly number[])[];
   /** The host on which to run commands that need a manager. */
   readonly manager: string;
+  /** No manager can answer such commands now. */
+  readonly isLeaderless?: boolean;
+  /** What commands can't use any more: hosts that are off, and the names of removed services and IDs of removed nodes. */
+  readonly gone?: readonly string[];
 }

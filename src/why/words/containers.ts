@@ -22,6 +22,12 @@ export const containerWords = {
     en: 'The **agent** on {host} started the container.',
     ko: '{host}의 **에이전트**가 컨테이너를 띄웠어요.',
   },
+  'agent.imported': {
+    rank: 'decision',
+    topic: 'tasks',
+    en: "{task} was already on {host} when the swarm was imported, so Swarmbox doesn't know how it got there.",
+    ko: '{task|은/는} 스웜을 가져올 때 이미 {host}에 있었기 때문에, 어떻게 배치됐는지는 알 수 없어요.',
+  },
   'agent.no-image': {
     rank: 'reason',
     topic: 'images',
@@ -170,6 +176,14 @@ export const containerWords = {
     en: 'The command exited with {exit}.',
     ko: '명령이 종료 코드 {exit|으로/로} 끝났어요.',
   },
+  'program.complained': {
+    en: 'The command exited with {exit} after printing {line}.',
+    ko: '명령이 {line} 메시지를 남기고 종료 코드 {exit|으로/로} 끝났어요.',
+  },
+  'program.succeeded': {
+    en: "The command didn't fail: it exited with 0.",
+    ko: '명령은 실패하지 않고 종료 코드 0으로 끝났어요.',
+  },
   'program.running': {
     en: 'The command is still running.',
     ko: '명령이 아직 실행 중이에요.',
@@ -185,8 +199,8 @@ export const containerWords = {
   },
   'unknown.cause': {
     rank: 'reason',
-    en: 'Swarmbox recorded no decision of the cluster that explains this.',
-    ko: '이를 설명할 만한 클러스터의 결정은 기록에 없어요.',
+    en: 'Swarmbox found nothing in the cluster that explains this.',
+    ko: '클러스터에서는 원인을 찾지 못했어요.',
   },
   'unknown.subject': {
     rank: 'reason',

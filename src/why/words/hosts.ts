@@ -253,6 +253,12 @@ export const hostWords = {
       ko: '쿼럼이 없으면 리더도 없어서 변경과 재배치가 모두 멈춰요. 실행 중인 컨테이너는 영향을 받지 않아요.',
     },
   },
+  'raft.no-manager': {
+    rank: 'decision',
+    topic: 'quorum',
+    en: 'No **manager** is running, so nothing in the swarm can be changed or rescheduled.',
+    ko: '동작 중인 **매니저**가 없어서 스웜의 변경과 재배치가 모두 멈췄어요.',
+  },
   'raft.electing': {
     rank: 'decision',
     topic: 'quorum',

@@ -22,6 +22,10 @@ export const questionWords: Readonly<Record<QuestionKind, Text>> = {
     ko: '{service|은/는} 왜 {running}/{desired}인가요?',
   },
   'service.restarting': { en: 'Why did a task of {service} restart?', ko: '{service}의 태스크는 왜 다시 시작됐나요?' },
+  'service.uneven': {
+    en: 'Why does {service} have no task on {host}?',
+    ko: '{host}에는 왜 {service}의 태스크가 없나요?',
+  },
   'service.gone': { en: 'Why is {service} gone?', ko: '{service|은/는} 왜 사라졌나요?' },
   'update.running': { en: 'Why is {service} still updating?', ko: '{service|은/는} 왜 아직 업데이트 중인가요?' },
   'update.paused': { en: 'Why is the update of {service} paused?', ko: '{service}의 업데이트는 왜 멈췄나요?' },
@@ -30,6 +34,7 @@ export const questionWords: Readonly<Record<QuestionKind, Text>> = {
   'node.state': { en: 'Why is {host} listed as {state}?', ko: '{host|은/는} 왜 {state} 상태인가요?' },
   'node.tasks': { en: 'Why does {host} run {tasks|task/tasks}?', ko: '{host}의 태스크는 왜 {tasks}개인가요?' },
   'node.outside': { en: "Why isn't {host} in the swarm?", ko: '{host|은/는} 왜 스웜에 없나요?' },
+  'node.silent': { en: "Why isn't {host} responding?", ko: '{host|은/는} 왜 응답하지 않나요?' },
   'node.leaderless': { en: 'Why does {host} have no leader?', ko: '{host}에는 왜 리더가 없나요?' },
   'request.failed': { en: 'Why did this request to {target} fail?', ko: '{target|으로/로} 보낸 요청은 왜 실패했나요?' },
   'request.answered': { en: 'Why did {target} give this answer?', ko: '{target}에서 왜 이 응답이 왔나요?' },
@@ -41,6 +46,10 @@ export const questionWords: Readonly<Record<QuestionKind, Text>> = {
 export const termWords: Readonly<Record<TermKind, Text>> = {
   'unmet.state': { en: 'the status is {state}', ko: '노드 상태 {state}' },
   'unmet.availability': { en: 'the availability is {availability}', ko: '가용성 {availability}' },
+  'unmet.both': {
+    en: 'the status is {state} and the availability is {availability}',
+    ko: '노드 상태 {state}, 가용성 {availability}',
+  },
   'unmet.resources': {
     en: 'it reserves {wanted}, but only {free} is unreserved',
     ko: '예약할 양은 {wanted}, 남은 양은 {free}',
@@ -89,3 +98,10 @@ export const otherWords = {
   suspect: { en: 'Possible cause: {sentence}', ko: '추정 원인: {sentence}' },
   others: { en: '{n} more', ko: '그 밖에 {n}개' },
 } satisfies Record<string, Text>;
+
+/** Makes one sentence of two. Korean ones that can't take the ending -고 stay apart. */
+export const joined: Readonly<Record<Language, (first: string, second: string) => string>> = {
+  en: (first, second) =>
+    `${first.slice(0, -1)}, and ${second.replace(/^(The|An?|Packets) /, (word) => word.toLowerCase())}`,
+  ko: (first, second) => `${first.replace(/어요\.$/, '고,')} ${second}`,
+};

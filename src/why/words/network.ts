@@ -104,8 +104,13 @@ export const networkWords = {
   },
   'net.lost': {
     rank: 'reason',
-    en: "The connection's packets didn't get past {host}.",
-    ko: '이 연결의 패킷이 {host}에서 더 나아가지 못했어요.',
+    en: 'The packets were dropped on {host}.',
+    ko: '패킷이 {host}에서 버려졌어요.',
+  },
+  'net.unreached': {
+    rank: 'reason',
+    en: 'The packets never reached {host}.',
+    ko: '패킷이 {host}에 도착하지 못했어요.',
   },
   'net.too-large': {
     rank: 'reason',
@@ -145,6 +150,12 @@ export const networkWords = {
     topic: 'ports',
     en: 'The connection went to port {port} of {container}, but its program listens on {listening}.',
     ko: '연결은 {container}의 {port}번 포트로 갔는데, 프로그램이 듣고 있는 포트는 {listening|이에요/예요}.',
+  },
+  'port.taken': {
+    rank: 'reason',
+    topic: 'containers',
+    en: 'The container {container} already uses port {port} on {host}.',
+    ko: '{host}의 {port}번 포트는 {container} 컨테이너가 이미 쓰고 있어요.',
   },
   'port.closed': {
     rank: 'reason',

@@ -5,6 +5,10 @@ export const swarmWords = {
     en: 'The service {service} was created.',
     ko: '{service} 서비스가 만들어졌어요.',
   },
+  'service.imported': {
+    en: 'The service {service} was imported from another swarm.',
+    ko: '{service} 서비스는 다른 스웜에서 가져왔어요.',
+  },
   'service.changed': {
     rank: 'change',
     topic: 'spec',
@@ -43,6 +47,18 @@ export const swarmWords = {
     topic: 'tasks',
     en: '{service} asks for {tasks|task/tasks} and has {tasks} running, so the **orchestrator** has nothing to do.',
     ko: '{service}에 필요한 태스크 {tasks}개가 모두 실행 중이라 **오케스트레이터**가 할 일이 없어요.',
+  },
+  'service.global': {
+    rank: 'decision',
+    topic: 'modes',
+    en: '{service} is global, so it runs one task on each eligible node, which makes {tasks}.',
+    ko: '{service|은/는} 글로벌 서비스라서 조건에 맞는 노드마다 하나씩, 모두 {tasks}개의 태스크를 실행해요.',
+  },
+  'service.working': {
+    rank: 'decision',
+    topic: 'jobs',
+    en: '{service} is a job that has completed {done} of {total|task/tasks}, and is waiting for {running} to exit.',
+    ko: '{service|은/는} 잡이라서, 태스크 {total}개 중 {done}개를 완료하고 실행 중인 {running}개가 끝나기를 기다리고 있어요.',
   },
   'service.completed': {
     rank: 'decision',
@@ -85,7 +101,7 @@ export const swarmWords = {
   'orchestrator.node-lost': {
     rank: 'decision',
     topic: 'tasks',
-    en: 'The **orchestrator** gave up {task}, because {host} could no longer run tasks.',
+    en: 'The **orchestrator** gave up on {task}, because {host} could no longer run tasks.',
     ko: '{host}에서 더는 태스크를 실행할 수 없어서 **오케스트레이터**가 {task|을/를} 종료 처리했어요.',
   },
   'orchestrator.unsuited': {
@@ -111,7 +127,7 @@ export const swarmWords = {
     ko: '재시작 정책의 최대 시도 횟수({attempts}회)를 다 써서 **오케스트레이터**가 {task|을/를} 더는 만들지 않아요.',
   },
   'orchestrator.no-rebalance': {
-    rank: 'reason',
+    rank: 'decision',
     topic: 'rebalancing',
     en: "The tasks of {service} were placed while {host} wasn't available, and Swarm never moves a running task to even out the load.",
     ko: '{service}의 태스크는 {host|을/를} 쓸 수 없을 때 배치됐고, 스웜은 부하를 맞추려고 실행 중인 태스크를 옮기지 않아요.',
@@ -150,12 +166,18 @@ export const swarmWords = {
   'updater.progress': {
     rank: 'decision',
     topic: 'updates',
-    en: 'The **updater** has replaced {done} of {tasks|task/tasks}, {parallelism} at a time and {order}, and only goes on once the new ones run.',
+    en: 'The **updater** has replaced {done} of {tasks|task/tasks}, {parallelism} at a time ({order}), and only moves on once the new ones are running.',
     ko: '**업데이터**가 태스크 {tasks}개 중 {done}개를 교체했고({parallelism}개씩, {order}), 새 태스크가 실행돼야 다음으로 넘어가요.',
     detail: {
       en: 'It waits {delay|second/seconds} between batches, and watches the last one for at least {monitor|second/seconds}.',
       ko: '교체 사이에 {delay}초를 쉬고, 마지막에는 {monitor}초 이상 지켜봐요.',
     },
+  },
+  'updater.delay': {
+    rank: 'decision',
+    topic: 'updates',
+    en: 'The **updater** has replaced {done} of {tasks|task/tasks}, and waits {delay|second/seconds} after each batch because of the update delay.',
+    ko: '**업데이터**가 태스크 {tasks}개 중 {done}개를 교체했고, 업데이트 지연 설정에 따라 교체할 때마다 {delay}초씩 기다려요.',
   },
   'updater.done': {
     topic: 'updates',

@@ -27,6 +27,14 @@ describe('swarmbox', () => {
     expect(stdout).toMatch(new RegExp(`^usage: swarmbox ${name} .*\n(.*\n)*  --`));
   });
 
+  it('explains what the commands of a lab led to, and suggests a name for a wrong one', () => {
+    const create = 'docker service create -d --name web --constraint node.labels.a==b nginx';
+    const { status, stdout, stderr } = swarmbox('lab', '--why', 'web.1', '--why', 'webb', create);
+    expect(stdout).toMatch(/Why is web.1 Pending\?\n.*node.labels.a==b isn't met[^]*See it on a real swarm/);
+    expect(stderr).toContain('Did you mean "web"?');
+    expect(status).not.toBe(0);
+  });
+
   it.each([
     [['sevre'], 'Unknown command "sevre".'],
     [['--prot', '80'], "Unknown option '--prot'"],

@@ -139,7 +139,7 @@ function judge(
     Output: result.output,
   };
   health.log = [...health.log, entry].slice(-kept);
-  const before = health.status;
+  const { status: before, failingStreak } = health;
   if (result.code === 0) {
     health.failingStreak = 0;
     health.status = 'healthy';
@@ -147,7 +147,7 @@ function judge(
     health.failingStreak++;
     if (health.failingStreak >= plan.retries) health.status = 'unhealthy';
   }
-  if (result.code !== 0 || health.status !== before)
+  if (result.code !== 0 || failingStreak > 0 || health.status !== before)
     daemon.clock.trace?.record<EngineEvent>({
       kind: 'health',
       about: container.id,

@@ -2,6 +2,7 @@ import { ApiError } from '../../api/index.ts';
 import { load, millisecond, second, sleep, type Co } from '../../sim/index.ts';
 import type { Answer, Call } from '../api/call.ts';
 import { durationOf, type Daemon } from '../daemon.ts';
+import type { EngineEvent } from '../trace-events.ts';
 import { progressOf, type Report } from './progress.ts';
 import { findPublic, isPublic, isUnresolved, publicTags } from './public.ts';
 import { withAuth, type Reference } from './reference.ts';
@@ -27,6 +28,7 @@ const elsewhere = () => import('./remote/offer.ts');
  */
 export function* reachPublic(daemon: Daemon, ref: Pick<Reference, 'domain'>, low: number, high: number): Co<void> {
   if (!daemon.registry.reachable) {
+    daemon.clock.trace?.record<EngineEvent>({ kind: 'no-registry' });
     yield* sleep(daemon.clock, timeout);
     const server = ref.domain === 'docker.io' ? 'registry-1.docker.io' : ref.domain;
     throw new ApiError(

@@ -60,7 +60,7 @@ export interface ServiceCount {
  * Counts tasks for the REPLICAS column: all that run, whatever their desired state (models controlapi
  * ListServiceStatuses).
  */
-export function countTasks(view: View, service: Service): ServiceCount {
+export function countTasks(view: Pick<View, 'tasksOf'>, service: Service): ServiceCount {
   const mode = modeOf(service.spec);
   const iteration = service.jobStatus?.iteration;
   const tasks = view.tasksOf(service.id).filter((task) => task.jobIteration === iteration);

@@ -1,0 +1,270 @@
+import type { Input } from '../../src/lab/index.ts';
+
+/** A command to type, on the first manager unless it begins with `worker1# `; seconds to wait; or another input. */
+export type Step = string | number | Input;
+
+/**
+ * `subject` is a name, `update NAME`, `first task`, or the latest `command`, `request` or `visit`. `says` matches the
+ * question and its answer, without markup. `blamed` has the indexes of steps, with `+` between those of one set.
+ */
+export type Case = readonly [steps: readonly Step[], subject: string, says: RegExp, blamed: string];
+
+const web = (flags = '', image = 'nginx'): string => `docker service create -d --name web ${flags} ${image}`;
+const update = (flags: string): string => `docker service update -d ${flags} web`;
+const node = (flags: string, name = 'worker1'): string => `docker node update ${flags} swarm-${name}`;
+const power = (name: string, on = false): Input => ({ type: 'power', host: `swarm-${name}`, on });
+/** Types into the first step's terminal. */
+const typed = (line: string): Input => ({ type: 'terminal.input', terminal: 't0', data: `${line}\r` });
+const between = ['swarm-manager', 'swarm-worker1'] as const;
+const cut: Input = { type: 'link', between, cut: true };
+const pinned = '--constraint node.hostname==swarm-worker1';
+const drain = node('--availability drain');
+const promote = 'docker node promote swarm-worker1 swarm-worker2';
+const stop = 'systemctl stop docker docker.socket';
+const network = 'docker network create -d overlay --attachable net';
+const added: Input = { type: 'host.add', host: 'swarm-new', address: '192.168.99.110' };
+const join = 'new# docker swarm join --token $(ssh swarm-manager docker swarm join-token -q worker) 192.168.99.101';
+
+export const cases: Readonly<Record<string, Case>> = {
+  'a command without a quorum': [
+    [promote, 5, power('worker1'), power('worker2'), 30, 'docker node ls', 25],
+    'command',
+    /fail\?.*worker1 was powered off, and swarm-worker2.*majority/,
+    '2 3',
+  ],
+  'a command that waits for a quorum': [
+    [promote, 5, power('worker1'), power('worker2'), web()],
+    'command',
+    /finished\?.*majority/,
+    '2 3',
+  ],
+  'a command on a worker': [['worker1# docker service ls'], 'command', /is a worker/, ''],
+  'a command on a demoted manager': [
+    [promote, 5, node('--role worker'), 15, 'worker1# docker service ls'],
+    'command',
+    /made a worker/,
+    '2',
+  ],
+  'a command on a locked manager': [
+    ['docker swarm update --autolock', 'systemctl restart docker', 9, 'docker node ls'],
+    'command',
+    /unlock/,
+    '1',
+  ],
+  'a command without an engine': [[stop, 5, 'docker ps'], 'command', /Docker was stopped/, '0'],
+  'an engine that fails to start': [
+    ['echo { > /etc/docker/daemon.json', 'systemctl restart docker', 9],
+    'command',
+    /daemon.json was changed.*rejected/,
+    '0',
+  ],
+  'a service that never converges': [
+    ['docker service create --name web --reserve-memory 99G nginx', 5],
+    'command',
+    /finished\?.*reserves 99GiB/,
+    '0',
+  ],
+  'a join through a firewall': [
+    [added, 20, 'iptables -A INPUT -p tcp --dport 2377 -j DROP', join, 25],
+    'command',
+    /block 2377/,
+    '2',
+  ],
+  'a refused API request': [['docker service scale nope=1'], 'command', /nope not found/, ''],
+  'a mistyped program': [['dokcer ps'], 'command', /dokcer: command not found/, ''],
+  'a mistyped flag': [['docker service ls --nope'], 'command', /unknown flag/, ''],
+  'a command that worked': [['docker ps'], 'command', /didn't fail/, ''],
+  'a command that sleeps': [['sleep 99'], 'command', /still running/, ''],
+  'a pull without a registry': [
+    [{ type: 'registry', reachable: false, slowness: 1 }, 'docker pull redis', 30],
+    'command',
+    /registry became unreachable/,
+    '0',
+  ],
+  'a container on a full disk': [
+    [{ type: 'disk', host: 'swarm-manager', full: true }, 'docker run -d nginx'],
+    'command',
+    /filled up/,
+    '0',
+  ],
+  'a container whose port is taken': [
+    ['docker run -d --name one -p 80:80 nginx', 9, 'docker run -d -p 80:80 nginx'],
+    'command',
+    /already/,
+    '0',
+  ],
+  'curl to an unpublished port': [[web(), 'curl 127.0.0.1'], 'command', /no service publishes/, ''],
+  'curl to the wrong target port': [[web('-p 80:81'), 3, 'curl 127.0.0.1'], 'command', /port 81.*listens on 80/, '0'],
+  'curl to a service name on a host': [[web(), 'curl web'], 'command', /only resolve inside/, ''],
+  'ping over a cut link': [[cut, 'ping -c 1 -W 1 swarm-worker1', 3], 'command', /was cut/, '0'],
+  'ping to a host that is off': [[power('worker1'), 'ping swarm-worker1', 3], 'command', /powered off/, '0'],
+  'ssh to a host that is off': [[power('worker1'), 'ssh swarm-worker1 true', 3], 'command', /powered off/, '0'],
+  'a request from docker run': [
+    [network, web(), 'docker run --rm --network net alpine wget -qO- web', 9],
+    'command',
+    /shares no overlay/,
+    '1',
+  ],
+  'a request from docker exec': [
+    ['docker run -d --name one alpine sleep 99', 9, 'docker exec one wget -qO- localhost:5432'],
+    'command',
+    /connected to itself(?!.*Possible)/,
+    '',
+  ],
+  'an answered request': [[web(`-p 80:80 ${pinned}`), 3, 'curl 127.0.0.1'], 'request', /picked web.1.*200/, ''],
+  'a missing page': [[web('-p 80:80'), 3, 'curl 127.0.0.1/nope'], 'request', /404(?!.*was created)/, ''],
+  'a blocked tunnel': [
+    [web(`-p 80:80 ${pinned}`), 3, 'worker1# iptables -A INPUT -p udp --dport 4789 -j DROP', 'curl 127.0.0.1', 140],
+    'request',
+    /block 4789/,
+    '2',
+  ],
+  'two rules that each block a request': [
+    [
+      'worker1# iptables -A INPUT -p icmp -j DROP',
+      'worker1# iptables -A INPUT -s 192.168.99.101 -j DROP',
+      'ping -c 1 -W 1 swarm-worker1',
+    ],
+    'command',
+    /block icmp/,
+    '0+1',
+  ],
+  'a host-mode port': [
+    [
+      web(`-p mode=host,published=80,target=80 ${pinned}`),
+      3,
+      { type: 'request', id: 'r', url: 'http://swarm-manager/' },
+      1,
+    ],
+    'request',
+    /host mode/,
+    '0',
+  ],
+  'a visit to an empty service': [
+    [web('-p 80:80'), 3, { type: 'visitors', port: 80 }, 1, update('--replicas 0'), 9],
+    'visit',
+    /scaled from 1 to 0/,
+    '4',
+  ],
+  'a visit to a paused container': [
+    [web(`-p 80:80 ${pinned}`), 3, { type: 'visitors', port: 80 }, 'worker1# docker pause $(docker ps -q)', 9],
+    'visit',
+    /was paused/,
+    '3',
+  ],
+  'an update in progress': [
+    [web('--replicas 3 --update-delay 1m'), 3, update('--force'), 12],
+    'update web',
+    /still updating.*1 of 3/,
+    '2',
+  ],
+  'a finished update': [[web(), 3, update('--env-add A=1'), 20], 'update web', /set Env: A=1/, '2'],
+  'a paused update': [[web(), 3, update('--image nginx:nope'), 15], 'web', /paused\?.*couldn't pull/, '2'],
+  'an automatic rollback': [
+    [web('--update-failure-action rollback'), 3, update('--args false'), 30],
+    'update web',
+    /rolled back\?.*exited with 1/,
+    '2',
+  ],
+  'a manual rollback': [[web(), update('--env-add A=1'), 15, update('--rollback'), 15], 'web', /previous spec/, '3'],
+  'a finished job': [
+    [web('--mode replicated-job --replicas 2', 'alpine true'), 5],
+    'web',
+    /2 tasks have completed/,
+    '0',
+  ],
+  'a running job': [
+    [web('--mode replicated-job --replicas 4 --max-concurrent 1', 'alpine sleep 6'), 9],
+    'web',
+    /job.*1 of 4/,
+    '0',
+  ],
+  'a global service': [[drain, web('--mode global'), 3], 'web', /2\/2.*drain/, '0 1'],
+  'a global task on an added host': [
+    [web('--mode global'), added, 20, join, 15],
+    'web.swarm-new',
+    /joined.*is global/,
+    '3',
+  ],
+  'an added host': [[added, 20], 'swarm-new', /hasn't created or joined/, ''],
+  'a removed service': [[web(), 'docker service rm web'], 'web', /gone.*removed/, '1'],
+  'a killed container': [[web(pinned), 3, 'worker1# docker kill $(docker ps -q)', 9], 'web', /restart\?.*SIGKILL/, '2'],
+  'a program that finishes': [
+    [web('--restart-condition on-failure', 'alpine'), 5],
+    'web',
+    /finished by itself.*on-failure/,
+    '0',
+  ],
+  'too many restarts': [[web('--restart-max-attempts 1', 'alpine false'), 15], 'web', /only 1 attempt/, '0'],
+  'a failing health check': [[web('--health-cmd false --health-interval 1s'), 9], 'first task', /failed 3 times/, '0'],
+  'a missing bind source': [[web('--mount type=bind,src=/nope,dst=/a'), 3], 'web', /\/nope doesn't exist/, '0'],
+  'a full subnet': [
+    [`${network} --subnet 10.9.0.0/29`, web('--network net --replicas 6'), 3],
+    'web',
+    /no free address/,
+    '1',
+  ],
+  'memory that another service reserves': [
+    [`docker service create -d --name big ${pinned} --reserve-memory 3G nginx`, web(`${pinned} --reserve-memory 2G`)],
+    'web.1',
+    /only 1GiB/,
+    '0 1',
+  ],
+  'a removed label': [
+    [node('--label-add a=b'), web('--constraint node.labels.a==b'), node('--label-rm a'), 9],
+    'web.1',
+    /Pending.*label a was removed/,
+    '1 2',
+  ],
+  'a task on a drained node': [[web(pinned), 3, drain, 5], 'first task', /end\?.*drain/, '2'],
+  'a spread task': [[web('--placement-pref spread=node.labels.zone'), 3], 'web.1', /spread/, '0'],
+  'a node that is both drained and off': [
+    [drain, power('worker1'), 20, web(pinned)],
+    'web',
+    /Down and the availability is drain/,
+    '0+1 3',
+  ],
+  'a node that is both cut off and stopped': [
+    [cut, `worker1# ${stop}`, 20],
+    'swarm-worker1',
+    /Down\?(?=.*stopped)(?=.*cut)/,
+    '0+1',
+  ],
+  'a node that was drained twice': [[drain, drain], 'swarm-worker1', /Drain\?/, '0+1'],
+  'a service that was scaled twice': [[web(), update('--replicas 0'), update('--replicas 0')], 'web', /0\/0/, '1+2'],
+  'a node that has just gone silent': [[power('worker1'), 2], 'swarm-worker1', /no longer reports/, '0'],
+  'a node that came back': [
+    [power('worker1'), 20, web('--replicas 4'), power('worker1', true), 40],
+    'swarm-worker1',
+    /0 tasks.*never moves/,
+    '0',
+  ],
+  'an uneven service': [
+    [drain, web('--replicas 3'), node('--availability active'), 3],
+    'web',
+    /no task on swarm-worker1.*drain.*never moves/,
+    '0',
+  ],
+  'a health check that failed once': [
+    [
+      web(`${pinned} --health-interval 1s --health-cmd '! rm /a'`),
+      5,
+      'worker1# docker exec $(docker ps -q) touch /a',
+      3,
+    ],
+    'web.1',
+    /the only node/,
+    '0',
+  ],
+  'a task of a removed service': [[web(), 'docker service rm web'], 'web.1', /was removed/, '1'],
+  'a manager that is off, without a quorum': [
+    [promote, 5, power('worker1'), power('worker2'), 30],
+    'swarm-worker2',
+    /responding\? swarm-worker2 was/,
+    '3',
+  ],
+  'a command that was typed ahead': [['sleep 5', typed(drain), typed('ls'), 5], 'swarm-worker1', /drain/, '1'],
+  'an idle node': [[web(), 3], 'swarm-worker2', /Ready\?.*heartbeats/, ''],
+  'the only manager is off': [[power('manager'), 30], 'swarm-worker1', /no leader.*powered off.*No manager/, '0'],
+  'a new leader': [[promote, 5, power('manager'), 70], 'swarm-manager', /Down\?.*powered off/, '2'],
+};
