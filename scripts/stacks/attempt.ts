@@ -2,9 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { second } from '../../src/emulator/sim/index.ts';
-import { createLab, runCommand } from '../../src/lab/index.ts';
+import { runCommand } from '../../src/lab/index.ts';
 import { folderBeside } from '../../src/features/rehearsal/cli/disk-files.ts';
-import { diagnose, hasNoImage, notUp } from '../../src/features/rehearsal/model/standing.ts';
+import { diagnose } from '../../src/features/rehearsal/model/diagnosis.ts';
+import { rehearsalLab } from '../../src/features/rehearsal/model/stack-lab.ts';
+import { tasksByService } from '../../src/features/rehearsal/model/stack-view.ts';
+import { hasNoImage, notUp } from '../../src/features/rehearsal/model/standing.ts';
 import { headerFor } from '../../src/features/rehearsal/model/swarm.ts';
 import {
   documentOf,
@@ -89,7 +92,7 @@ export async function attempt(file: string, patience = 900, base?: string): Prom
   const beside = folderBeside(dirname(file));
   const given = givenBy(text, [beside]);
   const { HOSTNAME: _, ...variables } = variablesOf(text, given);
-  const lab = createLab(headerFor(filledIn(text, variables), { hosts: 3, managers: 3, ...sizeFor(text) }, 'stacks'));
+  const lab = rehearsalLab(headerFor(filledIn(text, variables), { hosts: 3, managers: 3, ...sizeFor(text) }, 'stacks'));
   const [manager = ''] = lab.cluster.machines.keys();
   const exports = Object.entries({ HOSTNAME: manager, ...variables, ...given })
     .map(([name, value]) => `export ${name}='${value.replaceAll("'", "'\\''")}'; `)
@@ -137,6 +140,7 @@ export async function attempt(file: string, patience = 900, base?: string): Prom
     await run(`sleep ${pause}`);
   }
   const why: string[] = [];
-  for (const service of notUp(lab.view())) why.push(`${service.name}: ${(await diagnose(lab, run, service)).why}`);
+  for (const service of notUp(lab.view()))
+    why.push(`${service.name}: ${(await diagnose({ lab, run }, tasksByService(lab.view())(service.id))).why}`);
   return { file, up: false, own, plugins, why: why.length > 0 ? why : ['its tasks do not stay'] };
 }

@@ -1,9 +1,10 @@
 import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/index.ts';
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
+import { diagnose } from './diagnosis.ts';
 import { readyContainers, servicesOf, tasksByService } from './stack-view.ts';
 import type { StackLab } from './stack-lab.ts';
-import { diagnose, isBetweenCrashes, notUp } from './standing.ts';
+import { isBetweenCrashes, notUp } from './standing.ts';
 import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
 
@@ -102,7 +103,7 @@ async function problemsOn(stackLab: StackLab, since: Micros): Promise<Problem[]>
           : undefined;
     const isUp = !down.has(service) && !isBetweenCrashes(view, service);
     if (isUp && update === undefined) continue;
-    const diagnosis = await diagnose(stackLab.lab, (line) => stackLab.run(line), service);
+    const diagnosis = await diagnose(stackLab, tasksOf(service.id));
     problems.push({ service: name, isUp, ...(update ? { update } : {}), ...diagnosis });
   }
   return problems;

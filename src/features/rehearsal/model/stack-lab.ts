@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
 import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
+import { LabRecording } from '../../../lab/why/lab-recording.ts';
 import { lastUpdateOf, unsettledIn } from './stack-view.ts';
 import {
   besideOf,
@@ -24,8 +25,9 @@ export const limit: Micros = 300 * second;
 /** How often the whole view is looked at while time passes. */
 export const lookEvery: Micros = second;
 
-/** A lab for a rehearsal, which follows only containers from event to event. */
-export const rehearsalLab = (header: LabHeader): Lab => createLab(header, { publishes: 'containers' });
+/** A lab for a rehearsal, which records its decisions and follows only containers from event to event. */
+export const rehearsalLab = (header: LabHeader): Lab =>
+  createLab(header, { publishes: 'containers', recorder: new LabRecording() });
 
 /** The longest update that is watched to its end. */
 export const longest: Micros = 1800 * second;

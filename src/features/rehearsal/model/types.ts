@@ -183,12 +183,17 @@ export interface BrokenRelease {
   readonly kind: 'exits' | 'silent';
   /** `unnoticed`: the update was completed with the broken image. */
   readonly outcome: 'stopped' | 'rolled back' | 'unnoticed' | 'endless';
+  /** The requirement that keeps a task pending, if one is. */
+  readonly unmet?: Requirement | undefined;
   /** Containers of the old image that still work at the end, of how many before. */
   readonly left: number;
   readonly before: number;
   /** The end of the trial, in microseconds since the Unix epoch. */
   readonly at: number;
 }
+
+/** What a task asks of its node. */
+export type Requirement = 'resources' | 'max-replicas' | 'ports' | 'plugins' | 'platform' | 'constraints' | 'available';
 
 /** What the loss of a node or the registry costs. */
 export interface Loss {
@@ -204,8 +209,12 @@ export interface Loss {
   readonly services: readonly Availability[];
   /** Services whose data stayed on the node while new tasks began without. */
   readonly leftData: readonly { readonly service: string; readonly volume: string }[];
-  /** Tasks that found no place, with the scheduler's reason. */
-  readonly waiting: readonly { readonly service: string; readonly why: string }[];
+  /** Tasks that found no place, with the scheduler's message and the requirement that decides. */
+  readonly waiting: readonly {
+    readonly service: string;
+    readonly why: string;
+    readonly unmet?: Requirement | undefined;
+  }[];
 }
 
 /** Advice for a finding. Unlike a `Fix`, it may have placeholders and may not have been rehearsed. */

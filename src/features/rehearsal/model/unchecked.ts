@@ -1,5 +1,5 @@
 import type { ServiceContent } from './stack-content.ts';
-import type { Diagnosis } from './standing.ts';
+import type { Diagnosis } from './diagnosis.ts';
 import { repositoryOf } from './supply/index.ts';
 import type { NotUp } from './types.ts';
 import { variablesAt, type AssumedVariable } from './variables.ts';
@@ -32,19 +32,6 @@ export const programSettings = ['command', 'entrypoint', 'environment', 'healthc
 export const guessesIn = (service: string, variables: readonly AssumedVariable[]): AssumedVariable[] =>
   variablesAt(variables, service, programSettings).filter(({ isGuessed }) => isGuessed);
 
-/**
- * The host names that a service may have failed to look up. The view lists the lookups of requests, but not those that a
- * server makes while it reads its configuration, so every word of such an error counts.
- */
-export function unresolvedBy({ unresolved, why, printed = '' }: Failure): string[] {
-  const logged = /host not found|resolve|no such host|bad address/i.test(why) ? printed.split(/[^\w-]+/) : [];
-  return [...unresolved, ...logged].map((name) => name.replace(/^tasks\./, ''));
-}
-
-/** Whether a service failed for lack of a host name, or of any name if none is given. */
-export const failedToResolve = (failure: Failure, names?: readonly string[]): boolean =>
-  unresolvedBy(failure).some((name) => names?.includes(name) ?? true);
-
 /** Whether a program stopped, or its health check failed, at something that is not emulated. Only its output can tell. */
 function hitsLimit({ cause, why, log }: Failure): boolean {
   if (givesUp.test(why)) return true;
@@ -71,7 +58,8 @@ export function splitFailures(
   const unchecked = new Set(failures.filter((each) => hitsLimit(each) || lacksProgram(each) || rejectsGuess(each)));
   // The loop also visits the services that it adds.
   for (const { service } of unchecked)
-    for (const other of failures) if (failedToResolve(other, [service, `${stack}_${service}`])) unchecked.add(other);
+    for (const other of failures)
+      if (other.unreached.some((name) => name === service || name === `${stack}_${service}`)) unchecked.add(other);
   const listed = (wanted: boolean): NotUp[] =>
     failures.filter((each) => unchecked.has(each) === wanted).map(({ service, why }) => ({ service, why }));
   return { notUp: listed(false), unchecked: listed(true) };

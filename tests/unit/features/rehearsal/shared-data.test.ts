@@ -93,7 +93,12 @@ describe('advice for a service with mounts', () => {
 
   it.each([bind, volume('nfs')])('labels no second node for a writer to $source', (mount) => {
     const deploy = { mode: 'global', placement: { constraints: ['node.labels.notes == true'] } };
-    const losses = [{ ...loss, waiting: [{ service: 'app', why: 'scheduling constraints not satisfied' }] }];
+    const losses = [
+      {
+        ...loss,
+        waiting: [{ service: 'app', why: 'scheduling constraints not satisfied', unmet: 'constraints' as const }],
+      },
+    ];
     expect(fixFor({ deploy, volumes: [{ ...mount, read_only: true }] }, { losses })).toContain('--label-add');
     expect(fixFor({ deploy, volumes: [mount] }, { losses })).not.toContain('--label-add');
   });

@@ -4,12 +4,14 @@ import { at, changeOf, contentFor, joined, linesFor, quote, setting, whenDeploye
 import type { Context, Draft, Rule } from './context.ts';
 import { guessAboutNodes, guessBehind } from './guesses.ts';
 import type { Kind } from './kinds.ts';
-import { hasHostPort, hasReservations, isStartFirst, runsOnce, stopFirst } from './services.ts';
+import { isStartFirst, runsOnce, stopFirst } from './services.ts';
 
 /* Findings about services that don't come up, and updates that fail or never finish. */
 
+type Symptom = Pick<Problem, 'cause' | 'unmet' | 'why'>;
+
 interface Reason {
-  readonly matches: (problem: Problem) => boolean;
+  readonly matches: (symptom: Symptom) => boolean;
   readonly kind: Kind;
   readonly keys: readonly string[];
   readonly what: Text;
@@ -18,13 +20,8 @@ interface Reason {
   readonly lesson: string;
 }
 
-const pendingWith =
-  (pattern: RegExp) =>
-  ({ cause, why }: Problem): boolean =>
-    cause === 'pending' && pattern.test(why);
-
 const tooLarge: Reason = {
-  matches: pendingWith(/insufficient resources/),
+  matches: ({ unmet }) => unmet === 'resources',
   kind: 'too-large',
   keys: ['deploy.resources.reservations', 'deploy.resources'],
   what: {
@@ -36,7 +33,7 @@ const tooLarge: Reason = {
 };
 
 const maxReplicas: Reason = {
-  matches: pendingWith(/max replicas per node/),
+  matches: ({ unmet }) => unmet === 'max-replicas',
   kind: 'no-place',
   keys: ['deploy.placement.max_replicas_per_node', 'deploy.replicas'],
   what: {
@@ -51,7 +48,7 @@ const maxReplicas: Reason = {
 };
 
 const hostPort: Reason = {
-  matches: pendingWith(/host-mode port/),
+  matches: ({ unmet }) => unmet === 'ports',
   kind: 'host-port-taken',
   keys: ['ports'],
   what: {
@@ -68,14 +65,14 @@ const reasons: readonly Reason[] = [
   maxReplicas,
   hostPort,
   {
-    matches: pendingWith(/./),
+    matches: ({ cause }) => cause === 'pending',
     kind: 'no-node',
     keys: ['deploy.placement.constraints', 'deploy.placement'],
     what: { ko: '{S}의 태스크를 실행할 수 있는 노드가 없어요: {why}.', en: 'No node can run the tasks of {S}: {why}.' },
     lesson: 'placement#label',
   },
   {
-    matches: ({ cause, why }) => cause === 'rejected' && /No such image|manifest unknown|pull access denied/.test(why),
+    matches: ({ cause }) => cause === 'no-image',
     kind: 'no-image',
     keys: ['image'],
     what: { ko: '{S}의 이미지를 받을 수 없어요: {why}.', en: "The image of {S} can't be pulled: {why}." },
@@ -89,7 +86,17 @@ const reasons: readonly Reason[] = [
     lesson: 'health-checks#add-check',
   },
   {
-    matches: ({ cause, why }) => cause === 'rejected' && why.includes('invalid mount'),
+    matches: ({ cause }) => cause === 'oom',
+    kind: 'not-up',
+    keys: ['deploy.resources.limits.memory', 'image'],
+    what: {
+      ko: '{S}의 태스크가 메모리 부족으로 강제 종료돼요: {why}.',
+      en: 'The tasks of {S} run out of memory: {why}.',
+    },
+    lesson: 'self-healing#how-it-died',
+  },
+  {
+    matches: ({ cause, why }) => cause === 'no-path' || (cause === 'rejected' && why.includes('invalid mount')),
     kind: 'not-up',
     keys: ['volumes'],
     what: {
@@ -119,7 +126,7 @@ const reasons: readonly Reason[] = [
     lesson: 'self-healing#crash-loop',
   },
   {
-    matches: ({ why }) => why === 'task state: complete',
+    matches: ({ cause }) => cause === 'finished',
     kind: 'not-up',
     keys: ['deploy.restart_policy.condition', 'command', 'image'],
     what: {
@@ -176,7 +183,7 @@ function deadlock(context: Context, service: string, { obstacle, lesson }: Parti
   };
 }
 
-const reasonFor = (problem: Problem) => reasons.find(({ matches }) => matches(problem)) ?? crashing;
+const reasonFor = (symptom: Symptom) => reasons.find(({ matches }) => matches(symptom)) ?? crashing;
 
 const isDeadlock = (context: Context, problem: Problem): boolean =>
   problem.update === 'hangs' && isStartFirst(contentFor(context, problem.service)) && 'obstacle' in reasonFor(problem);
@@ -192,12 +199,13 @@ function failure(context: Context, problem: Problem): Draft[] {
     const guess = guessForDeadlock(context, service);
     return [{ ...deadlock(context, service, reason, true), severity: 'error', guess, ...whenDeployed(context) }];
   }
-  const hasFinished = cause === 'other' && why === 'task state: complete';
+  const hasFinished = cause === 'finished';
   // Swarm also pauses an update when the new task finishes its work quickly.
   if (isUp && hasFinished) return [];
   const wasRunning = (context.observed.before.get(service)?.ready ?? 0) > 0;
   const isOld = changeOf(context, service)?.change === 'same';
-  const isHarmless = (hasFinished && !wasRunning) || (runsOnce(context, service) && failsToConnect(problem));
+  // A task that runs once may only have lost the race against a service that it needs.
+  const isHarmless = (hasFinished && !wasRunning) || (runsOnce(context, service) && problem.unreached.length > 0);
   return [
     {
       kind: reason.kind,
@@ -216,10 +224,6 @@ function failure(context: Context, problem: Problem): Draft[] {
     },
   ];
 }
-
-/** Whether a task that runs once only lost the race against the service that it needs, which timing decides. */
-const failsToConnect = ({ unresolved, why }: Problem): boolean =>
-  unresolved.length > 0 || /connect|resolve|bad address/i.test(why);
 
 /** What goes wrong in this deployment. */
 export const failures: Rule = (context) => context.observed.problems.flatMap((problem) => failure(context, problem));
@@ -240,11 +244,12 @@ export const futureDeadlocks: Rule = (context) => {
         moment,
       }));
   }
-  return facts.broken.flatMap(({ service, kind, outcome, at: end }) => {
+  return facts.broken.flatMap(({ service, kind, outcome, unmet, at: end }) => {
     const content = contentFor(context, service);
     if (kind !== 'exits' || outcome !== 'endless' || !isStartFirst(content) || !isFine(service)) return [];
-    const isLimited = content.deploy?.placement?.max_replicas_per_node !== undefined;
-    const reason = hasHostPort(content) ? hostPort : isLimited ? maxReplicas : hasReservations(content) && tooLarge;
-    return reason ? [{ ...deadlock(context, service, reason, false), moment: { trial: kind, at: end } }] : [];
+    const reason = reasonFor({ cause: 'pending', unmet, why: '' });
+    return 'obstacle' in reason
+      ? [{ ...deadlock(context, service, reason, false), moment: { trial: kind, at: end } }]
+      : [];
   });
 };

@@ -2,7 +2,7 @@ import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
-import { failedToResolve, programSettings, unresolvedBy } from '../unchecked.ts';
+import { programSettings } from '../unchecked.ts';
 import type { VariableUse } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';
 import { aboutVariable, variableIn, variablesBehind, variableUsedIn } from './guessed-variables.ts';
@@ -83,15 +83,15 @@ export function guessAboutNodes(context: Context, service: string, withAnyCount 
 const plausible =
   /^\s*(node\.role\s*[!=]=\s*(manager|worker)\s*$|(node\.(id|ip|hostname|platform\.(os|arch))|(node|engine)\.labels\.\S+?)\s*[!=]=)/i;
 
-function guessForPending(context: Context, { service, why }: Problem): Text | undefined {
+function guessForPending(context: Context, { service, unmet }: Problem): Text | undefined {
   if (context.swarm === 'imported') return guessAboutNodes(context, service);
   const content = contentFor(context, service);
   if (!constraintsOf(content).every((each) => plausible.test(each)))
     return aboutVariable(variableIn(context, service, 'deploy.placement'));
-  if (!/insufficient|max replicas|host-mode/.test(why)) return texts.nodes;
+  if (unmet !== 'resources' && unmet !== 'max-replicas' && unmet !== 'ports') return texts.nodes;
   // In a first deployment, replicas that don't all fit only show that the real swarm is larger.
   const isPartlyUp = (context.observed.deployed.get(service)?.ready ?? 0) > 0;
-  const othersReserve = /insufficient/.test(why) && Object.keys(context.content.services ?? {}).length > 1;
+  const othersReserve = unmet === 'resources' && Object.keys(context.content.services ?? {}).length > 1;
   const isNew = context.observed.before.size === 0 && !isPinned(content);
   return isNew && (isPartlyUp || (othersReserve && !isHuge(context, service)))
     ? texts.nodes
@@ -135,7 +135,7 @@ function guessAboutName(context: Context, problem: Problem): Text | undefined {
   const { isNameStated, swarm, observed, facts, content } = context;
   // If the user's swarm has services under this name, it's the right one.
   if (isNameStated || (swarm === 'imported' && observed.before.size > 0)) return undefined;
-  const names = unresolvedBy(problem).filter((name) => !name.startsWith(`${facts.name}_`));
+  const names = problem.unreached.filter((name) => !name.startsWith(`${facts.name}_`));
   const sought = Object.keys(content.services ?? {}).find((each) => names.some((name) => name.endsWith(`_${each}`)));
   return sought === undefined ? undefined : say(texts.stackName, { S: sought });
 }
@@ -163,8 +163,8 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
   if (files.length > 0 || hasExternalData) return texts.files;
   const isImportedData = context.swarm === 'imported' && volumes.length + secrets.length > 0;
   if (isImportedData && !hasChanged(context, service, startSettings)) return texts.files;
-  const isCutOff = failedToResolve(problem) || /connection refused|timed out|unreachable/i.test(why);
-  if (isCutOff && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem)) return texts.outside;
+  if (problem.unreached.length > 0 && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem))
+    return texts.outside;
   // A server that worked and now exits has been given something that it rejects.
   if (running && problem.cause !== 'unhealthy') return undefined;
   const isScriptCutShort =
@@ -173,13 +173,12 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
 }
 
 /** Whether the host that a service couldn't reach may belong to another stack, to the internet, or to a failing service. */
-function mayNeedOthers(context: Context, problem: Problem): boolean {
-  const { service, why, unresolved } = problem;
+function mayNeedOthers(context: Context, { service, unreached }: Problem): boolean {
   const { networks = {} } = contentFor(context, service);
   const failing = context.observed.problems.flatMap((each) => (each.service === service ? [] : each.service));
   return (
     Object.keys(networks).some((key) => context.content.networks?.[key]?.external) ||
-    /[a-z\d]\.[a-z]{2,}(:\d+)?["' ]|\d\.\d+\.\d+\.\d/.test(`${why} ${unresolved.join(' ')} `) ||
+    unreached.some((host) => host.includes('.')) ||
     failing.length > 0
   );
 }
@@ -188,8 +187,9 @@ function mayNeedOthers(context: Context, problem: Problem): boolean {
 export function guessBehind(context: Context, problem: Problem): Text | undefined {
   const { service, cause, why } = problem;
   if (cause === 'pending') return guessForPending(context, problem);
-  if (why.includes('No such image')) return guessForImage(context, service);
-  if (cause !== 'rejected') return guessAboutName(context, problem) ?? guessForProgram(context, problem);
+  if (cause === 'no-image') return guessForImage(context, service);
+  if (cause !== 'rejected' && cause !== 'no-path')
+    return guessAboutName(context, problem) ?? guessForProgram(context, problem);
   const [variable] = variablesBehind(context, why, service);
-  return aboutVariable(variable) ?? (/does not exist|not found/.test(why) ? texts.files : undefined);
+  return aboutVariable(variable) ?? (cause === 'no-path' || why.includes('not found') ? texts.files : undefined);
 }

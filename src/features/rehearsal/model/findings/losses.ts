@@ -97,17 +97,18 @@ const withoutNode = {
 /** Tasks that no other node takes. */
 function withoutPlace(context: Context, service: string): Draft[] {
   for (const loss of nodeLosses(context)) {
-    const why = loss.waiting.find((each) => each.service === service)?.why;
+    const { why, unmet } = loss.waiting.find((each) => each.service === service) ?? {};
     const availability = loss.services.find((each) => each.service === service);
     // A service that was not up before has a finding of its own.
     if (why === undefined || !availability || availability.before === 0) continue;
     const content = contentFor(context, service);
     const hasData = localVolumes(context.content, content).length > 0;
-    const [isConstrained, isLimited] = [why.includes('constraints'), why.includes('max replicas')];
+    const [isConstrained, isLimited] = [unmet === 'constraints', unmet === 'max-replicas'];
     const state = hasData && isConstrained ? 'pinned' : availability.isDown ? 'down' : 'short';
     const suggestion = !hasData && isConstrained ? spareNode(context, service) : undefined;
     // Constraints and limits per node are deliberate, and in an invented swarm the rehearsal chose the nodes that match them.
-    const isExpected = state === 'short' || isPinned(content) || (isConstrained && context.swarm !== 'imported');
+    const isExpected =
+      state === 'short' || isPinned(content) || (constraintsOf(content).length > 0 && context.swarm !== 'imported');
     return [
       {
         kind: state === 'pinned' ? 'pinned-data' : 'no-spare-place',
@@ -117,7 +118,7 @@ function withoutPlace(context: Context, service: string): Draft[] {
           context,
           service,
           ...(isLimited ? ['deploy.placement.max_replicas_per_node'] : []),
-          ...(why.includes('resources') ? ['deploy.resources'] : []),
+          ...(unmet === 'resources' ? ['deploy.resources'] : []),
           'deploy.placement',
           'deploy',
         ),

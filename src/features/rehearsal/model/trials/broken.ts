@@ -1,6 +1,7 @@
 import { second } from '../../../../emulator/sim/index.ts';
 import type { ServiceView, View } from '../../../../lab/index.ts';
-import { lastUpdateOf, readyContainers, servicesOf } from '../stack-view.ts';
+import { unmetBy } from '../diagnosis.ts';
+import { lastUpdateOf, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
 import { limit, longest, type StackLab } from '../stack-lab.ts';
 import type { BrokenRelease } from '../types.ts';
 
@@ -52,10 +53,14 @@ export async function releaseBroken(stackLab: StackLab, kind: Kind): Promise<Bro
   await stackLab.pass(10 * second);
   const working = readyContainers(lab.view(), ({ image }) => !image.startsWith('busybox'));
   const states = servicesOf(lab.view(), name);
+  const tasksOf = tasksByService(lab.view());
   return services.map(([service, { id }]) => ({
     service,
     kind,
     outcome: outcomes[states.get(service)?.update?.state ?? ''] ?? 'endless',
+    unmet: tasksOf(id)
+      .map((task) => unmetBy(lab, task))
+      .find(Boolean),
     left: working.get(id) ?? 0,
     before: before.get(id) ?? 0,
     at: lab.now,

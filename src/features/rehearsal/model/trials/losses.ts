@@ -1,5 +1,6 @@
 import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { View } from '../../../../lab/index.ts';
+import { unmetBy } from '../diagnosis.ts';
 import { follow } from '../release.ts';
 import { isUnnamed, mountsOf, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
 import { limit, lookEvery, steady, type StackLab } from '../stack-lab.ts';
@@ -43,7 +44,7 @@ function waitingIn(stackLab: StackLab): Loss['waiting'] {
   const found = [...servicesOf(stackLab.lab.view(), stackLab.name)].flatMap(([service, { id }]) =>
     tasksOf(id)
       .filter((task) => task.desiredState === 'running' && task.state === 'pending')
-      .map((task) => ({ service, why: task.error || task.message })),
+      .map((task) => ({ service, why: task.error || task.message, unmet: unmetBy(stackLab.lab, task) })),
   );
   return found.filter(({ service, why }, i) => found.findIndex((o) => o.service === service && o.why === why) === i);
 }

@@ -1,0 +1,96 @@
+import type { Lab, TaskView } from '../../../lab/index.ts';
+import { chainFor } from '../../../lab/why/chain.ts';
+import { stepsOf, type Entry } from '../../../lab/why/entries.ts';
+import { Past } from '../../../lab/why/past.ts';
+import type { Recording } from '../../../lab/why/recording.ts';
+import type { EventKind } from '../../../lab/why/types.ts';
+import type { StackLab } from './stack-lab.ts';
+import type { Requirement } from './types.ts';
+
+/* Reads why tasks don't run from the decisions that a `rehearsalLab` records. */
+
+const causes: Partial<Record<EventKind, Diagnosis['cause']>> = {
+  'agent.no-image': 'no-image',
+  'agent.no-login': 'no-image',
+  'agent.no-path': 'no-path',
+  'health.unhealthy': 'unhealthy',
+  'container.oom': 'oom',
+  'container.crashed': 'exited',
+  'container.exited': 'exited',
+  'container.finished': 'finished',
+};
+
+/** Its texts and host names may contain hidden values. */
+export interface Diagnosis {
+  readonly cause:
+    | 'pending'
+    | 'no-image'
+    | 'no-path'
+    | 'rejected'
+    | 'unhealthy'
+    | 'oom'
+    | 'exited'
+    | 'finished'
+    | 'other';
+  readonly unmet?: Requirement | undefined;
+  /** The newest error, as `docker service ps` shows it, with what the program or its health check printed. */
+  readonly why: string;
+  /** The part of `why` that the program or its health check printed. */
+  readonly printed?: string | undefined;
+  readonly exitCode?: number | undefined;
+  /** The end of the task's log, if its program ran. */
+  readonly log: string;
+  /** The hosts that the task couldn't look up or connect to. */
+  readonly unreached: readonly string[];
+}
+
+const pastOf = ({ cluster }: Lab): Past => new Past(cluster.clock.trace as Recording, cluster.machines);
+
+/** From a node that is merely full to one that is out of the question. */
+const hurdles = ['resources', 'max-replicas', 'ports', 'plugins', 'platform', 'constraints', 'available'] as const;
+
+/**
+ * What keeps a pending task off the node that comes closest to taking it. Docker's message can't tell, because it names
+ * only the first requirement that each node fails.
+ */
+export function unmetBy(lab: Lab, task: TaskView): Requirement | undefined {
+  const nodes = task.state === 'pending' ? (pastOf(lab).last('placement', task.id)?.nodes ?? []) : [];
+  const highest = nodes.map(({ unmet }) => hurdles.findLast((each) => unmet.includes(each)));
+  return hurdles.find((each) => highest.includes(each));
+}
+
+const unreachedIn = (activity: Entry | undefined): string[] => [
+  ...stepsOf(activity, 'lookup').flatMap(({ name, found }) => (found.length === 0 ? name : [])),
+  ...stepsOf(activity, 'call').flatMap(({ to, result }) => (result?.ok === false ? to : [])),
+];
+
+/** The line of a log that most likely says why a program exited. Nothing is recorded inside programs. */
+function reasonIn(log: string): string | undefined {
+  const lines = log.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('Swarmbox '));
+  return (lines.find((line) => /error|fatal|emerg|not found|no such|does not/i.test(line)) ?? lines.at(-1))?.trim();
+}
+
+/** Why the tasks of one service don't run. */
+export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: readonly TaskView[]): Promise<Diagnosis> {
+  const tasks = all.toSorted((a, b) => b.createdAt - a.createdAt);
+  // A server that exits cleanly when it's stopped for being unhealthy, as nginx does, leaves no error on its task.
+  const task =
+    tasks.find(({ error }) => error !== '') ??
+    tasks.find(({ state }) => state === 'complete') ??
+    tasks.find(({ desiredState }) => desiredState === 'shutdown') ??
+    tasks[0];
+  if (!task) return { cause: 'other', why: 'no task', log: '', unreached: [] };
+  const { id, state, error, exitCode } = task;
+  const past = pastOf(stackLab.lab);
+  const { events } = chainFor(past, { about: 'task', id });
+  const [recorded] = events.flatMap(({ kind, taskId }) => (taskId === id ? (causes[kind] ?? []) : []));
+  const cause = recorded ?? (state === 'pending' || state === 'rejected' ? state : 'other');
+  const status = error ? `"${error}"` : cause === 'unhealthy' ? 'unhealthy container' : `task state: ${state}`;
+  const container = past.last('container', id);
+  if (!container) return { cause, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };
+  const { stdout: log } = await stackLab.run(`docker service logs --raw --tail 30 ${id} 2>&1`);
+  const check = past.all('health', container.about).find((each) => each.status === 'unhealthy');
+  const printed = cause === 'exited' ? reasonIn(log) : check && (check.output.trim().split('\n').at(-1) || 'no output');
+  const unreached = [container, check?.parent].flatMap(unreachedIn).map((name) => name.replace(/^tasks\./, ''));
+  return { cause, why: printed ? `${status} (${printed})` : status, printed, exitCode, log, unreached };
+}
