@@ -3,6 +3,7 @@ import { hostsAfter } from '../lab/added-hosts.ts';
 import { isOfOtherVersion } from '../lab/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/valid.ts';
+import type { Chain, Question } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
 import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, type PhaseEvent } from './phase.ts';
@@ -80,6 +81,8 @@ export class LabController {
   readonly #isStopped = computed(() => this.clock.value?.rate === 0);
   /** Counts changes of the script, at most one per `saveDelay`. */
   readonly #revision = signal(0);
+  /** During a visit to the past, the moment to return to. */
+  readonly #visitedFrom = signal<Micros | undefined>(undefined);
   readonly #runListeners = new Set<(run: LabRun) => void>();
   #plan: LabPlan = {};
   #opened: Promise<void> | undefined;
@@ -89,6 +92,7 @@ export class LabController {
   /** `before` is the learner's lab as it was before the preparation; a new lab has none. */
   #preparing: { preparation: Preparation; before?: SavedLab; onFailure: () => void } | undefined;
   #saveTimer: ReturnType<typeof setTimeout> | undefined;
+  #questionCount = 0;
 
   constructor(options: LabOptions) {
     this.header = options.header;
@@ -242,9 +246,44 @@ export class LabController {
     });
   }
 
+  /**
+   * Asks why something is as it is at the moment that the lab shows, as soon as the lab is ready. A run's first question
+   * costs a replay of its script. Resolves to undefined if that fails, or if the run ends first.
+   */
+  async explain(question: Question): Promise<Chain | undefined> {
+    const id = ++this.#questionCount;
+    const isAnswer = (message: FromLab): message is Extract<FromLab, { type: 'explain.done' }> =>
+      message.type === 'explain.done' && message.id === id;
+    return (await this.ask({ type: 'explain', id, question }, isAnswer))?.chain;
+  }
+
   /** Goes to a moment of the script, as soon as the lab can. Any moment from the script's end on is the present. */
   seek(moment: Micros): void {
+    this.#visitedFrom.value = undefined;
     this.#enqueue({ type: 'seek', moment });
+  }
+
+  /** Goes to an earlier moment only to look at it. An input doesn't branch there, but ends the visit first. */
+  visit(moment: Micros): void {
+    const { phase } = this;
+    const shown = phase.is === 'replaying' ? phase.until : this.#run?.now;
+    this.#visitedFrom.value ??= this.queue.lastMoment ?? (scriptEnd(phase) === undefined ? Infinity : shown);
+    this.#enqueue({ type: 'seek', moment });
+  }
+
+  get isVisiting(): boolean {
+    return this.#visitedFrom.value !== undefined;
+  }
+
+  /** Returns to where the lab was before `visit`. */
+  endVisit(): void {
+    const moment = this.#visitedFrom.peek();
+    if (moment !== undefined) this.seek(moment);
+  }
+
+  /** Resolves once the lab has carried out what is queued: to false if it has failed, or was sent elsewhere. */
+  async arrived(): Promise<boolean> {
+    return (await this.ask({ type: 'clock.get' }, (message) => message.type === 'clock')) !== undefined;
   }
 
   /** Pauses, and runs one event. */
@@ -297,6 +336,7 @@ export class LabController {
     const after = nextPhase(before, event);
     if (after === before) return;
     if (after.is === 'live') this.#run!.recording = this.#preparing = undefined;
+    if (scriptEnd(after) === undefined && this.queue.lastMoment === undefined) this.#visitedFrom.value = undefined;
     this.#phase.value = after;
     // Time stands still at a moment that the learner has picked, and runs again when the lab leaves the past.
     if (event.type === 'replay' && event.end !== undefined) this.time.setPaused(true);
@@ -411,7 +451,8 @@ export class LabController {
 
   #enqueue(request: Request): boolean {
     const { is } = this.#phase.peek();
-    if (is === 'failed' || is === 'closed' || (this.isReadOnly && request.type !== 'seek')) return false;
+    if (is === 'failed' || is === 'closed' || (this.isReadOnly && request.type === 'input')) return false;
+    if (request.type === 'input') this.endVisit();
     this.queue.add(request);
     this.#deliver();
     return true;

@@ -90,19 +90,28 @@ const [firstReport, slowestReport] = [200, 1000];
 const fastRate = { page: 1, served: 60 };
 const idleLimit: Micros = hour;
 
-/**
- * Carries out probes (see probe.ts) in slices, so that the lab and its messages go on meanwhile. Resolves to undefined if they
- * fail, or if `isWanted` returns false before they are done.
- */
-export async function probeInSlices(
+/** Work in a copy of a lab. It yields the copy whenever that holds for an import, or has to pause. */
+type CopyWork<Result> = Generator<Lab, Result>;
+
+/** Carries out probes: see probe.ts. */
+export const probeInSlices = (
   lab: Lab,
   { probes, at }: { readonly probes: readonly Probe[]; readonly at?: ProbeMoment },
   isWanted: () => boolean = () => true,
-): Promise<ProbeResult[] | undefined> {
+): Promise<ProbeResult[] | undefined> =>
+  inSlices(async (shouldPause) => (await import('./probe.ts')).runProbes(lab, probes, at, shouldPause), isWanted);
+
+/**
+ * Does work in slices, so that the lab and its messages go on meanwhile. Resolves to undefined if the work fails, or if
+ * `isWanted` returns false before it's done.
+ */
+export async function inSlices<Result>(
+  start: (shouldPause: () => boolean) => Promise<CopyWork<Result>>,
+  isWanted: () => boolean,
+): Promise<Result | undefined> {
   try {
-    const { runProbes } = await import('./probe.ts');
-    let began = performance.now();
-    const work = runProbes(lab, probes, at, () => performance.now() - began > sliceLimit);
+    let began = 0;
+    const work = await start(() => performance.now() - began > sliceLimit);
     while (isWanted()) {
       began = performance.now();
       const next = work.next();

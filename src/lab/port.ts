@@ -3,6 +3,7 @@ import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { Patch, View } from './view.ts';
+import type { Chain, Question } from './why/types.ts';
 
 export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';
 
@@ -232,6 +233,8 @@ export type ToLab =
   | { type: 'folder.get'; host: string; path: string }
   /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
   | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
+  /** Asks why something is as it is now; answered by `explain.done`. It has no effect on the lab. */
+  | { type: 'explain'; id: number; question: Question }
   /** Requests the script so far, answered by `script`. */
   | { type: 'script.get' };
 
@@ -276,6 +279,8 @@ export type FromLab =
   | { type: 'folder'; host: string; path: string; names: readonly string[] | undefined }
   /** One result for each probe. Undefined: they could not be carried out. */
   | { type: 'probe.done'; id: number; results: readonly ProbeResult[] | undefined }
+  /** Undefined: the explanation could not be worked out. */
+  | { type: 'explain.done'; id: number; chain: Chain | undefined }
   | { type: 'script.line'; line: ScriptLine }
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }

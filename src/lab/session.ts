@@ -2,6 +2,7 @@ import type { Micros } from '../emulator/sim/index.ts';
 import { Lab, type LabOptions } from './lab.ts';
 import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from './port.ts';
+import { QuestionQueue } from './question-queue.ts';
 import { Run } from './run.ts';
 
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
@@ -38,6 +39,8 @@ export class LabSession {
   readonly #send: (message: FromLab) => void;
   readonly #createLab: (header: LabHeader) => Lab;
   #run: Run | undefined;
+  /** Belongs to the lab that is shown. One that is put aside doesn't keep its recorded copy, which is as large again. */
+  #questions: QuestionQueue | undefined;
   /** A lab that waits at its start for the first request. */
   #anticipated: Run | undefined;
   /** Whether time stops when a command of an `exec` is done. */
@@ -123,6 +126,15 @@ export class LabSession {
         });
         return;
       }
+      case 'explain': {
+        if (!this.#run) return;
+        const questions = (this.#questions ??= new QuestionQueue(this.#run.lab));
+        const isWanted = (): boolean => this.#questions === questions;
+        void questions.ask(message.question, isWanted).then((chain) => {
+          if (isWanted()) this.#send({ type: 'explain.done', id: message.id, chain });
+        });
+        return;
+      }
       case 'script.get':
         if (this.#run) this.#send({ type: 'script', script: this.#run.lab.script() });
         return;
@@ -131,6 +143,7 @@ export class LabSession {
 
   /** Stops the lab for good, even in the middle of a replay. */
   close(): void {
+    this.#questions = undefined;
     this.#run?.pace.dispose();
   }
 
@@ -172,6 +185,7 @@ export class LabSession {
   #show(run: Run, rate = 1): void {
     const before = this.#run;
     this.#run = run;
+    this.#questions = undefined;
     if (before && this.checkpoints) this.checkpoints.keep(before);
     else before?.pace.dispose();
     this.#stopsAfterExec = false;
