@@ -3,7 +3,6 @@ import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
-import { addedOutage } from '../../model/debrief/added-outage.ts';
 import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
 import type { LabPort } from '../../../../lab/index.ts';
 import { looseEndText, debriefStats, debriefTitle } from './incident-events.ts';
@@ -53,9 +52,8 @@ export function IncidentDebrief({
   // An attempt ends after it was paged, when the simulated users have long been there.
   const debrief = useMemo(() => debriefOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
   const [answer, setAnswer] = useAnswer(ended, store);
-  const found = useLooseEnds(ended, connect);
-  const outage = addedOutage(debrief);
-  const looseEnds = [...(outage ? [outage] : []), ...(typeof found === 'string' ? [] : found)];
+  const found = useLooseEnds(ended, debrief, connect);
+  const looseEnds = typeof found === 'string' ? [] : found;
   const w = incidentDebriefWords[locale];
   const { id, faults, oddities } = debrief.incident;
   const save = (): void =>

@@ -125,8 +125,9 @@ function noteOn({ faults }: Incident, { activity, impact }: ActivityEvent, local
 export function looseEndText(looseEnd: LooseEnd, locale: Locale): string {
   const w = incidentDebriefWords[locale].looseEnds;
   if (looseEnd.kind !== 'outage') return fill(w[looseEnd.kind], looseEnd);
-  const { from, length, before, during } = looseEnd;
+  const { changedAt, from, length, before, during } = looseEnd;
   return fill(w.outage, {
+    changed: clockTime(changedAt),
     time: clockTime(from),
     seconds: length / 1_000_000,
     before: percent(before),

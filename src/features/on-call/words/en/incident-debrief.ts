@@ -81,7 +81,7 @@ export const incidentDebrief = {
     failed: "Your lab couldn't be checked. Reload the page to try again.",
     none: 'None found.',
     outage:
-      'Things got worse after your changes: from {time}, {during}% of requests failed for {seconds} seconds, up from {before}%. If a repair needs downtime, announce it first.',
+      'Things got worse after your change at {changed}. From {time}, {during}% of requests failed for {seconds} seconds, up from {before}%. If a repair needs downtime, announce it first.',
     lost: '{n} {n|record|records} that users saved during the outage {n|is|are} missing. Look in old volumes and backups before anyone deletes them.',
     duplicated:
       'The database now has {n} duplicate {n|record|records}. When you restore a backup, insert only the rows that are missing.',

@@ -82,7 +82,7 @@ export const incidentDebrief: typeof en.incidentDebrief = {
     failed: '실습 환경을 확인하지 못했어요. 페이지를 새로고침해 보세요.',
     none: '발견된 것이 없어요.',
     outage:
-      '변경한 뒤에 장애가 더 커졌어요. {before}%였던 실패율이 {time}부터 {seconds}초 동안 {during}%로 올랐어요. 복구하느라 서비스를 멈춰야 한다면 먼저 공지하세요.',
+      '{changed}에 변경한 뒤로 장애가 더 커졌어요. {before}%였던 실패율이 {time}부터 {seconds}초 동안 {during}%로 올랐어요. 복구하느라 서비스를 멈춰야 한다면 먼저 공지하세요.',
     lost: '장애 중에 사용자가 저장한 데이터 {n}건이 없어졌어요. 예전 볼륨이나 백업이 지워지기 전에 찾아보세요.',
     duplicated: '데이터베이스에 중복 데이터가 {n}건 생겼어요. 백업을 복원할 때는 없어진 행만 넣으세요.',
     firewall:
