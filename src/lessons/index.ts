@@ -1,7 +1,7 @@
 export * from './model/actions.ts';
 export { LessonBuilder, type LessonLogic } from './formats/data.ts';
 export * from './deprecated.ts';
-export * from './diagnose/diagnose.ts';
+export { diagnose, diagnosisMessages, tellsCause } from './diagnose/diagnose.ts';
 export * from './diagnose/diagnosis.ts';
 export * from './model/hints.ts';
 export * from './model/map-actions.ts';

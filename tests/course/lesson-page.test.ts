@@ -1,5 +1,5 @@
 // @module-tag slow
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { stepsIn } from '../../src/client/script.ts';
 import { solutionKey } from '../../src/client/storage/saved-lab.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
@@ -177,6 +177,18 @@ test('a line that is entered during an update gets a tip until the update is ove
   page.lab.advanceTo(page.lab.run!.now + 60_000_000);
   await eventually(() => expect(page.printed()).toContain('late2'));
   await eventually(() => expect(advice.tip.value).toBeUndefined());
+});
+
+test('the lab is asked which of several reasons keeps a task pending', async () => {
+  const page = new Page(selfHealing, first);
+  const advice = adviceOf(page);
+  const explain = vi.spyOn(page.lab, 'explain');
+  await page.reaches(first);
+  const create = 'docker service create -d --name far --constraint node.hostname==swarm-worker1 nginx';
+  await page.types(`docker node update --availability pause swarm-worker1; ${create}; sleep 0.3; echo made$?`, 'made0');
+  await page.types('docker service ps --no-trunc far', 'no suitable node');
+  await eventually(() => expect(advice.tip.value?.en).toContain("aren't accepting new tasks"));
+  expect(explain).toHaveBeenCalledOnce();
 });
 
 test('a tip shows only in the tab of its host', async () => {

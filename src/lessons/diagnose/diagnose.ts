@@ -1,4 +1,5 @@
 import type { View } from '../../lab/index.ts';
+import type { Chain } from '../../lab/why/types.ts';
 import { containerRules } from './containers.ts';
 import { imageRules } from './images.ts';
 import { membershipRules } from './membership.ts';
@@ -9,6 +10,8 @@ import { presentRows, schedulingRules } from './scheduling.ts';
 import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
 import { say, text, type Text } from '../model/text.ts';
 import { typingRules } from './typing.ts';
+
+export { questionAbout } from './scheduling.ts';
 
 /**
  * Common mistakes. The first rule that matches is used. A tip names the host that it's about, and suggests removing
@@ -285,9 +288,10 @@ export const tellsCause = ({ rule }: Diagnosis): boolean => causes.has(rule);
 /**
  * Explains why a command failed; undefined when no rule matches.
  * @param view the lab after the command: some rules need it to find out what the learner meant
+ * @param chain the lab's answer to `questionAbout`, which decides between several rules that match
  */
-export function diagnose(ran: FinishedCommand, view?: View): Diagnosis | undefined {
-  const situation = { ...ran, output: presentRows(ran.output), view };
+export function diagnose(ran: FinishedCommand, view?: View, chain?: Chain): Diagnosis | undefined {
+  const situation = { ...ran, output: presentRows(ran.output), view, chain };
   for (const { rule, message, values, ...patterns } of rules) {
     const onCommand = patterns.command?.exec(situation.command);
     const onOutput = patterns.output?.exec(situation.output);

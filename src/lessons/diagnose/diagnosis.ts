@@ -1,4 +1,5 @@
 import type { View } from '../../lab/index.ts';
+import type { Chain } from '../../lab/why/types.ts';
 import type { Text, Values } from '../model/text.ts';
 
 /** A command that finished in a learner's terminal, with its output. */
@@ -11,6 +12,8 @@ export interface FinishedCommand {
 /** A finished command, and the lab after it, where it is known. */
 export interface Situation extends FinishedCommand {
   readonly view?: View | undefined;
+  /** Why a task in the output is pending, if the lab was asked. */
+  readonly chain?: Chain | undefined;
 }
 
 export interface Diagnosis {

@@ -1,4 +1,6 @@
-import type { Rule } from './diagnosis.ts';
+import type { View } from '../../lab/index.ts';
+import type { Chain, Question, TermKind } from '../../lab/why/types.ts';
+import type { FinishedCommand, Rule } from './diagnosis.ts';
 import { columnsOf, isHeader } from '../model/table.ts';
 
 /* Explains the reasons in `no suitable node (…)`, one rule for each requirement of the scheduler. */
@@ -42,10 +44,40 @@ const messages: readonly (readonly [rule: string, output: RegExp, ko: string, en
   ],
 ];
 
+const ruleFor: Partial<Record<TermKind, string>> = {
+  'unmet.constraints': 'constraints-unmet',
+  'unmet.key': 'constraints-unmet',
+  'unmet.resources': 'resources-short',
+  'unmet.max-replicas': 'node-limit',
+  'unmet.ports': 'host-port-taken',
+  'unmet.state': 'nodes-closed',
+  'unmet.availability': 'nodes-closed',
+};
+
+/** Docker's message doesn't say which of several reasons matters, so the lab is asked about such a task. */
+export function questionAbout({ output }: FinishedCommand, view: View | undefined): Question | undefined {
+  const listed = Object.values(view?.swarm?.tasks ?? {}).filter(
+    ({ state, desiredState, error }) =>
+      state === 'pending' && desiredState === 'running' && error.includes(';') && output.includes(error),
+  );
+  const task = listed.find(({ id }) => output.includes(id)) ?? listed[0];
+  return task && { about: 'task', id: task.id };
+}
+
+/** Whether some nodes satisfy the constraints, and the scheduler refused none of them for this rule's reason. */
+function isBesideThePoint(rule: string, chain: Chain | undefined): boolean {
+  if (chain?.question.kind !== 'task.waiting' || chain.table?.kind !== 'scheduler') return false;
+  const eligible = chain.table.rows
+    .map(({ cells }) => cells.flat().map((cell) => typeof cell === 'object' && ruleFor[cell.kind]))
+    .filter((rules) => !rules.includes('constraints-unmet'));
+  return eligible.length > 0 && !eligible.flat().includes(rule);
+}
+
 export const schedulingRules: readonly Rule[] = messages.map(([rule, output, ko, en]) => ({
   rule,
   command: /\b(service|node|stack) ps\b/,
   output,
+  values: (_, { chain }) => (isBesideThePoint(rule, chain) ? undefined : {}),
   message: { ko, en },
 }));
 

@@ -44,6 +44,8 @@ export class Advice {
   readonly #page: Sources;
   /** By host, the command that the learner was advised to interrupt. */
   readonly #stuckCommands = new Map<string, StuckCommand>();
+  /** By host. An explanation that arrives after the next command or step is dropped. */
+  readonly #lastCommands = new Map<string, FinishedCommand>();
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
@@ -78,10 +80,14 @@ export class Advice {
     const { run } = lab;
     const remaining = this.#stuckCommands.get(command.host)?.afterwards;
     this.#stuckCommands.delete(command.host);
+    this.#lastCommands.set(command.host, command);
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
-    const found = rules.diagnose(command, run?.view);
     const isCauseHidden = lesson?.lesson.kind === 'challenge' || lesson?.lesson.kind === 'incident';
+    const question = isCauseHidden ? undefined : rules.questionAbout(command, run?.view);
+    const chain = question && (await lab.explain(question));
+    if (question && this.#lastCommands.get(command.host) !== command) return;
+    const found = rules.diagnose(command, run?.view, chain);
     if (found && isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
     else this.#give(command.host, remaining ?? found?.message ?? editor.adviceOn(command));
   }
@@ -118,6 +124,7 @@ export class Advice {
   #clear(): void {
     this.#tips.value = new Map();
     this.#stuckCommands.clear();
+    this.#lastCommands.clear();
   }
 
   #give(host: string, text: Text | undefined, applies?: ShownTip['applies']): void {
