@@ -84,7 +84,9 @@ export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: rea
   const past = pastOf(stackLab.lab);
   const { events } = chainFor(past, { about: 'task', id });
   const [recorded] = events.flatMap(({ kind, taskId }) => (taskId === id ? (causes[kind] ?? []) : []));
-  const cause = recorded ?? (state === 'pending' || state === 'rejected' ? state : 'other');
+  // An imported swarm repeats its original's error without a failed pull of its own.
+  const imported = error.startsWith('No such image') ? 'no-image' : undefined;
+  const cause = recorded ?? imported ?? (state === 'pending' || state === 'rejected' ? state : 'other');
   const status = error ? `"${error}"` : cause === 'unhealthy' ? 'unhealthy container' : `task state: ${state}`;
   const container = past.last('container', id);
   if (!container) return { cause, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../../src/features/rehearsal/model/index.ts';
 import { jsonOf } from '../../../../src/features/rehearsal/model/report/json.ts';
+import { createLab, headerOf, runCommand, topologyOf } from '../../../../src/lab/index.ts';
+import { twinLine } from '../../../../src/twin/index.ts';
 import { deployed, findingIn, noRetries, quick, stackOf, twoHosts } from './stacks.ts';
 
 /* Failures whose messages point at the wrong cause. */
@@ -66,4 +68,19 @@ test('a future deadlock is put down to the limit that is reached', { tags: 'slow
 `);
   const rehearsal = await rehearse({ name: 'shop', stack, before: stack, ...quick, onlyChanges: false });
   expect(findingIn(rehearsal, 'update-hangs').what.en).toContain('one more reservation');
+});
+
+test('a missing image and a crash in an imported swarm keep their causes', { tags: 'slow' }, async () => {
+  const slowly = 'deploy: { restart_policy: { delay: 100s } }';
+  const content = `services:
+  app: { image: "nginx:1.277", ${slowly} }
+  worker: { image: "alpine:3.19", command: "false", healthcheck: { test: "true" }, ${slowly} }
+`;
+  const lab = createLab(headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'original'));
+  lab.input({ type: 'file.write', host: 'swarm-manager', path: '/root/shop.yml', content });
+  await runCommand(lab, 'swarm-manager', 'docker stack deploy -d -c shop.yml shop; sleep 60');
+  const { stdout: swarm } = await runCommand(lab, 'swarm-manager', twinLine);
+  const { findings } = await rehearse({ name: 'shop', stack: stackOf(content), swarm, ...quick });
+  // Docker calls every container with a health check unhealthy once it has exited.
+  expect(findings.map(({ service, kind }) => `${service} ${kind}`).sort()).toEqual(['app no-image', 'worker not-up']);
 });
