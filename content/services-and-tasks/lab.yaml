@@ -5,6 +5,7 @@ highlights: [service create, service ps]
 
 steps:
   create:
+    introduces: [why]
     checks:
       - { service: myweb, running: 2, publish: 80:80 }
     outputs:

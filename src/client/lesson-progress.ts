@@ -53,6 +53,16 @@ export class LessonProgress {
     return this.current.hints[step] ?? 0;
   }
 
+  /** Whether a challenge may be asked "Why?", which is its last hint before the solution. */
+  isWhyOpen(step: string): boolean {
+    return this.hintLevel(`${step}/why`) > 0 || this.hintLevel(step) >= hintLevels || this.isSolved(step);
+  }
+
+  /** It has an entry of its own, so that it adds to the number of hints without changing what their levels mean. */
+  openWhy(step: string): void {
+    this.openHint(`${step}/why`, 1);
+  }
+
   answerTo(question: Question): Answer | undefined {
     const place = this.questions().find((each) => each.question === question);
     return place && this.current.answers?.[`${place.step}/${place.check}`];

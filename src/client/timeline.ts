@@ -87,6 +87,11 @@ export class Timeline {
     this.#lab.seek(moment >= this.end ? Infinity : Math.max(moment, this.#preparedAt()));
   }
 
+  /** The earliest moment of the learner's own part of the lab. */
+  get start(): Micros {
+    return Math.max(this.origin, this.#preparedAt());
+  }
+
   /** The moments that the learner can go back to, oldest first. */
   moments(): readonly Moment[] {
     const [{ lines }, { reports }] = [this.#lab, this.#shells];

@@ -57,6 +57,24 @@ export const stops: Readonly<Record<string, Stop>> = {
     await visit.shoot('lesson', [terminal, map]);
   },
 
+  async why(visit) {
+    const { page, language } = visit;
+    await visit.open('service-modes/#scale-up');
+    await run(
+      page,
+      'docker service scale myweb=3',
+      'docker node update --availability drain swarm-worker1',
+      'sleep 8; curl localhost:81',
+    );
+    await page.locator('.host .cell:not(.past)').last().click();
+    await visit.shoot('why-buttons', [commonWords[language].map]);
+    await page.locator('.cells .ask-why').click();
+    await expect(page.locator('.why-chain')).toBeVisible();
+    await visit.shoot('why');
+    await page.locator('button.why-time').last().click();
+    await visit.shoot('why-past');
+  },
+
   async menu(visit) {
     await visit.open('glossary/');
     await visit.page.locator('[data-opens="menu"]:visible').first().click();
@@ -161,6 +179,10 @@ export const stops: Readonly<Record<string, Stop>> = {
     await embedded!.type('docker service ls');
     await embedded!.expectRow(/^ID +NAME/);
     await visit.shoot('embed');
+    await embedded!.type('curl 192.168.99.102:81');
+    await embedded!.frame.locator('.command-why button').click();
+    await expect(embedded!.frame.locator('.why-chain')).toBeVisible();
+    await visit.shoot('embed-why');
   },
 
   async starter(visit) {

@@ -118,7 +118,7 @@ const step = z.strictObject({
     .max(5)
     .optional()
     .describe('Other names and numbers for its [review task](#review-tasks), such as `{ shop: forum, 8000: 9000 }`.'),
-  unaided: z.boolean().optional().describe('Turns off hints, and the advice after a failed command.'),
+  unaided: z.boolean().optional().describe('Turns off hints, Why?, and the advice after a failed command.'),
   introduces: z
     .array(z.enum(controlNames))
     .optional()

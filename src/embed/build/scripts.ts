@@ -69,7 +69,7 @@ async function styles(input: string): Promise<(readonly [string, string | Uint8A
 const lessonParts = /\/src\/lessons\/(index|checks\/library|formats\/data)\.ts$/;
 const globalOf = (path: string): string => (path.endsWith('library.ts') ? 'swarmboxChecks' : 'swarmboxLessons');
 
-/** The modules that the scripts of incidents and of the dock take from the lab's script, by their names in lab/shared.ts. */
+/** The modules that the scripts of incidents, the dock and Why? take from the lab's script, by their names in lab/shared.ts. */
 const sharedModules = {
   preact: /^preact$/,
   hooks: /^preact\/hooks$/,
@@ -114,6 +114,8 @@ export async function buildScripts(): Promise<BuiltFiles> {
     'incident.js',
     await script(inFeatures('on-call/embed/index.tsx'), asIncident, Object.values(sharedModules)),
   );
+  const asWhy = { ...asIncident, name: 'swarmboxWhy' };
+  files.set('why.js', await script(`${root}src/ui/lab/why/WhyAnswer.tsx`, asWhy, Object.values(sharedModules)));
   const inDocs = (file: string): string => inFeatures(`runnable-docs/embed/${file}`);
   files.set('blocks.js', await script(inDocs('buttons/index.ts'), { name: 'swarmboxBlocks', exports: 'default' }));
   files.set('panel.js', await script(inDocs('panel/index.ts')));

@@ -16,6 +16,7 @@ import { HostCards } from '../HostCards.tsx';
 import { FileEditor } from './FileEditor.tsx';
 import { openFullSize } from './full-size.ts';
 import type { ViewName } from './options.ts';
+import { WhySlot } from './why-slot.ts';
 
 /** Whether a media query matches. It is updated when the frame's size changes. */
 function useMedia(query: string): boolean {
@@ -64,7 +65,8 @@ export function FrameLayout(props: Props): JSX.Element {
   // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
   const [isMapOpen, setMapOpen] = useState(false);
   const cover = page.layout.mapCover.value;
-  const map = !cover && (shown === 'map' || roomy || isMapOpen);
+  const hasPins = shown === 'split' && page.why.inquiry.value !== undefined;
+  const map = !cover && (shown === 'map' || roomy || isMapOpen || hasPins);
   const classes = [`view-${shown}`, roomy && 'roomy', map && 'with-map', hasLongText && 'with-text', isFree && 'free'];
   return (
     <>
@@ -98,6 +100,7 @@ export function FrameLayout(props: Props): JSX.Element {
             <span>{w.notKept}</span>
           </p>
         </Terminals>
+        <WhySlot t={t} />
         <FileEditor t={t} />
       </section>
       {timeBar}

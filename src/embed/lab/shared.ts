@@ -1,5 +1,5 @@
 /*
- * The modules that the scripts of incidents and of the dock take from the lab's script instead of bundling them again: those with
+ * The modules that the scripts of incidents, the dock and Why? take from the lab's script instead of bundling them again: those with
  * state, which must exist only once, and the panes. build/scripts.ts lists them too.
  */
 

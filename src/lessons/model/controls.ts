@@ -10,6 +10,7 @@ export const controlNames = [
   'browser',
   'editor',
   'layers',
+  'why',
 ] as const;
 export type Control = (typeof controlNames)[number];
 

@@ -41,6 +41,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   sharing: en.sharing,
   importError: en.importErrors,
   timeline: en.timeline,
+  why: en.why,
   denseMap: en.denseMap,
   mapLayer: en.mapLayers,
   taskState: en.taskStates,

@@ -14,6 +14,7 @@ import { Suggestions } from './terminal/Suggestions.tsx';
 import { Tip } from './terminal/Tip.tsx';
 import { TimeBar } from './time/TimeBar.tsx';
 import { LabPanes, TextSplitter } from './LabPanes.tsx';
+import { WhySlot } from './why/site-slot.ts';
 
 const SafariNotice = lazy(() => import('../storage/SafariNotice.tsx'));
 const StickyStep = lazy(() => import('./StickyStep.tsx'));
@@ -51,6 +52,7 @@ function Parts(): JSX.Element {
         </TimeBar>
         <PhoneBar t={t} />
       </LabPanes>
+      <WhySlot t={t} />
       <LiveRegion />
     </>
   );

@@ -29,6 +29,8 @@ import type { Screen } from './terminal/screen.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
+import { LastCommands } from './why/last-commands.ts';
+import { WhyState, type WhyAccess } from './why/why-state.ts';
 
 /** What a learner can do with a lab and see of it. By default, that's everything. */
 export interface LabCapabilities {
@@ -41,6 +43,8 @@ export interface LabCapabilities {
   readonly hasBrowser?: boolean;
   /** Whether ports have a button that sends visitors. A lesson sends its own, so by default it has none. */
   readonly canSendVisitors?: boolean;
+  /** Whether there are Why? buttons at first. */
+  readonly canExplain?: WhyAccess;
   /** Removes from a view what the learner has to find out. */
   readonly hideCauses?: (view: View) => View;
 }
@@ -81,6 +85,8 @@ export class LabPage {
   readonly browser: BrowserPane;
   readonly trace: RequestTrace;
   readonly faults: Faults;
+  readonly why: WhyState;
+  readonly lastCommands: LastCommands;
   /** The checks of each step in words. They are written when the site is built, and the goal boxes enter them here. */
   readonly checkTexts = new Map<string, readonly string[]>();
   /** A further section of the Share dialog, which a feature's script can set. */
@@ -99,6 +105,7 @@ export class LabPage {
       canUndo: true,
       canInjectFaults: true,
       canControlTime: true,
+      canExplain: 'as the lesson allows',
       hasBrowser: !lab.isReadOnly,
       canSendVisitors: lesson === undefined && !lab.isReadOnly,
       hideCauses: (view) => this.challenge?.hideCauses(view) ?? view,
@@ -130,6 +137,8 @@ export class LabPage {
     this.browser = new BrowserPane(lab);
     this.trace = new RequestTrace(lab);
     this.faults = new Faults(lab, this.commands, this.announcer, t);
+    this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
+    this.lastCommands = new LastCommands(lab);
     lab.eachRun((run) => this.layout.watchMap(run));
     if (this.lesson) sendMissingVisitors(lab, this.lesson);
   }

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fill, type Locale, type Messages } from '../words/index.ts';
 import { commonWords } from '../words/sections.ts';
 import { firstHost, shownLine } from '../../lessons/model/actions.ts';
-import { hintsOf, type Hint } from '../../lessons/model/hints.ts';
+import { hintLevels, hintsOf, type Hint } from '../../lessons/model/hints.ts';
 import { placeName } from '../../lessons/model/places.ts';
 import type { Lesson, Step } from '../../lessons/model/schema.ts';
 import { CommandBlock } from './CommandBlock.tsx';
@@ -12,6 +12,7 @@ import { reveal } from './reading.ts';
 import { HintText } from './HintText.tsx';
 import { CommandWords } from '../controls/CommandWords.tsx';
 import { fileSavedBy } from '../../lessons/model/file-command.ts';
+import { useLesson } from '../lab/context.tsx';
 
 /** The opened hints, up to a level: 1 where to look, 2 the solution with blanks, 3 the solution. */
 export default function Hints(props: {
@@ -23,7 +24,11 @@ export default function Hints(props: {
   locale: Locale;
   t: Messages;
 }): JSX.Element {
-  const { lesson, step, level, isNew, locale } = props;
+  const { lesson, step, level, isNew, locale, t } = props;
+  const progress = useLesson()?.progress;
+  const offersWhy =
+    lesson.kind === 'challenge' && level < hintLevels && progress?.isWhyOpen(step.id) && !progress.isSolved(step.id);
+  const offeredAtLoad = useRef(offersWhy);
   const opened = hintsOf(lesson, step, shownCommands(step)).filter(
     (hint) => hint.level <= level && (hint.level === 3 || !step.unaided),
   );
@@ -32,6 +37,9 @@ export default function Hints(props: {
     const newest = list.current!.lastElementChild;
     if (isNew && newest instanceof HTMLElement) reveal(newest);
   }, [level, isNew]);
+  useLayoutEffect(() => {
+    if (offersWhy && !offeredAtLoad.current) reveal(list.current!.lastElementChild as HTMLElement);
+  }, [offersWhy]);
   return (
     <ol ref={list} class="hints">
       {opened.map((hint) => (
@@ -42,6 +50,14 @@ export default function Hints(props: {
           <HintBody hint={hint} host={firstHost(lesson)} locale={locale} />
         </li>
       ))}
+      {offersWhy && (
+        <li>
+          <span class="no" aria-hidden="true">
+            ?
+          </span>
+          <p>{t.why.unlocked}</p>
+        </li>
+      )}
     </ol>
   );
 }

@@ -25,9 +25,12 @@ export function StepHelp({ step, menuId, t, isCompact = false, hasGoal = true, c
   // A question may need no command: then there is nothing to show in blanks or as the solution.
   const isSolvable = hasGoal && own?.solution.length !== 0;
   const hints = !hasGoal || own?.unaided ? 0 : isSolvable ? hintLevels - 1 : 1;
-  const hasHint = level < hints;
+  const isWhyNext =
+    runner?.lesson.kind === 'challenge' && hints > 0 && level === hints && !runner.progress.isWhyOpen(step);
+  const hasHint = level < hints || isWhyNext;
   const hasSolution = isSolvable && level < hintLevels;
   const open = (next: number): void => runner?.progress.openHint(runner.shownStep, next);
+  const openNext = (): void => (isWhyNext ? runner.progress.openWhy(step) : open(hasHint ? level + 1 : hintLevels));
   const label = !hasHint ? t.solution : level === 0 ? t.hint : t.nextHint;
   const hasButton = !isCompact && (hasHint || (hasSolution && hints > 0));
   return (
@@ -37,7 +40,7 @@ export function StepHelp({ step, menuId, t, isCompact = false, hasGoal = true, c
           type="button"
           class="btn hint"
           // A double click must not give away more than was asked for.
-          onClick={({ detail }) => detail < 2 && open(hasHint ? level + 1 : hintLevels)}
+          onClick={({ detail }) => detail < 2 && openNext()}
         >
           {label}
         </button>
@@ -45,7 +48,7 @@ export function StepHelp({ step, menuId, t, isCompact = false, hasGoal = true, c
       <MoreMenu id={menuId} label={t.stepMenu}>
         {children}
         {isCompact && hasHint && (
-          <button type="button" class="btn quiet" onClick={() => open(level + 1)}>
+          <button type="button" class="btn quiet" onClick={openNext}>
             <Icon name="bulb" size={14} />
             {label}
           </button>

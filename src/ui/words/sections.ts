@@ -8,6 +8,7 @@ import * as ko from './ko/index.ts';
 
 export const commonWords = { en: en.common, ko: ko.common };
 export const timelineWords = { en: en.timeline, ko: ko.timeline };
+export const whyWords = { en: en.why, ko: ko.why };
 export const denseMapWords = { en: en.denseMap, ko: ko.denseMap };
 export const mapLayerWords = { en: en.mapLayers, ko: ko.mapLayers };
 export const sharingWords = { en: en.sharing, ko: ko.sharing };

@@ -11,7 +11,7 @@ import { richText } from '../../../ui/controls/RichText.tsx';
 
 /** The hints that are open, and buttons that say what the next ones give away. */
 export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element | null {
-  const { lab, locale } = useLab();
+  const { lab, locale, why, timeline, t } = useLab();
   const w = incidentWords[locale].hints;
   const [hints] = useState(() => new IncidentHints(attempt, lab));
   const { groups } = hints;
@@ -26,6 +26,16 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
       box.current?.querySelector<HTMLElement>(`[data-hint="${latest.fault}.${latest.level}"]`)?.focus();
     isAwaited.current = false;
   }, [latest]);
+  // A shift has no hint box, so Why? stays locked there.
+  const isWhyOpen = ended !== undefined || record.whyOpenedAt !== undefined;
+  useEffect(() => {
+    why.access.value = isWhyOpen;
+    timeline.origin = record.pagedAt ?? timeline.origin;
+  }, [why, isWhyOpen, timeline, record.pagedAt]);
+  const askWhy = (): void => {
+    attempt.openWhy();
+    if (attempt.traffic?.lastFailure) void why.ask({ about: 'traffic' });
+  };
   if (ended && groups.length === 0) return null;
 
   const offer = (key: number | string, label: string, note: string, open: () => unknown): JSX.Element => {
@@ -72,6 +82,10 @@ export function HintBox({ attempt }: { attempt: IncidentAttempt }): JSX.Element 
           {offer('another', label, hints.isChecking.value ? w.checking : note, () => hints.openAnother())}
         </div>
       )}
+      {!isWhyOpen && groups.some(({ level }) => level === hintKinds.length) && (
+        <div class="in">{offer('why', w.askWhy, w.askWhyReveals, askWhy)}</div>
+      )}
+      {isWhyOpen && !ended && <p class="in">{t.why.unlocked}</p>}
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
 import { Tip } from '../../../ui/lab/terminal/Tip.tsx';
 import './incident.css';
 import { LabPanes, TextSplitter } from '../../../ui/lab/LabPanes.tsx';
+import { WhySlot } from '../../../ui/lab/why/site-slot.ts';
 
 interface Props {
   page: LabPage;
@@ -32,6 +33,7 @@ export function IncidentLayout({ page, summary, timeBar, children }: Props): JSX
             {timeBar}
             <PhoneBar t={t} textLabel={incidentWords[locale].tab} />
           </LabPanes>
+          <WhySlot t={t} />
         </section>
         {/* A phone hides the lab while it shows the panel, and announcements must be heard there too. */}
         <LiveRegion />

@@ -9,6 +9,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { TrafficGraph } from './TrafficGraph.tsx';
+import { WhyButton } from '../../../ui/lab/why/WhyButton.tsx';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -92,7 +93,7 @@ export function RecentFailures({ attempt }: { attempt: IncidentAttempt }): JSX.E
 }
 
 function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readonly MarkerKind[] }): JSX.Element {
-  const { locale } = useLab();
+  const { locale, why } = useLab();
   const w = incidentWords[locale].traffic;
   const { traffic, record } = attempt;
   return (
@@ -108,6 +109,13 @@ function Traffic({ attempt, legend }: { attempt: IncidentAttempt; legend: readon
         origin={record.pagedAt ?? 0}
         isLive
       />
+      {why.isOffered.value && traffic?.lastFailure && (
+        <div class="in">
+          <p>
+            {w.lastFailure} <WhyButton question={{ about: 'traffic' }} />
+          </p>
+        </div>
+      )}
     </section>
   );
 }

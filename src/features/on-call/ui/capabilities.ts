@@ -6,6 +6,10 @@ export const incidentCapabilities: LabCapabilities = {
   canUndo: false,
   canInjectFaults: false,
   canControlTime: false,
+  canExplain: false,
   // Docker doesn't report full disks and wrong clocks.
   hideCauses: (view) => ({ ...withoutTaskErrors(view), faults: { ...view.faults, fullDisks: [], clocks: {} } }),
 };
+
+/** The review's copies of an incident have a timeline, and Why? is free there. */
+export const reviewCapabilities: LabCapabilities = { ...incidentCapabilities, canControlTime: true, canExplain: true };

@@ -57,11 +57,17 @@ export const percent = (share: number): number =>
   share === 0 || share === 1 ? share * 100 : Math.min(99, Math.max(1, Math.round(share * 100)));
 
 /** The markers that give nothing away: the report, and what the learner did. */
-export const markersOf = ({ pagedAt, activities, hints, mapOpenedAt }: ActivityRecord): TrafficMarker[] => [
+export const markersOf = ({
+  pagedAt,
+  activities,
+  hints,
+  mapOpenedAt,
+  whyOpenedAt,
+}: ActivityRecord): TrafficMarker[] => [
   ...(pagedAt === undefined ? [] : [{ at: pagedAt, kind: 'report' } as const]),
   ...activities.map(({ at, effect }) => ({ at, kind: effect })),
   ...hints.map(({ at }) => ({ at, kind: 'hint' }) as const),
-  ...(mapOpenedAt === undefined ? [] : [{ at: mapOpenedAt, kind: 'hint' } as const]),
+  ...[mapOpenedAt, whyOpenedAt].flatMap((at) => (at === undefined ? [] : ({ at, kind: 'hint' } as const))),
 ];
 
 /** @param origin time 0:00 */

@@ -11,7 +11,7 @@ import { connectPage } from '../../../ui/lab/connect-page.ts';
 import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
 import { connectWorker, markPrompt } from '../../../ui/lab/site-page.ts';
 import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
-import { incidentCapabilities } from './capabilities.ts';
+import { incidentCapabilities, reviewCapabilities } from './capabilities.ts';
 
 type Options = Pick<LabPageOptions, 'locale' | 'name' | 'store' | 'start' | 'startAt'>;
 
@@ -28,7 +28,7 @@ export function useIncidentLab(incident: Incident, options: Options): { page: La
       tabs,
       header: options.start?.header ?? headerFor(incident.lesson),
       connect: connectWorker,
-      capabilities: incidentCapabilities,
+      capabilities: options.start ? reviewCapabilities : incidentCapabilities,
       lesson: { content: incident.lesson, first: { id: incidentStep, from: 'default' } },
       // An incident's progress is in its script.
       progress: new ProgressStore(new MemoryBackend().values),

@@ -19,6 +19,7 @@ import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
+import { WhySlot } from '../../../ui/lab/why/site-slot.ts';
 
 interface Props {
   locale: Locale;
@@ -69,6 +70,7 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
             </TimeBar>
             <PhoneBar t={t} textLabel={w.panelTab} />
           </LabPanes>
+          <WhySlot t={t} />
           <LiveRegion />
         </section>
       </div>

@@ -14,9 +14,14 @@ import { QuorumStrip } from './Strips.tsx';
 import { useFoldClock } from './fold-clock.ts';
 import type { Palette } from './model/services.ts';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
+import { aboutHost, aboutTask, WhyButton } from '../why/WhyButton.tsx';
+import { useLab } from '../context.tsx';
+import { WhyPins } from '../why/WhyPins.tsx';
 
 /** The cluster as a table: the same rows as on the map, in the same order and the same words. */
 export default function ClusterTable({ view, palette, t }: { view: View; palette: Palette; t: Messages }): JSX.Element {
+  const { why } = useLab();
+  const services = viewsBySwarm(view).flatMap(({ swarm }) => Object.values(swarm?.services ?? {}));
   const waiting = viewsBySwarm(view).flatMap((each) => withoutNode(each, t));
   return (
     <div class="cluster-table">
@@ -39,10 +44,22 @@ export default function ClusterTable({ view, palette, t }: { view: View; palette
             <Containers list={row.containers} t={t} />
             <div class="controls">
               <HostControls row={row} view={row.view} t={t} />
+              <WhyButton {...aboutHost(row)} />
+              <WhyPins host={row.name} />
             </div>
           </Group>
         ))}
       </table>
+      {why.isOffered.value && (
+        <p class="legend" data-control="why">
+          {services.map(({ id, name }) => (
+            <span class="svc" key={id}>
+              <b>{name}</b>
+              <WhyButton question={{ about: 'service', id }} name={name} />
+            </span>
+          ))}
+        </p>
+      )}
       <RegistryControl view={view} t={t} />
     </div>
   );
@@ -109,7 +126,7 @@ function TaskRowView({ row, above }: { row: TaskRow; above?: TaskRow | undefined
       </td>
       <td class="mono">{row.image}</td>
       <td>
-        <Status glyph={row.glyph} word={row.word} />
+        <Status glyph={row.glyph} word={row.word} /> <WhyButton {...aboutTask(row)} />
       </td>
       <td>{row.task && stateWord(row.task.desiredState)}</td>
       <td class="mono">{row.task?.error}</td>

@@ -20,6 +20,8 @@ import { PathWires, Pins } from './RequestPath.tsx';
 import type { MapMarks } from './layers/marks.tsx';
 import type { KeyboardTargets } from './keyboard.ts';
 import { TaskItem } from './TaskItem.tsx';
+import { aboutHost, WhyButton } from '../why/WhyButton.tsx';
+import { WhyPins } from '../why/WhyPins.tsx';
 
 interface Props {
   row: HostRow;
@@ -44,7 +46,14 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
   const onPath = path.some((stop) => stop.host === name);
   const { rows, history } = fold(tasks, useFoldClock(view, tasks));
   const off = trouble === 'poweredOff' || trouble === 'engineStopped';
-  const kind = ['host', status?.glyph === 'down' && 'down', off && 'off', availability?.glyph && 'drain'];
+  const isIdle = rows.every(({ look }) => look === 'past') && Object.keys(view.swarm?.services ?? {}).length > 0;
+  const kind = [
+    'host',
+    status?.glyph === 'down' && 'down',
+    off && 'off',
+    availability?.glyph && 'drain',
+    node && isIdle && 'idle',
+  ];
   const item = (task: TaskRow, above?: TaskRow): JSX.Element => (
     <TaskItem
       key={task.id}
@@ -80,7 +89,9 @@ export function HostPanel({ row, view, palette, targets, t, isNew, path, marks }
           ) : (
             <span class="faint">{host.swarm.state === 'active' ? t.separateSwarm : t.notInSwarm}</span>
           )}
+          <WhyButton {...aboutHost(row)} />
         </header>
+        <WhyPins host={name} />
         {(trouble ?? availability?.glyph) && (
           <div class="meta">
             {trouble && <span class="trouble">{t[trouble]}</span>}

@@ -7,6 +7,7 @@ import { isUpdating, type Palette } from './model/services.ts';
 import { publishedPorts } from './layers/published-ports.ts';
 import { ServicePorts } from './ServicePorts.tsx';
 import type { TaskRow } from './model/tasks.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 
 /** Counts the tasks that the map shows as running. `docker service ls` also counts those on lost nodes. */
 function mode(service: ServiceView, tasks: readonly TaskRow[], t: Messages): string {
@@ -59,6 +60,7 @@ export function Legend(props: {
           <Hex colour={palette.of(service.id)} />
           <b>{service.name}</b>
           <span class="faint">{mode(service, tasks, t)}</span>
+          <WhyButton question={{ about: 'service', id: service.id }} name={service.name} />
           <ServicePorts ports={ports.filter((port) => port.service === service)} view={view} t={t} />
         </span>
       ))}

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { RequestView, View } from '../../../lab/index.ts';
 import type { PathStop } from './model/request-path.ts';
 import type { Messages } from '../../words/index.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 
 /** The path as a list, with the numbers of the map. */
 export default function PathList(props: {
@@ -36,6 +37,7 @@ export default function PathList(props: {
           </li>
         )}
       </ol>
+      <WhyButton question={{ about: 'request', id: request.id }} />
     </div>
   );
 }

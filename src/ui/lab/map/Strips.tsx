@@ -4,9 +4,10 @@ import type { View } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLesson } from '../context.tsx';
 import { Glyph, Hex, Status } from '../../controls/status.tsx';
-import { atQuorumLimit, withoutLeader } from './model/hosts.ts';
+import { atQuorumLimit, hostRows, withoutLeader } from './model/hosts.ts';
 import { groupWaiting, type TaskRow } from './model/tasks.ts';
 import type { Palette } from './model/services.ts';
+import { aboutHost, aboutTask, WhyButton } from '../why/WhyButton.tsx';
 
 /** A swarm that has lost its leader, or would lose it with the next manager: which of its managers are connected. */
 export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {
@@ -15,6 +16,8 @@ export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Eleme
   const leaderless = withoutLeader(view);
   const managers = leaderless ?? (warns ? atQuorumLimit(view) : undefined);
   if (!managers) return null;
+  const rows = leaderless ? hostRows(view, t).filter(({ node, apart }) => node?.role === 'manager' && !apart) : [];
+  const asked = rows.find(({ host }) => host.powered && host.engine === 'running') ?? rows[0];
   return (
     <div class={leaderless ? 'strip leaderless' : 'strip at-limit'}>
       <b>
@@ -23,6 +26,7 @@ export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Eleme
       </b>
       <span class="grow" />
       <span class="num">{fill(t.managersLeft, { n: managers.reachable, all: managers.all })}</span>
+      {asked && <WhyButton {...aboutHost(asked)} />}
     </div>
   );
 }
@@ -47,6 +51,7 @@ export function UnassignedTasks({
           <b class="mono">{row.name}</b>
           <span class="mono">{row.image}</span>
           <Status glyph={row.glyph} word={row.word} />
+          <WhyButton {...aboutTask(row)} />
         </span>
       ))}
       {[...new Set(rows.map(({ task }) => task?.error).filter(Boolean))].map((error) => (

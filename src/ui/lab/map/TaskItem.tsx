@@ -8,6 +8,7 @@ import type { TaskRow } from './model/tasks.ts';
 import type { PathStop } from './model/request-path.ts';
 import { Pins } from './RequestPath.tsx';
 import type { KeyboardTargets } from './keyboard.ts';
+import { aboutTask, WhyButton } from '../why/WhyButton.tsx';
 
 const TaskDetails = lazy(() => import('./TaskDetails.tsx'));
 
@@ -66,6 +67,7 @@ export function TaskItem(props: {
         <Status glyph={row.glyph} word={row.word} />
       </button>
       {task && task.error !== '' && !open && <p class="why">{task.error}</p>}
+      {open && <WhyButton {...aboutTask(row)} isExpected />}
       {task && open && <TaskDetails task={task} networks={networks} t={t} />}
     </li>
   );

@@ -4,6 +4,7 @@ import type { Palette } from './model/services.ts';
 import { updateRows, type UpdateRow } from './model/updates.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Hex } from '../../controls/status.tsx';
+import { WhyButton } from '../why/WhyButton.tsx';
 
 /** The updates under way. */
 export default function UpdateStrips(props: { swarms: readonly View[]; palette: Palette; t: Messages }): JSX.Element {
@@ -49,6 +50,7 @@ function UpdateStrip({ row, palette, t }: { row: UpdateRow; palette: Palette; t:
       <span class="grow" />
       <span class={`badge ${tones[row.state] ?? 'warn'}`}>{row.state}</span>
       <span class="num">{progress}</span>
+      <WhyButton question={{ about: 'update', id: row.service.id }} name={row.service.name} />
     </div>
   );
 }

@@ -16,6 +16,7 @@ import { typedText } from './typed-text.ts';
 import { Unanswered } from './Unanswered.tsx';
 import { UndoNotice } from './UndoNotice.tsx';
 import { VersionNotice } from './VersionNotice.tsx';
+import { CommandWhy } from '../why/CommandWhy.tsx';
 
 interface Props {
   t: Messages;
@@ -82,6 +83,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
         {opened.map((host) => (
           <ScreenView key={host} host={host} hidden={host !== active} t={t} />
         ))}
+        <CommandWhy host={active} t={t} />
         <Busy host={active} t={t} />
         {lab.snapshot && <SnapshotRows host={active} t={t} />}
         <Transcript t={t} />

@@ -8,5 +8,17 @@ import { map } from './common/map.ts';
 import { page } from './common/page.ts';
 import { terminal } from './common/terminal.ts';
 import { time } from './common/time.ts';
+import { why } from './common/why.ts';
 
-export const common = /* @__PURE__ */ joined(page, map, browser, editor, terminal, time, keys, lesson, announcements);
+export const common = /* @__PURE__ */ joined(
+  page,
+  map,
+  browser,
+  editor,
+  terminal,
+  time,
+  keys,
+  lesson,
+  announcements,
+  why,
+);

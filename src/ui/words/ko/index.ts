@@ -29,3 +29,4 @@ export * from './sharing.ts';
 export * from './site-links.ts';
 export * from './task-states.ts';
 export * from './timeline.ts';
+export * from './why.ts';

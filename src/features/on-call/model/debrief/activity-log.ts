@@ -1,7 +1,7 @@
 import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { FromLab, Input } from '../../../../lab/index.ts';
 import { incidentStep, type Fault } from '../incident.ts';
-import { mapMark, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
+import { mapMark, whyMark, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
 import { effectOf } from '../../../../text/command-effect.ts';
 import { expandShortcuts, type Shortcuts } from '../../../../text/shortcuts.ts';
 import { EvidenceSearch } from './evidence.ts';
@@ -24,6 +24,7 @@ export class ActivityLog {
   readonly #startedBy: readonly (string | undefined)[];
   readonly #brokeAt: (Micros | undefined)[] = [];
   #mapOpenedAt: Micros | undefined;
+  #whyOpenedAt: Micros | undefined;
   #pagedAt: Micros | undefined;
   #end: ActivityRecord['end'];
   #now: Micros = 0;
@@ -44,6 +45,7 @@ export class ActivityLog {
       activities: [...this.#activities],
       hints: [...this.#hints],
       mapOpenedAt: this.#mapOpenedAt,
+      whyOpenedAt: this.#whyOpenedAt,
       brokeAt: [...this.#brokeAt],
       sightings: this.#searches.map((search) => search.first(commands, this.#keys)),
     });
@@ -101,6 +103,7 @@ export class ActivityLog {
     if (this.#pagedAt === undefined) return;
     if (name === `goal ${incidentStep}` || name === 'gave up') this.#end = { at, resolved: name !== 'gave up' };
     if (name === mapMark) this.#mapOpenedAt ??= at;
+    if (name === whyMark) this.#whyOpenedAt ??= at;
     const [fault, level] = /^hint (\d)\.([123])$/.exec(name)?.slice(1).map(Number) ?? [];
     if (fault === undefined || level === undefined) return;
     if (!this.#hints.some((hint) => hint.fault === fault && hint.level === level))

@@ -49,6 +49,8 @@ export interface ActivityRecord {
   readonly hints: readonly OpenedHint[];
   /** When the learner opened a map that was closed. */
   readonly mapOpenedAt?: Micros | undefined;
+  /** When the learner unlocked Why?. */
+  readonly whyOpenedAt?: Micros | undefined;
   /** When each fault began, unless they all began together. */
   readonly brokeAt?: readonly (Micros | undefined)[];
   /** One for each fault; undefined if no output revealed it. It gives the cause away, so it's for the debrief only. */
@@ -57,6 +59,8 @@ export interface ActivityRecord {
 
 /** The mark with which a closed map is opened. */
 export const mapMark = 'hint map';
+/** The mark that unlocks Why?, the last hint. */
+export const whyMark = 'hint why';
 
-export const hintCount = ({ hints, mapOpenedAt }: ActivityRecord): number =>
-  hints.length + (mapOpenedAt === undefined ? 0 : 1);
+export const hintCount = ({ hints, mapOpenedAt, whyOpenedAt }: ActivityRecord): number =>
+  hints.length + [mapOpenedAt, whyOpenedAt].filter((at) => at !== undefined).length;

@@ -20,7 +20,7 @@ export type DebriefEvent =
   | ActivityEvent
   | { readonly kind: 'broke'; readonly at: Micros; readonly fault: Fault }
   | ({ readonly kind: 'hint' } & OpenedHint)
-  | { readonly kind: 'paged' | 'map' | 'resolved' | 'gaveUp'; readonly at: Micros };
+  | { readonly kind: 'paged' | 'map' | 'why' | 'resolved' | 'gaveUp'; readonly at: Micros };
 
 /** A row of the timeline: an event, or a run of looks that revealed nothing. */
 export type DebriefRow =
@@ -55,7 +55,7 @@ const mostLooksInARow = 3;
 
 /** Undefined until the incident has ended. */
 export function debriefOf(incident: Incident, record: ActivityRecord, traffic: TrafficView): Debrief | undefined {
-  const { pagedAt, end, activities, hints, sightings, mapOpenedAt } = record;
+  const { pagedAt, end, activities, hints, sightings, mapOpenedAt, whyOpenedAt } = record;
   if (pagedAt === undefined || !end) return undefined;
   const brokeAt = brokenAt(traffic);
   // The lab may have run on. Without later periods, the debrief is the same whenever it's made.
@@ -70,6 +70,7 @@ export function debriefOf(incident: Incident, record: ActivityRecord, traffic: T
   });
   const help = hints.map((hint): DebriefEvent => ({ kind: 'hint', ...hint }));
   if (mapOpenedAt !== undefined) help.push({ kind: 'map', at: mapOpenedAt });
+  if (whyOpenedAt !== undefined) help.push({ kind: 'why', at: whyOpenedAt });
   const shown = sightings.filter((sighting) => sighting !== undefined);
   return {
     incident,

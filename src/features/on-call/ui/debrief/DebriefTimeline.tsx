@@ -18,7 +18,7 @@ interface Props {
 
 function markerOf(event: DebriefEvent): MarkerKind {
   if (event.kind === 'activity') return signOf(event);
-  return event.kind === 'paged' ? 'report' : event.kind === 'map' ? 'hint' : event.kind;
+  return event.kind === 'paged' ? 'report' : event.kind === 'map' || event.kind === 'why' ? 'hint' : event.kind;
 }
 
 /** The graph of failed requests, and below it what happened, in order. */

@@ -80,7 +80,8 @@ export function eventWords({ incident }: Debrief, event: DebriefEvent, locale: L
       return { text: fill(template, { level: event.level, n: event.fault + 1 }) };
     }
     case 'map':
-      return { text: w.map };
+    case 'why':
+      return { text: w[event.kind] };
     case 'resolved':
       return { lead: w.resolved, text: w.resolvedText };
     case 'gaveUp':

@@ -7,7 +7,7 @@ import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { Incident } from '../../model/incident.ts';
 import type { IncidentOutcome } from '../../model/result.ts';
 import { ActivityLog } from '../../model/debrief/activity-log.ts';
-import { hintCount, mapMark, type ActivityRecord } from '../../model/debrief/activity.ts';
+import { hintCount, mapMark, whyMark, type ActivityRecord } from '../../model/debrief/activity.ts';
 import type { TrafficView } from '../../../../lab/index.ts';
 
 /** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
@@ -113,6 +113,11 @@ export class IncidentAttempt {
   /** Opens a closed map, which counts as a hint. */
   openMap(): void {
     this.#mark(mapMark);
+  }
+
+  /** Unlocks Why?, which counts as a hint. */
+  openWhy(): void {
+    this.#mark(whyMark);
   }
 
   giveUp(): void {

@@ -33,6 +33,7 @@ export const incidentDebrief = {
     paged: '{author} reports the problem.',
     hint: 'You opened hint {level}.',
     hintOfCause: 'You opened hint {level} for cause {n}.',
+    why: 'You asked the cluster why.',
     map: 'You opened the map.',
     resolved: 'Resolved.',
     resolvedText: 'No request has failed for 30 seconds.',

@@ -19,6 +19,7 @@ export const incident = {
   report: 'Report',
   briefing: 'About this application',
   traffic: {
+    lastFailure: 'Latest failed request',
     title: 'Failed requests',
     recently: 'last 30 s',
     now: 'now',
@@ -48,6 +49,8 @@ export const incident = {
       what: 'Names the part that is broken',
       fix: 'Gives you the commands that fix it',
     },
+    askWhy: 'Ask the cluster why',
+    askWhyReveals: 'Traces a failed request. Counts as one more hint',
     problem: 'Problem {n}',
     another: 'Hint for another problem',
     anotherWhen: 'If you’ve fixed this one already',

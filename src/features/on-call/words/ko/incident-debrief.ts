@@ -34,6 +34,7 @@ export const incidentDebrief: typeof en.incidentDebrief = {
     paged: '{author} 님이 문제를 알렸어요.',
     hint: '{level}번 힌트를 열었어요.',
     hintOfCause: '원인 {n}의 {level}번 힌트를 열었어요.',
+    why: '클러스터에 이유를 물어봤어요.',
     map: '클러스터 화면을 열었어요.',
     resolved: '해결.',
     resolvedText: '30초 동안 실패한 요청이 없어요.',

@@ -19,6 +19,7 @@ export const incident: typeof en.incident = {
   report: '제보',
   briefing: '애플리케이션 구성',
   traffic: {
+    lastFailure: '최근 실패한 요청',
     title: '실패한 요청',
     recently: '최근 30초',
     now: '지금',
@@ -48,6 +49,8 @@ export const incident: typeof en.incident = {
       what: '무엇이 고장 났는지 알려 줘요',
       fix: '복구하는 명령을 알려 줘요',
     },
+    askWhy: '클러스터에 이유 묻기',
+    askWhyReveals: '실패한 요청을 추적해요. 힌트 1개로 기록돼요',
     problem: '문제 {n}',
     another: '다른 문제의 힌트 보기',
     anotherWhen: '이 문제를 이미 고쳤다면',

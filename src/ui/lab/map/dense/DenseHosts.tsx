@@ -16,6 +16,7 @@ import { createKeyboardTargets, type KeyboardTargets } from '../keyboard.ts';
 import type { MapMarks } from '../layers/marks.tsx';
 import { Overview } from './Overview.tsx';
 import { Tile } from './Tile.tsx';
+import { aboutTask, WhyButton } from '../../why/WhyButton.tsx';
 
 const noPath = [] as const;
 
@@ -128,6 +129,7 @@ export default function DenseHosts(props: Props): JSX.Element {
                 ) : (
                   <span class="mono faint">{task.image}</span>
                 )}
+                <WhyButton {...aboutTask(task)} />
               </>
             ) : (
               <span class="mute">{w.help}</span>

@@ -6,6 +6,7 @@ import { fill, type Locale } from '../../../words/index.ts';
 import type { denseMapWords } from '../../../words/sections.ts';
 import { Hex, Status } from '../../../controls/status.tsx';
 import { ShortName } from '../ShortName.tsx';
+import { WhyButton } from '../../why/WhyButton.tsx';
 
 interface Props {
   services: readonly ServiceRow[];
@@ -41,6 +42,7 @@ export function Overview({ services, states, palette, w, chosen, onChoose }: Pro
                 {have}/{want}
               </b>
             </button>
+            {id === chosen && <WhyButton question={{ about: 'service', id }} name={name} />}
           </li>
         ))}
       </ul>

@@ -8,6 +8,7 @@ import { Glyph, Hex, Status } from '../../../controls/status.tsx';
 import { ShortName } from '../ShortName.tsx';
 import type { KeyboardTargets } from '../keyboard.ts';
 import type { MapMarks } from '../layers/marks.tsx';
+import { WhyPins } from '../../why/WhyPins.tsx';
 
 interface Props {
   row: HostRow;
@@ -100,6 +101,7 @@ export function Tile(props: Props): JSX.Element {
           {trouble && status?.glyph !== 'down' && <span class="st st-down">{t[trouble]}</span>}
         </span>
       )}
+      <WhyPins host={name} />
       {marks?.portNumbers(name)}
     </div>
   );

@@ -5,6 +5,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import type { Palette } from '../model/services.ts';
 import { marksShown, sentenceOf, summarize, versionName, type Version, type VisitSummary } from './visits.ts';
+import { WhyButton } from '../../why/WhyButton.tsx';
 
 interface Props {
   view: View;
@@ -33,6 +34,7 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
     const colour = serviceId === undefined ? 'accent' : `svc-${palette.of(serviceId)}`;
     return { class: isOld ? 'old' : undefined, style: `--mark: var(--${colour})` };
   };
+  const lastFailed = marks.findLast(({ version }) => !version);
   const [kind] = failures.size === 1 ? failures.keys() : [];
   return (
     <div class="visits" role="group" aria-label={w.title}>
@@ -40,14 +42,19 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
       <span class="tape" aria-hidden="true" style={{ '--marks': marksShown }}>
         {marks.map(({ id, version }) => (version ? <i key={id} {...look(version)} /> : <i key={id} class="bad" />))}
       </span>
-      <span class="key" aria-hidden="true">
+      <span class="key">
         {failed > 0 ? (
-          <span class="failed">{fill(kind ? w.counts[kind] : w.failed, { n: failed })}</span>
+          <span class="failed" aria-hidden="true">
+            {fill(kind ? w.counts[kind] : w.failed, { n: failed })}
+          </span>
         ) : (
-          <span>{fill(visitors.failed > 0 ? w.failedEarlier : w.failed, { n: visitors.failed })}</span>
+          <span aria-hidden="true">
+            {fill(visitors.failed > 0 ? w.failedEarlier : w.failed, { n: visitors.failed })}
+          </span>
         )}
+        {lastFailed && <WhyButton question={{ about: 'visit', id: lastFailed.id }} />}
         {versions.map((version, i) => (
-          <span key={i}>
+          <span key={i} aria-hidden="true">
             <i {...look(version)} />
             {versionName(version, versions, t)}
           </span>

@@ -1,0 +1,93 @@
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Explanation } from '../../../why/types.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { fill } from '../../words/index.ts';
+import { whyWords } from '../../words/sections.ts';
+import { useLab } from '../context.tsx';
+import { elapsed } from '../time/elapsed.ts';
+import { Sentence } from './Sentence.tsx';
+import type { Walk } from './use-walk.ts';
+
+interface Props {
+  events: Explanation['events'];
+  walk: Walk;
+}
+
+/** The keyboard must reach a quote that is too long to be shown whole. */
+const mayScroll = (quote: string): boolean => quote.length > 160 || quote.split('\n').length > 4;
+
+/** The events in order, with the numbers of their pins. An event's time leads to its moment, if the lab can go there. */
+export function EventChain({ events, walk }: Props): JSX.Element {
+  const { why, timeline, capabilities, locale } = useLab();
+  const w = whyWords[locale];
+  const { start, origin } = timeline;
+  return (
+    <ol class="why-chain">
+      {events.map(({ at, role, text, detail, quote }, i) => {
+        const time = at < start ? w.earlier : elapsed(at - origin).replace(/^T\+(00:)?0?/, '');
+        return (
+          <li key={i} data-role={role} aria-current={i === why.shownEvent.value ? 'step' : undefined}>
+            <i class="pin" data-role={role} aria-hidden="true">
+              {i + 1}
+            </i>
+            <p>
+              {role === 'suspect' && (
+                <>
+                  <span class="badge warn">{w.suspect}</span>{' '}
+                </>
+              )}
+              <Sentence text={text} />
+            </p>
+            {at >= start && capabilities.canControlTime ? (
+              <button
+                type="button"
+                class="why-time"
+                aria-label={fill(w.goTo, { time, n: i + 1 })}
+                onClick={() => walk.goTo(i)}
+              >
+                {time}
+              </button>
+            ) : (
+              <span class="why-time">{time}</span>
+            )}
+            {detail && (
+              <small>
+                <Sentence text={detail} />
+              </small>
+            )}
+            {quote && <pre tabIndex={mayScroll(quote) ? 0 : undefined}>{quote}</pre>}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** Starts and stops the slow replay, and says which moment the map shows. */
+export function ReplayBar({ events, walk }: Props): JSX.Element {
+  const { why, lab, timeline, locale } = useLab();
+  const w = whyWords[locale];
+  const event = events[why.shownEvent.value ?? -1];
+  const toggle = useRef<HTMLButtonElement>(null);
+  const leave = (): void => {
+    toggle.current!.focus();
+    walk.leave();
+  };
+  return (
+    <div class="why-replay">
+      <p role="status">
+        {lab.isVisiting ? (event && event.at < timeline.start ? w.tooEarly : w.past) : event && w.noRewind}
+      </p>
+      <button type="button" class="btn primary" ref={toggle} onClick={walk.toggle}>
+        <Icon name={walk.isPlaying ? 'stop' : 'play'} size={14} />
+        {walk.isPlaying ? w.stop : w.replay}
+      </button>
+      {(lab.isVisiting || event) && (
+        <button type="button" class="btn" onClick={leave}>
+          {lab.isVisiting ? w.back : w.showAll}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { View } from '../../../lab/index.ts';
+import type { Question } from '../../../lab/why/types.ts';
+import { whyWords } from '../../words/sections.ts';
+import { useLab } from '../context.tsx';
+
+/** What answers are about, without times and counters, which change by themselves. */
+const stateOf = (view: View | undefined): string =>
+  JSON.stringify([
+    view?.faults,
+    Object.values(view?.hosts ?? {}).map(({ powered, engine }) => [powered, engine]),
+    Object.values(view?.swarm?.nodes ?? {}).map(({ state, availability, leader, labels }) => [
+      state,
+      availability,
+      leader,
+      labels,
+    ]),
+    Object.values(view?.swarm?.services ?? {}).map(({ desired, update }) => [desired, update?.state]),
+    Object.values(view?.swarm?.tasks ?? {}).map(({ id, state }) => [id, state]),
+  ]);
+
+/** Offers to ask again once the cluster differs from what it was when this appeared. */
+export function StaleNotice({ question }: { question: Question }): JSX.Element | null {
+  const { lab, drawn, why, locale } = useLab();
+  const w = whyWords[locale];
+  const [asked] = useState(() => stateOf(lab.run?.view));
+  // The drawn view only sets the pace. It may be older than the answer.
+  if (!drawn.view || lab.isVisiting || !lab.isReady || asked === stateOf(lab.run?.view)) return null;
+  return (
+    <p class="why-stale">
+      {w.stale}
+      <button type="button" class="btn s" onClick={() => void why.ask(question)}>
+        {w.askAgain}
+      </button>
+    </p>
+  );
+}

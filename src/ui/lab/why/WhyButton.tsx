@@ -1,0 +1,64 @@
+import type { JSX } from 'preact';
+import { useContext, useEffect, useRef } from 'preact/hooks';
+import type { Question } from '../../../lab/why/types.ts';
+import { fill } from '../../words/index.ts';
+import { LabContext } from '../context.tsx';
+import type { HostRow } from '../map/model/hosts.ts';
+import type { TaskRow } from '../map/model/tasks.ts';
+
+interface Subject {
+  question: Question;
+  /** What is asked about, for screen readers. */
+  name?: string;
+}
+
+/** A slot that has no task is its service's matter. */
+export const aboutTask = ({ task, serviceId, name }: TaskRow): Subject => ({
+  question: task ? { about: 'task', id: task.id } : { about: 'service', id: serviceId },
+  name,
+});
+
+export const aboutHost = ({ node, name }: HostRow): Subject => ({
+  question: node ? { about: 'node', id: node.id } : { about: 'name', name },
+  name,
+});
+
+/** Finds a question's button again after the map has been redrawn. */
+export const keyOf = (question: Question): string => Object.values(question).join(' ');
+
+interface Props extends Subject {
+  /** Whether it appears because the learner has shown interest in its subject. */
+  isExpected?: boolean;
+}
+
+/** Asks why something is as it is. It's absent where the lab doesn't answer. */
+export function WhyButton({ question, name = '', isExpected = false }: Props): JSX.Element | null {
+  const page = useContext(LabContext);
+  const why = page?.why.isOffered.value ? page.why : undefined;
+  const button = useRef<HTMLButtonElement>(null);
+  const first = useRef(question);
+  useEffect(() => {
+    // The course may still be hiding the button.
+    if (isExpected && button.current?.offsetParent) why?.prepare(first.current);
+  }, [isExpected, why]);
+  if (!page || !why) return null;
+  const w = page.t.why;
+  const { about } = question;
+  const purpose = fill(w[about === 'name' ? 'node' : about === 'traffic' ? 'visit' : about], { name });
+  const prepare = (): void => why.prepare(question);
+  return (
+    <button
+      type="button"
+      class="ask-why"
+      ref={button}
+      data-control="why"
+      data-why={keyOf(question)}
+      aria-label={`${w.label} ${purpose}`}
+      onPointerEnter={prepare}
+      onFocus={prepare}
+      onClick={() => void why.ask(question)}
+    >
+      {w.label}
+    </button>
+  );
+}

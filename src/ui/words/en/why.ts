@@ -1,0 +1,22 @@
+/** The panel that answers "Why?". The answers themselves are in src/why/words. */
+export const why = {
+  working: 'Working out what happened…',
+  failed: 'Swarmbox couldn’t work out an answer. Your lab isn’t affected.',
+  stale: 'The cluster has changed since you asked.',
+  askAgain: 'Ask again',
+  events: 'What happened',
+  suspect: 'Possible cause',
+  goTo: '{time}: go to event {n}',
+  earlier: 'Earlier',
+  replay: 'Replay slowly',
+  stop: 'Stop',
+  back: 'Back to the present',
+  showAll: 'Show all events',
+  past: 'You’re looking at the past. Your work is kept.',
+  tooEarly: 'This happened before the timeline begins, so the map shows its start.',
+  noRewind: 'This lab can’t rewind, so the map still shows the present.',
+  chosen: 'Chosen',
+  commands: 'See it on a real swarm',
+  newTab: '(opens in a new tab)',
+  lesson: 'Learn more:',
+};

@@ -1,0 +1,139 @@
+import { expect, type Frame, type Locator, type Page } from '@playwright/test';
+import { incidentWords } from '../../../src/features/on-call/words/index.ts';
+import { common as en, why as w } from '../../../src/ui/words/en/index.ts';
+import { violations } from '../../axe.ts';
+import { EmbeddedLab, openHost } from '../embed-host.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal, openLesson } from '../host-terminal.ts';
+
+const full = { tag: '@full' };
+const unplaceable = 'docker service create --name db --constraint node.labels.disk==ssd nginx';
+const detached = unplaceable.replace('create', 'create -d');
+
+const panelOf = (page: Page | Frame): Locator => page.getByRole('dialog', { name: en.why.label });
+const button = (within: Page | Frame | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
+const why = (page: Page | Frame, subject: string): Locator => button(page, `Why? Explain ${subject}`);
+
+test('a pending task is explained by keyboard, and a visit to its past loses nothing', async ({ page }) => {
+  const terminal = await openLesson(page);
+  await terminal.enter();
+  await terminal.run(detached);
+  await terminal.run('echo later');
+  await why(page, 'task db.1').press('Enter');
+  const panel = panelOf(page);
+  await expect(panel.getByRole('group', { name: /db\.1.*disk/ })).toBeFocused();
+  await expect(panel.getByRole('link')).toHaveAttribute('href', /\/en\/placement\/$/);
+  await expect(page.locator('.why-pins .pin').first()).toHaveText('1');
+  expect(await violations(page)).toEqual([]);
+
+  await button(panel, w.replay).press('Enter');
+  await expect(panel).toContainText(w.past);
+  await expect.poll(() => terminal.text()).not.toContain('later');
+  await button(panel, en.run).first().press('Enter');
+  await expect.poll(() => terminal.text()).toMatch(/later[^]*no suitable node/);
+  await expect(button(panel, w.back)).toBeHidden();
+
+  await panel.getByRole('button', { name: /event 1$/ }).press('Enter');
+  await expect(why(page, 'task db.1')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(why(page, 'task db.1')).toBeFocused();
+});
+
+test('commands and requests are explained, and a stale answer is refreshed', full, async ({ page }) => {
+  const loaded: string[] = [];
+  page.on('request', (request) => loaded.push(request.url()));
+  const terminal = await openLesson(page);
+  const panel = panelOf(page);
+  await terminal.enter();
+  expect(loaded.filter((url) => /WhyAnswer|explainer/.test(url))).toEqual([]);
+  await terminal.start(`${unplaceable} # <b>**x**</b>`);
+  await expect(page.locator('.command-why')).toContainText(en.why.waiting);
+  await terminal.press('Control+c');
+  await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
+  await why(page, 'the command docker service create').click();
+  await expect(panel).toContainText('node.labels.disk');
+
+  await why(page, 'service db').click();
+  await button(panel, w.replay).click();
+  await expect(panel.getByRole('listitem').last()).toHaveAttribute('aria-current', 'step');
+  await button(panel, w.back).click();
+  await terminal.expectPrompt();
+  await expect(panel).not.toContainText(w.stale);
+  await terminal.run('docker node update --label-add disk=ssd swarm-worker1');
+  await page.getByRole('button', { name: /^db\.1 .* Running/ }).click();
+  await button(panel, w.askAgain).click();
+  await expect(panel).not.toContainText(w.stale);
+  await why(page, 'task db.1').click();
+  await expect(panel).toContainText('<b>**x**</b>');
+
+  await terminal.run('curl 192.168.99.102:81');
+  await why(page, 'this request').click();
+  await expect(panel.getByRole('heading', { level: 2 })).toContainText('192.168.99.102:81');
+  await page.evaluate(() => (document.documentElement.dataset['theme'] = 'dark'));
+  expect(await violations(page, { within: '.why-panel' })).toEqual([]);
+  await page.locator('.time .undo').click();
+  await expect(panel).toBeHidden();
+});
+
+test('the lab goes on if the explainer cannot be loaded', full, async ({ page }) => {
+  await page.context().route(/explainer-/, (route) => route.abort());
+  const terminal = await openLesson(page);
+  await terminal.enter();
+  await why(page, 'node swarm-worker1').click();
+  await expect(panelOf(page)).toContainText(w.failed);
+  expect(await terminal.output('hostname')).toBe('swarm-manager');
+});
+
+test(
+  'the first lesson and the home page have no Why?, and a challenge has it as its last hint',
+  full,
+  async ({ page }) => {
+    const buttons = page.locator('.ask-why:visible');
+    for (const path of ['', 'first-swarm/', 'challenges/stuck-at-zero/']) {
+      await page.goto(`/en/${path}`);
+      await expect(page.locator('html')).toHaveAttribute('data-prompt');
+      await expect(page.locator('astro-island[ssr] .map')).toHaveCount(0);
+      await expect(buttons).toHaveCount(0);
+    }
+    await button(page, en.hint).press('Enter');
+    await button(page, en.nextHint).press('Enter');
+    await expect(buttons).toHaveCount(0);
+    await button(page, en.nextHint).press('Enter');
+    await expect(page.locator('.hints')).toContainText(en.why.unlocked);
+    await page.reload();
+    await why(page, 'service api').click();
+    await expect(panelOf(page)).toContainText('node.rule');
+  },
+);
+
+test('in an incident, Why? is the last hint and never rewinds', full, async ({ page }) => {
+  const { hints, goal, confirm } = incidentWords.en;
+  await page.goto('/en/on-call/#incident=1-easy-1');
+  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  for (const n of [1, 2, 3]) await button(page, `Show hint ${n}`).click();
+  await expect(page.locator('.ask-why')).toHaveCount(0);
+  await button(page, hints.askWhy).click();
+  await button(panelOf(page), w.replay).click();
+  await expect(panelOf(page)).toContainText(w.noRewind);
+  await page.keyboard.press('Escape');
+  await expect(why(page, 'the latest failed request')).toBeFocused();
+  await button(page, goal.giveUp).click();
+  await button(page.getByRole('dialog'), confirm.giveUpAction).click();
+  await expect(page.locator('.incident-review')).toContainText('You asked the cluster why.');
+});
+
+test('a sandboxed frame explains too', full, async ({ page, baseURL }) => {
+  const host = await openHost(
+    `<iframe sandbox="allow-scripts" width="760" height="520" src="${baseURL}/embed/v1/en/service-modes/"></iframe>`,
+  );
+  await page.goto(host.address).finally(host.close);
+  const lab = (await EmbeddedLab.all(page))[0]!;
+  await lab.start();
+  await lab.type(detached);
+  await button(lab.frame, en.map).click();
+  await why(lab.frame, 'task db.1').click();
+  await expect(panelOf(lab.frame).getByRole('link')).toHaveAttribute('href', `${baseURL}/en/placement/`);
+  await button(panelOf(lab.frame), en.run).first().click();
+  await lab.expectRow(/no suitable node/);
+});
