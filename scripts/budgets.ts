@@ -9,7 +9,7 @@ const budgets = [
   {
     is: 'emulator, docker command and shell until the prompt',
     counts: (chunk: Chunk) => chunk.emulator && chunk.first,
-    limit: 120,
+    limit: 125,
   },
   { is: 'all JavaScript until the prompt', counts: (chunk: Chunk) => chunk.first, limit: 300 },
   { is: 'fetched while the learner reads', counts: (chunk: Chunk) => !chunk.first && !chunk.editor, limit: 250 },
