@@ -89,6 +89,7 @@ test(
   'the first lesson and the home page have no Why?, and a challenge has it as its last hint',
   full,
   async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem('swarmbox:all-controls', 'off'));
     const buttons = page.locator('.ask-why:visible');
     for (const path of ['', 'first-swarm/', 'challenges/stuck-at-zero/']) {
       await page.goto(`/en/${path}`);

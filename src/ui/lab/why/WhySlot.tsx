@@ -27,6 +27,13 @@ export function createWhySlot(
     const panel = useRef<HTMLDivElement>(null);
     const asked = useRef<Question>();
     useLayoutEffect(() => void (why.loadPanel.value = load), [why]);
+    const shown = question && (why.shownEvent.value === undefined ? 'answer' : 'event');
+    useLayoutEffect(() => {
+      // The page's styles make room for the panel.
+      const { dataset } = document.documentElement;
+      if (shown) dataset['whyPanel'] = shown;
+      return () => void delete dataset['whyPanel'];
+    }, [shown]);
     useLayoutEffect(() => {
       const before = asked.current;
       asked.current = question;
