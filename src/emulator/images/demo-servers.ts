@@ -7,6 +7,7 @@ import {
   type Exchange,
   type HttpHandler,
   type HttpResponse,
+  type NetEvent,
 } from '../net/index.ts';
 import { second, type Co } from '../sim/index.ts';
 import { untilSignal } from './daemon.ts';
@@ -103,7 +104,10 @@ export const pool: Program = function* (self) {
           connection.setKeepAlive();
           yield* self.print(`connected to ${to}\n`);
         }
-        const response = yield* exchange(self.clock, connection, { method: 'GET', target: '/', headers: {} }, true);
+        const request = exchange(self.clock, connection, { method: 'GET', target: '/', headers: {} }, true);
+        const response = yield* (
+          self.clock.trace?.activity<NetEvent>({ kind: 'call', from: plug, to, port })(request) ?? request
+        );
         const { path, server } = connection;
         note({ status: response.status, answer: opening(response), path, server });
         yield* self.print(`answer: ${opening(response) ?? ''}\n`);

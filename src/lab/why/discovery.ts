@@ -1,5 +1,6 @@
 import type { Netns } from '../../emulator/net/index.ts';
 import { networksOf } from '../../emulator/swarm/allocator/allocator.ts';
+import { overlaps, parseSubnet } from '../../emulator/swarm/allocator/subnet.ts';
 import type { Service, Task } from '../../emulator/swarm/objects.ts';
 import { modeOf } from '../../emulator/swarm/service.ts';
 import { anyOf, latestFirst, type Cause } from './cause.ts';
@@ -90,7 +91,13 @@ export function namesakes(past: Past, { serviceId }: Task): Cause[] {
 export function whyNoRoute(past: Past, from: Netns, address: string): Cause {
   const isIt = (each: string): boolean => each.startsWith(`${address}/`);
   const facts = { address, client: past.containerName(from.name), host: from.machine };
-  if (![...from.devices.values()].some(({ ip, reaches }) => ip && reaches(address)))
+  // A container that has ended no longer has its interfaces.
+  const isAttached = past
+    .taskIn(from.name)
+    ?.networks.some(
+      ({ network: { ipam } }) => ipam && overlaps(parseSubnet(ipam.subnet)!, parseSubnet(`${address}/32`)!),
+    );
+  if (!isAttached && ![...from.devices.values()].some(({ ip, reaches }) => ip && reaches(address)))
     return past.event('net.no-route', facts);
   const service = past
     .allKnown('service')

@@ -1,7 +1,7 @@
 import type { Netns, Table } from '../../emulator/net/index.ts';
 import type { Cluster, Machine, Recorder } from '../cluster.ts';
 import type { Lab } from '../lab.ts';
-import type { Recorded } from './entries.ts';
+import { stepsOf, type Recorded } from './entries.ts';
 import { Recording } from './recording.ts';
 
 /** The characters that are kept from the end of a command's output. */
@@ -37,7 +37,15 @@ export class LabRecording extends Recording implements Recorder {
     let requests = 0;
     hostAdded.subscribe((machine) => this.#watchMachine(machine));
     powerChanged.subscribe(({ name, powered }) => this.add({ kind: 'power', about: name, isOn: powered }));
-    fabric.exchanged.subscribe(() => this.add({ kind: 'request', about: 'view', requestId: requests++ }));
+    fabric.exchanged.subscribe(({ to, port }) => {
+      // Some programs report a request after it has ended.
+      const { current } = this;
+      const call =
+        current?.kind === 'call'
+          ? current
+          : stepsOf(current, 'call').findLast((each) => each.to === to && each.port === port);
+      this.add({ kind: 'request', about: 'view', requestId: requests++ }, call);
+    });
     fabric.changed.subscribe(() => {
       for (const { host } of machines.values()) this.#noteRules(host.plug);
     });

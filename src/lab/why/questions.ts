@@ -12,7 +12,7 @@ import { managersOf, whyFrozen, whyNoLeader, whyUnreachable } from './quorum.ts'
 import { whyCall } from './requests.ts';
 import { isRunning, recentRestart, whyPassedOver, whyShort, whySteady, whyUpdate } from './services.ts';
 import { whoCreated } from './settings.ts';
-import { isOver, whyCreated, whyTask } from './tasks.ts';
+import { isOver, whyCreated, whyEnded, whyTask } from './tasks.ts';
 import type { Facts, Phrase, Question, QuestionKind } from './types.ts';
 
 /* Decides what someone most likely wants to know about a thing, given its state. */
@@ -28,8 +28,10 @@ const inquiry = (kind: QuestionKind, facts: Facts, ...causes: Cause[]): Inquiry 
 });
 
 function aboutTask(past: Past, task: Task): Inquiry {
-  const kind = isOver(task) ? 'task.ended' : isRunning(task) ? 'task.placed' : 'task.waiting';
-  return inquiry(kind, { ...factsOf(past, task), state: stateName(task.status.state) }, whyTask(past, task));
+  const cause = whyTask(past, task);
+  const ifRunning = cause.event?.kind === 'agent.started' ? 'task.placed' : 'task.troubled';
+  const kind = isOver(task) ? 'task.ended' : isRunning(task) ? ifRunning : 'task.waiting';
+  return inquiry(kind, { ...factsOf(past, task), state: stateName(task.status.state) }, cause);
 }
 
 function aboutUpdate(past: Past, service: Service): Inquiry {
@@ -52,6 +54,15 @@ function aboutService(past: Past, service: Service): Inquiry {
   const state = service.updateStatus?.state ?? 'completed';
   if (!state.endsWith('completed')) return aboutUpdate(past, service);
   if (shortage) return inquiry('service.replicas', facts, shortage);
+  const lingering = stored.find((task) => isOver(task) && task.status.state === 'running');
+  if (lingering && facts.running > facts.desired)
+    return inquiry(
+      'service.replicas',
+      facts,
+      past.event('service.overcounted', factsOf(past, lingering), [whyEnded(past, lingering)], {
+        taskId: lingering.id,
+      }),
+    );
   const steady = whySteady(past, service);
   const [restart] = recentRestart(past, service);
   if (restart) return inquiry('service.restarting', facts, restart, ...inRole('context', [steady]));
@@ -69,18 +80,16 @@ function aboutService(past: Past, service: Service): Inquiry {
   return inquiry('service.replicas', facts, steady);
 }
 
-/** Why a node has a task. The node would usually have one even if that task hadn't replaced another. */
+/** Why a node has a task. Unless it came from a lost node, that seldom depends on the task that it replaced. */
 function whyHosted(past: Past, task: Task): readonly Cause[] {
+  if (past.last('placement', task.id)?.task.nodeId) return [whyTask(past, task)];
   const creation = [whyCreated(past, task)];
   const previous = past.last('successor', task.id)?.previous;
-  const service = whoCreated(past, task.serviceId);
-  if (task.imported) return creation;
-  if (!past.last('placement', task.id)?.task.nodeId) {
-    const wasDisplaced = previous && whyUnavailable(past.atCreationOf(task), previous.nodeId, ['drain']).length > 0;
-    return whyPlaced(past, task, [...(wasDisplaced ? creation : inRole('context', creation)), ...service]);
-  }
-  const first = past.tasksOf(task.serviceId).find(({ nodeId }) => nodeId === task.nodeId)!;
-  return [whyCreated(past, first)];
+  const wasDisplaced = previous && whyUnavailable(past.atCreationOf(task), previous.nodeId, ['drain']).length > 0;
+  return whyPlaced(past, task, [
+    ...(wasDisplaced ? creation : inRole('context', creation)),
+    ...whoCreated(past, task.serviceId),
+  ]);
 }
 
 function aboutNode(past: Past, node: Node): Inquiry {

@@ -126,8 +126,7 @@ export class Recording implements Trace {
     };
   }
 
-  add(event: Recorded): Entry {
-    const parent = this.current;
+  add(event: Recorded, parent = this.current): Entry {
     const entry: Entry = Object.assign(event, { at: this.clock.now, order: this.#count++, parent, steps: [] });
     if ('about' in event) this.#index(entry, event.about);
     else if (parent) append(parent.steps, entry, keptSteps);

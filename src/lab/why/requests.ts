@@ -124,7 +124,7 @@ function whyAnswered(now: Past, call: Entry<'call'>, sent: Entry<'flow'>, isWron
       .slice(-1);
     const onward = passedOn.map((each) => whyCall(now, each));
     return past.event(
-      isWrong ? 'program.unexpected' : 'program.answered',
+      isWrong ? 'program.unexpected' : onward.length > 0 ? 'program.relayed' : 'program.answered',
       facts,
       isWrong ? [...suspects(past, serversOf(call)), ...inRole('context', onward)] : onward,
       { ...details, quote: response.text },
@@ -134,9 +134,11 @@ function whyAnswered(now: Past, call: Entry<'call'>, sent: Entry<'flow'>, isWron
   if (failed)
     return response ? past.event('program.error', facts, [whyCall(now, failed)], details) : whyCall(now, failed);
   if (!response) {
-    const expired = now.last('expired', call.from.name)?.parent === call ? expiredConnection(now, call.from.name) : [];
+    const [expired] =
+      now.last('expired', call.from.name)?.parent === call ? expiredConnection(now, call.from.name) : [];
+    if (expired) return expired;
     const slowLinks = sent.flow.legs.flatMap(({ lane }) => linkFaults(past, lane.from, lane.to));
-    const reasons = [expired, whyPaused(past, id), slowLinks, whyOff(now, host), task ? whyJustEnded(now, task) : []];
+    const reasons = [whyPaused(past, id), slowLinks, whyOff(now, host), task ? whyJustEnded(now, task) : []];
     return past.event('program.silent', facts, past.orUnknown(reasons.find((each) => each.length > 0) ?? []), details);
   }
   const line = keyLineOf(log);
@@ -168,7 +170,7 @@ export function whyCall(now: Past, call: Entry<'call'>, isWrong = false): Cause 
   const hops = sent ? hopsOf(past, sent.flow) : [];
   const end =
     networkFailure(now, call) ?? (sent ? whyAnswered(now, call, sent, isWrong) : past.event('unknown.cause', {}));
-  const isFine = !isWrong && !hasFailed(call) && end.event?.kind === 'program.answered';
+  const isFine = !isWrong && !hasFailed(call) && /answered|relayed/.test(end.event?.kind ?? '');
   if (isFine) return allOf([...inRole('context', [start]), { ...end, causes: [...end.causes, ...hops] }]);
   return allOf([end, ...inRole('context', [start, ...hops])]);
 }

@@ -128,6 +128,16 @@ function whyVacant(past: Past, task: Task): Cause[] {
   ];
 }
 
+/** Why a task is on its node. A global service's task is there for the same reason as those that it replaced. */
+function whyThere(past: Past, task: Task, creation: readonly Cause[]): readonly Cause[] {
+  if (task.imported || !past.last('placement', task.id)?.task.nodeId) return whyPlaced(past, task, creation);
+  const first = past
+    .atCreationOf(task)
+    .tasksOf(task.serviceId)
+    .findLast(({ id, nodeId }) => nodeId === task.nodeId && !past.last('successor', id));
+  return [whyCreated(past, first ?? task), ...inRole('context', creation)];
+}
+
 function whyOver(past: Past, task: Task): Cause {
   const end = whyEnded(past, task);
   const restart = past.last('restart', task.id);
@@ -174,7 +184,7 @@ export function whyTask(past: Past, task: Task): Cause {
       .event(
         'agent.started',
         facts,
-        [...whyPlaced(past, task, creation), ...inRole('context', otherVolume(past, task))],
+        [...whyThere(past, task, creation), ...inRole('context', otherVolume(past, task))],
         place,
       );
   if (container && state === 'starting') return past.event('health.waiting', facts, creation, place);

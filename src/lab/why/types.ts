@@ -15,7 +15,7 @@ export type Question =
   | { readonly about: 'command'; readonly id: number | string };
 
 export type QuestionKind =
-  | `task.${'placed' | 'waiting' | 'ended'}`
+  | `task.${'placed' | 'waiting' | 'ended' | 'troubled'}`
   | `service.${'replicas' | 'restarting' | 'gone' | 'uneven'}`
   | `update.${'running' | 'paused' | 'rolled-back' | 'done'}`
   | `node.${'state' | 'tasks' | 'outside' | 'leaderless' | 'silent'}`
@@ -30,7 +30,7 @@ export type EventKind =
   | `node.${'left' | 'locked' | 'expired' | 'damaged' | 'joined' | 'removed' | 'availability' | 'role' | 'labeled' | 'unlabeled' | 'ready'}`
   | `dispatcher.${'down' | 'unknown' | 'unaware' | 'ready'}`
   | `raft.${'no-quorum' | 'electing' | 'unreachable' | 'no-manager'}`
-  | `service.${'created' | 'changed' | 'forced' | 'scaled' | 'rolled-back' | 'removed' | 'steady' | 'completed' | 'nowhere' | 'imported' | 'global' | 'working'}`
+  | `service.${'created' | 'changed' | 'forced' | 'scaled' | 'rolled-back' | 'removed' | 'steady' | 'completed' | 'nowhere' | 'imported' | 'global' | 'working' | 'overcounted'}`
   | `orchestrator.${'created' | 'global' | 'replaced' | 'surplus' | 'node-lost' | 'unsuited' | 'no-restart' | 'gave-up' | 'no-rebalance'}`
   | `updater.${'replaced' | 'stopped' | 'paused' | 'rolled-back' | 'progress' | 'done' | 'none' | 'delay'}`
   | `allocator.${'exhausted' | 'waiting'}`
@@ -43,7 +43,7 @@ export type EventKind =
   | `firewall.${'rule' | 'policy' | 'forwarding'}`
   | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted' | 'unreached'}`
   | `port.${'wrong' | 'closed' | 'loopback' | 'unpublished' | 'host-mode' | 'no-mesh' | 'taken'}`
-  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting' | 'complained' | 'succeeded'}`
+  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting' | 'complained' | 'succeeded' | 'relayed'}`
   | `unknown.${'cause' | 'subject'}`;
 
 /** Parts of sentences, and cells of tables. */

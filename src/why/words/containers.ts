@@ -150,6 +150,11 @@ export const containerWords = {
     en: '{container} answered with status {status}.',
     ko: '{container|이/가} 상태 코드 {status|으로/로} 응답했어요.',
   },
+  'program.relayed': {
+    rank: 'decision',
+    en: '{container} passed the request on, and returned that answer.',
+    ko: '{container|은/는} 요청을 넘기고 그 응답을 그대로 돌려줬어요.',
+  },
   'program.unexpected': {
     topic: 'log',
     en: '{container} answered, but not with the expected page.',

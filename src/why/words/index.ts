@@ -16,6 +16,7 @@ export const eventWords: Readonly<Record<EventKind, EventWords>> = {
 export const questionWords: Readonly<Record<QuestionKind, Text>> = {
   'task.placed': { en: 'Why is {task} on {host}?', ko: '{task|은/는} 왜 {host}에 있나요?' },
   'task.waiting': { en: 'Why is {task} {state}?', ko: '{task|은/는} 왜 {state} 상태인가요?' },
+  'task.troubled': { en: "What's wrong with {task}?", ko: '{task}에 무슨 문제가 있나요?' },
   'task.ended': { en: 'Why did {task} end?', ko: '{task|은/는} 왜 끝났나요?' },
   'service.replicas': {
     en: 'Why is {service} at {running}/{desired}?',

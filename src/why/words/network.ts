@@ -166,8 +166,8 @@ export const networkWords = {
   'port.loopback': {
     rank: 'reason',
     topic: 'dns',
-    en: '{container} connected to itself on port {port}, because `localhost` in a container is only that container.',
-    ko: '컨테이너 안의 `localhost`는 그 컨테이너 자신이라서, {container|이/가} 자신의 {port}번 포트에 접속했어요.',
+    en: '{container} connected to itself, because `localhost` in a container is only that container, and nothing was listening on port {port} there.',
+    ko: '컨테이너 안의 `localhost`는 그 컨테이너 자신이라서, {container|이/가} 자신의 {port}번 포트에 접속했지만 듣고 있는 프로그램이 없었어요.',
   },
   'port.unpublished': {
     rank: 'reason',

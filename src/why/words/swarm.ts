@@ -60,6 +60,12 @@ export const swarmWords = {
     en: '{service} is a job that has completed {done} of {total|task/tasks}, and is waiting for {running} to exit.',
     ko: '{service|은/는} 잡이라서, 태스크 {total}개 중 {done}개를 완료하고 실행 중인 {running}개가 끝나기를 기다리고 있어요.',
   },
+  'service.overcounted': {
+    rank: 'decision',
+    topic: 'tasks',
+    en: "The count still includes the old {task}, because {host} hasn't reported that it has stopped.",
+    ko: '{host|이/가} 종료를 보고하지 않아서, 이전 {task}도 아직 실행 중으로 집계돼요.',
+  },
   'service.completed': {
     rank: 'decision',
     topic: 'jobs',

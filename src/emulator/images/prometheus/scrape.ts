@@ -1,5 +1,5 @@
 import { NetError, type Process } from '../../host/index.ts';
-import { exchange, opening, type Exchange } from '../../net/index.ts';
+import { exchange, opening, type Exchange, type NetEvent } from '../../net/index.ts';
 import { second, within, type Co } from '../../sim/index.ts';
 import { readMetrics } from './exposition.ts';
 import type { Labels, Sample } from './promql/values.ts';
@@ -50,9 +50,14 @@ export class Scraper {
     let samples: readonly Sample[] = [];
     target.error = '';
     try {
-      const text = yield* within(this.#self.clock, this.#ask(target), target.timeout * second, () => {
-        throw new NetError('connection timed out');
-      });
+      const text = yield* within(
+        this.#self.clock,
+        this.#traced(target, this.#ask(target)),
+        target.timeout * second,
+        () => {
+          throw new NetError('connection timed out');
+        },
+      );
       samples = readMetrics(text).map(({ labels, value }) => ({ labels: this.#joined(target, labels), value }));
     } catch (error) {
       if (!(error instanceof Error)) throw error;
@@ -99,6 +104,13 @@ export class Scraper {
     const [to, port] = placeOf(address);
     const nothing = { fault: undefined, status: undefined, answer: undefined, server: undefined };
     plug.report({ at: this.#self.clock.now, from: plug.name, to, port, ...nothing, ...outcome });
+  }
+
+  #traced({ address }: Target, request: Co<string>): Co<string> {
+    const { clock, space } = this.#self;
+    if (!clock.trace) return request;
+    const [to, port] = placeOf(address);
+    return clock.trace.activity<NetEvent>({ kind: 'call', from: space.plug, to, port })(request);
   }
 
   *#ask(target: Target): Co<string> {

@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import { judge, play, tally, type Verdict } from './experiments.ts';
+
+/**
+ * How many blamed sets the experiment refutes, by seed. These explanations are known to be incomplete, for the reasons in
+ * docs/contributing/why.md. `npx node tests/why/run.ts SEED` shows them.
+ */
+const knownFailures = {
+  1: 1,
+  3: 2,
+  6: 1,
+  7: 3,
+  22: 1,
+  25: 2,
+  27: 5,
+  30: 2,
+  34: 2,
+  37: 1,
+  39: 6,
+  41: 2,
+  52: 2,
+  55: 1,
+  60: 2,
+};
+
+async function failuresIn(seeds: readonly number[]): Promise<Record<number, number>> {
+  const failures: Record<number, number> = {};
+  const all: Verdict[] = [];
+  for (const seed of seeds) {
+    const { script, findings } = await play(seed);
+    const verdicts = await judge(script, findings);
+    const { refuted } = tally(verdicts);
+    if (refuted > 0) failures[seed] = refuted;
+    all.push(...verdicts);
+  }
+  const { questions, blameless, blamelessReadyNodes, unknown, controls, controlsSurvived } = tally(all);
+  // Blaming nothing would pass every experiment, and so would outcomes that any change upsets.
+  expect((blameless - blamelessReadyNodes + unknown) / questions).toBeLessThan(0.02);
+  expect(controlsSurvived / controls).toBeGreaterThan(0.7);
+  return failures;
+}
+
+it('changes the outcome by leaving out what was blamed', { tags: 'slow' }, async () => {
+  expect(await failuresIn([2, 13, 36])).toEqual({});
+});
+
+it('has only the known failures in many scenarios', { tags: 'full' }, async () => {
+  expect(await failuresIn(Array.from({ length: 60 }, (_, n) => n + 1))).toEqual(knownFailures);
+});
+
+it('refutes a wrong blame, and one of two sufficient causes', { tags: 'slow' }, async () => {
+  const { script, findings } = await play(43);
+  const finding = findings.find(({ outcome }) => outcome === 'manager1 leaderless')!;
+  const both = finding.explanation.blamed.find((set) => set.length === 2)!;
+  const label = script.lines.find(({ input }) => input.type === 'exec' && input.command.includes('--label-add'))!;
+  const planted = [[label.seq], both.slice(1)];
+  const [verdict] = await judge(script, [
+    { ...finding, explanation: { ...finding.explanation, blamed: [both, ...planted] } },
+  ]);
+  expect(verdict!.refuted).toEqual(planted);
+});
