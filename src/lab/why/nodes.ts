@@ -59,9 +59,15 @@ export function whyUnavailable(past: Past, nodeId: string, states = ['drain', 'p
   if (!version) return [];
   const node = version.change.after;
   if (!node) return [byInput(past, version, 'node.removed', { host: past.hostOf(nodeId) })];
+  // A node that was paused and then drained is unavailable for either reason.
+  const since = past.lastChange('node', nodeId, ({ spec }) => states.includes(spec.Availability))!;
+  const earlier =
+    since.change.after!.spec.Availability === node.spec.Availability
+      ? []
+      : [whoSetAvailability(past.at(since), since.change.after!)];
   return [
     ...whyNotReady(past, node),
-    ...(states.includes(node.spec.Availability) ? [whoSetAvailability(past, node)] : []),
+    ...(states.includes(node.spec.Availability) ? [whoSetAvailability(past, node), ...earlier] : []),
   ];
 }
 

@@ -5,9 +5,9 @@ import { claimOf } from '../../emulator/swarm/scheduler/load.ts';
 import type { RequirementName } from '../../emulator/swarm/scheduler/requirements.ts';
 import { terminal } from '../../emulator/swarm/states.ts';
 import type { Assessment } from '../../emulator/swarm/trace-events.ts';
-import { allOf, anyOf, latestFirst, term, type Cause } from './cause.ts';
+import { allOf, anyOf, inRole, latestFirst, term, type Cause } from './cause.ts';
 import type { Entry } from './entries.ts';
-import { whoChangedMatch, whyUnavailable } from './nodes.ts';
+import { whoChangedMatch, whyAvailable, whyUnavailable } from './nodes.ts';
 import type { Past } from './past.ts';
 import { memorySize, whoSet } from './settings.ts';
 import type { DecisionTable, EventKind, Fact, Phrase, TermKind } from './types.ts';
@@ -182,6 +182,24 @@ function criterionOf({ task, nodes, chosen }: Entry<'placement'>): EventKind {
   return (['scheduler.failures', 'scheduler.fewest', 'scheduler.least-busy'] as const)[Math.max(...deciding)]!;
 }
 
+/** What made the chosen node eligible, if the task had to wait for that. */
+function whyNoLongerPending(past: Past, { task, chosen, nodes }: Entry<'placement'>): Cause[] {
+  const refusal = past.all('placement', task.id).findLast((each) => !each.chosen);
+  if (!refusal) return [];
+  const { node } = nodes.find((each) => each.node.id === chosen)!;
+  const changes = [
+    ...parseConstraints(task.spec.Placement?.Constraints).flatMap((constraint) =>
+      whoChangedMatch(past, node.id, constraint),
+    ),
+    ...whyAvailable(past, node),
+  ];
+  const since = past.atCreationOf(task).moment.order;
+  return [
+    ...latestFirst(changes.filter(({ event }) => event!.order > since)),
+    ...inRole('context', [whyPending(past.at(refusal), task, [])]),
+  ];
+}
+
 /** The scheduler's choice of a node. A task that belongs to one node has only its creation to show. */
 export function whyPlaced(past: Past, task: Task, creation: readonly Cause[]): readonly Cause[] {
   const decision = past.last('placement', task.id);
@@ -196,7 +214,7 @@ export function whyPlaced(past: Past, task: Task, creation: readonly Cause[]): r
     labels: (task.spec.Placement?.Preferences ?? []).map(({ Spread }) => Spread.SpreadDescriptor),
   };
   return [
-    then.event(criterionOf(decision), facts, creation, {
+    then.event(criterionOf(decision), facts, [...whyNoLongerPending(then, decision), ...creation], {
       host: then.leaderOf(task),
       table: tableOf(verdicts, decision.chosen),
     }),

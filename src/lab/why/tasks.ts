@@ -47,7 +47,8 @@ export function whyEnded(now: Past, { id }: Task): Cause {
   return past.event(
     'orchestrator.node-lost',
     facts,
-    past.orUnknown(anyOf(whyUnavailable(past, task.nodeId, ['drain']))),
+    // A node is removed after its tasks, in the same transaction.
+    past.orUnknown(anyOf(whyUnavailable(now.at({ at: version.at, order: Infinity }), task.nodeId, ['drain']))),
     place,
   );
 }
@@ -131,10 +132,12 @@ function whyVacant(past: Past, task: Task): Cause[] {
 /** Why a task is on its node. A global service's task is there for the same reason as those that it replaced. */
 function whyThere(past: Past, task: Task, creation: readonly Cause[]): readonly Cause[] {
   if (task.imported || !past.last('placement', task.id)?.task.nodeId) return whyPlaced(past, task, creation);
-  const first = past
+  const firsts = past
     .atCreationOf(task)
     .tasksOf(task.serviceId)
-    .findLast(({ id, nodeId }) => nodeId === task.nodeId && !past.last('successor', id));
+    .filter(({ id, nodeId }) => nodeId === task.nodeId && !past.last('successor', id));
+  // Each run of a job starts afresh.
+  const first = firsts.at(task.jobIteration ? 0 : -1);
   return [whyCreated(past, first ?? task), ...inRole('context', creation)];
 }
 
