@@ -2,6 +2,7 @@ import { signal } from '@preact/signals-core';
 import { allRevisions, furthestRevision } from '../lessons/model/revisions.ts';
 import { hintLevels } from '../lessons/model/hints.ts';
 import {
+  whyHintOf,
   withAnswer,
   withHint,
   withPrediction,
@@ -55,12 +56,11 @@ export class LessonProgress {
 
   /** Whether a challenge may be asked "Why?", which is its last hint before the solution. */
   isWhyOpen(step: string): boolean {
-    return this.hintLevel(`${step}/why`) > 0 || this.hintLevel(step) >= hintLevels || this.isSolved(step);
+    return this.hintLevel(whyHintOf(step)) > 0 || this.hintLevel(step) >= hintLevels || this.isSolved(step);
   }
 
-  /** It has an entry of its own, so that it adds to the number of hints without changing what their levels mean. */
   openWhy(step: string): void {
-    this.openHint(`${step}/why`, 1);
+    this.openHint(whyHintOf(step), 1);
   }
 
   answerTo(question: Question): Answer | undefined {

@@ -45,6 +45,9 @@ export function withStep(progress: Progress, step: string, state: StepState): Pr
 }
 
 /** Records that the hints up to `level` (1–3) were opened. */
+/** The entry of `hints` that says that Why? was unlocked. It adds to their number, but not to the step's level. */
+export const whyHintOf = (step: string): string => `${step}/why`;
+
 export function withHint(progress: Progress, step: string, level: number): Progress {
   return { ...progress, hints: { ...progress.hints, [step]: Math.max(progress.hints[step] ?? 0, level) } };
 }
@@ -101,6 +104,7 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
   };
   if (!isValid) return empty;
   const ids = new Set(allRevisions(lesson).flat());
+  const hintIds = new Set([...ids].flatMap((id) => [id, whyHintOf(id)]));
   const at = typeof stored.at === 'string' ? stepFor(lesson, stored.at)?.id : undefined;
   const options = new Map<string, Question['options']>(
     lesson.steps.flatMap((step) =>
@@ -126,7 +130,7 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
       stored.steps,
       (id, value): value is StepState => ids.has(id) && typeof value === 'string' && value in rank,
     ),
-    hints: keep(stored.hints, (id, value): value is number => ids.has(id) && [1, 2, 3].includes(value as number)),
+    hints: keep(stored.hints, (id, value): value is number => hintIds.has(id) && [1, 2, 3].includes(value as number)),
     predictions: keep(stored.predictions, isOption(options)),
   };
 }

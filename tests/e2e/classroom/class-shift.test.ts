@@ -54,6 +54,8 @@ test('a shift survives a reload, and the board grades its hand-in file', { tag: 
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('echo before');
+    await manager.run('curl localhost:1');
+    await expect(page.locator('.ask-why')).toHaveCount(0);
     await page.reload();
     await expect(manager.screen).toContainText('echo before');
     await expect(page.getByRole('button', { name: /hint|start over|undo|review/i })).toHaveCount(0);

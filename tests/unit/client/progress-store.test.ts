@@ -3,6 +3,9 @@ import { localValues } from '../../../src/client/storage/browser.ts';
 import { progressKey, ProgressStore } from '../../../src/client/storage/progress-store.ts';
 import { newProgress, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
 import { memoryStorage } from '../ui/memory-storage.ts';
+import { LessonProgress } from '../../../src/client/lesson-progress.ts';
+import { asLesson, challengeStep } from '../../../src/lessons/model/challenge.ts';
+import { readChallenge } from '../../content.ts';
 
 let store: ProgressStore;
 
@@ -38,4 +41,12 @@ test('blocked storage is reported', () => {
   vi.stubGlobal('localStorage', undefined);
   store.write(newProgress('nodes'), true);
   expect(store.problem.value).toBe('blocked');
+});
+
+test("a challenge's Why? stays unlocked, and counts as a hint without showing the solution", async () => {
+  const lesson = asLesson(await readChallenge('stuck-at-zero'));
+  new LessonProgress(lesson, store).openWhy(challengeStep);
+  const progress = new LessonProgress(lesson, store);
+  expect([progress.isWhyOpen(challengeStep), progress.hintLevel(challengeStep)]).toEqual([true, 0]);
+  expect(Object.values(progress.current.hints)).toEqual([1]);
 });

@@ -23,8 +23,9 @@ export const aboutHost = ({ node, name }: HostRow): Subject => ({
   name,
 });
 
-/** Finds a question's button again after the map has been redrawn. */
-export const keyOf = (question: Question): string => Object.values(question).join(' ');
+/** Finds a question's button again after the map has been redrawn. The visitors' moves on to each new failure. */
+export const keyOf = (question: Question): string =>
+  question.about === 'visit' ? question.about : Object.values(question).join(' ');
 
 interface Props extends Subject {
   /** Whether it appears because the learner has shown interest in its subject. */

@@ -26,7 +26,9 @@ export function useWalk(events: Explanation['events']): Walk {
 
   useLayoutEffect(() => {
     if (!event) return;
-    if (capabilities.canControlTime) lab.visit(Math.min(Math.max(event.at, timeline.start), timeline.end - 1));
+    const moment = Math.min(Math.max(event.at, timeline.start), timeline.end - 1);
+    const isThere = lab.isVisiting && moment === timeline.position;
+    if (capabilities.canControlTime && !isThere) lab.visit(moment);
     layout.upperView.value = 'map';
     if (document.getElementById('map')?.checkVisibility({ visibilityProperty: true }) === false) layout.showView('map');
     announcer.say(event.text.replaceAll(/`|\*\*/g, ''));
