@@ -73,7 +73,7 @@ function Explained({
           <p class="why-lesson">
             {w.lesson}{' '}
             <a href={link.href} target="_blank" rel="noopener noreferrer">
-              {link.title}
+              {link.title ?? w.openLesson}
               <span class="vh"> {w.newTab}</span>
             </a>
           </p>

@@ -18,5 +18,6 @@ export const why = {
   chosen: 'Chosen',
   commands: 'See it on a real swarm',
   newTab: '(opens in a new tab)',
+  openLesson: 'open the lesson',
   lesson: 'Learn more:',
 };

@@ -19,5 +19,6 @@ export const why: typeof en.why = {
   chosen: '선택됨',
   commands: '실제 스웜에서 확인하기',
   newTab: '(새 탭에서 열려요)',
+  openLesson: '관련 내용 보기',
   lesson: '더 알아보기:',
 };
