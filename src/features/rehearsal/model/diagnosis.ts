@@ -70,6 +70,14 @@ function reasonIn(log: string): string | undefined {
   return (lines.find((line) => /error|fatal|emerg|not found|no such|does not/i.test(line)) ?? lines.at(-1))?.trim();
 }
 
+/** An imported task only repeats its original's error or exit code, so no failed pull or health check is recorded. */
+function importedCause({ header }: Lab, { serviceId, nodeId, error }: TaskView): Diagnosis['cause'] | undefined {
+  if (error.startsWith('No such image')) return 'no-image';
+  const service = header.twin?.objects.services.find(({ ID }) => ID === serviceId);
+  const original = (service?.FailsOn?.[nodeId] ?? service?.Outcome)?.Error;
+  return error && original?.startsWith(error) && original.endsWith('unhealthy container') ? 'unhealthy' : undefined;
+}
+
 /** Why the tasks of one service don't run. */
 export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: readonly TaskView[]): Promise<Diagnosis> {
   const tasks = all.toSorted((a, b) => b.createdAt - a.createdAt);
@@ -84,9 +92,8 @@ export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: rea
   const past = pastOf(stackLab.lab);
   const { events } = chainFor(past, { about: 'task', id });
   const [recorded] = events.flatMap(({ kind, taskId }) => (taskId === id ? (causes[kind] ?? []) : []));
-  // An imported swarm repeats its original's error without a failed pull of its own.
-  const imported = error.startsWith('No such image') ? 'no-image' : undefined;
-  const cause = recorded ?? imported ?? (state === 'pending' || state === 'rejected' ? state : 'other');
+  const cause =
+    importedCause(stackLab.lab, task) ?? recorded ?? (state === 'pending' || state === 'rejected' ? state : 'other');
   const status = error ? `"${error}"` : cause === 'unhealthy' ? 'unhealthy container' : `task state: ${state}`;
   const container = past.last('container', id);
   if (!container) return { cause, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };

@@ -70,11 +70,12 @@ test('a future deadlock is put down to the limit that is reached', { tags: 'slow
   expect(findingIn(rehearsal, 'update-hangs').what.en).toContain('one more reservation');
 });
 
-test('a missing image and a crash in an imported swarm keep their causes', { tags: 'slow' }, async () => {
+test('failures in an imported swarm keep their causes', { tags: 'slow' }, async () => {
   const slowly = 'deploy: { restart_policy: { delay: 100s } }';
   const content = `services:
   app: { image: "nginx:1.277", ${slowly} }
   worker: { image: "alpine:3.19", command: "false", healthcheck: { test: "true" }, ${slowly} }
+  sick: { image: "alpine:3.19", command: "sleep 1d", healthcheck: { test: "false", interval: 2s }, ${slowly} }
 `;
   const lab = createLab(headerOf(topologyOf({ nodes: 1, managers: 1, swarm: true }), 'original'));
   lab.input({ type: 'file.write', host: 'swarm-manager', path: '/root/shop.yml', content });
@@ -82,5 +83,9 @@ test('a missing image and a crash in an imported swarm keep their causes', { tag
   const { stdout: swarm } = await runCommand(lab, 'swarm-manager', twinLine);
   const { findings } = await rehearse({ name: 'shop', stack: stackOf(content), swarm, ...quick });
   // Docker calls every container with a health check unhealthy once it has exited.
-  expect(findings.map(({ service, kind }) => `${service} ${kind}`).sort()).toEqual(['app no-image', 'worker not-up']);
+  expect(findings.map(({ service, kind }) => `${service} ${kind}`).sort()).toEqual([
+    'app no-image',
+    'sick unhealthy',
+    'worker not-up',
+  ]);
 });
