@@ -50,6 +50,7 @@ const ruleFor: Partial<Record<TermKind, string>> = {
   'unmet.resources': 'resources-short',
   'unmet.max-replicas': 'node-limit',
   'unmet.ports': 'host-port-taken',
+  'unmet.both': 'nodes-closed',
   'unmet.state': 'nodes-closed',
   'unmet.availability': 'nodes-closed',
 };
