@@ -182,10 +182,9 @@ function criterionOf({ task, nodes, chosen }: Entry<'placement'>): EventKind {
   return (['scheduler.failures', 'scheduler.fewest', 'scheduler.least-busy'] as const)[Math.max(...deciding)]!;
 }
 
-/** What made the chosen node eligible, if the task had to wait for that. */
+/** What made the chosen node eligible, if that happened after the task was created. */
 function whyNoLongerPending(past: Past, { task, chosen, nodes }: Entry<'placement'>): Cause[] {
   const refusal = past.all('placement', task.id).findLast((each) => !each.chosen);
-  if (!refusal) return [];
   const { node } = nodes.find((each) => each.node.id === chosen)!;
   const changes = [
     ...parseConstraints(task.spec.Placement?.Constraints).flatMap((constraint) =>
@@ -196,7 +195,7 @@ function whyNoLongerPending(past: Past, { task, chosen, nodes }: Entry<'placemen
   const since = past.atCreationOf(task).moment.order;
   return [
     ...latestFirst(changes.filter(({ event }) => event!.order > since)),
-    ...inRole('context', [whyPending(past.at(refusal), task, [])]),
+    ...inRole('context', refusal ? [whyPending(past.at(refusal), task, [])] : []),
   ];
 }
 
