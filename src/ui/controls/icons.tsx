@@ -68,20 +68,10 @@ const solid: Record<string, ComponentChildren> = {
 
 /** An icon. It is hidden from screen readers, because the control that it is in has a name. */
 export function Icon({ name, size = 15 }: { name: IconName; size?: number }): JSX.Element {
-  const bold = name === 'check' ? 2 : name === 'pause' ? 2.4 : 1.5;
+  const bold = name === 'check' ? 2 : name === 'pause' ? 2.4 : undefined;
   return (
-    <svg
-      width={size}
-      height={size}
-      viewBox="0 0 16 16"
-      fill="none"
-      stroke="currentColor"
-      stroke-width={bold}
-      stroke-linecap="round"
-      stroke-linejoin="round"
-      aria-hidden="true"
-    >
-      {solid[name] ?? <path d={icons[name as keyof typeof icons]} />}
+    <svg width={size} height={size} viewBox="0 0 16 16" class="line-icon" aria-hidden="true">
+      {solid[name] ?? <path d={icons[name as keyof typeof icons]} stroke-width={bold} />}
     </svg>
   );
 }
