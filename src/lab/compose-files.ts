@@ -1,5 +1,8 @@
 /* Exports for editors of Compose files: the format, and the errors that `docker stack deploy` reports for a file. */
 
-export { faultsOf } from '../emulator/docker/compose-file/faults.ts';
+export { faultsOf, syntaxErrorIn } from '../emulator/docker/compose-file/faults.ts';
 export { deprecated, unsupported } from '../emulator/docker/compose-file/load.ts';
 export { composeSchema, type Schema } from '../emulator/docker/compose-file/schema.ts';
+export { parseYaml } from '../emulator/text/yaml/decode.ts';
+export { DEEPEST } from '../emulator/text/yaml/reader.ts';
+export { YamlError } from '../emulator/text/yaml/source.ts';

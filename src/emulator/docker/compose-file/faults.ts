@@ -1,4 +1,4 @@
-import { isAlias, isCollection, isMap, isScalar, isSeq, parseDocument, visit, type Document, type Range } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, parseDocument, type Document, type Range } from 'yaml';
 import { messageOf } from '../failure.ts';
 import { check } from './convert/checks.ts';
 import { reference } from './convert/payloads.ts';
@@ -8,6 +8,7 @@ import { forbidden, versionOf } from './load.ts';
 import type { Compose, ComposeService } from './types.ts';
 import { root, violations, type InvalidValue } from './validate.ts';
 import { parseYaml } from '../../text/yaml/decode.ts';
+import { YamlError } from '../../text/yaml/source.ts';
 import { isDict, type Dict, type Value } from '../../text/yaml/value.ts';
 
 /** An error that `docker stack deploy` would report for a Compose file. */
@@ -23,14 +24,14 @@ export interface Fault {
  * its syntax is checked.
  */
 export function faultsOf(source: string): Fault[] {
-  const document = parseDocument(source, { schema: 'failsafe', prettyErrors: false, logLevel: 'silent' });
   let content: Value;
   try {
     content = parseYaml(source);
   } catch (error) {
-    return [unreadable(source, document, messageOf(error))];
+    return [unreadable(source, error)];
   }
   if (content === null) return [];
+  const document = documentOf(source);
   const mark = (at: string, message: string, key?: string): Fault => ({ message, ...placeOf(document, at, key) });
   if (!isDict(content)) return [mark(root, 'top-level object must be a mapping')];
   const found = [...forbiddenIn(content, mark), ...variablesIn(content, mark)];
@@ -46,32 +47,34 @@ export function faultsOf(source: string): Fault[] {
 
 type Mark = (at: string, message: string, key?: string) => Fault;
 
-/** Where an error is that Docker reports without a line: an unquoted `{{.Node.ID}}`, or an alias without an anchor. */
-function offsetOfUnplaced(document: Document, message: string): number | undefined {
-  const offsets: (number | undefined)[] = [];
-  visit(document, {
-    Pair(_, { key }) {
-      if (message.includes('invalid map key') && isCollection(key)) offsets.push(key.range?.[0]);
-    },
-    Alias(_, { source, range }) {
-      if (message.includes(`unknown anchor '${source}'`)) offsets.push(range?.[0]);
-    },
-  });
-  return offsets[0];
+const documentOf = (source: string): Document =>
+  parseDocument(source, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, logLevel: 'silent' });
+
+/** The error in a file that isn't valid YAML, with the line to correct, counted from 1. */
+export function syntaxErrorIn(source: string): { readonly message: string; readonly line: number } | undefined {
+  try {
+    parseYaml(source);
+    return undefined;
+  } catch (error) {
+    const { message, from } = unreadable(source, error);
+    return { message, line: source.slice(0, from).split('\n').length };
+  }
 }
 
-/** An error in the YAML itself: at the character where the parser failed, or on the line that the message names. */
-function unreadable(source: string, document: Document, message: string): Fault {
-  const line = Number(/line (\d+)/.exec(message)?.[1] ?? 1);
-  const start =
-    source
-      .split('\n')
-      .slice(0, line - 1)
-      .join('\n').length + (line > 1 ? 1 : 0);
-  const from =
-    offsetOfUnplaced(document, message) ??
-    document.errors.find(({ code }) => code !== 'DUPLICATE_KEY')?.pos[0] ??
-    start;
+/**
+ * An error in the YAML itself. For a node in the wrong place, the client names the line before the collection that it's in,
+ * so a second parser finds the character.
+ */
+function unreadable(source: string, error: unknown): Fault {
+  const message = messageOf(error);
+  const known = error instanceof YamlError ? error.line : undefined;
+  const line = known ?? Number(/line (\d+)/.exec(message)?.[1] ?? 1);
+  let from = source.split('\n', line - 1).reduce((sum, { length }) => sum + length + 1, 0);
+  if (known === undefined && !/unmarshal errors|unexpected end of stream/.test(message)) {
+    const [first] = documentOf(source).errors;
+    // That parser blames a key that is indented too far on the value above it.
+    if (first && first.code !== 'BLOCK_AS_IMPLICIT_KEY') from = first.pos[0];
+  }
   const end = source.indexOf('\n', from);
   return { message, from, to: end < 0 ? source.length : end };
 }

@@ -6,7 +6,7 @@ import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
 const PIECE = 512;
 
 /** A character that is not allowed in a file, or an invalid byte, which is a lone surrogate here. */
-const forbidden = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
+export const forbidden = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /** The error for the invalid bytes at a position. Unicode 15, section 3.9 defines which sequences are characters. */
 function wordsFor(bytes: Uint8Array, isEnd: boolean): string {

@@ -2,7 +2,7 @@ import { goNumber } from '../../api/number.ts';
 import { decodeBase64, encodeBase64 } from '../base64.ts';
 import { readable } from '../../sim/index.ts';
 import { decodeUtf8 } from '../../sim/utf8.ts';
-import { readTree } from './reader.ts';
+import { DEEPEST, readTree } from './reader.ts';
 import { Source, YamlError } from './source.ts';
 import type { Leaf, Pairs, Tree } from './tree.ts';
 import { isDict, SpecialScalar, plain, textOf, type Dict, type Value } from './value.ts';
@@ -22,12 +22,18 @@ export function checkJson(value: Value): void {
   }
 }
 
+/** The size of a text with its aliases expanded. */
+interface Size {
+  readonly values: number;
+  readonly characters: number;
+}
+
 /** Reads the first document of a YAML text like the client does. Throws Error with the client's message. */
-export function parseYaml(text: string): Value {
+export function parseYaml(text: string, most?: Size): Value {
   const source = new Source(text);
   const tree = readTree(source);
   if (!tree) return null;
-  const values = new Values(source);
+  const values = new Values(source, most);
   const value = values.of(tree);
   if (values.mistakes.length > 0) throw new YamlError(`unmarshal errors:\n  ${values.mistakes.join('\n  ')}`);
   // The client refuses a Compose file if the name of a section is no text.
@@ -54,19 +60,39 @@ class Values {
   readonly #open = new Set<Tree>();
   #count = 0;
   #repeated = 0;
+  #characters = 0;
+  #depth = 0;
+  /** The position of the last node that wasn't read through an alias. */
+  #at = 0;
+  readonly #most: Size;
 
-  constructor(source: Source) {
+  constructor(source: Source, most: Size = { values: Infinity, characters: Infinity }) {
     this.#source = source;
+    this.#most = most;
   }
 
   of(tree: Tree): Value {
     this.#count++;
     if (this.#open.size > 0) this.#repeated++;
-    if (this.#repeated > FEW_REPEATED && this.#repeated > this.#count * repeatedShare(this.#count))
-      throw new YamlError('document contains excessive aliasing');
+    else this.#at = tree.at;
+    if (tree.kind === 'text') this.#characters += tree.text.length;
+    if (
+      (this.#repeated > FEW_REPEATED && this.#repeated > this.#count * repeatedShare(this.#count)) ||
+      this.#count > this.#most.values ||
+      this.#characters > this.#most.characters
+    )
+      throw this.#source.unplaced('document contains excessive aliasing', this.#at, 'size');
+    // Aliases can nest values more deeply than the text does.
+    if (this.#depth++ > DEEPEST) throw this.#source.unplaced(`exceeded max depth of ${DEEPEST}`, this.#at, 'depth');
+    const value = this.#read(tree);
+    this.#depth--;
+    return value;
+  }
+
+  #read(tree: Tree): Value {
     switch (tree.kind) {
       case 'text':
-        return valueOf(tree);
+        return valueOf(tree, this.#source);
       case 'list':
         return tree.entries.map((entry) => this.of(entry));
       case 'map':
@@ -80,7 +106,8 @@ class Values {
   #through<T>(tree: Tree, read: (target: Tree) => T): T {
     if (tree.kind !== 'alias') return read(tree);
     const target = tree.anchor.tree;
-    if (!target || this.#open.has(target)) throw new YamlError(`anchor '${tree.name}' value contains itself`);
+    if (!target || this.#open.has(target))
+      throw this.#source.unplaced(`anchor '${tree.name}' value contains itself`, tree.at);
     this.#open.add(target);
     const value = read(target);
     this.#open.delete(target);
@@ -99,8 +126,8 @@ class Values {
       }
       const name = this.of(key);
       if (typeof name === 'object' && name !== null && !(name instanceof SpecialScalar))
-        throw new YamlError(`invalid map key: ${inGo(name)}`);
-      hasOther ||= !this.#through(key, isText);
+        throw this.#source.unplaced(`invalid map key: ${inGo(name)}`, key.at);
+      hasOther ||= !this.#through(key, (target) => isText(target, this.#source));
       own.set(textOf(name), this.of(value));
     }
     for (const other of merged)
@@ -137,8 +164,8 @@ class Values {
   #merged(tree: Tree): Dict[] {
     const one = (from: Tree): Dict =>
       this.#through(from, (target) => {
-        if (target.kind === 'map') return this.#map(target);
-        throw new YamlError('map merge requires map or sequence of maps as the value');
+        if (target.kind === 'map') return this.of(target) as Dict;
+        throw this.#source.unplaced('map merge requires map or sequence of maps as the value', from.at);
       });
     return tree.kind === 'list' ? tree.entries.map(one) : [one(tree)];
   }
@@ -150,21 +177,21 @@ const isMerge = (key: Tree): boolean =>
   key.kind === 'text' && key.text === '<<' && (isUntagged(key) ? key.isPlain : key.tag === `${standard}merge`);
 
 /** Whether the client counts a key as text, which only depends on how it is written. */
-const isText = (key: Tree): boolean =>
-  key.kind === 'text' && (isUntagged(key) ? typeof valueOf(key) === 'string' : key.tag === `${standard}str`);
+const isText = (key: Tree, source: Source): boolean =>
+  key.kind === 'text' && (isUntagged(key) ? typeof valueOf(key, source) === 'string' : key.tag === `${standard}str`);
 
 /** The value of a text, which may have another type if it is without quotes or has a tag. */
-function valueOf(leaf: Leaf): Value {
+function valueOf(leaf: Leaf, source: Source): Value {
   const { tag = '', text, isPlain } = leaf;
   if (isUntagged(leaf)) return isPlain ? plain(text) : text;
   const wanted = tag.startsWith(standard) ? tag.slice(standard.length) : '';
-  if (wanted === 'binary') return binary(text);
+  if (wanted === 'binary') return binary(leaf, source);
   if (!['null', 'bool', 'int', 'float', 'timestamp'].includes(wanted)) return text;
   const value = plain(text);
   const kind = kindOf(value);
   if (kind === wanted || (kind === 'int' && wanted === 'float')) return value;
   const known = kind === 'timestamp' ? 'str' : kind;
-  throw new YamlError(`cannot decode !!${known} \`${text}\` as a !!${wanted}`);
+  throw source.unplaced(`cannot decode !!${known} \`${text}\` as a !!${wanted}`, leaf.at);
 }
 
 function kindOf(value: Value): string {
@@ -177,9 +204,9 @@ function kindOf(value: Value): string {
 }
 
 /** Bytes as a text or, if they are invalid, as an object that prints them unchanged. */
-function binary(text: string): Value {
+function binary({ text, at }: Leaf, source: Source): Value {
   const bytes = /[ \t]/.test(text) || text.replace(/\n/g, '').length % 4 > 0 ? undefined : decodeBase64(text);
-  if (!bytes) throw new YamlError('!!binary value contains invalid base64 data');
+  if (!bytes) throw source.unplaced('!!binary value contains invalid base64 data', at);
   const read = decodeUtf8(bytes);
   const shown = readable(read);
   return shown === read ? read : new SpecialScalar(shown, shown, `!!binary ${encodeBase64(bytes)}`);

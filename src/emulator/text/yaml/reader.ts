@@ -1,5 +1,5 @@
 import { checkAhead, LONGEST_KEY, signAt } from './ahead.ts';
-import { isBreak, type Source, YamlError } from './source.ts';
+import { isBreak, type Source } from './source.ts';
 import { handlesOf, readDirective, readName, readTag, type Directive } from './tags.ts';
 import { blockText, isDivider, plainText, quotedText, type Written } from './texts.ts';
 import type { Anchor, Leaf, List, Pairs, Tree } from './tree.ts';
@@ -7,7 +7,7 @@ import type { Anchor, Leaf, List, Pairs, Tree } from './tree.ts';
 /**
  * The deepest nesting of collections. The client accepts 10,000 levels, for which the stack of a browser is too small.
  */
-const DEEPEST = 200;
+export const DEEPEST = 200;
 
 /** `&name` and `!tag` before a node. */
 interface Marks {
@@ -149,7 +149,7 @@ class Reader {
   }
 
   #deeper(): void {
-    if (++this.#depth > DEEPEST) throw new YamlError(`exceeded max depth of ${DEEPEST}`);
+    if (++this.#depth > DEEPEST) throw this.#source.unplaced(`exceeded max depth of ${DEEPEST}`, this.#at, 'depth');
   }
 
   /**
@@ -261,7 +261,7 @@ class Reader {
     if (!anchor) {
       this.#checkAhead(outer, at);
       this.#source.reach(at);
-      throw new YamlError(`unknown anchor '${name}' referenced`);
+      throw this.#source.unplaced(`unknown anchor '${name}' referenced`, at);
     }
     this.#at = end;
     return { kind: 'alias', at, name, anchor };

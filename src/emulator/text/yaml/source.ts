@@ -1,9 +1,16 @@
-import { readable } from './bytes.ts';
+import { forbidden, readable } from './bytes.ts';
 
 /** An error in a YAML text, with the client's message. */
 export class YamlError extends Error {
-  constructor(words: string) {
+  /** Where an error is that the client reports without a line. Counted from 1. */
+  readonly line: number | undefined;
+  /** The limit that the text exceeds, if that is the error. */
+  readonly limit: 'depth' | 'size' | undefined;
+
+  constructor(words: string, line?: number, limit?: 'depth' | 'size') {
     super(`yaml: ${words}`);
+    this.line = line;
+    this.limit = limit;
   }
 }
 
@@ -28,7 +35,12 @@ export class Source {
 
   /** Throws YamlError if the client finds an invalid byte before it reaches a position. */
   reach(place: number): void {
-    if (place >= this.#readable.end) throw new YamlError(this.#readable.words);
+    if (place >= this.#readable.end) throw this.unplaced(this.#readable.words, this.text.search(forbidden));
+  }
+
+  /** An error for which the client names no line. */
+  unplaced(words: string, place: number, limit?: YamlError['limit']): YamlError {
+    return new YamlError(words, this.lineOf(place) + 1, limit);
   }
 
   /** The line number of a position, from 0. */

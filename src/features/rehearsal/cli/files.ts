@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { parseDocument } from 'yaml';
-import { faultsOf } from '../../../lab/compose-files.ts';
+import { syntaxErrorIn } from '../../../lab/compose-files.ts';
 import { stackName, type Stack } from '../model/index.ts';
+import { checkLimits } from '../model/limits.ts';
+import { withLineFeeds } from '../model/lines.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { folderBeside } from './disk-files.ts';
 import { fail } from '../../../bin/options.ts';
@@ -42,18 +43,21 @@ export function readStack(files: readonly string[]): { stack: Stack; paths: Map<
     paths.set(name, file.replace(/^\.\//, ''));
   }
   const read = [...paths].map(([name, file]) => ({ name, text: readInput(file, 'stack file') }));
-  return { stack: { files: read, beside: folderBeside(dirname(files[0] ?? '')) }, paths };
+  return { stack: withLineFeeds({ files: read, beside: folderBeside(dirname(files[0] ?? '')) }), paths };
 }
 
 /** The stack that is running. Invalid YAML can't be, and comparing with nothing would let any change pass. */
 export function readRunningStack(files: readonly string[]): Stack {
   const { stack, paths } = readStack(files);
+  try {
+    checkLimits({ stack });
+  } catch (error) {
+    fail(terminalText(`--before ${(error as Error).message}`));
+  }
   for (const { name, text } of stack.files) {
-    // The parser's own message would quote the file, which may contain passwords.
-    const [error] = parseDocument(text, { uniqueKeys: false }).errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
-    const place = `${paths.get(name) ?? name}:${error?.linePos?.[0].line ?? 1}`;
-    if (error && faultsOf(text).length > 0)
-      fail(terminalText(`${place}: This isn't valid YAML, so it can't be the version that is running.`));
+    const line = syntaxErrorIn(text)?.line;
+    const why = "This isn't valid YAML, so it can't be the version that is running.";
+    if (line) fail(terminalText(`${paths.get(name) ?? name}:${line}: ${why}`));
   }
   return stack;
 }

@@ -1,7 +1,16 @@
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type Document, type Pair } from 'yaml';
-import type { Place, StackFile } from './types.ts';
+import { isAlias, isMap, isScalar, isSeq, type Document, type Pair } from 'yaml';
+import { syntaxOf } from './parse.ts';
+import type { Place, Stack, StackFile } from './types.ts';
 
 /* Maps a field of a stack file to its line number. */
+
+/** Docker takes a lone CR for a line break, but the `yaml` package doesn't. */
+export const withLineFeeds = (stack: Stack): Stack => ({
+  ...stack,
+  files: stack.files.map(({ name, text }) => ({ name, text: text.replace(/\r(?!\n)/g, '\n') })),
+});
+
+type Path = readonly (string | number)[];
 
 /** Stack files with the positions of their keys. */
 export interface ReadFiles {
@@ -9,7 +18,7 @@ export interface ReadFiles {
    * The line of a key, such as `['services', 'web', 'deploy', 'replicas']`, in the last file that has it; otherwise that
    * of the nearest key above it. Undefined where not even the first key exists.
    */
-  readonly lineOf: (path: readonly string[]) => Place | undefined;
+  readonly lineOf: (path: Path) => Place | undefined;
   /** Whether a file has a key. */
   readonly has: (path: readonly string[]) => boolean;
   /** The text of a value as the file has it, with its variables; undefined where there is no such text. */
@@ -45,19 +54,21 @@ function pairIn(document: Document, node: unknown, key: string, seen = new Set<u
   return named(key) ?? pairIn(document, named('<<')?.value, key, seen);
 }
 
-/** Follows a path as far as the document has it. An entry of a list is found by its beginning: `8080:`. */
-function follow(document: Document, path: readonly string[]): Found {
+/** Follows a path as far as the document has it. An entry of a list is found by its index or beginning: `8080:`. */
+function follow(document: Document, path: Path): Found {
   let node: unknown = document.contents;
   let found: Found = { depth: 0, offset: 0 };
   for (const [i, key] of path.entries()) {
     if (isAlias(node)) node = node.resolve(document);
     if (isMap(node)) {
-      const pair = pairIn(document, node, key);
+      const pair = pairIn(document, node, String(key));
       if (!pair || !isScalar(pair.key)) break;
       found = { depth: i + 1, offset: pair.key.range?.[0] ?? found.offset };
       node = pair.value;
     } else if (isSeq(node)) {
-      const entry = node.items.find((each) => key !== '' && entryText(each).startsWith(key));
+      const entry = node.items.find((each, n) =>
+        typeof key === 'number' ? n === key : key && entryText(each).startsWith(key),
+      );
       if (!isScalar(entry) && !isMap(entry)) break;
       found = { depth: i + 1, offset: entry.range?.[0] ?? found.offset };
       node = entry;
@@ -71,35 +82,22 @@ function follow(document: Document, path: readonly string[]): Found {
 
 /** Reads the positions in stack files. Files with errors have those that come before the error. */
 export function readFiles(files: readonly StackFile[]): ReadFiles {
-  const read = files.map(({ name, text }) => {
-    const counter = new LineCounter();
-    const documents = parseAllDocuments(text, {
-      lineCounter: counter,
-      uniqueKeys: false,
-      merge: true,
-      logLevel: 'silent',
-    });
-    const [first, ...others] = Array.isArray(documents) ? documents : [];
-    const placeAt = (offset: number): Place => ({ file: name, line: Math.max(1, counter.linePos(offset).line) });
-    return { first, others, placeAt };
-  });
-  const best = (path: readonly string[]) =>
+  const read = files.map(({ name, text }) => ({ file: name, ...syntaxOf(text) }));
+  const best = (path: Path) =>
     read
-      .flatMap(({ first, placeAt }) => (first ? [{ ...follow(first, path), placeAt }] : []))
-      .reduce<(Found & { placeAt: (offset: number) => Place }) | undefined>(
-        (a, b) => (a && a.depth > b.depth ? a : b),
-        undefined,
-      );
+      .map((each) => ({ ...each, ...follow(each.document, path) }))
+      .sort((a, b) => a.depth - b.depth)
+      .at(-1);
   return {
     lineOf: (path) => {
       const found = best(path);
-      return found && found.depth > 0 ? found.placeAt(found.offset) : undefined;
+      return found?.depth ? { file: found.file, line: found.lineAt(found.offset) } : undefined;
     },
     has: (path) => best(path)?.depth === path.length,
     textOf: (path) => best(path)?.text,
-    itemsOf: (path) => read.flatMap(({ first }) => (first && follow(first, path).items) ?? []),
-    ignoredDocuments: read.flatMap(({ others, placeAt }) =>
-      others.flatMap(({ contents, range }) => (contents ? [placeAt(contents.range?.[0] ?? range[0])] : [])),
+    itemsOf: (path) => read.flatMap(({ document }) => follow(document, path).items ?? []),
+    ignoredDocuments: read.flatMap(({ file, others, lineAt }) =>
+      others.flatMap(({ contents }) => (contents ? { file, line: lineAt(contents.range?.[0]) } : [])),
     ),
   };
 }

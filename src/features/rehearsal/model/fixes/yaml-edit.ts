@@ -1,6 +1,7 @@
-import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq, stringify, visit } from 'yaml';
 import type { Document, Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
 import { isPlain, type Plain } from '../../../../lab/guards.ts';
+import { syntaxOf } from '../parse.ts';
 
 /*
  * Changes the data in a YAML file by replacing as little of its text as possible. Printing the parsed document again would
@@ -52,8 +53,8 @@ export class YamlFile {
   /** @param isGoodPlace whether new lines should go before the line that starts at an offset, if there is a choice */
   constructor(text: string, isGoodPlace: (offset: number) => boolean = () => true) {
     this.text = text;
-    this.#document = parseDocument(text, { merge: true, logLevel: 'silent' });
-    if (this.#document.errors.some(({ code }) => code !== 'MULTIPLE_DOCS')) throw new NotEditable();
+    this.#document = syntaxOf(text).document;
+    if (this.#document.errors.length > 0) throw new NotEditable();
     this.data = this.#document.toJS({ maxAliasCount: -1 });
     this.#newline = text.includes('\r\n') ? '\r\n' : '\n';
     this.#indent = /^\ufeff?services:.*(?:\r?\n *(?:#.*)?)*?\r?\n( +)[^\s#]/m.exec(text)?.[1]?.length ?? 2;

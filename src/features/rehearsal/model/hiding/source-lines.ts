@@ -1,5 +1,6 @@
-import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import { commentsIn } from '../comments.ts';
+import { syntaxOf } from '../parse.ts';
 import { allowed, fieldOf, type AllowList } from '../../../../twin/allow-list.ts';
 import { isShown, stackFile } from './stack-file.ts';
 
@@ -10,13 +11,12 @@ const namedValues = new Set(['environment', 'labels']);
 
 /** Tells for a line of a stack file, counted from 1, whether it has neither a hidden value nor a comment. */
 export function publicLines(text: string): (line: number) => boolean {
-  const lineCounter = new LineCounter();
-  const document = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
-  if (document.errors.some(({ code }) => code !== 'MULTIPLE_DOCS')) return () => false;
+  const { document, lineAt } = syntaxOf(text);
+  if (document.errors.length > 0) return () => false;
   const hidden = new Set<number>();
   const hide = (from: number, to: number): void => {
     if (to <= from) return;
-    for (let { line } = lineCounter.linePos(from); line <= lineCounter.linePos(to - 1).line; line++) hidden.add(line);
+    for (let line = lineAt(from); line <= lineAt(to - 1); line++) hidden.add(line);
   };
   const walk = (node: unknown, list: AllowList | undefined, showsKeys: boolean): void => {
     if (!isNode(node) || list === true || (isScalar(node) && isShown(list, node.value))) return;
@@ -24,7 +24,7 @@ export function publicLines(text: string): (line: number) => boolean {
     else if (isSeq(node)) for (const item of node.items) walk(item, list, false);
     else if (isMap(node))
       for (const { key, value } of node.items) {
-        const name = isScalar(key) ? String(key.value) : '';
+        const name = isScalar(key) ? (key.source ?? '') : '';
         if (!isScalar(key) || (list === undefined && !showsKeys)) walk(key, undefined, false);
         walk(value, fieldOf(list, name), list !== undefined && namedValues.has(name));
       }
@@ -32,7 +32,7 @@ export function publicLines(text: string): (line: number) => boolean {
   walk(document.contents, stackFile, false);
   for (const { offset } of commentsIn(text)) hide(offset, offset + 1);
   // Further documents.
-  hide(document.range[2], text.length);
+  hide(document.range?.[2] ?? 0, text.length);
   return (line) => !hidden.has(line);
 }
 

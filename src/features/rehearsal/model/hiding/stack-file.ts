@@ -1,4 +1,4 @@
-import { isMap, isNode, isScalar, isSeq, LineCounter, parse, parseDocument, stringify } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, parse, stringify } from 'yaml';
 import { isPlain, type Plain } from '../../../../lab/guards.ts';
 import {
   allowed,
@@ -12,7 +12,7 @@ import {
 import { leftOut } from '../../../../twin/index.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Upload } from '../stack-lab.ts';
-import { documentOf } from '../supply/index.ts';
+import { dataOf, syntaxOf } from '../parse.ts';
 import { isImageName } from './image-names.ts';
 import { ellipsis } from './messages.ts';
 import { withoutRoutedPaths } from './routes.ts';
@@ -66,7 +66,7 @@ function replacements({ environment = {}, secrets = [], command, entrypoint, dep
  * which nodes they get.
  */
 function inOriginalOrder(file: Plain, { files }: Upload['stack']): Plain {
-  const originals = files.map(({ text }): unknown => documentOf(text)?.toJS()).filter(isPlain);
+  const originals = files.map(({ text }): Plain => dataOf(text));
   const sections = Object.entries(file).map(([key, section]): [string, unknown] => {
     if (!isPlain(section)) return [key, section];
     const order = originals.flatMap(({ [key]: original }) => (isPlain(original) ? Object.keys(original) : []));
@@ -99,11 +99,10 @@ export function publicStackFile({ printed, stack }: Upload, changed: readonly st
  * Empty if syntax errors make it impossible to tell keys from values.
  */
 export function excerptsOf(text: string): ReadonlyMap<number, string> {
-  const lineCounter = new LineCounter();
-  const document = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
+  const { document, lineAt } = syntaxOf(text);
   const excerpts = new Map<number, string>();
   if (document.errors.length > 0) return excerpts;
-  const lineOf = (node: unknown): number => (isNode(node) ? lineCounter.linePos(node.range?.[0] ?? 0).line : 0);
+  const lineOf = (node: unknown): number => (isNode(node) ? lineAt(node.range?.[0]) : 0);
   const shown = (node: unknown, list: AllowList | undefined): string =>
     isScalar(node) && isShown(list, node.value) ? text.slice(node.range?.[0], node.range?.[1]) : ellipsis;
   const add = (line: number, excerpt: string): void => void excerpts.set(line, excerpts.get(line) ?? excerpt);
@@ -116,8 +115,8 @@ export function excerptsOf(text: string): ReadonlyMap<number, string> {
     if (isMap(node) && list !== undefined)
       for (const { key, value } of node.items) {
         if (!isScalar(key)) continue;
-        const [inner, line] = [fieldOf(list, String(key.value)), lineOf(key)];
-        add(line, `${String(key.value)}:${lineOf(value) === line ? ` ${shown(value, inner)}` : ''}`);
+        const [inner, line] = [fieldOf(list, key.source ?? ''), lineOf(key)];
+        add(line, `${key.source ?? ''}:${lineOf(value) === line ? ` ${shown(value, inner)}` : ''}`);
         visit(value, inner);
       }
   };

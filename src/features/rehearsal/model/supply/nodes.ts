@@ -1,5 +1,5 @@
 import { runCommand, type Lab } from '../../../../lab/index.ts';
-import { documentOf } from './own.ts';
+import { dataOf } from '../parse.ts';
 
 /* Finds the nodes that satisfy the constraints of a stack file: their names, roles and labels. */
 
@@ -51,10 +51,7 @@ const keepsData = ({ deploy: { mode, replicas = 1 } = {}, volumes = [] }: Servic
 
 /** The number of nodes that a service needs if its replicas must not share one. */
 function spread(text: string): number[] {
-  const { services } = (documentOf(text)?.toJS() ?? {}) as {
-    services?: Readonly<Record<string, ServicePlacement | null>>;
-  };
-  return Object.values(services ?? {}).map((service) => {
+  return Object.values(dataOf(text).services ?? {}).map((service: ServicePlacement | null) => {
     const { replicas = 1, placement } = service?.deploy ?? {};
     return Math.ceil(Number(replicas) / Number(placement?.max_replicas_per_node ?? Infinity)) || 0;
   });

@@ -1,6 +1,6 @@
 import { isScalar, visit } from 'yaml';
 import { isOneOff } from '../../../../lab/image-names.ts';
-import { documentOf } from './own.ts';
+import { syntaxOf } from '../parse.ts';
 
 /*
  * Replaces parts of the author's nodes that Docker does not include: drivers of plugins, such as rexray for volumes,
@@ -20,9 +20,9 @@ const own = new Set(
  * @returns the changed text, and the names of what was replaced
  */
 export function withoutPlugins(text: string): { readonly text: string; readonly plugins: readonly string[] } {
-  const document = documentOf(text);
+  const { document } = syntaxOf(text);
   const plugins = new Set<string>();
-  if (!document) return { text, plugins: [] };
+  if (document.errors.length > 0) return { text, plugins: [] };
   visit(document, {
     Map(_, map, path) {
       const mounted = map.getIn(['driver_opts', 'type']);

@@ -1,0 +1,85 @@
+import { Lexer, Parser } from 'yaml';
+import { DEEPEST, parseYaml, YamlError } from '../../../lab/compose-files.ts';
+import type { LabHeader } from '../../../lab/index.ts';
+import { say, type Text } from '../../../lessons/model/text.ts';
+import { readFiles } from './lines.ts';
+import { dataOf } from './parse.ts';
+import { filledIn } from './supply/index.ts';
+import type { Place, RehearsalInput } from './types.ts';
+
+/** What a rehearsal can finish within minutes. `values` and `characters` are per file, with its aliases expanded. */
+export const limits = { tasks: 2000, services: 500, depth: DEEPEST, values: 100_000, characters: 5_000_000 } as const;
+
+const texts = {
+  depth: {
+    ko: '{at}YAML이 너무 깊게 중첩돼 있어요. Swarmbox는 {depth}단계까지 읽어요.',
+    en: '{at}This YAML is nested too deeply. Swarmbox reads up to {depth} levels.',
+  },
+  size: {
+    ko: '{at}별칭(alias)을 펼치면 파일이 너무 커져요. Swarmbox는 값 {values}개, {characters}자, 원래 크기의 100배까지 읽어요.',
+    en: '{at}This file is too large once its aliases are expanded. Swarmbox reads up to {values} values, {characters} characters, and 100 times what the file spells out.',
+  },
+  tasks: {
+    ko: '{at}스웜의 태스크가 {n}개가 되는데, Swarmbox는 {tasks}개까지 리허설해요. 레플리카를 줄여서 해 보세요.',
+    en: '{at}The swarm would have {n} tasks, but Swarmbox rehearses up to {tasks}. Try it with fewer replicas.',
+  },
+  services: {
+    ko: '스웜의 서비스가 {n}개가 되는데, Swarmbox는 {services}개까지 리허설해요.',
+    en: 'The swarm would have {n} services, but Swarmbox rehearses up to {services}.',
+  },
+} satisfies Record<string, Text>;
+
+/** The input is too large to rehearse, which says nothing about whether Docker accepts it. */
+export class LimitError extends Error {
+  readonly text: Text;
+
+  constructor(cause: keyof typeof texts, place?: Place, n = 0) {
+    const text = say(texts[cause], { ...limits, n, at: place ? `${place.file}:${place.line}: ` : '' });
+    super(text.en);
+    this.text = text;
+  }
+}
+
+/** Throws LimitError for a file that would overwhelm a parser, so call it before anything else reads the files. */
+export function checkLimits({ stack, before }: Pick<RehearsalInput, 'stack' | 'before'>): void {
+  for (const { name: file, text } of [...stack.files, ...(before?.files ?? [])]) {
+    try {
+      parseYaml(text, limits);
+    } catch (error) {
+      if (!(error instanceof YamlError)) throw error;
+      if (error.limit) throw new LimitError(error.limit, { file, line: error.line ?? 1 });
+    }
+    // Docker stops at the first error or `---`, but the parser that finds lines reads on.
+    let line = 0;
+    const parser = new Parser(() => line++);
+    for (const token of new Lexer().lex(text)) {
+      Array.from(parser.next(token));
+      // Its stack also holds the document and a scalar.
+      if (parser.stack.length > limits.depth + 2) throw new LimitError('depth', { file, line: line + 1 });
+    }
+  }
+}
+
+/** Throws LimitError if the swarm has too many tasks or services, before or after the deployment. */
+export function checkTasks(input: RehearsalInput, variables: Record<string, string>, header: LabHeader): void {
+  const { length: hosts } = header.topology.hosts;
+  const tasks = new Map<string, number>();
+  for (const { Name, Mode } of header.twin?.objects.services.map(({ Spec }) => Spec) ?? [])
+    tasks.set(Name, Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.TotalCompletions ?? hosts);
+  const filled = (value: unknown): string => filledIn(String(value), variables);
+  for (const files of [[], input.before?.files ?? [], input.stack.files]) {
+    const merged = new Map<string, { mode?: string; replicas?: number }>();
+    for (const [name, service] of files.flatMap(({ text }) => Object.entries(dataOf(text).services ?? {})))
+      merged.set(name, { ...merged.get(name), ...(service?.['deploy'] as object) });
+    let largest = { name: '', count: 0 };
+    for (const [name, { mode, replicas = 1 }] of merged) {
+      const count = filled(mode).startsWith('global') ? hosts : Math.max(0, Number(filled(replicas)) || 0);
+      tasks.set(`${input.name}_${name}`, count);
+      if (count > largest.count) largest = { name, count };
+    }
+    if (tasks.size > limits.services) throw new LimitError('services', undefined, tasks.size);
+    const total = [...tasks.values()].reduce((sum, count) => sum + count, 0);
+    if (total > limits.tasks)
+      throw new LimitError('tasks', readFiles(files).lineOf(['services', largest.name, 'deploy', 'replicas']), total);
+  }
+}

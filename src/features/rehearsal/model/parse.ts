@@ -1,0 +1,21 @@
+import { Document, LineCounter, parseAllDocuments } from 'yaml';
+import { parseYaml } from '../../../lab/compose-files.ts';
+import type { Plain } from '../../../lab/guards.ts';
+
+/** A file's content as Docker reads it, before variables and validation. Empty if it isn't valid YAML. */
+export function dataOf(text: string): { readonly services?: Readonly<Record<string, Plain | null>> } {
+  try {
+    return (parseYaml(text) ?? {}) as object;
+  } catch {
+    return {};
+  }
+}
+
+/** A file's first document, which is all that Docker reads, with the line of each offset. */
+export function syntaxOf(text: string) {
+  const lineCounter = new LineCounter();
+  // The parser's warnings would quote the file's values.
+  const options = { lineCounter, uniqueKeys: false, merge: true, prettyErrors: false, logLevel: 'silent' } as const;
+  const [document = new Document(), ...others]: Document[] = parseAllDocuments(text, options);
+  return { document, others, lineAt: (offset = 0): number => Math.max(1, lineCounter.linePos(offset).line) };
+}
