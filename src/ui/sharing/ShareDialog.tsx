@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toText } from '../../sharing/index.ts';
-import { typedSecrets } from '../../sharing/typed-secrets.ts';
+import type { Script } from '../../lab/index.ts';
 import { fill, type Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/time/moment-words.ts';
 import { copyText } from '../controls/clipboard.ts';
-import { richText } from '../controls/RichText.tsx';
+import { SecretsWarning } from './SecretsWarning.tsx';
 import { posterOf } from './poster.ts';
 import { transcriptText } from './transcript-text.ts';
 import { saveFile } from '../controls/save-file.ts';
@@ -17,13 +17,23 @@ import { isEmbeddable } from './is-embeddable.ts';
 /** The longest link that chat and mail programs do not cut. */
 const longestLink = 8192;
 
+/** What is shared in place of a lab whose own script and output have to stay private. */
+export interface PublicCopy {
+  readonly script: Script;
+  /** The moment at which it opens, in microseconds since the Unix epoch. */
+  readonly until: number;
+  /** Tells the user how it differs from the lab on their screen. */
+  readonly about: string;
+}
+
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
 export default function ShareDialog(props: {
   t: Messages;
   name: string | undefined;
+  publicCopy: PublicCopy | undefined;
   onClose: () => void;
 }): JSX.Element {
-  const { t, name, onClose } = props;
+  const { t, name, publicCopy, onClose } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const page = useLab();
   const { lab, timeline, locale } = page;
@@ -39,25 +49,24 @@ export default function ShareDialog(props: {
   const [upTo, setUpTo] = useState('');
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState(false);
-  const secrets = useMemo(() => {
-    const count = upTo === '' ? lab.lines.length : moments[Number(upTo)]!.lineCount;
-    const typed = moments.flatMap(({ kind, text, lineCount }) => (kind === 'command' && lineCount < count ? text : []));
-    // The files with which a lesson begins have no moment, and aren't the learner's.
-    const saved = new Set(moments.flatMap(({ kind, lineCount }) => (kind === 'action' ? lineCount : [])));
-    const lines = lab.lines.slice(0, count).filter(({ input }, i) => input.type !== 'file.write' || saved.has(i));
-    return typedSecrets(lines, typed);
-  }, [upTo, moments, lab]);
-  useEffect(() => dialog.current?.showModal(), []);
-  useEffect(() => {
+  const { script, until } = useMemo(() => {
+    if (publicCopy) return publicCopy;
     const all = lab.lines;
     const count = upTo === '' ? all.length : moments[Number(upTo)]!.lineCount;
-    const until = upTo === '' ? timeline.end : (all[count]?.at ?? header.start);
-    // The page only has a view of the moment that it shows.
-    const view = upTo === '' && lab.phase.is === 'live' ? lab.run?.view : undefined;
+    return {
+      script: { header, lines: all.slice(0, count) },
+      until: upTo === '' ? timeline.end : (all[count]?.at ?? header.start),
+    };
+  }, [publicCopy, upTo, moments, lab, timeline, header]);
+  // The page only has a view and a transcript of what it shows.
+  const isAsShown = upTo === '' && !publicCopy;
+  useEffect(() => dialog.current?.showModal(), []);
+  useEffect(() => {
+    const view = isAsShown && lab.phase.is === 'live' ? lab.run?.view : undefined;
     setCopied(false);
     let isLatest = true;
     void toText({
-      script: { header, lines: all.slice(0, count) },
+      script,
       until,
       ...(name ? { name } : {}),
       ...(lesson ? { lesson } : {}),
@@ -73,7 +82,7 @@ export default function ShareDialog(props: {
         setTooLarge(made === '');
       });
     return () => (isLatest = false);
-  }, [upTo, moments, lab, timeline, header, name, lesson, page, t]);
+  }, [script, until, isAsShown, lab, name, lesson, page, t]);
   const size = (link.length / 1024).toFixed(1);
   const isLong = link.length > longestLink;
   const save = (
@@ -92,20 +101,22 @@ export default function ShareDialog(props: {
         <h2 class="grow">{w.title}</h2>
         <button class="btn">{w.close}</button>
       </form>
-      <p>{w.what}</p>
-      <label>
-        <span>{w.upTo}</span>
-        <select value={upTo} onChange={(event) => setUpTo(event.currentTarget.value)}>
-          <option value="">{w.now}</option>
-          {moments
-            .map((moment, i) => (
-              <option key={i} value={i}>
-                {fill(moment.kind === 'step' ? t.toStep : t.before, { what: momentInWords(page, moment) })}
-              </option>
-            ))
-            .reverse()}
-        </select>
-      </label>
+      <p>{publicCopy?.about ?? w.what}</p>
+      {!publicCopy && (
+        <label>
+          <span>{w.upTo}</span>
+          <select value={upTo} onChange={(event) => setUpTo(event.currentTarget.value)}>
+            <option value="">{w.now}</option>
+            {moments
+              .map((moment, i) => (
+                <option key={i} value={i}>
+                  {fill(moment.kind === 'step' ? t.toStep : t.before, { what: momentInWords(page, moment) })}
+                </option>
+              ))
+              .reverse()}
+          </select>
+        </label>
+      )}
       <label>
         <span>
           {w.link} <small class="mute num">{link && fill(w.size, { n: size })}</small>
@@ -117,16 +128,7 @@ export default function ShareDialog(props: {
           onFocus={(event) => event.currentTarget.select()}
         />
       </label>
-      {secrets.length > 0 && (
-        <p class="secrets" role="alert">
-          <b>{w.secrets}</b>{' '}
-          {richText(
-            fill(w.secretsText, {
-              kinds: new Intl.ListFormat(locale).format(secrets.map((kind) => w.secretKinds[kind])),
-            }),
-          )}
-        </p>
-      )}
+      {!publicCopy && <SecretsWarning script={script} moments={moments} />}
       {isTooLarge && <p role="alert">{w.tooLarge}</p>}
       {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
       <div class="row">
@@ -140,7 +142,7 @@ export default function ShareDialog(props: {
           {copied ? w.copied : w.copy}
         </button>
         {!isLong && save}
-        {commands.length > 0 && (
+        {isAsShown && commands.length > 0 && (
           <button
             type="button"
             class="btn"
