@@ -91,6 +91,8 @@ export class LabPage {
   readonly checkTexts = new Map<string, readonly string[]>();
   /** A further section of the Share dialog, which a feature's script can set. */
   readonly shareSection = signal<ComponentType<{ locale: Locale; t: Messages }> | undefined>(undefined);
+  /** A further control in the editor's bar, which a feature can set. The open file's text includes unsaved edits. */
+  readonly fileAction = signal<ComponentType<{ path: string; text: string }> | undefined>(undefined);
   readonly capabilities: Required<LabCapabilities>;
   readonly #setup: readonly Input[];
   #isOpen = false;

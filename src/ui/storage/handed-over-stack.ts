@@ -6,6 +6,7 @@ import { tabStore } from './safe-store.ts';
 export interface HandedOverStack {
   /** The stack's name, if the user has chosen one. */
   readonly name?: string | undefined;
+  readonly fileName?: string | undefined;
   readonly stack: string;
 }
 

@@ -3,7 +3,7 @@ import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/in
 import { twinLine } from '../../../src/twin/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { denseMapWords } from '../../../src/ui/words/sections.ts';
+import { denseMapWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { violations } from '../../axe.ts';
 import { test } from '../fixtures.ts';
@@ -95,6 +95,35 @@ test(
     await expect(added.screen).toBeFocused();
     await added.enter();
     expect(await added.output('docker run team/app:v2 &>/dev/null; echo $?')).toBe('1');
+  },
+);
+
+test(
+  'an unsaved stack file can be rehearsed, and Share warns once its password is saved',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.goto('/en/lab/');
+    await new HostTerminal(page, 'swarm-manager').expectPrompt();
+    await page.getByRole('tab', { name: en.editor }).click();
+    await page.locator('.editor .files').getByRole('button', { name: 'shop.yml' }).click();
+    await page.locator('.view-line', { hasText: 'services:' }).click();
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(' # TOKEN=hunter2');
+    const opening = page.waitForEvent('popup');
+    await page.getByRole('link', { name: w.rehearseFile }).press('Enter');
+    const rehearsal = await opening;
+    await expect(rehearsal.getByRole('tab', { selected: true })).toContainText('shop.yml');
+    await expect(rehearsal.getByRole('tabpanel')).toContainText('services: # TOKEN=hunter2');
+    await rehearsal.close();
+
+    await page.locator('.editor').getByRole('button', { name: en.save }).first().click();
+    await expect(page.getByRole('button', { name: en.discard })).toBeHidden();
+    await page.getByRole('button', { name: en.labMenu }).click();
+    await page.getByRole('button', { name: en.shareLab }).click();
+    const warning = page.getByRole('dialog').getByRole('alert');
+    await expect(warning.getByRole('listitem')).toHaveText('In /root/shop.yml on swarm-manager: a password or token');
+    await page.getByRole('combobox', { name: sharingWords.en.upTo }).selectOption({ index: 1 });
+    await expect(warning).toBeHidden();
   },
 );
 

@@ -1,22 +1,31 @@
 import type { JSX } from 'preact';
-import { handOverStack } from '../../../ui/storage/handed-over-stack.ts';
+import { handOverStack, takeHandedOverStack } from '../../../ui/storage/handed-over-stack.ts';
 
 interface Props {
   /** The address of the rehearsal page, if the site has one. */
   page: string | undefined;
   file: string;
-  name?: string;
+  /** The stack's name, if the user has chosen one. */
+  name?: string | undefined;
+  fileName?: string;
+  class?: string;
+  /** Keeps this page open, so that its unsaved edits aren't lost. */
+  inNewTab?: boolean;
   label: string;
 }
 
 /** A link to the rehearsal page, which then opens with this stack file. */
-export function RehearseLink({ page, file, name, label }: Props): JSX.Element | null {
+export function RehearseLink({ page, file, name, fileName, class: style, inNewTab, label }: Props): JSX.Element | null {
   if (page === undefined) return null;
-  const handOver = (): void => {
-    if (file.trim() !== '') handOverStack({ name, stack: file });
+  const handOver = (event: Event): void => {
+    if (file.trim() !== '') handOverStack({ name, fileName, stack: file });
+    // A tab that a script opens starts with a copy of this tab's storage. If it's blocked, the link opens here.
+    if (!inNewTab || !window.open(page)) return;
+    event.preventDefault();
+    takeHandedOverStack();
   };
   return (
-    <a href={page} onClick={handOver}>
+    <a class={style} href={page} onClick={handOver}>
       {label}
     </a>
   );

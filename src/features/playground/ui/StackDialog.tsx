@@ -27,7 +27,8 @@ interface Props {
 export default function StackDialog({ locale, t, initialText, rehearsalPage, onStart, onClose }: Props): JSX.Element {
   const w = playgroundWords[locale];
   const [file, setFile] = useState(initialText);
-  const [name, setName] = useState('app');
+  const [typedName, setName] = useState<string>();
+  const name = typedName ?? 'app';
   const [isUnreadable, setUnreadable] = useState(false);
   const [link, setLink] = useState('');
   const isTooLarge = new Blob([file]).size > maxStackBytes;
@@ -49,7 +50,7 @@ export default function StackDialog({ locale, t, initialText, rehearsalPage, onS
     <Dialog locale={locale} title={w.stackTitle} onClose={onClose}>
       <div class="fields">
         <p>
-          {w.stackIntro} <RehearseLink page={rehearsalPage} file={file} name={name} label={w.rehearseIt} />
+          {w.stackIntro} <RehearseLink page={rehearsalPage} file={file} name={typedName} label={w.rehearseIt} />
         </p>
         <div class="field drop-zone">
           <FileField label={w.stackField} text={file} rows={8} {...fileEvents} />

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { CourseLab } from '../../../lessons/model/course-lab.ts';
+import { fileKind } from '../model/file-kind.ts';
 import { sampleAppIn } from '../model/sample-apps.ts';
 import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
 import type { Locale } from '../../../ui/words/index.ts';
@@ -15,6 +16,7 @@ import { Tip } from '../../../ui/lab/terminal/Tip.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { asksForImport } from './address.ts';
+import { RehearseLink } from './RehearseLink.tsx';
 import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
@@ -43,6 +45,19 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
     startSitePage(page);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
   }, [page, lab, problem]);
+  useLayoutEffect(() => {
+    page.fileAction.value = ({ path, text }) =>
+      fileKind(text) === 'stack' ? (
+        <RehearseLink
+          class="btn s"
+          inNewTab
+          page={rehearsalPage}
+          file={text}
+          fileName={path.replace(/.*\//, '')}
+          label={w.rehearseFile}
+        />
+      ) : null;
+  }, [page, rehearsalPage, w]);
   return (
     <LabContext.Provider value={page}>
       <div class="work workbench">

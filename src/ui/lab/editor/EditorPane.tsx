@@ -48,6 +48,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
   const [checked, setChecked] = useState<ShownFault>();
   const reported = file && isTouch ? yamlFault(file, transcript.commands.value) : undefined;
   useEffect(() => openFirst(page), [page]);
+  const FileAction = page.fileAction.value;
   const TextEditor = isTouch ? LightEditor : CodeEditor;
   return (
     <div
@@ -68,6 +69,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         <FileChoice key={file ? keyOf(file) : editor.folder.value.host} hosts={hosts} t={t} />
         <span class="grow" />
         <Status t={t} />
+        {file && FileAction && <FileAction path={file.path} text={edits?.text ?? file.content ?? ''} />}
         {edits && (
           <button
             type="button"

@@ -139,6 +139,7 @@ export const playground = {
   startImport: 'Open the copy',
   importedName: 'My swarm',
   isStackFile: 'This is a stack file, not a swarm.json.',
+  rehearseFile: 'Rehearse this file',
   rehearseIt: 'Rehearse it',
   deployIt: 'Deploy it here',
 };

@@ -139,6 +139,7 @@ export const playground: typeof en.playground = {
   startImport: '복사본 열기',
   importedName: '내 스웜',
   isStackFile: 'swarm.json이 아니라 스택 파일이에요.',
+  rehearseFile: '이 파일 리허설하기',
   rehearseIt: '리허설하기',
   deployIt: '여기에 배포하기',
 };
