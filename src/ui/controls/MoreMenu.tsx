@@ -7,6 +7,8 @@ interface Props {
   /** Unique in the page. Generated IDs wouldn't be, because each island counts from the start. */
   id: string;
   label: string;
+  /** Replaces the "⋯" button. */
+  button?: { class: string; content: ComponentChildren; disabled?: boolean };
   children: ComponentChildren;
 }
 
@@ -17,15 +19,22 @@ function closeAfterChoice({ target }: TargetedMouseEvent<HTMLElement>): void {
 }
 
 /** A "⋯" button that opens a list of rarely needed controls. They are only rendered while it's open. */
-export function MoreMenu({ id, label, children }: Props): JSX.Element {
+export function MoreMenu({ id, label, button: own, children }: Props): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   // Without its script the menu would open empty, and the press that EarlyClicks.astro repeats would close it again.
   useLayoutEffect(() => button.current!.setAttribute('popovertarget', id), [id]);
   return (
     <span class="more-menu needs-js">
-      <button ref={button} type="button" class="btn icon s quiet" aria-label={label} title={label}>
-        <Icon name="more" />
+      <button
+        ref={button}
+        type="button"
+        class={own?.class ?? 'btn icon s quiet'}
+        disabled={own?.disabled}
+        aria-label={label}
+        title={label}
+      >
+        {own?.content ?? <Icon name="more" />}
       </button>
       <Popover id={id} class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
         <div role="group" aria-label={label} onClickCapture={closeAfterChoice}>

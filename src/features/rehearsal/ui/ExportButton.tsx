@@ -8,18 +8,19 @@ import { useRehearsal } from './context.ts';
 import { MenuButton } from './MenuButton.tsx';
 
 /** Saves the report, in the same formats as the command line, or the rehearsed file. */
-export function ExportButton({ report: { task, rehearsal } }: { report: Report }): JSX.Element {
+export function ExportButton({ report: { task, hidden } }: { report: Report }): JSX.Element {
   const { session, locale, w } = useRehearsal();
   const { name, text } = task.files[0]!;
   const base = `${task.name}-rehearsal`;
   return (
     <MenuButton
+      id="export-menu"
       class="btn s"
       label={w.export.button}
       disabled={session.outdated.value !== undefined}
       items={[
-        { ...w.export.markdown, onSelect: () => saveFile(`${base}.md`, markdownOf(rehearsal, { language: locale })) },
-        { ...w.export.json, onSelect: () => saveFile(`${base}.json`, jsonOf(rehearsal), 'application/json') },
+        { ...w.export.markdown, onSelect: () => saveFile(`${base}.md`, markdownOf(hidden, { language: locale })) },
+        { ...w.export.json, onSelect: () => saveFile(`${base}.json`, jsonOf(hidden), 'application/json') },
         { ...w.export.file, onSelect: () => saveFile(name, text, 'application/yaml') },
       ]}
     >

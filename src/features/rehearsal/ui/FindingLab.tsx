@@ -4,7 +4,8 @@ import { LabStore } from '../../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
 import { browserName } from '../../../lab/browser-name.ts';
 import type { RequestView } from '../../../lab/index.ts';
-import type { Finding, Rehearsal } from '../model/index.ts';
+import type { Finding } from '../model/index.ts';
+import type { Reports } from '../model/worker.ts';
 import { splitHeadline } from './state/findings.ts';
 import { replayOf, type Replay } from './state/replay.ts';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
@@ -20,8 +21,7 @@ import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { useRehearsal } from './context.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
 
-interface Props {
-  rehearsal: Rehearsal;
+interface Props extends Reports {
   finding: Finding;
   t: Messages;
   onClose: () => void;
@@ -41,9 +41,14 @@ function open(page: LabPage, element: Element): () => void {
 }
 
 /** A finding, above the lab of its trial. The lab is only kept in memory. */
-export default function FindingLab({ rehearsal, finding, t, onClose }: Props): JSX.Element {
+export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: Props): JSX.Element {
   const { locale, w } = useRehearsal();
   const [replay] = useState(() => replayOf(rehearsal, finding)!);
+  const [publicCopy] = useState(() => {
+    const { lab: copy, pauseAt: until } = replayOf(hidden, finding)!;
+    const script = { header: copy.header, lines: copy.lines.filter(({ at }) => at <= until) };
+    return { script, until, about: w.watch.shared };
+  });
   const [page] = useState(() => {
     const { lab: start, pauseAt: startAt } = replay;
     const store = new LabStore(new MemoryBackend());
@@ -78,7 +83,7 @@ export default function FindingLab({ rehearsal, finding, t, onClose }: Props): J
       <section class="lab" aria-label={t.lab} data-view={view} ref={lab}>
         <LabPanes t={t} height={{ property: '--watch-h', min: 120, initial: 300 }}>
           <TimeBar t={t}>
-            <ShareLab t={t} />
+            <ShareLab t={t} publicCopy={publicCopy} />
           </TimeBar>
         </LabPanes>
         <LiveRegion />

@@ -154,8 +154,7 @@ function Remedy({ fix, suggestion }: Finding): JSX.Element | null {
     <div class="remedy">
       {fix && (
         <div class="patch">
-          {/* There's no patch where it would reveal a hidden value. */}
-          <pre hidden={fix.patch === ''}>
+          <pre>
             {changedLines(fix.patch).map(({ sign, text }, i) =>
               sign === '+' ? <ins key={i}>+ {text}</ins> : <del key={i}>- {text}</del>,
             )}

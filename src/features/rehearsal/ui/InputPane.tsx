@@ -1,8 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { EncodingError } from '../../../lab/text-file.ts';
-import { stackName } from '../model/stack-name.ts';
-import { emptyDraft, missingInput, normalized, usedVariables } from './state/draft.ts';
+import { assumedName, emptyDraft, missingInput, normalized, usedVariables } from './state/draft.ts';
 import { examples, type ExampleName } from './state/examples.ts';
 import type { InputTab, RehearsalSession } from './state/session.ts';
 import { textIn } from '../../../ui/controls/read-text-file.ts';
@@ -28,10 +27,7 @@ function take(session: RehearsalSession, tab: InputTab, text: string, fileName: 
   if (tab === 'variables') return addVariables(session, text);
   if (tab === 'swarm') return session.load({ swarm: text, target: 'imported' });
   if (tab === 'before') return session.load({ before: normalized(text) });
-  // A name such as docker-compose.yml says nothing about the stack, and an imported swarm already has a name for it.
-  const base = fileName.replace(/\.ya?ml$/i, '');
-  const keepsName = /compose|^(docker-)?stack$/i.test(base) || session.draft.value.target === 'imported';
-  session.load({ stack: normalized(text), ...(keepsName ? {} : { name: stackName(base) }) });
+  session.load({ stack: normalized(text), fileName });
 }
 
 /** The left pane: what to deploy, and where. */
@@ -59,7 +55,7 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
     session.load({ ...emptyDraft, ...(example && examples[example]) });
   };
   const variables = usedVariables(draft).length;
-  const notes = { stack: `${stackName(draft.name)}.yml`, variables: variables > 0 ? String(variables) : '' };
+  const notes = { stack: draft.fileName, variables: variables > 0 ? String(variables) : '' };
   return (
     <section class="input-pane" aria-label={w.panes.input}>
       <Settings />
@@ -121,6 +117,7 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
           }}
         />
         <MenuButton
+          id="examples-menu"
           class="btn quiet s"
           label={w.examplesButton}
           items={(Object.keys(examples) as ExampleName[]).map((id) => ({
@@ -157,7 +154,7 @@ function RehearseButton(): JSX.Element {
 
 function Settings(): JSX.Element {
   const { session, w } = useRehearsal();
-  const { target, nodes, name, prune } = session.draft.value;
+  const { target, nodes, name, fileName, prune } = session.draft.value;
   return (
     <div class="settings">
       <div class="row">
@@ -181,9 +178,10 @@ function Settings(): JSX.Element {
         {target === 'empty' && (
           <select
             aria-label={w.size}
-            value={nodes}
-            onChange={({ currentTarget }) => session.edit({ nodes: Number(currentTarget.value) })}
+            value={nodes ?? ''}
+            onChange={({ currentTarget }) => session.edit({ nodes: Number(currentTarget.value) || undefined })}
           >
+            <option value="">{fill(w.assumed, { value: fill(w.nodes, { n: 3 }) })}</option>
             {sizes.map((n) => (
               <option key={n} value={n}>
                 {fill(w.nodes, { n })}
@@ -198,6 +196,7 @@ function Settings(): JSX.Element {
           id="stack-name"
           class="mono"
           value={name}
+          placeholder={fill(w.assumed, { value: assumedName(fileName) })}
           spellcheck={false}
           autocapitalize="off"
           autocomplete="off"

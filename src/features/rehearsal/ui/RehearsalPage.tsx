@@ -25,9 +25,9 @@ export default function RehearsalPage({ locale, titles }: Props): JSX.Element {
   const w = rehearsalWords[locale];
   const [{ session, isKept }] = useState(startSession);
   const { index, open, close } = useWatched();
-  const rehearsal = session.report.value?.rehearsal;
-  const finding = index === undefined ? undefined : rehearsal?.findings[index];
-  const watched = rehearsal && finding && canWatch(rehearsal, finding) ? { rehearsal, finding } : undefined;
+  const report = session.report.value;
+  const finding = index === undefined ? undefined : report?.rehearsal.findings[index];
+  const watched = report && finding && canWatch(report.rehearsal, finding) ? { ...report, finding } : undefined;
   const isWatching = watched !== undefined;
   const isRunning = session.attempt.value?.status === 'running';
 

@@ -173,9 +173,9 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
       <WhatIf rehearsal={rehearsal} />
       {/* If Docker can't even read the file, nothing was assumed. */}
       {(refusal === undefined || changes.length > 0) && (
-        <Folded {...w.assumptions} count={assumed.length + 1}>
+        <Folded {...w.assumptions} count={assumed.length}>
           <ul class="notes">
-            {[...assumed, w.valuesHidden].map((text) => (
+            {assumed.map((text) => (
               <li key={text}>{text}</li>
             ))}
           </ul>

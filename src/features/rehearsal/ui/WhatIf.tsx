@@ -1,99 +1,61 @@
 import type { JSX } from 'preact';
 import type { Rehearsal } from '../model/index.ts';
-import { isHarmless, lossRows, scenarios, serviceRows, type Cell } from './state/what-if.ts';
-import { Icon } from '../../../ui/controls/icons.tsx';
+import { Outliner } from '../model/report/outline.ts';
+import { findingOfTrial, groupsOf } from './state/findings.ts';
 import { useRehearsal } from './context.ts';
-import { Folded, Pin, ServiceName } from './parts.tsx';
+import { Pin, ServiceName } from './parts.tsx';
 
-/** What a bad image or the loss of a node does to each service, and what the loss of each node does. */
+/** The trials behind the table's columns. */
+const trials = ['exits', 'silent', 'node', 'registry'];
+
+/** What a bad image or the loss of a node does to each service. A cell leads to the finding that explains it. */
 export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | null {
-  const w = useRehearsal().w.whatIf;
-  const [services, losses] = [serviceRows(rehearsal, w), lossRows(rehearsal, w)];
-  if (services.length === 0) return null;
+  const { session, locale } = useRehearsal();
+  const { title, columns, rows } = new Outliner({ language: locale }).outline(rehearsal).whatIf;
+  if (rows.length === 0) return null;
+  const groups = groupsOf(rehearsal);
+  const result = (service: string, trial: string, text: string): JSX.Element => {
+    const listed = findingOfTrial(groups, service, trial);
+    if (!listed) return <span class="outcome">{text}</span>;
+    return (
+      <button
+        type="button"
+        class="outcome"
+        aria-current={session.selected.value === listed.index ? 'true' : undefined}
+        onClick={() => session.showFinding(listed.index)}
+      >
+        {text} <Pin {...listed} />
+      </button>
+    );
+  };
   return (
-    <>
-      <section class="box">
-        <h3 class="vh">{w.title}</h3>
-        <table class="what-if">
-          <thead>
-            <tr>
-              <th scope="col">{w.title}</th>
-              {scenarios.map((scenario) => (
-                <th scope="col" key={scenario}>
-                  {w.scenarios[scenario]}
-                </th>
+    <section class="box">
+      <h3 class="vh">{title}</h3>
+      <table class="what-if">
+        <thead>
+          <tr>
+            {[title, ...columns.slice(1)].map((column) => (
+              <th scope="col" key={column}>
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([service = '', ...cells]) => (
+            <tr key={service}>
+              <th scope="row">
+                <ServiceName changes={rehearsal.changes} service={service} />
+              </th>
+              {cells.map((text, i) => (
+                <td key={i} data-scenario={columns[i + 1]}>
+                  {result(service, trials[i]!, text)}
+                </td>
               ))}
             </tr>
-          </thead>
-          <tbody>
-            {services.map(({ service, cells }) => (
-              <tr key={service}>
-                <th scope="row">
-                  <ServiceName changes={rehearsal.changes} service={service} />
-                </th>
-                {scenarios.map((scenario, i) => (
-                  <td key={scenario} data-scenario={w.scenarios[scenario]}>
-                    {cells[i] ? <Result {...cells[i]} /> : <span class="outcome mute">{w.untested}</span>}
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </section>
-      {losses.length > 0 && (
-        <Folded {...w.nodes} count={losses.length}>
-          <table class="lost-nodes">
-            <tbody>
-              {losses.map(({ title, isLed, harmed }) => (
-                <tr key={title}>
-                  <th scope="row">{title}</th>
-                  <td>
-                    {!isLed && <p>{w.noLeader}</p>}
-                    {isLed && harmed.length === 0 && <p class="mute">{w.allStayUp}</p>}
-                    {harmed.map(({ service, result, detail }) => (
-                      <p key={service}>
-                        <ServiceName changes={rehearsal.changes} service={service} /> <b>{w.results[result]}</b>{' '}
-                        <span class="mute">{detail}</span>
-                      </p>
-                    ))}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </Folded>
-      )}
-    </>
-  );
-}
-
-function Result(cell: Cell): JSX.Element {
-  const { session, w } = useRehearsal();
-  const { result, detail, listed } = cell;
-  const tone = isHarmless(cell) ? 'ok' : listed?.number !== undefined ? 'caused' : 'risk';
-  const content = (
-    <>
-      <Icon name={tone === 'ok' ? 'check' : 'faults'} size={14} />
-      <span class="grow">
-        <b>{w.whatIf.results[result]}</b> <small>{detail}</small>
-      </span>
-      {listed?.number !== undefined && <Pin {...listed} />}
-    </>
-  );
-  return listed ? (
-    <button
-      type="button"
-      class="outcome"
-      data-tone={tone}
-      aria-current={session.selected.value === listed.index ? 'true' : undefined}
-      onClick={() => session.showFinding(listed.index)}
-    >
-      {content}
-    </button>
-  ) : (
-    <span class="outcome" data-tone={tone}>
-      {content}
-    </span>
+          ))}
+        </tbody>
+      </table>
+    </section>
   );
 }

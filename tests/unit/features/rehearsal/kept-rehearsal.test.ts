@@ -11,7 +11,7 @@ import { handOverStack } from '../../../../src/ui/storage/handed-over-stack.ts';
 
 const stack = 'services:\n  web:\n    image: nginx:$TAG\n';
 const draft: Draft = { ...emptyDraft, name: 'shop', stack, variables: { TAG: '1.27' }, prune: true };
-const report = { task: taskOf(draft), rehearsal: { name: 'x'.repeat(2_000) } as Rehearsal };
+const report = { task: taskOf(draft), rehearsal: { name: 'x'.repeat(2_000) } as Rehearsal, hidden: {} as Rehearsal };
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -51,6 +51,13 @@ test('a draft from the former form opens with all its fields', () => {
   expect(keptRehearsal('')).toEqual({ draft: { ...emptyDraft, ...fields, stack, target: 'imported' } });
   keepRehearsal({ draft }, '');
   expect(keptRehearsal('')).toEqual({ draft });
+});
+
+test('the defaults in an older draft are not taken for choices', () => {
+  storageOf(Infinity).setItem('swarmbox:rehearsal:3', JSON.stringify({ draft: { name: 'stack', nodes: 3, stack } }));
+  expect(keptRehearsal('')).toEqual({ draft: { ...emptyDraft, stack } });
+  keepRehearsal({ draft: { ...draft, name: 'stack', nodes: 3 } }, '');
+  expect(keptRehearsal('')?.draft).toMatchObject({ name: 'stack', nodes: 3 });
 });
 
 test('a file from another page is taken once, and leaves the draft alone', () => {

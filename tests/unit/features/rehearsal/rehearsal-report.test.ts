@@ -1,6 +1,6 @@
 // @module-tag slow
 import { beforeAll, expect, test } from 'vitest';
-import { advanceTo, createLab } from '../../../../src/lab/index.ts';
+import { advanceTo, createLab, runCommand } from '../../../../src/lab/index.ts';
 import { rehearse, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
 import { jsonOf } from '../../../../src/features/rehearsal/model/report/json.ts';
 import { chartOf } from '../../../../src/features/rehearsal/ui/state/chart.ts';
@@ -8,13 +8,12 @@ import { emptyDraft, taskOf } from '../../../../src/features/rehearsal/ui/state/
 import { examples } from '../../../../src/features/rehearsal/ui/state/examples.ts';
 import {
   changedLines,
+  findingOfTrial,
   groupsOf,
   marksOf,
   splitHeadline,
 } from '../../../../src/features/rehearsal/ui/state/findings.ts';
 import { replayOf } from '../../../../src/features/rehearsal/ui/state/replay.ts';
-import { lossRows, serviceRows } from '../../../../src/features/rehearsal/ui/state/what-if.ts';
-import { rehearsal as words } from '../../../../src/features/rehearsal/words/en/rehearsal.ts';
 
 const secret = 'hunter2';
 let rehearsal: Rehearsal;
@@ -31,8 +30,8 @@ const findingAt = (trial: string, service: string): Finding =>
   rehearsal.findings.find((each) => each.service === service && each.moment?.trial.startsWith(trial))!;
 
 /** Plays a finding's lab up to its pause. */
-async function watch(finding: Finding) {
-  const { lab: saved, pauseAt } = replayOf(rehearsal, finding)!;
+async function watch(finding: Finding, report = rehearsal) {
+  const { lab: saved, pauseAt } = replayOf(report, finding)!;
   const lab = createLab(saved.header);
   let printed = '';
   lab.output.subscribe((message) => {
@@ -40,7 +39,7 @@ async function watch(finding: Finding) {
   });
   lab.replay(saved.lines);
   await advanceTo(lab, pauseAt);
-  return { saved, pauseAt, printed, view: lab.view() };
+  return { saved, pauseAt, printed, lab, view: lab.view() };
 }
 
 test('the example fails because of api, and the editor marks the changed lines', () => {
@@ -71,17 +70,28 @@ test('the chart has the changed services, the worst first', () => {
   expect(outages.at(-1)![1]).toBeLessThan(length);
 });
 
-test('the what-if tables have the worst outcome for each service, and each node', () => {
-  const rows = serviceRows(rehearsal, words.whatIf);
-  expect(rows.map(({ service, cells }) => [service, ...cells.map((cell) => cell?.result)].join(' '))).toEqual([
-    'web rollsBack rollsBack staysUp',
-    'api down down staysUp',
-    'db down down emptyVolume',
-  ]);
-  expect(rows[2]!.cells[2]!.listed?.finding).toBe(findingAt('node', 'db'));
-  expect(lossRows(rehearsal, words.whatIf).flatMap(({ harmed }) => harmed)).toContainEqual(
-    expect.objectContaining({ service: 'db', result: 'emptyVolume' }),
+test('a cell of the what-if table leads to its finding', () => {
+  expect(findingOfTrial(groupsOf(rehearsal), 'db', 'node')?.finding).toBe(findingAt('node', 'db'));
+});
+
+test('a watched lab has the real health check and variables', async () => {
+  const text = `services:
+  web:
+    image: nginx:1.27
+    environment: [NOTE]
+    healthcheck: { test: 'curl -f http://localhost/health', interval: 5s }
+`;
+  const NOTE = `it's "a"\n\tb!; docker rm \\ $c`;
+  const stack = { files: [{ name: 'shop.yml', text }] };
+  const options = { showValues: true, onlyChanges: true, skipFixes: true, assumptions: { hosts: 1, managers: 1 } };
+  const report = await rehearse({ name: 'shop', stack, variables: { NOTE }, ...options });
+  const { printed, lab } = await watch(
+    report.findings.find(({ kind }) => kind === 'unhealthy')!,
+    report,
   );
+  expect(printed).toMatch(/docker stack deploy [^]*Creating service shop_web[^]*Shutdown/);
+  const inspect = "docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' shop_web";
+  expect(JSON.parse((await runCommand(lab, 'swarm-manager', inspect)).stdout)).toEqual([`NOTE=${NOTE}`]);
 });
 
 test('a watched release shows its commands and the first failed request, and can go on', async () => {

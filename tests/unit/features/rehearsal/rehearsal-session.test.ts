@@ -17,7 +17,7 @@ function opened() {
     workers.push(worker);
     return () => (worker.isStopped = true);
   });
-  const finish = (): void => workers.at(-1)!.answer({ rehearsal });
+  const finish = (): void => workers.at(-1)!.answer({ rehearsal, hidden: rehearsal });
   session.open();
   finish();
   return { session, workers, finish };
@@ -85,6 +85,17 @@ test('a file of one’s own is not compared with the example’s running version
   expect(session.draft.value.variables).toEqual({});
   session.undo();
   expect(session.draft.value.before).toBe(examples.update.before);
+});
+
+test('an opened file keeps its name, and the stack’s name and size are guesses until they are chosen', () => {
+  const { session, workers } = opened();
+  session.load({ stack: 'services: {}', fileName: 'docker-stack.yml' });
+  const files = [{ name: 'docker-stack.yml' }];
+  expect(workers[1]!.task).toMatchObject({ name: 'stack', isNameStated: false, files });
+  expect(workers[1]!.task.assumptions).toEqual({});
+  session.edit({ name: 'blog', nodes: 3 });
+  session.rehearse();
+  expect(workers[2]!.task).toMatchObject({ name: 'blog', isNameStated: true, files, assumptions: { hosts: 3 } });
 });
 
 test('an imported swarm needs its description', () => {

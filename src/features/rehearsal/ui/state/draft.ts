@@ -4,14 +4,16 @@ import { examples } from './examples.ts';
 
 /** Everything that the visitor has entered on the rehearsal page. */
 export interface Draft {
+  /** The stack's name; empty until the visitor types one. */
   readonly name: string;
+  readonly fileName: string;
   /** The stack file to deploy. */
   readonly stack: string;
   /** The stack file that's running; may be empty. */
   readonly before: string;
   readonly target: 'empty' | 'imported';
-  /** The size of the empty swarm. */
-  readonly nodes: number;
+  /** The size of the empty swarm, if the visitor has chosen one. */
+  readonly nodes: number | undefined;
   /** The description of the imported swarm. */
   readonly swarm: string;
   readonly variables: Readonly<Record<string, string>>;
@@ -19,11 +21,12 @@ export interface Draft {
 }
 
 export const emptyDraft: Draft = {
-  name: 'stack',
+  name: '',
+  fileName: 'stack.yml',
   stack: '',
   before: '',
   target: 'empty',
-  nodes: 3,
+  nodes: undefined,
   swarm: '',
   variables: {},
   prune: false,
@@ -72,15 +75,22 @@ export function usedVariables({ stack, before }: Draft): UsedVariable[] {
   return [...found].map(([name, line]) => ({ name, line }));
 }
 
+/** A guess at the stack's name. A file name such as docker-compose.yml says nothing about it. */
+export const assumedName = (fileName: string): string =>
+  stackName(fileName.replace(/^(docker-)?(compose|stack)\b.*|\.ya?ml$/i, ''));
+
 /** What the worker gets for a draft. */
 export function taskOf(draft: Draft): Task {
-  const { stack, before, target, nodes, swarm, variables, prune } = draft;
-  const name = stackName(draft.name);
+  const { fileName, stack, before, target, nodes, swarm, variables, prune } = draft;
+  const isNameStated = !isBlank(draft.name);
+  const name = isNameStated ? stackName(draft.name) : assumedName(fileName);
+  const assumptions = nodes === undefined ? {} : { hosts: nodes, managers: nodes < 3 ? 1 : 3 };
   return {
     name,
-    files: [{ name: `${name}.yml`, text: normalized(stack) }],
+    isNameStated,
+    files: [{ name: fileName, text: normalized(stack) }],
     ...(isBlank(before) ? {} : { before: [{ name: `${name}.running.yml`, text: normalized(before) }] }),
-    ...(target === 'imported' ? { swarm } : { assumptions: { hosts: nodes, managers: nodes < 3 ? 1 : 3 } }),
+    ...(target === 'imported' ? { swarm } : { assumptions }),
     variables,
     prune,
   };

@@ -1,13 +1,5 @@
 /* The stack files that the rehearsal page offers. Their titles are in the words' section `rehearsal.examples`. */
 
-export interface Example {
-  readonly name: string;
-  readonly stack: string;
-  /** The version that's running; empty for a first deployment. */
-  readonly before: string;
-  readonly variables: Readonly<Record<string, string>>;
-}
-
 const shop = `services:
   web:
     image: nginx:1.27
@@ -53,7 +45,7 @@ const blog = `services:
 
 export const examples = {
   update: {
-    name: 'shop',
+    fileName: 'shop.yml',
     before: shop,
     stack: shop
       .replace('    deploy:\n      replicas: 2\n  db:', '      LOG_LEVEL: ${LOG_LEVEL}\n$&')
@@ -63,12 +55,12 @@ export const examples = {
     variables: shopVariables,
   },
   volume: {
-    name: 'shop',
+    fileName: 'shop.yml',
     before: shop,
     stack: shop.replace('- data:', '- db-data:').replace('\n  data:', '\n  db-data:'),
     variables: shopVariables,
   },
-  compose: { name: 'blog', before: '', stack: blog, variables: {} },
-} as const satisfies Record<string, Example>;
+  compose: { fileName: 'blog.yml', before: '', stack: blog, variables: {} },
+} as const;
 
 export type ExampleName = keyof typeof examples;

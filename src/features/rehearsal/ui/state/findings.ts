@@ -39,6 +39,12 @@ export function groupsOf({ findings, refusal }: Rehearsal): FindingGroups {
   };
 }
 
+/** The finding that a kind of trial, such as `node`, has for a service. */
+export const findingOfTrial = (groups: FindingGroups, service: string, trial: string): ListedFinding | undefined =>
+  [...groups.caused, ...groups.risks, ...groups.accepted].find(
+    ({ finding }) => finding.service === service && finding.moment?.trial.split(' ')[0] === trial,
+  );
+
 /** A finding's first sentence, which serves as its heading, and the rest. */
 export function splitHeadline(text: string): { headline: string; rest: string } {
   const end = /(?<=\.)\s/.exec(text)?.index ?? text.length;

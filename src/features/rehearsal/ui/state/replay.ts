@@ -19,8 +19,10 @@ type Line = Pick<ScriptLine, 'at' | 'input'>;
 const second: Micros = 1_000_000;
 /** Time for the last command to print its output, and for a request to fail. It's shorter than the gap between requests. */
 const margin: Micros = 0.4 * second;
-/** A trial's commands start with a change of directory and with exports. */
-const trialCommand = /^(cd .*?); (docker .*)$/;
+/** A trial's commands start with a change of directory and with exports, whose quoted values may contain anything. */
+const trialCommand = /^(cd (?:'[^']*'|\\.|[^'\\])*?); (docker .*)$/;
+/** The terminal's shell reads the exports from this file, because a tab or a line break can't be typed into it. */
+const exportsPath = '/tmp/variables.sh';
 /** The commands that change the swarm. The others only inspect or prepare it. */
 const isShown = (command: string): boolean => /^docker (stack deploy|service update) \P{Cc}*$/u.test(command);
 /** Docker accepts no other characters in a service's name, and none of them means anything to a shell. */
@@ -42,8 +44,10 @@ class Typist {
     const { at, input } = line;
     if (input.type !== 'exec') return [line];
     const [, prefix, command = ''] = trialCommand.exec(input.command) ?? [];
-    if (prefix === undefined || /\p{Cc}/u.test(prefix)) return [line];
-    const setUp = this.#prefixes.get(input.host) === prefix ? [] : [this.type(at, input.host, `${prefix}; clear`)];
+    if (prefix === undefined) return [line];
+    const write: Line = { at, input: { type: 'file.write', host: input.host, path: exportsPath, content: prefix } };
+    const isSetUp = this.#prefixes.get(input.host) === prefix;
+    const setUp = isSetUp ? [] : [write, this.type(at, input.host, `source ${exportsPath}; clear`)];
     this.#prefixes.set(input.host, prefix);
     return [...setUp, isShown(command) ? this.type(at, input.host, command) : line];
   }

@@ -1,5 +1,4 @@
-import type { Rehearsal } from '../../model/index.ts';
-import type { Task } from '../../model/worker.ts';
+import type { Reports, Task } from '../../model/worker.ts';
 import { emptyDraft, normalized, type Draft } from './draft.ts';
 import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { takeHandedOverStack } from '../../../../ui/storage/handed-over-stack.ts';
@@ -15,9 +14,8 @@ const key = (): string => inCourse('swarmbox:rehearsal:3');
 const formerKey = 'swarmbox:rehearsal:2';
 
 /** A finished rehearsal, with the inputs that it was made from. */
-export interface Report {
+export interface Report extends Reports {
   readonly task: Task;
-  readonly rehearsal: Rehearsal;
 }
 
 export interface KeptRehearsal {
@@ -30,14 +28,21 @@ interface Stored extends Partial<KeptRehearsal> {
   readonly fields?: Pick<Draft, 'name' | 'stack' | 'before' | 'swarm'>;
 }
 
+/** Drafts without a file name are from when the default name and size were stored as if the visitor had chosen them. */
+function completed(stored: Partial<Draft>): Draft {
+  const draft = { ...emptyDraft, ...stored };
+  if (stored.fileName !== undefined) return draft;
+  return { ...draft, ...(draft.name === 'stack' && { name: '' }), ...(draft.nodes === 3 && { nodes: undefined }) };
+}
+
 /** @param release the site's release. Another release's report is dropped, because its format may differ. */
 export function keptRehearsal(release: string): KeptRehearsal | undefined {
   const revive = ({ draft, report, fields, ...stored }: Stored): KeptRehearsal | undefined => {
-    if (draft) return { draft: { ...emptyDraft, ...draft }, report: stored.release === release ? report : undefined };
+    if (draft) return { draft: completed(draft), report: stored.release === release ? report : undefined };
     if (!fields) return undefined;
     const target = fields.swarm.trim() === '' ? 'empty' : 'imported';
     const texts = { stack: normalized(fields.stack), before: normalized(fields.before) };
-    return { draft: { ...emptyDraft, ...fields, ...texts, target } };
+    return { draft: completed({ ...fields, ...texts, target }) };
   };
   return tabStore.readJson(key(), revive) ?? tabStore.readJson(formerKey, revive);
 }
@@ -59,6 +64,6 @@ export function keepRehearsal({ draft, report }: KeptRehearsal, release: string)
 
 /** A draft with the file that another page has handed over. It can be taken only once. */
 export function takeHandedOver(): Draft | undefined {
-  const { name = emptyDraft.name, stack } = takeHandedOverStack() ?? {};
-  return stack === undefined ? undefined : { ...emptyDraft, name, stack: normalized(stack) };
+  const { name = '', fileName = emptyDraft.fileName, stack } = takeHandedOverStack() ?? {};
+  return stack === undefined ? undefined : { ...emptyDraft, name, fileName, stack: normalized(stack) };
 }

@@ -64,7 +64,7 @@ export class RehearsalSession {
     batch(() => {
       this.undoable.value = undefined;
       if (!hasLeftoverExample(draft)) this.draft.value = draft;
-      else this.#replace('exampleRemoved', withoutExample(draft));
+      else this.#replace('exampleRemoved', withoutExample(draft, change));
     });
   }
 
@@ -72,7 +72,7 @@ export class RehearsalSession {
   load(change: Partial<Draft>): void {
     const draft = { ...this.draft.value, ...change };
     batch(() => {
-      this.#replace('replaced', hasLeftoverExample(draft) ? withoutExample(draft) : draft);
+      this.#replace('replaced', hasLeftoverExample(draft) ? withoutExample(draft, change) : draft);
       this.#stop();
       this.#show(undefined);
       this.#start();
@@ -153,7 +153,7 @@ export class RehearsalSession {
     const attempt = this.attempt.value!;
     if ('rehearsal' in answer) {
       this.#stop();
-      this.#show({ task: attempt.task, rehearsal: answer.rehearsal });
+      this.#show({ task: attempt.task, ...answer });
     } else if ('fault' in answer) this.#end(answer.fault);
     else if ('changes' in answer) this.attempt.value = { ...attempt, changes: answer.changes };
     else this.attempt.value = { ...attempt, progress: answer };
@@ -179,9 +179,10 @@ export class RehearsalSession {
   }
 }
 
-/** Removes an example's running version, and the values of its variables. */
-function withoutExample(draft: Draft): Draft {
+/** Removes an example's running version and variables, and its file name if `change` replaces the file. */
+function withoutExample(draft: Draft, change: Partial<Draft>): Draft {
   const given: Readonly<Record<string, string>> = examples.update.variables;
   const own = Object.entries(draft.variables).filter(([name, value]) => given[name] !== value);
-  return { ...draft, before: '', variables: Object.fromEntries(own) };
+  const { fileName } = change.stack === undefined ? draft : { ...emptyDraft, ...change };
+  return { ...draft, fileName, before: '', variables: Object.fromEntries(own) };
 }
