@@ -1,8 +1,9 @@
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
+import { LimitError } from './limits.ts';
 import { rehearse } from './rehearse.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
-import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile } from './types.ts';
+import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
 
 /* A worker that rehearses stack files, for pages. It gets one task and ends with its answer. Further copies of it run
  * the trials of large swarms. */
@@ -19,11 +20,12 @@ export interface Reports {
   readonly hidden: Rehearsal;
 }
 
-/** The worker sends the changes, each trial when it begins, and then a result, or why it can't read the swarm. */
+/** The worker sends the changes, each trial when it begins, and then a result, or why there is none. */
 export type Answer =
   | { readonly changes: readonly ServiceChange[] }
   | Progress
   | { readonly fault: TwinFault }
+  | { readonly limit: Text }
   | Reports;
 
 const answer = (message: Answer): void => postMessage(message);
@@ -47,6 +49,7 @@ addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial
     .then(async (rehearsal) => ({ rehearsal, hidden: await run(false) }))
     .then(answer, (error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });
+      else if (error instanceof LimitError) answer({ limit: error.text });
       // The page gets it as an error of the worker.
       else reportError(error);
     });

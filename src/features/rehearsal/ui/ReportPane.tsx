@@ -107,6 +107,7 @@ function Header({ attempt, report }: { attempt: Attempt | undefined; report: Rep
     const { status } = attempt;
     if (status === 'running') return { title: w.progress.title, about: progressText(attempt, w) };
     if (status === 'cancelled') return w.cancelled;
+    if (typeof status === 'object') return { title: w.overLimit, about: status[locale], outcome: 'warns' };
     if (status === 'crashed') return { ...w.crashed, outcome: 'fails' };
     return { title: w.swarm.unreadable, about: importErrorWords[locale][status], outcome: 'fails' };
   })();

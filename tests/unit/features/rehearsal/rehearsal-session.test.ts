@@ -55,6 +55,14 @@ test('a new rehearsal ends the running one, and a failure is reported', () => {
   expect(session.attempt.value?.status).toBe('crashed');
 });
 
+test('a limit ends the rehearsal with its reason, and the input stays', () => {
+  const { session, workers } = opened();
+  const limit = { en: 'Too many tasks.', ko: '' };
+  session.rehearse();
+  workers[1]!.answer({ limit });
+  expect([session.attempt.value?.status, session.draft.value.stack]).toEqual([limit, stack]);
+});
+
 test('a fix edits the file and runs again, and undoing it brings back the file with its report', () => {
   const { session, workers, finish } = opened();
   const report = session.report.value;

@@ -1,5 +1,5 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Fix, ServiceChange } from '../../model/index.ts';
+import type { Fix, ServiceChange, Text } from '../../model/index.ts';
 import type { Answer, Task } from '../../model/worker.ts';
 import type { TwinFault } from '../../../../twin/index.ts';
 import { differenceOf, emptyDraft, hasLeftoverExample, missingInput, taskOf, type Draft } from './draft.ts';
@@ -13,7 +13,8 @@ export type StartWorker = (task: Task, onAnswer: (answer: Answer) => void, onErr
 /** A rehearsal without a report: it's still running, or it ended early. */
 export interface Attempt {
   readonly task: Task;
-  readonly status: 'running' | 'cancelled' | 'crashed' | TwinFault;
+  /** A text says which limit the input exceeds. */
+  readonly status: 'running' | 'cancelled' | 'crashed' | TwinFault | Text;
   /** Known long before the trials end. */
   readonly changes?: readonly ServiceChange[];
   readonly progress?: Extract<Answer, { trial: string }>;
@@ -155,6 +156,7 @@ export class RehearsalSession {
       this.#stop();
       this.#show({ task: attempt.task, ...answer });
     } else if ('fault' in answer) this.#end(answer.fault);
+    else if ('limit' in answer) this.#end(answer.limit);
     else if ('changes' in answer) this.attempt.value = { ...attempt, changes: answer.changes };
     else this.attempt.value = { ...attempt, progress: answer };
   }

@@ -90,6 +90,7 @@ export const rehearsal = {
     other: 'Testing fixes',
   },
   cancelled: { title: 'Rehearsal canceled', about: 'There’s no verdict, because the trials didn’t finish.' },
+  overLimit: 'This stack is beyond the rehearsal’s limits',
   crashed: {
     title: 'The rehearsal couldn’t finish',
     about: 'The emulator failed to load, or ran into an error. Check your connection and try again.',

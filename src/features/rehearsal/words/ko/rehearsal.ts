@@ -92,6 +92,7 @@ export const rehearsal: typeof en.rehearsal = {
     other: '수정안을 검증하는 중',
   },
   cancelled: { title: '리허설을 취소했어요', about: '끝까지 실행하지 않아서 판정은 없어요.' },
+  overLimit: '리허설할 수 있는 한도를 넘었어요',
   crashed: {
     title: '리허설을 끝내지 못했어요',
     about: '에뮬레이터를 불러오지 못했거나 실행 중에 오류가 났어요. 네트워크 연결을 확인하고 다시 해 보세요.',
