@@ -25,12 +25,13 @@ const machines = new WeakMap<Cluster, Netns>();
  * Carries out a request of the browser pane. It comes from a machine that is on the hosts' network but not in the
  * cluster.
  */
-export function browse(cluster: Cluster, output: Signal<FromLab>, { id, url, form, preview }: Request): void {
+export function browse(cluster: Cluster, output: Signal<FromLab>, request: Request): void {
+  const { id, url, preview } = request;
   const { clock } = cluster;
   const began = clock.now;
   const done = (rest: Pick<RequestDone, 'status' | 'contentType' | 'body' | 'fault' | 'url'>): void =>
     output.emit({ type: 'request.done', id, took: clock.now - began, ...rest });
-  run(clock, preview ? firstAnswer(cluster, url) : follow(cluster, url, form), (outcome) => {
+  run(clock, preview ? firstAnswer(cluster, url) : follow(cluster, request), (outcome) => {
     if (outcome.ok) done(outcome.value);
     else done({ ...nothing, url, fault: outcome.error instanceof NetError ? outcome.error.fault : 'no such host' });
   });
@@ -45,7 +46,7 @@ function* firstAnswer(cluster: Cluster, url: string): Co<Answer> {
   const end = clock.now + PREVIEW.for;
   for (;;) {
     try {
-      return yield* follow(cluster, url, undefined, false);
+      return yield* follow(cluster, { url }, false);
     } catch (error) {
       if (!(error instanceof NetError) || clock.now >= end) throw error;
     }
@@ -54,14 +55,14 @@ function* firstAnswer(cluster: Cluster, url: string): Co<Answer> {
 }
 
 /** @param listed whether the view lists the requests */
-function* follow(cluster: Cluster, first: string, form: string | undefined, listed = true): Co<Answer> {
-  let [url, body] = [first, form];
+function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redirects'>, listed = true): Co<Answer> {
+  let { url, form: body } = first;
   for (let n = 0; ; n++) {
     const [, name = '', port = '80'] = ADDRESS.exec(url) ?? [];
     const response = yield* asCall(cluster, name, Number(port), ask(cluster, url, body, listed));
     const { status, headers } = response;
     const to = headers['location'];
-    if (status >= 301 && status <= 308 && to && n < REDIRECTS) {
+    if (status >= 301 && status <= 308 && to && n < REDIRECTS && first.redirects !== false) {
       const origin = /^(?:http:\/\/)?[^/]+/.exec(url)?.[0] ?? '';
       url = to.startsWith('/') ? origin + to : to;
       if (status < 307) body = undefined;

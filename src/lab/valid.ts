@@ -56,7 +56,13 @@ const fields: { readonly [K in Input['type']]: Fields } = {
   clock: { host: string, skew: whole(-decade, decade) },
   skip: { span: whole(0, decade) },
   registry: { reachable: boolean, slowness: number(1, 1_000) },
-  request: { id: string, url: string, form: optional(string), preview: optional(boolean) },
+  request: {
+    id: string,
+    url: string,
+    form: optional(string),
+    preview: optional(boolean),
+    redirects: optional(boolean),
+  },
   traffic: {
     hosts: list(string),
     port: whole(1, 65_535),

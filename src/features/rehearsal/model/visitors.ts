@@ -64,7 +64,8 @@ export class Visitors {
       const visit = { id, port, at: this.#lab.now, answered: false };
       this.#visits.set(id, visit);
       visits.push(visit);
-      if (host !== undefined) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/` });
+      // A redirect is an answer, and usually leads out of the lab: to HTTPS, or to a domain.
+      if (host) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/`, redirects: false });
     }
   }
 
