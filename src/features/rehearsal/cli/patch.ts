@@ -70,6 +70,8 @@ export function writePatch(target: string, fix: Fix | undefined, paths: Readonly
   });
   const wide = diffs.find(({ mark }) => mark === 'fffe' || mark === 'feff');
   if (wide) return save('', `${target} is empty, because git can't patch UTF-16. Save ${wide.file} as UTF-8.`);
+  const cr = diffs.find(({ file }) => statSync(file).isFile() && /\r(?!\n)/.test(readFileSync(file, 'utf8')));
+  if (cr) return save('', `${target} is empty, because git can't patch lines that end in CR. Save ${cr.file} with LF.`);
   const folder = folderFor(diffs.map(({ file }) => file));
   const patch = diffs.map(({ file, mark, hunks }) => {
     const path = relative(folder, file).replaceAll(sep, '/');
