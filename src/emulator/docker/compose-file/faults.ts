@@ -1,5 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, parseDocument, type Document, type Range } from 'yaml';
 import { messageOf } from '../failure.ts';
+import { blame } from './blame.ts';
 import { check } from './convert/checks.ts';
 import { reference } from './convert/payloads.ts';
 import { record, serviceFields } from './fields.ts';
@@ -33,7 +34,7 @@ export function faultsOf(source: string): Fault[] {
   if (content === null) return [];
   const document = documentOf(source);
   const mark = (at: string, message: string, key?: string): Fault => ({ message, ...placeOf(document, at, key) });
-  if (!isDict(content)) return [mark(root, 'top-level object must be a mapping')];
+  if (!isDict(content)) return [mark(root, notMapping)];
   const found = [...forbiddenIn(content, mark), ...variablesIn(content, mark)];
   try {
     for (const wrong of reported(violations(content, versionOf(content))))
@@ -45,16 +46,17 @@ export function faultsOf(source: string): Fault[] {
   return found.length > 0 ? found : undefinedIn(content, mark);
 }
 
+const notMapping = 'top-level object must be a mapping';
+
 type Mark = (at: string, message: string, key?: string) => Fault;
 
 const documentOf = (source: string): Document =>
   parseDocument(source, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, logLevel: 'silent' });
 
-/** The error in a file that isn't valid YAML, with the line to correct, counted from 1. */
+/** The error in a file that isn't a valid YAML mapping, with the line to correct, counted from 1. */
 export function syntaxErrorIn(source: string): { readonly message: string; readonly line: number } | undefined {
   try {
-    parseYaml(source);
-    return undefined;
+    return isDict(parseYaml(source)) ? undefined : { message: notMapping, line: 1 };
   } catch (error) {
     const { message, from } = unreadable(source, error);
     return { message, line: source.slice(0, from).split('\n').length };
@@ -95,14 +97,15 @@ const forbiddenIn = (content: Dict, mark: Mark): Fault[] =>
       .map((key) => mark(`services.${name}`, `${key}: ${forbidden[key] ?? ''}`, key)),
   );
 
+const pathOf = (error: string, content: Dict): string => blame(error, [content], '', () => '0')?.path.join('.') ?? root;
+
 /** An invalid use of `$`. */
 function variablesIn(content: Dict, mark: Mark): Fault[] {
   try {
     interpolate(content, () => '0');
   } catch (error) {
     const message = messageOf(error);
-    const at = /^invalid interpolation format for (.*?): "/.exec(message)?.[1];
-    if (at !== undefined) return [mark(at.replaceAll('.[]', ''), message)];
+    if (message.startsWith('invalid interpolation')) return [mark(pathOf(message, content), message)];
   }
   return [];
 }
@@ -127,9 +130,8 @@ function undefinedIn(content: Dict, mark: Mark): Fault[] {
       check(service, file);
       return [];
     } catch (error) {
-      const message = messageOf(error);
-      const [, kind, what] = /^undefined (network|volume|secret|config) "(.*)"$/.exec(message) ?? [];
-      return [mark(`services.${name}`, `service ${name}: ${message}`, kind && `${kind}s.${what ?? ''}`)];
+      const message = `service ${name}: ${messageOf(error)}`;
+      return [mark(pathOf(message, { services: { [name]: value } }), message)];
     }
   });
 }

@@ -55,9 +55,9 @@ export function readRunningStack(files: readonly string[]): Stack {
     fail(terminalText(`--before ${(error as Error).message}`));
   }
   for (const { name, text } of stack.files) {
-    const line = syntaxErrorIn(text)?.line;
+    const error = syntaxErrorIn(text);
     const why = "This isn't valid YAML, so it can't be the version that is running.";
-    if (line) fail(terminalText(`${paths.get(name) ?? name}:${line}: ${why}`));
+    if (error?.message.startsWith('yaml:')) fail(terminalText(`${paths.get(name) ?? name}:${error.line}: ${why}`));
   }
   return stack;
 }

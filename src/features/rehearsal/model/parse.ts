@@ -1,9 +1,8 @@
 import { Document, LineCounter, parseAllDocuments } from 'yaml';
-import { parseYaml } from '../../../lab/compose-files.ts';
-import type { Plain } from '../../../lab/guards.ts';
+import { parseYaml, type Dict } from '../../../lab/compose-files.ts';
 
 /** A file's content as Docker reads it, before variables and validation. Empty if it isn't valid YAML. */
-export function dataOf(text: string): { readonly services?: Readonly<Record<string, Plain | null>> } {
+export function dataOf(text: string): { readonly services?: Readonly<Record<string, Dict | null>> } {
   try {
     return (parseYaml(text) ?? {}) as object;
   } catch {

@@ -19,6 +19,7 @@ it('marks each fault where it is', () => {
     ['two', 'services.web.deploy.replicas must be a integer'],
   ]);
   expect(marked(web('    networks: [front]\n'))).toEqual([['front', 'service web: undefined network "front"']]);
+  expect(marked(web('    volumes: [/a:/a, data:/b]\n'))[0]?.[0]).toBe('data:/b');
   expect(marked(web('    mem_limit: 5m\n'))[0]?.[0]).toBe('mem_limit');
   expect(marked('services:\n  a: [\n  b: c\n')).toEqual([['b: c', "yaml: line 1: did not find expected ',' or ']'"]]);
 });

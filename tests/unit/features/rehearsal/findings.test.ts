@@ -78,7 +78,7 @@ describe('a finding', () => {
     ],
     ['a port where nothing listens', 'a:\n    image: nginx:1.27\n    ports: ["80:8080"]', 'silent-port a:4'],
     ['an image that does not exist', `a:\n    image: nginx:1.99\n    deploy: { ${noRetries} }`, 'no-image a:3'],
-    ['an unknown key', 'a:\n    image: nginx\n    portz: [80]', 'refused :4'],
+    ['an unknown key', 'a:\n    image: nginx\n    portz: [80]', 'refused a:4'],
     ['a tab', 'a:\n\timage: nginx', 'refused :3'],
     [
       'a second document',

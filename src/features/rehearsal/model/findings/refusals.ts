@@ -1,8 +1,10 @@
-import { faultsOf } from '../../../../lab/compose-files.ts';
+import { blame, faultsOf, syntaxErrorIn } from '../../../../lab/compose-files.ts';
 import { say } from '../../../../lessons/model/text.ts';
+import { readFiles } from '../lines.ts';
+import { dataOf } from '../parse.ts';
 import type { Place, Suggestion } from '../types.ts';
 import { buildFor } from './build.ts';
-import { adding, at, contentFor, linesFor, quote, shellWord, whenDeployed } from './context.ts';
+import { adding, at, contentFor, joined, linesFor, quote, shellWord, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { aboutVariable, variablesBehind, variableUsedIn } from './guessed-variables.ts';
 import { isOld, raisedVersion, raiseVersion, sufficient } from './version.ts';
@@ -20,16 +22,43 @@ function faultIn({ files }: Context): Place | undefined {
   return undefined;
 }
 
-/** The first line with a name that an error mentions: in quotes, after a colon at its end, or as a path. */
-function mentionedIn({ files }: Context, message: string): Place | undefined {
-  const [, quoted, path, last] = /"([^"]+)"|\.\/([^\s:]+)|: ([\w.-]+)$/.exec(message) ?? [];
-  const name = quoted ?? path ?? last;
-  if (name === undefined) return undefined;
+/** What to write instead, for the commonest errors. */
+const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
+  [/depends_on must be/, 'Remove depends_on, which Swarm ignores.', '스웜은 depends_on을 무시하니 지우세요.'],
+  [/\(root\) .* name is/, 'Remove it: the command names the stack.', '스택 이름은 명령에서 정하니 이 줄은 지우세요.'],
+  [/property include |extends:/, 'Pass several files with -c instead.', '대신 -c로 파일을 여러 개 넘기세요.'],
+  [/property (profiles|platform|pull_policy|develop) /, 'Only Compose has this key.', 'Compose 전용 키예요.'],
+  [/property (cpus|mem_reservation|pids_limit) /, 'Use deploy.resources.', 'deploy.resources를 쓰세요.'],
+  [/file version: /, 'Write version: "3.8", or remove the line.', 'version: "3.8"로 쓰거나 이 줄을 지우세요.'],
+  [/(cpus|version|user) must be a string|invalid map key/, 'Put the value in quotes.', '값을 따옴표로 감싸세요.'],
+  [/json: unsupported type/, 'Put the key in quotes.', '키를 따옴표로 감싸세요.'],
+  [/must be a integer/, 'Write a whole number without quotes.', '따옴표 없이 정수로 쓰세요.'],
+  [/'duration'|invalid memory/, 'Give it a unit, as in 30s or 512M.', '30s, 512M처럼 단위를 붙이세요.'],
+  [/: undefined \w+ "/, "Declare it at the file's top level too.", '파일의 최상위에도 선언하세요.'],
+  [/cannot be used with services/, 'Write driver: overlay.', 'driver: overlay로 쓰세요.'],
+  [/invalid RestartCondition/, 'Use any, on-failure or none.', 'any, on-failure, none 중 하나를 쓰세요.'],
+  [/mode change is not/, 'Remove the service first, or rename it.', '서비스를 먼저 지우거나 이름을 바꾸세요.'],
+];
+
+/** Docker's error without the warnings before it. Only a few errors have several lines. */
+const errorIn = (output: string): string =>
+  /^(yaml: |Compose file contains|decoding failed|failed to )[^]*|.*(?![^])/m.exec(output)?.[0] ?? output;
+
+/** The line that an error is about, and its service. */
+function sourceOf(
+  context: Context & { values?: Record<string, string> },
+  error: string,
+): Pick<Draft, 'place' | 'service'> {
+  const { files, facts, values } = context;
   for (const { name: file, text } of files) {
-    const line = text.split('\n').findIndex((each) => each.includes(name));
-    if (line >= 0) return { file, line: line + 1 };
+    const line = syntaxErrorIn(text)?.line;
+    if (line) return { place: { file, line } };
   }
-  return undefined;
+  const contents = files.map(({ text }) => dataOf(text));
+  const { file = 0, path = [] } = blame(error, contents, facts.name, (name) => values?.[name]) ?? {};
+  const place = readFiles(files.slice(file, file + 1)).lineOf(path);
+  const [section, service] = path;
+  return { ...(place && { place }), ...(section === 'services' && typeof service === 'string' && { service }) };
 }
 
 /** The command that creates the object that Docker's error says is missing. */
@@ -111,7 +140,8 @@ function changedFile(context: Context, message: string): Refusal | undefined {
 /** Whether the files would be valid in a newer version of the format. */
 function needsNewerVersion({ lines, files }: Context): boolean {
   const raised = (text: string): string => text.replace(/^(\ufeff?version\s*:\s*).*/m, `$1"${sufficient}"`);
-  return isOld(lines.textOf(['version']) ?? '') && files.every(({ text }) => faultsOf(raised(text)).length === 0);
+  const isValid = (edit = (text: string) => text) => files.every(({ text }) => faultsOf(edit(text)).length === 0);
+  return isOld(lines.textOf(['version']) ?? '') && !isValid() && isValid(raised);
 }
 
 /** A service with neither `image` nor `build`, as in a file that only overrides another. */
@@ -130,17 +160,18 @@ function otherRefusal(context: Context, message: string): Refusal {
   const [, unnamed] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
   const suggestion = unnamed === undefined ? created : buildFor(context, unnamed);
-  const fault = faultIn(context);
-  const place = fault ?? mentionedIn(context, message);
+  const error = errorIn(message);
+  const isTooOld = needsNewerVersion(context);
+  const [, en, ko = ''] = advice.find(([pattern]) => pattern.test(error)) ?? [];
+  const instead = isTooOld ? raisedVersion : en !== undefined && { en, ko };
+  const cause = quote(context, error).replace(/\s*\n\s*/g, ' ');
+  const what = { ko: 'Docker가 이 파일을 거부해요: {cause}', en: 'Docker refuses this file: {cause}' };
   return {
     kind: created ? 'missing-object' : 'refused',
-    ...(unnamed === undefined ? (place ? { place } : {}) : at(context, unnamed, 'build')),
-    what: say(
-      { ko: 'Docker가 이 파일을 거부해요: {message}', en: 'Docker refuses this file: {message}' },
-      { message: (quote(context, message).split('\n').at(-1) ?? '').trim() },
-    ),
+    ...sourceOf(context, error),
+    what: joined(say(what, { cause: instead ? cause.replace(/\.?$/, '.') : cause }), instead),
     ...(suggestion ? { suggestion } : {}),
-    ...(fault && needsNewerVersion(context) ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
+    ...(isTooOld ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
     lesson: created ? 'stack-data#networks' : 'stacks#deploy',
   };
 }

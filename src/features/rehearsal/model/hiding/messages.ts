@@ -10,7 +10,7 @@ const name = String.raw`[\w.-]+`;
 const path = String.raw`[\w./~@+-]+`;
 const image = String.raw`[\w./:@-]+`;
 /** A key in a stack file with its parents: `services.web.ports.0`. */
-const key = String.raw`(?:\(root\)|(?:services|networks|volumes|secrets|configs|version)[\w./[\]-]*)`;
+const key = String.raw`(?:\(root\)|(?:services|networks|volumes|secrets|configs|version|x-)[\w./[\]-]*)`;
 const type = '(?:string|number|integer|boolean|mapping|list|null)';
 
 const patterns = (lines: string): RegExp[] =>
@@ -23,14 +23,12 @@ const patterns = (lines: string): RegExp[] =>
 const phrases = [
   // The YAML parser.
   ...patterns(String.raw`
+    yaml: (?:line \d+: )?(?:(?:did not find|could not find|found) (?:'.'|[\w <>%-])+|invalid [\w ]*(?:UTF-8|Unicode) \w+)$
     yaml(?=:)|line \d+|unmarshal errors|top-level object must be a mapping
     mapping key "${name}" already defined at line \d+
-    (?:did|could) not find expected (?:key|node content|'.'(?: indicator)?|<document start>|comment or line break)
-    did not find expected (?:alphabetic or numeric character|whitespace(?: or line break)?|hexdecimal number|tag URI)
     (?:mapping (?:values|keys)|block sequence entries) are not allowed in this context|control characters are not allowed
-    found a tab character (?:that violates indentation|where an indentation space is expected)
-    found (?:character that cannot start any token|unknown escape character|unexpected (?:end of stream|document indicator))
-    map merge requires map or sequence of maps as the value
+    map merge requires map or sequence of maps as the value|anchor '${name}' value contains itself
+    json: unsupported (?:type: map.*|value: (?:NaN|.Inf))
   `),
   // The client, while it reads a stack file.
   ...patterns(String.raw`
@@ -48,9 +46,11 @@ const phrases = [
     time="[\dTZ:-]+" level=warning msg="(?:ignoring IP-address |\w+ ${name}: \w+\.external\.name is deprecated ).*
     invalid interpolation format for ${key}: "required variable \w+ is missing a value
     decoding failed due to the following error\(s\)|error while interpolating ${key}
+    error decoding '[\w.[\]]*': (?:EOF found [a-z ]+|invalid empty volume spec)
     invalid image reference for service ${name}|no image specified|invalid reference format
+    invalid (?:restart policy format|credential spec)[\w :,"]*$|duplicate \w+ target for ${name} not allowed|value is too precise
     repository name \(${path}\) must be lowercase
-    undefined (?:network|volume|secret|config) "${name}"|open ${path}: no such file or directory
+    undefined (?:network|volume|secret|config) "${name}"|(?:open|read) ${path}: (?:no such file or|is a) directory
     replicas can only be used with replicated or replicated-job mode|test and disable can't be set at the same time
     volume type must be volume, bind, tmpfs, npipe, or cluster|\w+ options are incompatible with type \w+
     invalid \w+ source, source (?:cannot|must) be empty|field Source must not be empty
@@ -64,15 +64,21 @@ const phrases = [
   `),
   // The daemon, when it gets the stack.
   ...patterns(String.raw`
+    rpc error: code = Unknown desc = (?:key|value) '.*' is invalid$
     failed to (?:create|update) (?:service|network|secret|config) ${name}|Error response from daemon|rpc error: code = \w+ desc =
     image ${image} could not be accessed on a registry to record\s+its digest\.[^]*?versions of the image
-    constraint expected one operator from ==, !=|invalid (?:RestartCondition|resolution mode): "${name}"
+    constraint expected one operator from ==, !=|invalid (?:RestartCondition|resolution mode|Mount\w+): "${name}"
     unrecognized update (?:failure action|order) ${name}
+    The network ${name} cannot be used with services\..*|plugin "[\w./:-]+" not found|service mode change is not allowed
+    invalid network config|invalid subnet [\w./:]*: (?:invalid CIDR block notation|it should be ${path})|invalid pool request.*
+    only one instance of "\w+" network is allowed|operation is not permitted on predefined \w+ network
+    Service cannot be explicitly attached to the ingress .*|service needs ingress .*|could not find the corresponding predefined .*
+    \w+ data must be larger than 0 .*|invalid name, only 64 .*|name conflicts with an existing object.*
     only updates to Labels are allowed|network with name ${name} already exists
     port '\d+' is already in use by service '${name}' \(\w+\) as (?:a host-published|an ingress) port
     name must be (?:valid as a DNS name component|63 characters or fewer)|Jobs may not have an update config
     more than \d+ tasks of a service are not emulated by Swarmbox
-    invalid (?:cpu|memory) value [\d.e-]+: Must be at least [\w.]+|TaskSpec: [a-z-]+ cannot be negative
+    invalid (?:cpu|memory) value [\d.e-]+: Must be at least [\w.]+|TaskSpec: [a-z-]+ cannot be [\w ]+
     ContainerSpec: (?:duplicate mount point: ${path}|\w+ in HealthConfig cannot be (?:negative|less than 1ms))
     EndpointSpec: (?:duplicate published ports provided|port published with ingress mode can't be used with dnsrr mode)
     \w+ references '${name}' and '${name}' have a conflicting target: '${path}'
@@ -94,8 +100,8 @@ const phrases = [
 /** Phrases that introduce a value or a program's output. Whatever follows them is hidden. */
 const openings = patterns(String.raw`
   unknown anchor |cannot decode |invalid map key: |invalid interpolation format for ${key}: |failed to cast to expected type:\s
-  invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid (?:spec|size): )?|invalid spec: |Unknown mode:\s
-  unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
+  invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid \w+: )?|invalid spec: |failed to parse |Unknown mode:\s
+  ContainerSpec: |unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
   task: non-zero exit \(-?\d+\)(?:: dockerexec: unhealthy container)?"?(?: \()?|unhealthy container \(
 `);
 
@@ -103,6 +109,10 @@ const openings = patterns(String.raw`
 const explanations = [
   '; you may need to escape any $ with another $',
   ' contains whitespaces',
+  ' no variable name on line',
+  ' as a rational number',
+  ' is not a valid repository/tag',
+  ': invalid syntax',
   ': too many colons',
   ': empty section between colons',
   ': executable file not found in $PATH',
