@@ -32,18 +32,11 @@ export class ProgressDisplay {
   readonly #stdout: Stream;
   readonly #stderr: Stream;
   readonly #options: Options;
-  #knowsChanges = false;
   #hasPrintedChanges = false;
-  #isCounting = false;
 
   /** The callbacks for `rehearse`. */
   readonly callbacks = {
-    onTrial: (trial: TrialName): void => {
-      if (!this.#isCounting) this.#replaceLine(`${activityOf(trial)} …`);
-    },
     onChanges: (changes: readonly ServiceChange[], refusal: string | undefined): void => {
-      if (this.#knowsChanges) return;
-      this.#knowsChanges = true;
       // After a refusal, the whole report follows at once.
       if (!this.#stdout.isTTY || !this.#options.isText || refusal !== undefined) return;
       this.clear();
@@ -51,7 +44,6 @@ export class ProgressDisplay {
       this.#hasPrintedChanges = true;
     },
     onProgress: ({ trial, done, total }: { trial: TrialName; done: number; total: number }): void => {
-      this.#isCounting = true;
       const line = `${activityOf(trial)} (${done} of ${total} trials done) …`;
       if (this.#stderr.isTTY) this.#replaceLine(line);
       else if (this.#options.isLong) this.#stderr.write(`${terminalText(line)}\n`);
@@ -62,6 +54,7 @@ export class ProgressDisplay {
     this.#stdout = stdout;
     this.#stderr = stderr;
     this.#options = options;
+    this.#replaceLine(`${activityOf('release')} …`);
   }
 
   get hasPrintedChanges(): boolean {

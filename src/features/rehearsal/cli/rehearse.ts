@@ -1,10 +1,12 @@
 import { isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../model/env-file.ts';
 import { failsOn, rehearse, type RehearsalInput } from '../model/index.ts';
+import { LimitError } from '../model/limits.ts';
 import { annotationsOf } from '../model/report/annotations.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { jsonOf } from '../model/report/json.ts';
 import { markdownOf } from '../model/report/markdown.ts';
+import { selectionOf } from '../model/report/selection.ts';
 import { textOf } from '../model/report/text.ts';
 import { TwinError, twinLine } from '../../../twin/index.ts';
 import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../../bin/options.ts';
@@ -23,7 +25,8 @@ const usage = `usage: swarmbox rehearse [OPTIONS] STACK.yml …
   --name NAME        the stack's name (default: the file's name)
   --env-file FILE    variables to add to those of this shell
   --prune            remove services that are no longer in the files
-  --changes          skip the trials with broken images and failed nodes
+  --all              show every finding, the what-if table and the assumptions
+  --changes          only deploy: skip broken images, failed nodes, and a first deployment's next release
   --fail-on LEVEL    error (default), warning, or any to include serious existing risks
 ${formatUsage}
   --patch FILE       write the rehearsed fixes to FILE, for \`git apply\`
@@ -33,7 +36,8 @@ ${formatUsage}
   --cpus N           CPUs per host (default: 8)
   --memory N         gigabytes of memory per host (default: 16)
   --starts-in N      seconds that your own images take to start (default: 2)
-  Exit status: 0 if the deployment passes, 1 if it fails, 2 if an option is wrong or a file can't be read.`;
+  A default is a guess, and a guess never fails a deployment. In a pipeline, give --name, --hosts and your variables.
+  Exit status: 0 if the deployment passes, 1 if it fails, 2 for a wrong option, an unreadable file or too large a stack.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -44,16 +48,17 @@ const { values, positionals } = readOptions(usage, {
     name: { type: 'string' },
     'env-file': { type: 'string', multiple: true, default: [] },
     prune: { type: 'boolean', default: false },
+    all: { type: 'boolean', default: false },
     changes: { type: 'boolean', default: false },
     'fail-on': { type: 'string', default: 'error' },
     ...formatOptions,
     patch: { type: 'string' },
     'show-values': { type: 'boolean', default: false },
-    hosts: { type: 'string', default: '3' },
+    hosts: { type: 'string' },
     managers: { type: 'string' },
-    cpus: { type: 'string', default: '8' },
-    memory: { type: 'string', default: '16' },
-    'starts-in': { type: 'string', default: '2' },
+    cpus: { type: 'string' },
+    memory: { type: 'string' },
+    'starts-in': { type: 'string' },
   },
 });
 if (values.line) {
@@ -70,12 +75,11 @@ const inputs = [...positionals, ...values.before, ...values['env-file'], values.
 );
 if (values.patch !== undefined && (inputs.includes(resolve(values.patch)) || /\.ya?ml$/.test(values.patch)))
   fail(terminalText(`--patch would overwrite ${values.patch}. Give it a file of its own, such as fix.patch.`));
-const hosts = wholeOf('hosts', values.hosts, 1, 100);
+const hosts = wholeOf('hosts', values.hosts ?? '3', 1, 100);
 const name = values.name ?? nameOf(first);
 const { stack, paths: given } = readStack(positionals);
 // Absolute paths are too long to repeat on every line, so reports show only the names of those files.
 const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
-const progress = new ProgressDisplay(process, { name, paths, isText: format === 'text', isLong: !values.changes });
 
 const input: RehearsalInput = {
   name,
@@ -93,16 +97,17 @@ const input: RehearsalInput = {
   onlyChanges: values.changes,
   showValues: values['show-values'],
   assumptions: {
-    hosts,
-    managers: wholeOf('managers', values.managers ?? String(Math.min(3, hosts)), 1, Math.min(7, hosts)),
-    cpus: wholeOf('cpus', values.cpus, 1, 1000),
-    memory: wholeOf('memory', values.memory, 1, 1000),
-    startsIn: secondsOf('starts-in', values['starts-in']),
+    ...(values.hosts !== undefined && { hosts }),
+    ...(values.managers !== undefined && { managers: wholeOf('managers', values.managers, 1, Math.min(7, hosts)) }),
+    ...(values.cpus !== undefined && { cpus: wholeOf('cpus', values.cpus, 1, 1000) }),
+    ...(values.memory !== undefined && { memory: wholeOf('memory', values.memory, 1, 1000) }),
+    ...(values['starts-in'] !== undefined && { startsIn: secondsOf('starts-in', values['starts-in']) }),
   },
-  ...progress.callbacks,
 };
-const rehearsal = await rehearse(input, trialThreads).catch((error: unknown) => {
+const progress = new ProgressDisplay(process, { name, paths, isText: format === 'text', isLong: !values.changes });
+const rehearsal = await rehearse({ ...input, ...progress.callbacks }, trialThreads).catch((error: unknown) => {
   progress.clear();
+  if (error instanceof LimitError) return fail(terminalText(error.message));
   if (error instanceof TwinError) return fail(terminalText(`${values.swarm ?? ''}: ${error.message}`));
   // Status 1, which Node would use, means that the deployment fails.
   const isAboutFile = error instanceof Error && 'path' in error;
@@ -111,15 +116,20 @@ const rehearsal = await rehearse(input, trialThreads).catch((error: unknown) => 
 progress.clear();
 
 const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
+const shown = selectionOf(rehearsal).shown.flat();
+// A run must not fail for a reason that its report leaves out.
+const all = values.all || (hasFailed && shown.length === 0);
+const summaries = rehearsal.findings.flatMap(({ fix }) => (fix?.patch ? `In the patch: ${fix.summary.en}` : []));
 const hints: string[] = [];
-if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal.fix, given));
-else if (rehearsal.fix) hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
+if (values.patch !== undefined) hints.push(...summaries, ...writePatch(values.patch, rehearsal.fix, given));
+else if (all ? rehearsal.fix : shown.some(({ fix }) => fix))
+  hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
 if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
 
 printReport(format, {
-  text: () => textOf(rehearsal, { paths, hints, afterChanges: progress.hasPrintedChanges }),
-  markdown: () => markdownOf(rehearsal, { paths }),
-  github: () => textOf(rehearsal, { paths, hints }) + annotationsOf(rehearsal, { paths: given }),
+  text: () => textOf(rehearsal, { paths, all, hints, afterChanges: progress.hasPrintedChanges }),
+  markdown: () => markdownOf(rehearsal, { paths, all }),
+  github: () => textOf(rehearsal, { paths, all, hints }) + annotationsOf(rehearsal, { paths: given, all }),
   json: () => jsonOf(rehearsal),
 });
 // Only the text report has the hints.

@@ -1,27 +1,20 @@
 import { second } from '../../../emulator/sim/index.ts';
 import type { View } from '../../../lab/index.ts';
 import { changesOf } from './changes.ts';
-import { observeDeployment, type Observations } from './observations.ts';
+import { observeDeployment, problemsOn, unnamedVolumesIn, type Observations } from './observations.ts';
 import { answeringPorts, follow, portsOf } from './release.ts';
-import type { Deployed, RehearsalSetup } from './setup.ts';
-import { contentOf } from './stack-content.ts';
-import { isUnnamed, mountsOf, servicesOf, unsettledIn } from './stack-view.ts';
-import { limit, type StackLab } from './stack-lab.ts';
+import type { RehearsalSetup } from './setup.ts';
+import { contentOf, type StackContent } from './stack-content.ts';
+import { servicesOf, unsettledIn } from './stack-view.ts';
+import { limit, type Deployed, type StackLab } from './stack-lab.ts';
 import { folder } from './supply/index.ts';
 import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
 import type { Start } from './trials/trial.ts';
-import type { Facts, Release } from './types.ts';
+import type { Facts, Release, ServiceChange } from './types.ts';
 import { splitFailures } from './unchecked.ts';
 import { visitEvery } from './visitors.ts';
 
 const seconds = (time: number): number => Math.round(time / second);
-
-/** The folders of a stack's containers with volumes that only one container has. */
-const unnamedVolumes = (view: View, stack: string): Facts['unnamedVolumes'] =>
-  [...servicesOf(view, stack)].flatMap(([service, { id }]) => {
-    const mounts = mountsOf(view, id).filter(({ Type, Name = '' }) => Type === 'volume' && isUnnamed(Name));
-    return [...new Set(mounts.map(({ Destination }) => Destination))].map((path) => ({ service, path }));
-  });
 
 /**
  * An update of all services to another image. It doesn't wait for those that aren't up to begin with.
@@ -47,69 +40,64 @@ export async function nextRelease(
 
 /** A deployment that has been watched until it settled. */
 export interface Deployment {
-  readonly facts: Omit<Facts, 'broken' | 'losses'>;
+  readonly facts: Facts;
   readonly stackLab: StackLab;
   readonly deployed: Deployed;
+  /** The deployment of the running version's files, if they were given. */
+  readonly running: Deployed | undefined;
+  readonly content: StackContent;
   readonly settled: View;
   readonly observed: Observations;
+  /** `facts.changes`, with values shown or hidden as another setup says. */
+  readonly changesFor: (setup: RehearsalSetup) => ServiceChange[];
   /** Absent if Docker refused the deployment. */
   readonly start?: Start;
 }
 
 /** Deploys the stack in a new lab, and watches what happens. */
 export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
-  const stackLab = await setup.open();
+  const { stackLab, running } = await setup.open();
   const { lab, name } = stackLab;
+  const problemsBefore = await problemsOn(stackLab, lab.now);
   const before = lab.view();
-  const ran = servicesOf(before, name).size > 0;
-  const { answering } = await answeringPorts(stackLab);
+  const { answering, silent: silentBefore } = await answeringPorts(stackLab);
   const { result, availability } = await follow(stackLab, answering, async (ask) => {
-    const deployed = await setup.deploy(stackLab);
+    const deployed = await stackLab.deploy(setup.input.stack, setup.input.prune);
     const after = lab.view();
-    const took = deployed.refusal === undefined ? await stackLab.settle(limit, visitEvery, ask) : undefined;
+    const took = deployed.printed === '' ? undefined : await stackLab.settle(limit, visitEvery, ask);
     return { deployed, after, took };
   });
   const { deployed, after, took } = result;
+  const { exit, stderr } = deployed.output;
   const settled = lab.view();
-  const { services = {} } = contentOf(deployed.printed, setup.lines);
-  const names = Object.keys(services);
-  const changes = changesOf(name, names, { before, after, settled }, deployed.output, setup);
-  const error = deployed.refusal ?? (deployed.output.exit === 0 ? undefined : deployed.output.stderr.trim());
-  const refusal = error?.replaceAll(`${folder}/`, './');
-  const facts = { name, ...(refusal === undefined ? {} : { refusal }), changes, deployedAt: settled.clock.now };
-  setup.input.onChanges?.(changes, refusal === undefined ? undefined : setup.quote(refusal));
-  const observed = await observeDeployment(stackLab, before, deployed.output.stderr, refusal !== undefined);
-  if (refusal !== undefined)
-    return {
-      facts: { ...facts, notUp: [], silentPorts: [], pathlessPorts: [], unnamedVolumes: [] },
-      stackLab,
-      deployed,
-      settled,
-      observed,
-    };
+  const content = contentOf(deployed.printed, setup.lines);
+  const { services = {} } = content;
+  const changesFor = (each: RehearsalSetup) =>
+    changesOf(name, Object.keys(services), { before, after, settled }, deployed.output, each);
+  const nothing = { notUp: [], silentPorts: [], pathlessPorts: [], unnamedVolumes: [], broken: [], losses: [] };
+  const facts = { name, changes: changesFor(setup), deployedAt: settled.clock.now, ...nothing };
+  const refusal = exit === 0 ? undefined : stderr.trim().replaceAll(`${folder}/`, './');
+  setup.input.onChanges?.(facts.changes, refusal && setup.quote(refusal));
+  const observed = { ...(await observeDeployment(stackLab, before, stderr, exit !== 0)), problemsBefore, silentBefore };
+  const deployment = { stackLab, deployed, running, content, settled, observed, changesFor };
+  if (refusal !== undefined) return { ...deployment, facts: { ...facts, refusal } };
   const failures = observed.problems.filter(({ isUp }) => !isUp);
-  const { notUp: late, unchecked } = splitFailures(failures, services, setup.assumedVariables, name, setup.ownImages);
+  const { notUp, unchecked } = splitFailures(failures, services, setup.variables.assumed, name, setup.ownImages);
   const ports = await answeringPorts(stackLab);
-  const release: Release = {
-    isNext: false,
-    ...(took === undefined ? {} : { took: seconds(took) }),
-    services: availability,
-  };
+  const release = { isNext: false, ...(took === undefined ? {} : { took: seconds(took) }), services: availability };
   const at = took === undefined ? lastProgressOf(settled, after.clock.now) : settled.clock.now;
   return {
+    ...deployment,
     facts: {
       ...facts,
       ...(took === undefined ? {} : { upAfter: seconds(took) }),
-      notUp: late,
+      notUp,
       ...(unchecked.length > 0 ? { unchecked } : {}),
       silentPorts: ports.silent,
       pathlessPorts: [...ports.statuses].flatMap(([port, status]) => (status >= 400 && status < 500 ? port : [])),
-      unnamedVolumes: unnamedVolumes(settled, name),
-      ...(ran ? { release } : {}),
+      unnamedVolumes: unnamedVolumesIn(observed.deployed),
+      ...(observed.before.size > 0 ? { release } : {}),
     },
-    stackLab,
-    deployed,
-    settled,
     observed: { ...observed, statuses: ports.statuses },
     start: { stack: name, script: scriptUpTo(lab.script(), at), at, ports: ports.answering },
   };

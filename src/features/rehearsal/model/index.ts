@@ -1,7 +1,5 @@
 export { rehearse } from './rehearse.ts';
-export { scriptOf } from './script-of.ts';
 export { stackName } from './stack-name.ts';
-export { combinedSuggestion, combinedSuggestion as cureOf } from './suggestions.ts';
 export { besideOf, type Beside } from './supply/index.ts';
 export { failsOn } from './verdict.ts';
 export type { Threads } from './trials/runner.ts';

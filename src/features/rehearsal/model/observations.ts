@@ -2,7 +2,7 @@ import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
 import { diagnose } from './diagnosis.ts';
-import { readyContainers, servicesOf, tasksByService } from './stack-view.ts';
+import { isUnnamed, readyContainers, servicesOf, tasksByService } from './stack-view.ts';
 import type { StackLab } from './stack-lab.ts';
 import { isBetweenCrashes, notUp } from './standing.ts';
 import { quoted } from './supply/index.ts';
@@ -37,27 +37,22 @@ export interface Observations {
   readonly deployed: StackState;
   readonly next?: { readonly state: StackState; readonly problems: readonly Problem[]; readonly at: Micros };
   readonly problems: readonly Problem[];
+  /** The running version's problems, and its published ports that didn't respond. */
+  readonly problemsBefore?: readonly Problem[];
+  readonly silentBefore?: readonly number[];
   /** The HTTP status on each published port after the deployment; 0 without a response. */
   readonly statuses?: ReadonlyMap<number, number>;
   /** What `docker stack deploy` printed on its standard error. */
   readonly stderr: string;
   /** The stack's networks that existed before the deployment. */
   readonly networks: readonly NetworkState[];
-  /** The number of tasks on each host before the deployment, including those of other stacks. */
-  readonly load: ReadonlyMap<string, number>;
+  /** The roles of the nodes that take tasks. */
+  readonly roles: readonly string[];
+  /** The full names of all services in the swarm before the deployment, including those of other stacks. */
+  readonly names: readonly string[];
   /** The volumes that existed on any host before the deployment. */
   readonly volumes: ReadonlySet<string>;
 }
-
-export const nothingObserved: Observations = {
-  before: new Map(),
-  deployed: new Map(),
-  problems: [],
-  stderr: '',
-  networks: [],
-  load: new Map(),
-  volumes: new Set(),
-};
 
 const runningTasks = ({ containers }: View) =>
   Object.values(containers).filter(({ state, taskId }) => state === 'running' && taskId !== undefined);
@@ -77,18 +72,20 @@ function stateOf(view: View, stack: string): StackState {
   );
 }
 
-function loadOf(view: View): Map<string, number> {
-  const load = new Map(Object.keys(view.hosts).map((host) => [host, 0]));
-  for (const { host } of runningTasks(view)) load.set(host, (load.get(host) ?? 0) + 1);
-  return load;
-}
+/** The folders of a stack's containers that are anonymous volumes. */
+export const unnamedVolumesIn = (state: StackState): { service: string; path: string }[] =>
+  [...state].flatMap(([service, { containers }]) =>
+    (containers[0]?.mounts ?? []).flatMap(({ Name = '', Destination: path }) =>
+      isUnnamed(Name) ? { service, path } : [],
+    ),
+  );
 
 /**
  * The problems of a stack's services now.
  *
  * @param since updates that started before this time don't count
  */
-async function problemsOn(stackLab: StackLab, since: Micros): Promise<Problem[]> {
+export async function problemsOn(stackLab: StackLab, since: Micros): Promise<Problem[]> {
   const view = stackLab.lab.view();
   const tasksOf = tasksByService(view);
   const down = new Set(notUp(view));
@@ -137,7 +134,10 @@ export async function observeDeployment(
     problems: isRefused ? [] : await problemsOn(stackLab, before.clock.now),
     stderr,
     networks: await networksOn(stackLab, before),
-    load: loadOf(before),
+    roles: Object.values(before.swarm?.nodes ?? {}).flatMap((node) =>
+      node.availability === 'active' ? node.role : [],
+    ),
+    names: Object.values(before.swarm?.services ?? {}).map(({ name }) => name),
     volumes: new Set(Object.values(before.hosts).flatMap(({ volumes }) => volumes)),
   };
 }

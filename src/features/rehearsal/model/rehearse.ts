@@ -1,17 +1,15 @@
 import { deploy } from './deploy.ts';
-import { findingsIn } from './findings/of-setup.ts';
-import { withFixes } from './fixes/index.ts';
+import { contextOf } from './findings/evidence.ts';
+import { findingsOf } from './findings/index.ts';
+import { tryFixes, withFixes } from './fixes/index.ts';
 import { excerptsOf } from './hiding/stack-file.ts';
 import { RehearsalSetup } from './setup.ts';
-import { contentOf } from './stack-content.ts';
-import { nodesOf } from './trials/losses.ts';
-import { mostLosses } from './trials/plan.ts';
-import { runTrials } from './trials/run.ts';
+import { runTrials, scriptsOf } from './trials/run.ts';
 import type { Threads } from './trials/runner.ts';
 import type { Finding, NotUp, Rehearsal, RehearsalInput } from './types.ts';
 import { unknownsOf } from './unknowns.ts';
 import { verdictOf } from './verdict.ts';
-import { assumptionsOf, untriedOf } from './words.ts';
+import { assumptionsOf, caveatsOf, untriedOf } from './words.ts';
 
 /** Adds the text of its line to each finding. */
 function withExcerpts({ input, showValues }: RehearsalSetup, findings: readonly Finding[]): Finding[] {
@@ -30,32 +28,40 @@ function withExcerpts({ input, showValues }: RehearsalSetup, findings: readonly 
  * registry.
  *
  * @param threads lets the trials of a large swarm use further cores
+ * @returns a function that writes the report. Its findings are in the same order with and without values
  */
-export async function rehearse(input: RehearsalInput, threads?: Threads): Promise<Rehearsal> {
-  const setup = new RehearsalSetup(input);
-  input.onTrial?.('release');
-  const deployment = await deploy(setup);
-  const { deployed, settled } = deployment;
-  const nodes = nodesOf(settled, input.name);
-  const { facts, observed, scripts } = await runTrials(setup, deployment, nodes, threads);
-  const content = contentOf(deployed.printed, setup.lines);
-  const supplied = [...setup.suppliedBefore, ...deployed.supplied];
-  const assessed = findingsIn(setup, { facts, content, deployed, observed });
-  const { findings, fix } = await withFixes(setup, assessed, facts.deployedAt);
-  const unknowns = unknownsOf(setup, facts, content, deployed.supplied);
-  const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: setup.quote(why) });
-  return {
-    ...facts,
-    ...(facts.refusal === undefined ? {} : { refusal: setup.quote(facts.refusal) }),
-    notUp: facts.notUp.map(quoted),
-    ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
-    valuesHidden: !setup.showValues,
-    verdict: verdictOf(facts, findings),
-    findings: withExcerpts(setup, findings),
-    ...(fix ? { fix } : {}),
-    ...(unknowns.length > 0 ? { unknowns } : {}),
-    assumptions: assumptionsOf(setup, facts, supplied),
-    untried: untriedOf(setup, facts, content, nodes, mostLosses),
-    scripts,
+export async function runRehearsal(
+  input: RehearsalInput,
+  threads?: Threads,
+): Promise<(showValues: boolean) => Rehearsal> {
+  const first = new RehearsalSetup(input);
+  const tried = await runTrials(first, await deploy(first), { threads });
+  const { facts, stackLab, content, deployed } = tried;
+  const fixes = await tryFixes(first, findingsOf(contextOf(first, tried)), facts.deployedAt);
+  return (showValues) => {
+    const setup = showValues === first.showValues ? first : new RehearsalSetup({ ...input, showValues });
+    const { findings, fix } = withFixes(setup, findingsOf(contextOf(setup, tried)), fixes);
+    const changes = tried.changesFor(setup);
+    const unknowns = unknownsOf(setup, facts, content, deployed.supplied);
+    const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: setup.quote(why) });
+    return {
+      ...facts,
+      changes,
+      ...(facts.refusal === undefined ? {} : { refusal: setup.quote(facts.refusal) }),
+      notUp: facts.notUp.map(quoted),
+      ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
+      valuesHidden: !showValues,
+      verdict: verdictOf(facts, findings),
+      findings: withExcerpts(setup, findings),
+      ...(fix ? { fix } : {}),
+      ...(unknowns.length > 0 ? { unknowns } : {}),
+      caveats: caveatsOf(setup, tried),
+      assumptions: assumptionsOf(setup, tried),
+      untried: untriedOf(setup, tried),
+      scripts: scriptsOf(tried, setup.scriptOf(stackLab, changes)),
+    };
   };
 }
+
+export const rehearse = async (input: RehearsalInput, threads?: Threads): Promise<Rehearsal> =>
+  (await runRehearsal(input, threads))(input.showValues ?? false);

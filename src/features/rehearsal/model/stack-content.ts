@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import type { ReadFiles } from './lines.ts';
+import type { StackState } from './observations.ts';
 
 /** The parts of a stack file that findings depend on, as `docker stack config` prints them. */
 export interface StackContent {
@@ -35,10 +36,10 @@ export interface ServiceContent {
   readonly env_file?: readonly string[];
   readonly healthcheck?: { readonly disable?: boolean; readonly test?: readonly string[] };
   readonly labels?: Readonly<Record<string, string>>;
-  readonly networks?: Readonly<
-    Record<string, { readonly ipv4_address?: string; readonly ipv6_address?: string } | null>
-  >;
-  readonly read_only?: boolean;
+  readonly networks?: Readonly<Record<string, { readonly aliases?: readonly string[] } | null>>;
+  readonly hostname?: string;
+  readonly container_name?: string;
+  readonly extra_hosts?: readonly string[];
   readonly tmpfs?: readonly string[];
   readonly ports?: readonly {
     readonly target: number;
@@ -91,11 +92,49 @@ export function contentOf(printed: string, { lineOf }: ReadFiles): StackContent 
   return { ...content, services: Object.fromEntries(services) };
 }
 
+/** What a stack file would say about running services, as far as the findings compare it. */
+export function contentOfSpecs(state: StackState): StackContent {
+  const volumes: Record<string, VolumeContent> = {};
+  const services = [...state].map(([name, { spec, ports }]) => {
+    const { ContainerSpec: container, Placement, RestartPolicy } = spec.TaskTemplate;
+    const { Env = [], Mounts = [] } = container ?? {};
+    for (const { Source = '', VolumeOptions: { DriverConfig: driver } = {} } of Mounts)
+      volumes[Source] = { name: Source, driver: driver?.Name || 'local', driver_opts: driver?.Options ?? {} };
+    const service = {
+      image: container?.Image?.replace(/@.*/, ''),
+      entrypoint: container?.Command,
+      command: container?.Args,
+      environment: Object.fromEntries(Env.map((entry) => entry.split(/=(.*)/s, 2) as [string, string])),
+      healthcheck: container?.Healthcheck && { test: container.Healthcheck.Test },
+      labels: container?.Labels,
+      ports: ports.map((port) => ({ target: port.TargetPort, published: port.PublishedPort, mode: port.PublishMode })),
+      volumes: Mounts.map(({ Type, Source, Target, ReadOnly }) => ({
+        type: Type,
+        source: Source,
+        target: Target,
+        read_only: ReadOnly,
+      })),
+      deploy: {
+        mode: spec.Mode.Replicated ? 'replicated' : spec.Mode.Global ? 'global' : 'replicated-job',
+        replicas: spec.Mode.Replicated?.Replicas,
+        labels: spec.Labels,
+        update_config: { order: spec.UpdateConfig?.Order, failure_action: spec.UpdateConfig?.FailureAction },
+        rollback_config: { order: spec.RollbackConfig?.Order },
+        restart_policy: { condition: RestartPolicy?.Condition },
+        placement: { constraints: Placement?.Constraints, max_replicas_per_node: Placement?.MaxReplicas || undefined },
+      },
+    };
+    return [name, service as ServiceContent] as const;
+  });
+  return { services: Object.fromEntries(services), volumes };
+}
+
 /** The local volumes of a service, by their keys in the file: each node has one of its own. */
 export function localVolumes({ volumes = {} }: StackContent, { volumes: mounts = [] }: ServiceContent): string[] {
   return mounts.flatMap(({ type, source }) => {
     if (type !== 'volume' || !source) return [];
     const { driver = 'local', driver_opts: options = {} } = volumes[source] ?? {};
-    return driver === 'local' && !/^(nfs|cifs|smb)/.test(options['type'] ?? '') ? [source] : [];
+    // With a device, it's a file server or a folder of the host, which may be shared.
+    return driver === 'local' && options['type'] === undefined && options['device'] === undefined ? [source] : [];
   });
 }

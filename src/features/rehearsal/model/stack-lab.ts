@@ -49,8 +49,11 @@ export interface Upload {
   readonly supplied: readonly Supplied[];
 }
 
-interface Brought {
-  readonly refusal?: string;
+/** The result of deploying a stack in a lab. */
+export interface Deployed {
+  /** What `docker stack deploy` printed. */
+  readonly output: Output;
+  /** The files as the client reads them; empty if it refuses them, and so sends nothing. */
   readonly printed: string;
   readonly supplied: readonly Supplied[];
 }
@@ -94,13 +97,13 @@ export class StackLab {
     return command.replace(`; ${this.#exports}`, '; ');
   }
 
-  /** The stacks that `bring` has written, in order. */
+  /** The stacks that `deploy` has written, in order. */
   get uploads(): readonly Upload[] {
     return this.#uploads;
   }
 
-  /** Writes the files of a stack, and supplies what it expects. Returns the client's error if it refuses the files. */
-  async bring(stack: Stack): Promise<Brought> {
+  /** Writes the files of a stack, and supplies what it expects. */
+  async #bring(stack: Stack): Promise<Omit<Deployed, 'output'>> {
     const firstLine = this.lab.script().lines.length;
     const beside: Beside = stack.beside ?? besideOf({});
     const print = async (texts: readonly string[]): Promise<Output> => {
@@ -124,10 +127,9 @@ export class StackLab {
       envFiles.set(file.path, file.isInvented);
       ({ stdout, stderr, exit } = await print(texts));
     }
-    // `docker stack deploy` explains more of what it refuses, before it sends anything.
     if (exit !== 0) {
       this.#uploads.push({ stack, firstLine, printed: '', supplied: [] });
-      return { refusal: (await this.deploy(stack)).stderr.trim(), printed: '', supplied: [] };
+      return { printed: '', supplied: [] };
     }
     // The nodes of an imported swarm have their own plugins.
     const plain = this.#secret === undefined ? texts.map(withoutPlugins) : [];
@@ -168,9 +170,10 @@ export class StackLab {
     return new Map(paths);
   }
 
-  /** Deploys a stack whose files are there. */
-  async deploy(stack: Stack, prune = false): Promise<Output> {
-    return await this.run(`docker stack deploy -d ${prune ? '--prune ' : ''}${options(stack)} ${quoted(this.name)}`);
+  async deploy(stack: Stack, prune = false): Promise<Deployed> {
+    const brought = await this.#bring(stack);
+    const command = `docker stack deploy -d ${prune ? '--prune ' : ''}${options(stack)} ${quoted(this.name)}`;
+    return { ...brought, output: await this.run(command) };
   }
 
   /** Lets time pass. */

@@ -53,15 +53,14 @@ export interface RehearsalInput {
   readonly swarm?: string;
   /** Keeps free-form values, and so passwords, in the report and its scripts. */
   readonly showValues?: boolean;
+  /** What the user has stated. The others are guesses. */
   readonly assumptions?: Partial<Assumptions>;
   /** Deploys with `--prune`, which removes the stack's services that the files no longer have. */
   readonly prune?: boolean;
-  /** Leaves out broken releases and losses, which take most of the time. */
+  /** Leaves out a first deployment's next release, broken releases and losses, which take most of the time. */
   readonly onlyChanges?: boolean;
   /** Offers no fixes, which saves the time for rehearsing them. */
   readonly skipFixes?: boolean;
-  /** Called before each trial, with what it tries. */
-  readonly onTrial?: (trial: TrialName) => void;
   /** Called as soon as it is known what the deployment changes, with Docker's error if it refuses it. */
   readonly onChanges?: (changes: readonly ServiceChange[], refusal: string | undefined) => void;
   /** Called before each of the trials that follow. */
@@ -245,12 +244,7 @@ export interface Fix {
   readonly notInPatch?: readonly Text[];
 }
 
-/**
- * - `error`: the deployment is refused, hangs, loses data, exposes a port that was meant to stay local, or causes an outage
- *   that the running version's settings would not.
- * - `warning`: something else that the deployment causes, or the result of a what-if trial.
- * - `risk`: a weakness that was there before, or one of Docker's defaults.
- */
+/** An `error` fails the deployment. A `risk` was there before, or is one of Docker's defaults. See `verdict.ts`. */
 export type Severity = 'error' | 'warning' | 'risk';
 
 /** The result of a rehearsal in one line. Accepted findings and risks don't affect the outcome. */
@@ -266,10 +260,14 @@ export interface Finding {
   readonly severity: Severity;
   /** `serious`: something fails or gets lost, now or in a what-if trial. `note`: worth knowing. */
   readonly weight: 'serious' | 'note';
+  /** Whether it holds for almost every stack, or only says what couldn't be checked. Reports sum these up in a line. */
+  readonly isGeneral?: boolean;
+  /** A guess of the rehearsal that it depends on, and what would settle that. `what` ends with it too. */
+  readonly guess?: Text;
   /** The reason that the stack file gives for accepting this finding. An accepted finding fails nothing. */
   readonly accepted?: string;
   readonly service?: string;
-  readonly place?: Place;
+  readonly place?: Place | undefined;
   /** The line at `place`, as far as the report may show it. */
   readonly excerpt?: string;
   readonly what: Text;
@@ -287,6 +285,8 @@ export interface Finding {
 /** Something that decides whether the real deployment works, but that no rehearsal can find out. */
 export interface Unknown {
   readonly kind: 'image' | 'bind-source' | 'secret-content' | 'external' | 'constraint' | 'update-race';
+  /** The image, path, object, constraint or service in question. */
+  readonly name: string;
   readonly service?: string;
   readonly place?: Place;
   readonly what: Text;
@@ -327,14 +327,11 @@ export interface Rehearsal extends Facts {
   readonly fix?: Fix;
   /** Absent if there are none. */
   readonly unknowns?: readonly Unknown[];
+  /** The assumptions that even a short report must mention. */
+  readonly caveats?: readonly Text[];
   readonly assumptions: readonly Text[];
   /** What was not tried, and why. */
   readonly untried: readonly Text[];
   /** The lab of each trial, as `Lab.replay` reads it. */
   readonly scripts: Readonly<Record<TrialName, Script>>;
 }
-
-/* Former names of these types. */
-export type Course = Availability;
-export type PortCourse = PortAvailability;
-export type Cure = Suggestion;

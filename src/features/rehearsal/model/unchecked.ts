@@ -30,7 +30,7 @@ export const programSettings = ['command', 'entrypoint', 'environment', 'healthc
 
 /** The invented values that a service passes to its program. */
 export const guessesIn = (service: string, variables: readonly AssumedVariable[]): AssumedVariable[] =>
-  variablesAt(variables, service, programSettings).filter(({ isGuessed }) => isGuessed);
+  variablesAt(variables, service, programSettings).filter(({ source }) => source === 'guess');
 
 /** Whether a program stopped, or its health check failed, at something that is not emulated. Only its output can tell. */
 function hitsLimit({ cause, why, log }: Failure): boolean {

@@ -57,7 +57,7 @@ export function unknownsOf(
   const unknown = (kind: Unknown['kind'], name: string, path: readonly string[], service?: string): Unknown => {
     const place = lines.lineOf(path);
     const what = say(texts[kind], { name, service: service ?? '' });
-    return { kind, ...(service === undefined ? {} : { service }), ...(place ? { place } : {}), what };
+    return { kind, name, ...(service === undefined ? {} : { service }), ...(place ? { place } : {}), what };
   };
   const isSupplied = (path: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
   const ofService = ({ service, change, fields }: ServiceChange): Unknown[] => {

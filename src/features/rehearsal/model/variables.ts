@@ -2,16 +2,17 @@ import { isPlain } from '../../../lab/guards.ts';
 import { variablesIn } from './env-file.ts';
 import { isPublicValue } from './hiding/source-lines.ts';
 import { seemsVariable } from './hiding/variable-names.ts';
+import { dataOf } from './parse.ts';
 import { referencesIn } from './references.ts';
-import { besideOf, documentOf, givenBy, variablesOf } from './supply/index.ts';
+import { besideOf, givenBy, variablesOf } from './supply/index.ts';
 import type { RehearsalInput, Stack } from './types.ts';
 
 /** A variable without a value in the shell that deploys, and the value that it gets here. */
 export interface AssumedVariable {
   readonly name: string;
   readonly value: string;
-  /** Whether the rehearsal made the value up. Otherwise it comes from the user's files, such as `.env`. */
-  readonly isGuessed: boolean;
+  /** Whether the value is made up, comes from a file such as `.env`, or is empty because the variable stays unset. */
+  readonly source: 'guess' | 'file' | 'unset';
   /** Whether a report may name it. */
   readonly isNamed: boolean;
   /** Where the new files use it. */
@@ -83,12 +84,12 @@ function* usesIn(value: unknown, path: readonly string[], setting = '', parent?:
 }
 
 const usesOf = (stack: Stack | undefined): VariableUse[] =>
-  (stack?.files ?? []).flatMap(({ text }) => [...usesIn(documentOf(text)?.toJS(), [])]);
+  (stack?.files ?? []).flatMap(({ text }) => [...usesIn(dataOf(text), [])]);
 
 /**
- * The variables for a rehearsal. An update of something that runs gets only those of the shell, exactly as in Docker. A first
- * deployment on an empty swarm is a way to try a file out, so there a variable that lacks a value gets one from `.env`, from
- * an example of it, or from a guess. So does a variable that only the earlier files use.
+ * The variables for a rehearsal. In an update, a new variable without a value stays unset, as in Docker. But a shell that
+ * lacks even the running version's variables isn't the one that deploys, and a first deployment is a way to try a file out.
+ * There, missing values come from `.env`, from an example of it, or from a guess.
  */
 export function fillVariables({
   stack,
@@ -102,8 +103,11 @@ export function fillVariables({
   const text = stacks.flatMap(({ files }) => files.map((file) => file.text)).join('\n');
   const used = new Set([...uses, ...earlier].map(({ name }) => name));
   const isMissing = (name: string): boolean => !Object.hasOwn(given, name) && !ofShell.test(name);
+  const isNeeded = ({ name, ifUnset, mayBeText }: VariableUse): boolean =>
+    !mayBeText && /refuses|empty/.test(ifUnset) && isMissing(name);
+  const isDeployingShell = (before ?? swarm) !== undefined && !earlier.some(isNeeded);
   const isExact = (name: string): boolean =>
-    (before !== undefined || swarm !== undefined) && uses.some((use) => use.name === name);
+    isDeployingShell && !earlier.some((use) => use.name === name && !use.mayBeText);
 
   const fromFiles = givenBy(
     text,
@@ -116,17 +120,17 @@ export function fillVariables({
   );
   const named = showValues ? used : real;
   const assumed = Object.entries(variablesOf(text, {}))
-    .filter(([name]) => used.has(name) && isMissing(name) && !isExact(name) && !ofClient.test(name))
-    .map(([name, guess]) => ({
+    .filter(([name]) => used.has(name) && isMissing(name) && !ofClient.test(name))
+    .map(([name, guess]): AssumedVariable => ({
       name,
-      value: fromFiles[name] ?? guess,
-      isGuessed: !Object.hasOwn(fromFiles, name),
+      value: isExact(name) ? '' : (fromFiles[name] ?? guess),
+      source: isExact(name) ? 'unset' : Object.hasOwn(fromFiles, name) ? 'file' : 'guess',
       isNamed: named.has(name),
       uses: uses.filter((use) => use.name === name),
     }));
   return {
     values: Object.fromEntries([
-      ...assumed.map(({ name, value }) => [name, value] as const),
+      ...assumed.filter(({ source }) => source !== 'unset').map(({ name, value }) => [name, value] as const),
       ...Object.entries(given).filter(([name]) => used.has(name) && !ofClient.test(name)),
     ]),
     assumed,
@@ -148,6 +152,6 @@ export const variablesAt = (
 ): AssumedVariable[] =>
   variables.filter(({ uses }) =>
     uses.some(({ path }) =>
-      keys.some((key) => ['services', service, ...key.split('.')].every((part, i) => path[i] === part)),
+      keys.some((key) => ['services', service, ...key.split('.')].every((part, i) => path[i]?.split('=')[0] === part)),
     ),
   );

@@ -1,6 +1,30 @@
 import { say, type Text } from '../../../lessons/model/text.ts';
+import type { Context } from './findings/context.ts';
 import { kinds } from './findings/kinds.ts';
-import type { Facts, Finding, Verdict } from './types.ts';
+import { selectionOf, servicesIn } from './report/selection.ts';
+import type { Facts, Finding, Severity, Verdict } from './types.ts';
+
+/*
+ * The four rules of the verdict:
+ *
+ * 1. A file that Docker accepts passes when it's compared with itself.
+ * 2. A guess never causes a failure. The finding says what would settle it.
+ * 3. The change that introduces a risk of losing or corrupting data fails, not the change after it. On a first deployment,
+ *    everything is new.
+ * 4. "OK" never stands beside a finding that says otherwise.
+ */
+
+/** Rule 1: no finding is new then. The same text can still change a service, through an env file. */
+export const isUnchanged = ({ files, running, facts }: Context): boolean =>
+  files.length === running?.files.length &&
+  files.every(({ text }, i) => text === running.files[i]?.text) &&
+  facts.changes.every(({ fields }) => fields.length === 0);
+
+/** Rules 2 and 3. An old risk that strikes in this deployment is worth a warning. */
+export function severityOf(level: Severity, facts: Record<'isNew' | 'isGuess' | 'happensNow', boolean>): Severity {
+  if (level === 'risk' || !(facts.isNew || facts.happensNow)) return 'risk';
+  return facts.isNew && !facts.isGuess ? level : 'warning';
+}
 
 /**
  * Whether a finding fails the run.
@@ -27,36 +51,57 @@ const texts = {
     ko: '리허설에서는 Docker가 배포를 거부해서 더 확인하지 못했어요.',
     en: "Couldn't be checked: Docker refused the deployment in the rehearsal.",
   },
+  data: {
+    ko: '배포하기 전에 확인하세요. {names}의 데이터가 위험해요.',
+    en: 'Check before you deploy: the data of {names} is at risk.',
+  },
+  warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n|warning/warnings} before you deploy.' },
   doubtful: {
     ko: '오류는 없지만 리허설에서 뜨지 않은 서비스가 있어요: {names}.',
     en: "No errors found, but {names} didn't come up in the rehearsal.",
   },
-  warns: { ko: '배포할 수 있지만 경고가 {n}개 있어요.', en: 'OK to deploy, with {n|warning/warnings}.' },
+  interrupts: {
+    ko: '오류는 없지만 업데이트할 때 {names} 서비스가 잠시 끊겨요.',
+    en: 'No errors found, but updating briefly interrupts {names}.',
+  },
+  known: {
+    ko: '새로 생기는 문제는 없지만 기존 위험이 {n}개 남아 있어요.',
+    en: 'No new problems, but {n|known risk remains/known risks remain}.',
+  },
+  unsure: { ko: '오류는 찾지 못했어요.', en: 'No errors found.' },
   passes: { ko: '배포해도 좋아요.', en: 'OK to deploy.' },
 } satisfies Record<string, Text>;
 
-/** @param findings the most severe first */
-export function verdictOf({ refusal, notUp, unchecked = [] }: Facts, findings: readonly Finding[]): Verdict {
-  const open = findings.filter(({ accepted }) => accepted === undefined);
-  const [worst, ...others] = open.filter(({ severity }) => severity === 'error');
-  const warnings = open.filter(({ severity }) => severity === 'warning');
+/** Rule 4: the sentence is about the worst that the report contains. */
+function sentenceOf({ refusal, notUp, unchecked = [] }: Facts, findings: readonly Finding[]): Text {
+  const { shown, more, existing, general, accepted } = selectionOf({ findings });
+  const caused = [...shown, ...more];
+  const [[worst] = [], ...others] = caused.filter(([{ severity }]) => severity === 'error');
   if (worst) {
-    const { headline = worst.what, isRefusal } = kinds.get(worst.kind) ?? {};
+    const { headline = worst.what, topic } = kinds.get(worst.kind) ?? {};
     const values = { headline: say(headline, { S: worst.service ?? '' }), n: others.length };
-    return {
-      outcome: 'fails',
-      text: isRefusal ? texts.refused : say(others.length > 0 ? texts.failsMore : texts.fails, values),
-    };
+    return topic === 'refusal' ? texts.refused : say(others.length > 0 ? texts.failsMore : texts.fails, values);
   }
-  if (refusal !== undefined) return { outcome: 'warns', text: texts.untried };
-  const isDoubtful = ({ service }: { readonly service: string }): boolean =>
-    warnings.some((each) => each.service === service && kinds.get(each.kind)?.isFailure);
-  const names = [...notUp.filter(isDoubtful), ...unchecked].map(({ service }) => service);
-  const outcome = warnings.length > 0 ? 'warns' : 'passes';
-  if (names.length > 0)
-    return {
-      outcome,
-      text: say(texts.doubtful, { names: names.length > 3 ? `${names.slice(0, 3).join(', ')} …` : names.join(', ') }),
-    };
-  return { outcome, text: warnings.length > 0 ? say(texts.warns, { n: warnings.length }) : texts.passes };
+  if (refusal !== undefined) return texts.untried;
+  const about = (topic: string, some: readonly Finding[]) =>
+    some.filter(({ kind, severity }) => severity === 'warning' && kinds.get(kind)?.topic === topic);
+  const naming = (text: Text, some: readonly { service?: string }[]) =>
+    some[0] && say(text, { names: servicesIn(some) });
+  const counting = (text: Text, { length: n }: readonly unknown[]) => (n > 0 ? say(text, { n }) : undefined);
+  const isUnsure = ({ severity, kind, guess }: Finding) => severity !== 'risk' || guess || kind === 'unset-variable';
+  return (
+    naming(texts.data, about('data', shown[0] ?? [])) ??
+    counting(texts.warns, caused) ??
+    naming(texts.doubtful, [...notUp, ...unchecked]) ??
+    naming(texts.interrupts, about('interruption', general.flat())) ??
+    counting(texts.known, [...existing, ...accepted]) ??
+    (findings.some((each) => isUnsure(each) || kinds.get(each.kind)?.topic === 'data') ? texts.unsure : texts.passes)
+  );
+}
+
+/** @param findings the most severe first */
+export function verdictOf(facts: Facts, findings: readonly Finding[]): Verdict {
+  const has = (level: 'error' | 'warning'): boolean => findings.some((finding) => failsOn(finding, level));
+  const outcome = has('error') ? 'fails' : has('warning') || facts.refusal !== undefined ? 'warns' : 'passes';
+  return { outcome, text: sentenceOf(facts, findings) };
 }

@@ -1,10 +1,11 @@
 import { say, type Text, type Values } from '../../../lessons/model/text.ts';
 import { leftOut, type TwinLab } from '../../../twin/index.ts';
-import type { StackNode } from './trials/losses.ts';
+import type { Deployment } from './deploy.ts';
 import type { RehearsalSetup } from './setup.ts';
-import type { ServiceContent, StackContent } from './stack-content.ts';
+import type { ServiceContent } from './stack-content.ts';
 import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
-import type { Facts } from './types.ts';
+import { nodesOf } from './trials/losses.ts';
+import { mostLosses as most } from './trials/plan.ts';
 
 /* What a rehearsal assumes, and what it doesn't try. */
 
@@ -119,8 +120,15 @@ function importedServices({ header }: TwinLab, stack: string): Text[] {
   ];
 }
 
-export function assumptionsOf(setup: RehearsalSetup, { changes }: Facts, supplied: readonly Supplied[]): Text[] {
-  const { twin, beforeRefusal, showValues } = setup;
+export function caveatsOf(setup: RehearsalSetup, { running }: Deployment): Text[] {
+  const { exit = 0, stderr = '' } = running?.output ?? {};
+  return exit === 0 ? [] : [say(texts.earlier, { why: setup.quote(stderr.trim()).split('\n').at(-1) ?? '' })];
+}
+
+export function assumptionsOf(setup: RehearsalSetup, deployment: Deployment): Text[] {
+  const { twin, showValues } = setup;
+  const { changes } = deployment.facts;
+  const supplied = [...(deployment.running?.supplied ?? []), ...deployment.deployed.supplied];
   const { cpus, memory, startsIn } = setup.assumptions;
   const suppliedAs = (wanted: Supplied['kind']): string[] => {
     const all = supplied.filter(({ kind }) => kind === wanted);
@@ -130,8 +138,8 @@ export function assumptionsOf(setup: RehearsalSetup, { changes }: Facts, supplie
     });
   };
   const variables = (guessed: boolean): string[] =>
-    setup.assumedVariables
-      .filter(({ isGuessed, isNamed }) => isNamed && isGuessed === guessed)
+    setup.variables.assumed
+      .filter(({ source, isNamed }) => isNamed && source === (guessed ? 'guess' : 'file'))
       .map(({ name, value }) =>
         (guessed ? !placeholders.has(value) : showValues) ? `${name}=${JSON.stringify(value)}` : name,
       );
@@ -139,7 +147,7 @@ export function assumptionsOf(setup: RehearsalSetup, { changes }: Facts, supplie
   const isOrderUnknown = changes.length > 1 && changes.some(({ change }) => change === 'refused');
   return [
     twin ? texts.copy : say(texts.size, { ...setup.size, cpus, memory }),
-    ...(beforeRefusal === undefined ? [] : [say(texts.earlier, { why: beforeRefusal })]),
+    ...caveatsOf(setup, deployment),
     ...(isOrderUnknown ? [texts.order] : []),
     ...(twin ? importedServices(twin, setup.input.name) : []),
     ...about(texts.drivers, twin?.plugins ?? []),
@@ -153,20 +161,20 @@ export function assumptionsOf(setup: RehearsalSetup, { changes }: Facts, supplie
   ];
 }
 
-export function untriedOf(
-  setup: RehearsalSetup,
-  { release, losses, unchecked = [] }: Facts,
-  { services = {} }: StackContent,
-  nodes: readonly StackNode[],
-  most: number,
-): Text[] {
+export function untriedOf(setup: RehearsalSetup, { facts, content: { services = {} }, settled }: Deployment): Text[] {
+  const { release, losses, unchecked = [] } = facts;
   const isPublic = ({ image = '' }: ServiceContent): boolean => !setup.ownImages.includes(repositoryOf(image));
   const udp = Object.entries(services).flatMap(([name, { ports = [] }]) =>
     ports
       .filter(({ protocol }) => protocol === 'udp')
       .map(({ published, target }) => `${published ?? target} (${name})`),
   );
-  const spared = losses.length > 0 ? nodes.slice(most).map(({ name }) => name) : [];
+  const spared =
+    losses.length > 0
+      ? nodesOf(settled, facts.name)
+          .slice(most)
+          .map(({ name }) => name)
+      : [];
   return [
     ...unchecked.map(({ service, why }) => say(texts.unchecked, { service, why: setup.quote(why) })),
     ...(setup.ownImages.length > 0 ? [texts.ownPrograms] : []),

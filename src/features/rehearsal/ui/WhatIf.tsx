@@ -11,7 +11,7 @@ const trials = ['exits', 'silent', 'node', 'registry'];
 /** What a bad image or the loss of a node does to each service. A cell leads to the finding that explains it. */
 export function WhatIf({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element | null {
   const { session, locale } = useRehearsal();
-  const { title, columns, rows } = new Outliner({ language: locale }).outline(rehearsal).whatIf;
+  const { title, columns, rows } = new Outliner({ language: locale }).whatIf(rehearsal);
   if (rows.length === 0) return null;
   const groups = groupsOf(rehearsal);
   const result = (service: string, trial: string, text: string): JSX.Element => {

@@ -37,7 +37,7 @@ describe('a new service', () => {
     expect(rehearsal.verdict.text.en).toMatch(/^Not safe to deploy: db loses its data/);
   });
 
-  it('only gets a warning if the loss is a guess, and none if its data is on another volume', async () => {
+  it('doesn’t fail if the loss is a guess, or if its data is on another volume', async () => {
     const rehearsal = await deploying([
       'cache: { image: "redis:7" }',
       'db: { image: "acme/store:1" }',
@@ -48,11 +48,10 @@ describe('a new service', () => {
       `unsure: { ${postgres()}, volumes: ["vol-c:\${DATA_PATH}"] }`,
     ]);
     expect(aboutData(rehearsal)).toEqual([
-      'cache: warning unnamed-volume',
-      'cron: warning unnamed-volume',
+      'cache: risk unnamed-volume',
+      'cron: risk unnamed-volume',
       'db2: warning two-writers',
-      'db: warning no-volume',
-      'inside: warning unnamed-volume',
+      'inside: risk unnamed-volume',
       'unsure: warning unnamed-volume',
     ]);
   });
@@ -88,7 +87,6 @@ describe('a running database', () => {
       'a: error replaced-volume',
       'b: error replaced-volume',
       'c: error replaced-volume',
-      'd: error no-volume',
       'd: error replaced-volume',
     ]);
   });
@@ -104,12 +102,12 @@ describe('a running database', () => {
     expect(await updating(before, after)).toEqual([]);
   });
 
-  it('fails if an empty variable is part of the folder that replaces its volume', async () => {
+  it('fails if a variable that is set to nothing is part of the folder that replaces its volume', async () => {
     const after = Object.entries({ a: 'UNSET', b: 'BLANK', c: 'SET' }).map(([name, variable]) =>
       db(name, `\${${variable}}/${name}:${folder}`),
     );
     expect(await updating(['a', 'b', 'c'].map(usual), after, { variables: { BLANK: '', SET: '/srv' } })).toEqual([
-      'a: error replaced-volume',
+      'a: warning replaced-volume',
       'b: error replaced-volume',
       'c: warning replaced-volume',
     ]);

@@ -62,8 +62,8 @@ describe('the first deployment', () => {
       - ./site.conf:/etc/nginx/conf.d/default.conf
 `;
     const rehearsal = await deployed(text, { 'site.conf': 'server { listen 80; }\n' });
-    expect(findingIn(rehearsal, 'silent-port').what.en).toMatch(/^web runs, but port 443 .* its mounted files/);
-    expect(findingIn(await deployed(text), 'silent-port').what.en).toContain('unknown here');
+    expect(findingIn(rehearsal, 'silent-port').what.en).toMatch(/^web runs, but port 443 .* in the container\.$/);
+    expect(findingIn(await deployed(text), 'silent-port').what.en).toContain('real contents of ./site.conf');
     expect(findingIn(rehearsal, 'mounted-file')).toMatchObject({
       place: { line: 7 },
       what: { en: expect.stringContaining('in place of this line') },

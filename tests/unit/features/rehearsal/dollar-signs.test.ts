@@ -64,7 +64,7 @@ describe('a $ in a password', () => {
       expect(markersIn(output)).toEqual([]);
       expect(output).not.toContain('apr1');
       expect(output).toContain('No value is set for REAL,');
-      const advised = rehearsal.findings.filter(({ what }) => what.en.includes('$$') && what.ko.includes('$$'));
+      const advised = rehearsal.findings.filter(({ what }) => what.en.includes('as $$') && what.ko.includes('$$'));
       expect(advised.map(({ place }) => place?.line)).toEqual([6, 7, 8, 14, 15]);
     }
   });

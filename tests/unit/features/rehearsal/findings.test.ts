@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { advanceTo, createLab } from '../../../../src/lab/index.ts';
-import { cureOf, rehearse, scriptOf, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
-import { deployed, noRetries, quick, stackOf } from './stacks.ts';
+import { rehearse, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { deployed, noRetries, quick, scriptOf, stackOf, suggestedFiles } from './stacks.ts';
 
 const seriousIn = ({ findings }: Rehearsal): string[] =>
   findings.flatMap(({ kind, service, place, weight }) =>
@@ -30,8 +30,8 @@ describe('a rehearsal of a usual stack', () => {
 
   it('finds what its releases and the loss of a node break', () => {
     expect(seriousIn(rehearsal)).toEqual([
-      'gap web:2',
       'left-data db:8',
+      'gap web:2',
       'broken-takes-down web:2',
       'broken-takes-down db:5',
       'broken-unnoticed web:3',
@@ -41,11 +41,10 @@ describe('a rehearsal of a usual stack', () => {
   });
 
   it('finds nothing serious after its cures', async () => {
-    const { lines = '' } = cureOf(rehearsal.findings);
     const { files } = stackOf(usual);
     const cured = await rehearse({
       name: 'shop',
-      stack: { files: [...files, { name: 'cure.yml', text: lines }] },
+      stack: { files: [...files, ...suggestedFiles(rehearsal.findings)] },
       variables: { TAG: '1.4' },
       skipFixes: true,
     });
@@ -150,7 +149,7 @@ describe('what it advises', () => {
       const { findings } = await deployed(text);
       return findings.map(({ kind, place }) => `${kind}:${place?.line ?? ''}`);
     };
-    expect(await kinds(file(''))).toEqual(expect.arrayContaining(['shared-folder:7', 'quoted-value:6']));
+    expect(await kinds(file(''))).toEqual(expect.arrayContaining(['shared-folder:8', 'quoted-value:6']));
     const divided = await kinds(file(', placement: { max_replicas_per_node: 1 }').replace('"x"', 'x'));
     expect(divided.join()).not.toMatch(/shared-folder|quoted-value/);
   });
@@ -161,7 +160,7 @@ describe('what it advises', () => {
     const { findings } = await deployed(file);
     expect(findings.find(({ kind }) => kind === 'silent-port')).toMatchObject({
       weight: 'note',
-      what: { en: expect.stringMatching(/^Port 443 of web could not be tried/) },
+      what: { en: expect.stringMatching(/port 443 .* the real contents of site/) },
     });
   });
 });

@@ -96,8 +96,7 @@ describe('a report on two versions of a stack', () => {
     const { rehearsal, output } = await reported({ ...input, showValues: true, skipFixes: true });
     expect(textOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
-    // Like Docker, the rehearsal of an update doesn't read `.env`.
-    expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9dotenv', 'zq9secretb']);
+    expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
   });
 });
 

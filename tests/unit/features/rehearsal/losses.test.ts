@@ -1,8 +1,8 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../../../src/lab/index.ts';
-import { rehearse, scriptOf, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { rehearse, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { findingIn, scriptOf, stackOf } from './stacks.ts';
 
 const text = `services:
   slow:
@@ -22,8 +22,8 @@ const text = `services:
     deploy: { placement: { constraints: [node.labels.tier == back] } }
   cache:
     image: redis:7.2
-    volumes: ["cache:/data"]
-volumes: { store: {}, cache: {} }
+    volumes: ["queue:/data"]
+volumes: { store: {}, queue: {} }
 `;
 
 describe('the loss of a node', () => {

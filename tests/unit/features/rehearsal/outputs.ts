@@ -18,10 +18,11 @@ export async function reported(input: Omit<RehearsalInput, 'name'>): Promise<Rep
   const configs = Object.values(rehearsal.scripts).flatMap(({ header }) => header.twin?.objects.configs ?? []);
   forms.push(
     textOf(rehearsal),
-    annotationsOf(rehearsal),
+    textOf(rehearsal, { all: true }),
+    annotationsOf(rehearsal, { all: true }),
     markdownOf(rehearsal),
     jsonOf(rehearsal),
-    markdownOf(rehearsal, { language: 'ko' }),
+    markdownOf(rehearsal, { language: 'ko', all: true }),
     ...configs.map(({ Spec }) => atob(Spec.Data ?? '')),
   );
   return { rehearsal, output: forms.join('\n') };

@@ -8,7 +8,6 @@ function displayed(isTTY: boolean, isText = true) {
     { stdout: stream('stdout'), stderr: stream('stderr') },
     { name: 'shop', isText, isLong: true },
   );
-  display.callbacks.onTrial('release');
   display.callbacks.onChanges([{ service: 'web', change: 'made', fields: [], replaced: 0, ran: 0 }], undefined);
   display.callbacks.onProgress({ trial: 'node a', done: 2, total: 6 });
   display.clear();

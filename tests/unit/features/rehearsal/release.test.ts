@@ -1,7 +1,7 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
-import { cureOf, rehearse, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
-import { findingIn, stackOf, twoHosts } from './stacks.ts';
+import { rehearse, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { adviceIn, findingIn, stackOf, twoHosts } from './stacks.ts';
 
 const text = `services:
   edge:
@@ -10,7 +10,7 @@ const text = `services:
       - { target: 80, published: 80, mode: host }
     deploy: { mode: global }
   orders-db:
-    image: acme.io/orders:1
+    image: acme.io/clickhouse-server:1
   worker:
     image: alpine:3.19
     command: sh -c 'until nslookup tasks.orders-db; do sleep 1; done; while nslookup tasks.orders-db; do sleep 0.5; done; exit 1'
@@ -47,11 +47,11 @@ describe('the next release', () => {
   });
 
   it('advises no second task for work that is done once, and tried again if it fails', () => {
-    expect(cureOf(rehearsal.findings).lines).not.toContain('init-data');
+    expect(adviceIn(rehearsal.findings)).not.toContain('init-data');
   });
 
   it('advises no HTTP check on the input port of Logstash', () => {
-    expect(cureOf(rehearsal.findings).lines).toContain('localhost:9600');
+    expect(adviceIn(rehearsal.findings)).toContain('localhost:9600');
   });
 
   it('says what its numbers leave out', () => {

@@ -31,7 +31,7 @@ describe('an update', () => {
     const services = `max: { ${nginx}, deploy: { placement: { max_replicas_per_node: 1 }, ${startFirst} } }
 port: { ${nginx}, ports: [{ target: 53, published: 53, protocol: udp, mode: host }], deploy: { mode: global, ${startFirst} } }
 big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFirst} } }`;
-    const rehearsal = await updating(services, { skipFixes: false, ...oneHost });
+    const rehearsal = await updating(services, { skipFixes: false, assumptions: { hosts: 1, cpus: 8 } });
     expect(caused(rehearsal)).toEqual(['error update-hangs', 'error update-hangs', 'error update-hangs']);
     expect(rehearsal.verdict).toMatchObject({
       outcome: 'fails',
@@ -67,7 +67,7 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
     ['meant to close a port', 'db: { image: "redis:7", ports: ["<|127.0.0.1:>6379:6379"] }', ['error exposed-port']],
     [
       'overlaps two databases',
-      `db: { ${postgres}, ${data}, deploy: { ${pinned}, ${startFirst} } }`,
+      `db: { ${postgres}, ${data}, deploy: { ${pinned}<|, ${startFirst}> } }`,
       ['error two-writers'],
     ],
     [
@@ -75,7 +75,11 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
       `db: { ${postgres}, ${data}, deploy: { ${pinned}<, ${startFirst}|> } }`,
       ['warning pause-for-data'],
     ],
-    ['drops an anonymous volume', `db: { ${postgres} }`, ['error unnamed-volume', 'warning pause-for-data']],
+    [
+      'drops an anonymous volume, as any update would',
+      `db: { ${postgres} }`,
+      ['warning unnamed-volume', 'warning pause-for-data'],
+    ],
     [
       'renames a volume',
       `db: { ${postgres}, volumes: ["<data|other>:/var/lib/postgresql/data"], deploy: { ${pinned} } }`,
@@ -83,7 +87,7 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
     ],
     [
       'runs a job again',
-      'job: { image: "busybox:1.36", command: "true", deploy: { mode: replicated-job } }',
+      'job: { image: "busybox:1.36", command: "true", deploy: { mode: replicated-job } }<| # edited>',
       ['warning job-runs-again'],
     ],
     [
@@ -98,9 +102,9 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
     expect(caused(await updating(web, twoHosts))).toEqual(['warning removed-port']);
   });
 
-  it('that moves a task off its volume', async () => {
+  it('that moves a task off its volume, as any update would', async () => {
     const rehearsal = await updating(`dns: { ${nginx}, ${hostPort}, volumes: ["data:/data"] }`, twoHosts);
-    expect(caused(rehearsal)).toEqual(['error update-leaves-data']);
+    expect(caused(rehearsal)).toEqual(['warning update-leaves-data']);
   });
 
   it("says that Docker doesn't apply changes to a network", async () => {
@@ -114,9 +118,13 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
   });
 });
 
-describe('a first deployment', () => {
+describe('a first deployment on two hosts', () => {
   it.each([
-    ['defaults', 'web: { image: nginx, depends_on: [db] }\ndb: { image: "mongo:7", volumes: ["data:/data/db"] }', []],
+    [
+      'defaults',
+      'web: { image: nginx, depends_on: [db] }\ndb: { image: "mongo:7", volumes: ["data:/data/db"] }',
+      ['error left-data'],
+    ],
     [
       'a local address',
       'web: { image: "nginx:1.27", ports: ["127.0.0.1:81:80", "0.0.0.0:82:80"] }',
@@ -127,7 +135,11 @@ describe('a first deployment', () => {
       'web: { image: "nginx:1.27", ports: ["${IP}:80:80"] }',
       ['warning exposed-port', 'warning unset-variable'],
     ],
-    ['a missing password', `db: { image: "postgres:17", deploy: { ${noRetries} } }`, ['error not-up']],
+    [
+      'a missing password',
+      `db: { image: "postgres:17", deploy: { ${noRetries} } }`,
+      ['error not-up', 'error no-volume'],
+    ],
     [
       'a failing stand-in',
       `app: { image: "acme/app:1", entrypoint: [sh, -c, "exit 3"], deploy: { ${noRetries} } }`,
@@ -135,7 +147,7 @@ describe('a first deployment', () => {
     ],
     [
       'a health check on an imitated program',
-      `mq: { image: "rabbitmq:4", volumes: ["data:/var/lib/rabbitmq"], healthcheck: { test: "false", retries: 1 }, deploy: { ${noRetries} } }`,
+      `mq: { image: "rabbitmq:4", volumes: ["/srv/mq:/var/lib/rabbitmq"], healthcheck: { test: "false", retries: 1 }, deploy: { ${noRetries} } }`,
       ['warning unhealthy'],
     ],
     [
@@ -156,7 +168,7 @@ describe('a first deployment', () => {
     [
       'more host ports than hosts',
       `web: { image: "nginx:1.27", ${hostPort}, deploy: { replicas: 4 } }`,
-      ['warning host-port-taken'],
+      ['error host-port-taken'],
     ],
     [
       'a cluster with a volume per node',
@@ -174,7 +186,7 @@ describe('a first deployment', () => {
 });
 
 describe('fixes', () => {
-  it('are rehearsed together, and leave nothing to fix', async () => {
+  it('are rehearsed together, and leave only what needs a node of the real swarm', async () => {
     const text = `version: "3.3"
 services:
   app:
@@ -201,12 +213,10 @@ volumes:
     expect(findings.flatMap((each) => (each.fix ? each.kind : []))).toEqual([
       'exposed-port',
       'traefik-labels',
-      'shared-volume',
       'ignored-key',
     ]);
-    expect(fix?.files[0]?.text.match(/node\.labels\.app == true/g)).toHaveLength(2);
     const fixed = await rehearse({ ...input, stack: { files: fix?.files ?? [] } });
-    expect(fixed.verdict.outcome).toBe('passes');
+    expect(caused(fixed)).toEqual(['warning shared-volume']);
   });
 
   it("aren't offered if they would make an update hang", async () => {

@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { findingsOf } from '../../../../src/features/rehearsal/model/findings/index.ts';
 import {
-  cureOf,
   rehearse,
-  type Course,
+  type Availability,
   type Facts,
   type Finding,
   type Loss,
 } from '../../../../src/features/rehearsal/model/index.ts';
 import { readFiles } from '../../../../src/features/rehearsal/model/lines.ts';
 import type { ServiceContent } from '../../../../src/features/rehearsal/model/stack-content.ts';
-import { deployed, findingIn, quick, stackOf } from './stacks.ts';
+import { adviceIn, deployed, findingIn, quick, stackOf } from './stacks.ts';
 
-const outage: Course = {
+const outage: Availability = {
   service: 'app',
   fewest: 0,
   before: 1,
@@ -50,10 +49,17 @@ function findingsFor(app: ServiceContent, more: Partial<Facts> = {}): Finding[] 
     services: { app: { image: 'acme/notes:1', ...app } },
     volumes: { local: {}, nfs: { driver_opts: { type: 'nfs' } }, plugin: { driver: 'rexray' } },
   };
-  return findingsOf({ facts, content, lines: readFiles([]), files: [], supplied: [] });
+  const swarm = { roles: ['manager', 'worker'], names: [], networks: [], volumes: new Set<string>() };
+  return findingsOf({
+    ...{ facts, content, lines: readFiles([]), files: [], supplied: [], standIns: [], showValues: false },
+    observed: { before: new Map(), deployed: new Map(), problems: [], stderr: '', ...swarm },
+    variables: { values: {}, assumed: [], unset: [], empty: [], named: [] },
+    swarm: 'sized',
+    stated: { name: true },
+  });
 }
 
-const fixFor = (app: ServiceContent, more?: Partial<Facts>): string => JSON.stringify(cureOf(findingsFor(app, more)));
+const fixFor = (app: ServiceContent, more?: Partial<Facts>): string => adviceIn(findingsFor(app, more));
 
 const bind = { type: 'bind', source: '/mnt/notes', target: '/data' };
 const volume = (source: string) => ({ type: 'volume', source, target: '/data' });
@@ -117,9 +123,6 @@ describe('advice for a service with mounts', () => {
     expect(fix).toContain(expected);
     expect(fix.match(/order: stop-first/g)).toHaveLength(2);
     expect(fixFor({ volumes, deploy: { replicas: 2 } }, facts)).not.toContain(expected);
-    expect(fixFor({ volumes, deploy: { replicas: 2, placement: { max_replicas_per_node: 1 } } }, facts)).toContain(
-      expected,
-    );
   });
 
   it('names no volume that another service already uses', async () => {

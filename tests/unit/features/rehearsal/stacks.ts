@@ -4,7 +4,9 @@ import {
   type Finding,
   type Rehearsal,
   type Stack,
+  type StackFile,
 } from '../../../../src/features/rehearsal/model/index.ts';
+import type { Script } from '../../../../src/lab/index.ts';
 
 /** A stack of one file, with others beside it. */
 export const stackOf = (text: string, beside: Readonly<Record<string, string>> = {}): Stack => ({
@@ -33,3 +35,17 @@ export const noRetries = 'restart_policy: { delay: 1h }';
 /** A quick first deployment of a stack of one file. */
 export const deployed = (text: string, beside: Readonly<Record<string, string>> = {}): Promise<Rehearsal> =>
   rehearse({ name: 'shop', stack: stackOf(text, beside), ...quick });
+
+/** The suggested lines of some findings, each as a file that overrides the stack's. */
+export const suggestedFiles = (findings: readonly Finding[]): StackFile[] =>
+  findings.flatMap(({ suggestion }, i) => (suggestion?.lines ? { name: `${i}.yml`, text: suggestion.lines } : []));
+
+/** All the advice of some findings as text. */
+export const adviceIn = (findings: readonly Finding[]): string =>
+  JSON.stringify(findings.map((each) => each.suggestion));
+
+/** The script of a lab up to the moment at which a finding can be seen. */
+export function scriptOf({ scripts }: Rehearsal, { moment }: Finding): Script | undefined {
+  const script = moment && scripts[moment.trial];
+  return script && { header: script.header, lines: script.lines.filter(({ at }) => at <= moment.at) };
+}

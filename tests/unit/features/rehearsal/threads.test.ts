@@ -10,7 +10,7 @@ import {
   type Threads,
 } from '../../../../src/features/rehearsal/model/index.ts';
 import { RehearsalSetup } from '../../../../src/features/rehearsal/model/setup.ts';
-import { trialNamed } from '../../../../src/features/rehearsal/model/trials/plan.ts';
+import { trialsOf } from '../../../../src/features/rehearsal/model/trials/plan.ts';
 import { TrialRunner } from '../../../../src/features/rehearsal/model/trials/runner.ts';
 import { oneHost, stackOf } from './stacks.ts';
 
@@ -62,7 +62,9 @@ describe('the trials of a rehearsal', () => {
       };
     };
     const deployment = await deploy(new RehearsalSetup(input));
-    const trials = ['exits', 'node swarm-manager'].map((name) => trialNamed(name, deployment.start!));
+    const trials = trialsOf(deployment.start!, [{ name: 'swarm-manager', leader: true, runs: 1 }]).filter(({ name }) =>
+      /^(exits|node)/.test(name),
+    );
     const ignore = (): void => undefined;
     const runner = new TrialRunner(trials, ignore, ignore);
     // Claiming 30 tasks is enough to get threads.

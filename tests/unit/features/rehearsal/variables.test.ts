@@ -23,9 +23,10 @@ describe('the variables of a rehearsal', () => {
     expect(valuesOf({ variables: { ...used, ...unused } })).toEqual(used);
   });
 
-  it('come from .env only for a first deployment, and never override a default', () => {
+  it('come from .env unless this shell could deploy the running version, and never override a default', () => {
     expect(valuesOf({})).toEqual({ PLAIN: 'dotenv' });
-    expect(valuesOf({ before: stack })).toEqual({});
+    expect(valuesOf({ before: stack })).toEqual({ PLAIN: 'dotenv' });
+    expect(valuesOf({ before: stackOf(web('image: app:1')) })).toEqual({});
     expect(valuesOf({ swarm: '' })).toEqual({});
   });
 

@@ -1,86 +1,65 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { BrokenRelease } from '../types.ts';
-import { at, contentFor, joined, setting, type Context, type Draft, type Rule } from './context.ts';
+import { at, contentFor, linesFor, runningContent, setting, type Context, type Draft, type Rule } from './context.ts';
 import { healthCheckFor } from './health-check.ts';
-import { canOverlap, hasReservations, runsOnce, tcpPorts } from './services.ts';
+import { hasHealthCheck, runsOnce, tcpPorts } from './services.ts';
 
-/* Findings about what would happen if a service were updated to a broken image. */
+/* Findings about updates to a broken image. They are general, unless the running version has the safeguard. */
 
-/** The settings with which a failed update undoes itself. */
-function rollback(context: Context, service: string): object {
-  const hasRoom = canOverlap(context, service) && !hasReservations(contentFor(context, service));
-  return { deploy: { update_config: { ...(hasRoom ? { order: 'start-first' } : {}), failure_action: 'rollback' } } };
-}
-
-const failures = {
+const texts = {
   exits: { ko: '시작하자마자 종료되면', en: 'crashes on start' },
   silent: { ko: '응답하지 않으면', en: 'never responds' },
-} as const;
+  'broken-takes-down': {
+    ko: '새 이미지가 {fails} 누군가 롤백할 때까지 {S|이/가} 중단돼요.',
+    en: 'If a new image {fails}, {S} is down until someone rolls it back.',
+  },
+  'broken-stops': {
+    ko: '새 이미지에 문제가 있으면 업데이트가 중간에 멈추고, 누군가 롤백할 때까지 {S}의 태스크가 모자란 채로 남아요.',
+    en: 'If a new image is broken, the update pauses and {S} is short of tasks until someone rolls it back.',
+  },
+  'broken-unnoticed': {
+    ko: '새 이미지가 {fails} 스웜이 알아채지 못하고 {S}의 정상 태스크를 모두 교체해요. 헬스 체크가 있어야 알아챌 수 있어요.',
+    en: "If a new image {fails}, Swarm doesn't notice and replaces every working task of {S}. It needs a health check for that.",
+  },
+  rollback: {
+    ko: '{S}의 업데이트가 실패하면 자동으로 롤백해요.',
+    en: 'Roll back failed updates of {S} automatically.',
+  },
+};
+
+const rollback = { deploy: { update_config: { failure_action: 'rollback' } } };
 
 function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
-  const { service, kind, outcome, left, before } = release;
-  if (before === 0 || runsOnce(context, service) || !context.content.services?.[service]) return [];
-  const values = { S: service, fails: failures[kind] };
-  const moment = { trial: kind, at: release.at };
-  if (outcome === 'stopped' && left < before)
+  const { service, outcome, left, before } = release;
+  const [content, running = {}] = [contentFor(context, service), runningContent(context, service)];
+  if (before === 0 || runsOnce(context, service) || !content.image) return [];
+  const values = { S: service, fails: texts[release.kind] };
+  const moment = { trial: release.kind, at: release.at };
+  if (outcome === 'unnoticed')
     return [
       {
-        kind: left === 0 ? 'broken-takes-down' : 'broken-stops',
-        weight: left === 0 ? 'serious' : 'note',
-        ...at(context, service, 'deploy.update_config.failure_action', 'deploy.update_config', 'deploy'),
-        what: say(
-          left === 0
-            ? {
-                ko: '새 이미지가 {fails} 누군가 롤백할 때까지 {S|이/가} 중단돼요.',
-                en: 'If a new image {fails}, {S} is down until someone rolls it back.',
-              }
-            : {
-                ko: '새 이미지에 문제가 있으면 업데이트가 중간에 멈추고, 누군가 롤백할 때까지 {S}의 태스크가 모자란 채로 남아요.',
-                en: 'If a new image is broken, the update pauses and {S} is short of tasks until someone rolls it back.',
-              },
-          values,
-        ),
-        ...setting(
-          service,
-          rollback(context, service),
-          say(
-            {
-              ko: '{S}의 업데이트가 실패하면 자동으로 롤백해요.',
-              en: 'Roll back failed updates of {S} automatically.',
-            },
-            values,
-          ),
-        ),
-        lesson: 'failed-updates#automatic',
+        kind: 'broken-unnoticed',
+        isGeneral: hasHealthCheck(content) || !hasHealthCheck(running),
+        weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
+        ...at(context, service, 'healthcheck', 'image'),
+        what: say(texts['broken-unnoticed'], values),
+        suggestion: linesFor(service, { healthcheck: healthCheckFor(context, service), ...rollback }),
+        lesson: 'health-checks#safe-release',
         moment,
       },
     ];
-  if (outcome !== 'unnoticed') return [];
-  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
-  const summary = {
-    ko: '{S}에 헬스 체크를 넣고, 업데이트가 실패하면 자동으로 롤백해요.',
-    en: 'Give {S} a health check, and roll back failed updates automatically.',
-  };
-  const { suggestion, proposal } = setting(
-    service,
-    { healthcheck, ...rollback(context, service) },
-    joined(say(summary, values), caveat),
-  );
+  if (outcome !== 'stopped' || left >= before) return [];
+  const kind = left === 0 ? 'broken-takes-down' : 'broken-stops';
+  const [did, does] = [running, content].map(({ deploy }) => deploy?.update_config?.failure_action === 'rollback');
   return [
     {
-      kind: 'broken-unnoticed',
-      weight: tcpPorts(contentFor(context, service)).length > 0 ? 'serious' : 'note',
-      ...at(context, service, 'healthcheck', 'image'),
-      what: say(
-        {
-          ko: '새 이미지가 {fails} 스웜이 알아채지 못하고 {S}의 정상 태스크를 모두 교체해요.',
-          en: "If a new image {fails}, Swarm doesn't notice and replaces every working task of {S}.",
-        },
-        values,
-      ),
-      suggestion,
-      ...(isUsable ? { proposal } : {}),
-      lesson: 'health-checks#safe-release',
+      kind,
+      isGeneral: !did || does === true,
+      weight: left === 0 ? 'serious' : 'note',
+      ...at(context, service, 'deploy.update_config.failure_action', 'deploy.update_config', 'deploy'),
+      what: say(texts[kind], values),
+      ...setting(service, rollback, say(texts.rollback, values)),
+      lesson: 'failed-updates#automatic',
       moment,
     },
   ];

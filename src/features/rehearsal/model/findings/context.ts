@@ -5,8 +5,18 @@ import type { ReadFiles } from '../lines.ts';
 import type { Observations } from '../observations.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
-import type { Facts, Finding, Place, ServiceChange, Severity, StackFile, Suggestion, Text } from '../types.ts';
-import type { AssumedVariable, UnsetVariable, VariableUse } from '../variables.ts';
+import type {
+  Assumptions,
+  Facts,
+  Finding,
+  Place,
+  ServiceChange,
+  Severity,
+  StackFile,
+  Suggestion,
+  Text,
+} from '../types.ts';
+import type { FilledVariables } from '../variables.ts';
 import type { Kind } from './kinds.ts';
 
 /** Everything that findings are derived from. */
@@ -16,43 +26,40 @@ export interface Context {
   readonly content: StackContent;
   readonly lines: ReadFiles;
   readonly files: readonly StackFile[];
-  /** The files of the running version, if they were given. */
-  readonly filesBefore?: readonly StackFile[];
+  /** The same for the running version, if there is one. */
+  readonly running?: Context;
   /** What the files expect and the rehearsal had to invent. */
   readonly supplied: readonly Supplied[];
-  /** The variables that had no value. */
-  readonly variables?: readonly AssumedVariable[];
-  /** Where the files use variables that the deploying shell doesn't have. */
-  readonly unset?: readonly UnsetVariable[];
-  /** Where Docker will put in nothing for a variable, because it's unset or blank. */
-  readonly empty?: readonly VariableUse[];
-  /** The variables that findings may name. */
-  readonly namedVariables?: readonly string[];
+  readonly variables: FilledVariables;
   /** The repositories of images for which a stand-in ran. */
-  readonly standIns?: readonly string[];
-  /** A copy of the user's swarm, an invented one of the stated size, or one with more hosts because the files need them. */
-  readonly swarm?: 'imported' | 'sized' | 'enlarged';
-  /** Whether the user stated the stack's name. */
-  readonly isNameStated?: boolean;
+  readonly standIns: readonly string[];
+  /** A copy of the user's swarm, an invented one of the given size, or one with more hosts because the files need them. */
+  readonly swarm: 'imported' | 'sized' | 'enlarged';
+  /** What the user has stated, so that it's no guess. */
+  readonly stated: Partial<Assumptions> & { readonly name: boolean };
   /** Whether findings may contain free-form values. The other fields always have them. */
-  readonly showValues?: boolean;
+  readonly showValues: boolean;
 }
 
-/** A finding as a rule returns it. */
-export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'accepted' | 'fix' | 'cure'> {
+/** A finding as a rule returns it. `verdict.ts` decides its final severity. */
+export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'guess' | 'accepted' | 'fix' | 'cure'> {
   readonly kind: Kind;
-  /** Absent: a warning if this deployment brings it about, and otherwise a risk. */
+  /** Its severity if it's new and certain. By default, general advice is a risk and anything else a warning. */
   readonly severity?: Severity;
-  /** One of the rehearsal's own guesses that may be the cause. It turns an error into a warning. */
   readonly guess?: Text | undefined;
+  /** Tells it apart from other findings of its kind in the same service, such as a port or a key. */
+  readonly subject?: string;
+  /** Whether the harm happens in this very deployment, even if the risk is old. */
+  readonly happensNow?: boolean;
+  /** Only an edit that is safe whatever an unknown image or swarm contains. Anything else is a `suggestion`. */
   readonly proposal?: Proposal;
 }
 
 export type Rule = (context: Context) => readonly Draft[];
 
 /** A message from Docker or from a task, as a finding may show it. */
-export const quote = ({ showValues, namedVariables }: Context, message: string): string =>
-  showValues ? message : hideValuesIn(message, namedVariables);
+export const quote = ({ showValues, variables }: Context, message: string): string =>
+  showValues ? message : hideValuesIn(message, variables.named);
 
 /** Sentences as one text. */
 export const joined = (...texts: readonly (Text | undefined | false)[]): Text => ({
@@ -102,6 +109,10 @@ export const contentFor = ({ content }: Context, service: string): ServiceConten
 
 export const changeOf = ({ facts }: Context, service: string): ServiceChange | undefined =>
   facts.changes.find((each) => each.service === service);
+
+/** A service in the running version; undefined if it's new. */
+export const runningContent = ({ running }: Context, service: string): ServiceContent | undefined =>
+  running?.content.services?.[service];
 
 /** Whether this deployment changes one of a running service's keys, or a key inside one. */
 export const hasChanged = (context: Context, service: string, keys: readonly string[]): boolean =>

@@ -1,8 +1,8 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { Problem } from '../observations.ts';
-import { at, changeOf, contentFor, joined, linesFor, quote, setting, whenDeployed } from './context.ts';
+import { at, contentFor, hasChanged, joined, quote, runningContent, setting, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
-import { guessAboutNodes, guessBehind } from './guesses.ts';
+import { guessBehind, guessForPending } from './guesses.ts';
 import type { Kind } from './kinds.ts';
 import { isStartFirst, runsOnce, stopFirst } from './services.ts';
 
@@ -188,37 +188,30 @@ const reasonFor = (symptom: Symptom) => reasons.find(({ matches }) => matches(sy
 const isDeadlock = (context: Context, problem: Problem): boolean =>
   problem.update === 'hangs' && isStartFirst(contentFor(context, problem.service)) && 'obstacle' in reasonFor(problem);
 
-/** A global service needs room on every node, so it doesn't matter how many there are. */
-const guessForDeadlock = (context: Context, service: string): Text | undefined =>
-  contentFor(context, service).deploy?.mode === 'global' ? undefined : guessAboutNodes(context, service);
-
 function failure(context: Context, problem: Problem): Draft[] {
   const { service, why, update, isUp, cause } = problem;
   const reason = reasonFor(problem);
   if (isDeadlock(context, problem)) {
-    const guess = guessForDeadlock(context, service);
+    const guess = guessForPending(context, problem);
     return [{ ...deadlock(context, service, reason, true), severity: 'error', guess, ...whenDeployed(context) }];
   }
   const hasFinished = cause === 'finished';
   // Swarm also pauses an update when the new task finishes its work quickly.
   if (isUp && hasFinished) return [];
   const wasRunning = (context.observed.before.get(service)?.ready ?? 0) > 0;
-  const isOld = changeOf(context, service)?.change === 'same';
+  const guess = guessBehind(context, problem);
   // A task that runs once may only have lost the race against a service that it needs.
   const isHarmless = (hasFinished && !wasRunning) || (runsOnce(context, service) && problem.unreached.length > 0);
   return [
     {
       kind: reason.kind,
-      severity: isOld && (!wasRunning || cause === 'pending') ? 'risk' : isHarmless ? 'warning' : 'error',
-      guess: guessBehind(context, problem),
+      severity: isHarmless ? 'warning' : 'error',
+      guess,
+      // If it has never run here, a failure that rests on a guess says more about the rehearsal than about the file.
+      isGeneral: guess !== undefined && !wasRunning && cause !== 'pending' && problem.unreached.length === 0,
       weight: 'serious',
       ...at(context, service, ...reason.keys),
       what: joined(say(reason.what, { S: service, why: quote(context, why) }), update && outcomes[update]),
-      ...(reason === tooLarge
-        ? {
-            suggestion: linesFor(service, { deploy: { resources: { reservations: { cpus: '0.5', memory: '256M' } } } }),
-          }
-        : {}),
       lesson: reason.lesson,
       ...whenDeployed(context),
     },
@@ -240,16 +233,18 @@ export const futureDeadlocks: Rule = (context) => {
       .map((problem) => ({
         ...deadlock(context, problem.service, reasonFor(problem), false),
         severity: 'error',
-        guess: guessForDeadlock(context, problem.service),
+        guess: guessForPending(context, problem),
         moment,
       }));
   }
-  return facts.broken.flatMap(({ service, kind, outcome, unmet, at: end }) => {
+  return facts.broken.flatMap(({ service, kind, outcome, unmet, at: end }): Draft[] => {
     const content = contentFor(context, service);
     if (kind !== 'exits' || outcome !== 'endless' || !isStartFirst(content) || !isFine(service)) return [];
     const reason = reasonFor({ cause: 'pending', unmet, why: '' });
-    return 'obstacle' in reason
-      ? [{ ...deadlock(context, service, reason, false), moment: { trial: kind, at: end } }]
-      : [];
+    if (!('obstacle' in reason)) return [];
+    const keys = ['deploy.update_config.order', 'deploy.replicas', 'deploy.mode', 'deploy.placement', ...reason.keys];
+    const severity = runningContent(context, service) && !hasChanged(context, service, keys) ? 'risk' : 'error';
+    const guess = guessForPending(context, { service, unmet });
+    return [{ ...deadlock(context, service, reason, false), severity, guess, moment: { trial: kind, at: end } }];
   });
 };

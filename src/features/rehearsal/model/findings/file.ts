@@ -1,6 +1,6 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { folder } from '../supply/index.ts';
-import { at, servicesIn, written, type Draft, type Rule } from './context.ts';
+import { at, runningContent, servicesIn, written, type Draft, type Rule } from './context.ts';
 
 /* Findings about settings that work, but probably not as their author expects. */
 
@@ -19,6 +19,7 @@ export const movingTags: Rule = (context) =>
     return [
       {
         kind: 'latest-image',
+        isGeneral: !/:v?\d[^/]*$/.test(runningContent(context, service)?.image ?? ''),
         weight: 'note',
         ...at(context, service, 'image'),
         what: say(what, { S: service }),

@@ -11,25 +11,25 @@ import type { Context } from './context.ts';
 
 const texts = {
   named: {
-    ko: '{name} 변수의 실제 값을 몰라서 생긴 문제일 수 있어요.',
-    en: "This may only happen here, because the rehearsal doesn't have the real value of {name}.",
+    ko: '{name} 변수의 실제 값을 몰라서 생긴 문제일 수 있어요. 값을 설정하고(--env-file) 다시 확인하세요.',
+    en: 'This depends on the real value of {name}. Set it (--env-file) to be sure.',
   },
   unnamed: {
-    ko: '$ 뒤의 글자를 변수로 보고 값을 추측해서 생긴 문제일 수 있어요.',
-    en: 'This may only happen here, because the rehearsal guessed a value for what follows a $.',
+    ko: '$ 뒤의 글자를 변수로 보고 값을 추측해서 생긴 문제일 수 있어요. $$로 쓰거나 그 변수의 값을 설정하세요.',
+    en: 'This may only happen here, because the rehearsal guessed a value for what follows a $. Write $$, or set that variable.',
   },
 } satisfies Record<string, Text>;
 
 export const aboutVariable = (variable: AssumedVariable | undefined): Text | undefined =>
   variable && (variable.isNamed ? say(texts.named, { name: variable.name }) : texts.unnamed);
 
-/** The first one that a service uses under these keys, such as `deploy.placement`. */
-export const variableIn = ({ variables = [] }: Context, service: string, ...keys: readonly string[]) =>
-  variablesAt(variables, service, keys)[0];
+/** About the first one that a service uses under these keys, such as `deploy.placement`. */
+export const guessAt = ({ variables }: Context, service: string, ...keys: readonly string[]): Text | undefined =>
+  aboutVariable(variablesAt(variables.assumed, service, keys)[0]);
 
 /** The first one that a piece of a stack file's text uses. */
-export const variableUsedIn = ({ variables = [] }: Context, source = ''): AssumedVariable | undefined =>
-  variables.find(({ name }) => new RegExp(String.raw`\$\{?${name}\b`).test(source));
+export const variableUsedIn = ({ variables }: Context, source = ''): AssumedVariable | undefined =>
+  variables.assumed.find(({ name }) => new RegExp(String.raw`\$\{?${name}\b`).test(source));
 
 /** Settings that Docker passes on without looking at their values. */
 const unexamined = /^(environment|labels|command|entrypoint|test|x-.*)$/;
@@ -47,7 +47,7 @@ function isAboutKey(message: string, path: readonly string[]): boolean {
  * @param service the service that it is about, if the message doesn't say
  */
 export function variablesBehind(context: Context, message: string, service?: string): AssumedVariable[] {
-  const { variables = [], files, facts } = context;
+  const { variables, files, facts } = context;
   const [prefix = '', named = service] = /\bservice(?:s\.| )([\w-]+)(?=[:. ])/.exec(message) ?? [];
   const rest = message.replace(prefix, '');
   const isElsewhere = ([section, name = '']: readonly string[]): boolean =>
@@ -60,5 +60,5 @@ export function variablesBehind(context: Context, message: string, service?: str
     const quoted = [value, filledIn(text, { [name]: value })].filter((each) => mentions(rest, each));
     return quoted.some(isTelltale) || (isAboutKey(rest, path) && (quoted.length > 0 || value.trim() === ''));
   };
-  return variables.filter((variable) => variable.uses.some((use) => isCause(variable, use)));
+  return variables.assumed.filter((variable) => variable.uses.some((use) => isCause(variable, use)));
 }

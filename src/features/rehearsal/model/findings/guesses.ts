@@ -1,54 +1,65 @@
+import { catalogue } from '../../../../lab/image-names.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
-import { repositoryOf } from '../supply/index.ts';
+import { folder, repositoryOf } from '../supply/index.ts';
 import { programSettings } from '../unchecked.ts';
-import type { VariableUse } from '../variables.ts';
+import { variablesAt, type VariableUse } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';
-import { aboutVariable, variableIn, variablesBehind, variableUsedIn } from './guessed-variables.ts';
-import { constraintsOf, isPinned } from './services.ts';
+import { aboutVariable, guessAt, variablesBehind } from './guessed-variables.ts';
+import { constraintsOf, isPinned, pinsOf } from './services.ts';
 
 /*
  * Finds out whether a failure may come from something that the rehearsal made up. Each function returns a sentence that says
- * so, or undefined if a real swarm would fail in the same way.
+ * so and what would settle it, or undefined if a real swarm would fail in the same way.
  */
 
 const texts = {
-  standIn: {
-    ko: '실제 이미지 대신 대역 이미지를 실행해서 생긴 문제일 수 있어요.',
-    en: 'This may only happen here, because a stand-in ran instead of the real image.',
+  image: {
+    ko: '이미지 속 프로그램을 흉내만 내기 때문일 수 있어요. 실제 이미지를 실행해 봐야 알 수 있어요.',
+    en: "That may be because Swarmbox only imitates the image's programs. Run the real image to be sure.",
   },
   files: {
-    ko: '서비스가 읽는 파일이나 시크릿의 실제 내용을 몰라서 생긴 문제일 수 있어요.',
-    en: "This may only happen here, because the rehearsal doesn't have the real files or secrets that the service reads.",
+    ko: '{name}의 실제 내용을 몰라서 생긴 문제일 수 있어요.',
+    en: "This depends on the real contents of {name}, which the rehearsal doesn't have.",
   },
   outside: {
-    ko: '서비스가 접속하는 호스트가 리허설에는 없어서 생긴 문제일 수 있어요.',
-    en: "This may only happen here, because the service connects to a host that isn't running in the rehearsal.",
-  },
-  imitation: {
-    ko: '이미지 속 프로그램을 흉내만 내기 때문에 생긴 문제일 수 있어요.',
-    en: "This may only happen here, because Swarmbox only imitates the image's programs.",
+    ko: '접속하려는 호스트가 리허설에는 없기 때문일 수 있어요. 다른 스택의 서비스라면 스웜을 가져와서(--swarm) 확인하세요.',
+    en: "It connects to a host that isn't running in the rehearsal. If that's in another stack, import your swarm (--swarm) to be sure.",
   },
   registry: {
-    ko: '사내 레지스트리이거나 Swarmbox가 모르는 이미지라면 실제로는 문제없을 수 있어요.',
-    en: "This may only happen here, if the image is private or Swarmbox doesn't know it.",
+    ko: '비공개 이미지이거나 Swarmbox가 모르는 버전일 수 있으니 docker manifest inspect로 확인하세요.',
+    en: "The image may be private, or a version that Swarmbox doesn't know. Run docker manifest inspect to be sure.",
   },
-  stackName: {
-    ko: '{S} 서비스를 다른 스택 이름으로 찾고 있어요. 실제로 그 이름으로 배포한다면 리허설에서도 같은 스택 이름(--name)을 쓰세요.',
-    en: "It looks up {S} under another stack name. If that's the name you deploy with, give the rehearsal the same one (--name).",
+  name: {
+    ko: '스택 이름을 {name|으로/로} 가정한 결과예요. 실제 이름이 {other|이라면/라면} 스택 이름(--name)을 지정하세요.',
+    en: "This assumes that the stack is named {name}. Set the stack's name (--name) to be sure: it may be {other}.",
+  },
+  hosts: {
+    ko: '노드를 {n}대로 가정한 결과예요. 노드 수(--hosts)를 지정하면 확실해져요.',
+    en: 'This assumes {n|node/nodes}. Set the number of nodes (--hosts) to be sure.',
+  },
+  size: {
+    ko: '노드의 사양을 가정한 결과예요. 사양(--cpus, --memory)을 지정하거나 스웜을 가져오면(--swarm) 확실해져요.',
+    en: 'This depends on the size of your nodes. Set it (--cpus, --memory) or import your swarm (--swarm) to be sure.',
   },
   nodes: {
-    ko: '리허설이 가정한 노드 구성 때문일 수 있으니 --swarm으로 실제 스웜에서 확인하세요.',
-    en: 'This depends on the nodes that the rehearsal assumed. Use --swarm to check against your own.',
+    ko: '제약 조건에 맞는 노드가 무엇인지에 따라 달라요. 스웜을 가져오면(--swarm) 확실해져요.',
+    en: 'This depends on which of your nodes can run it. Import your swarm (--swarm) to be sure.',
+  },
+  start: {
+    ko: '이미지가 뜨는 데 걸리는 시간(--starts-in)을 지정하면 확실해져요.',
+    en: 'This depends on how long the image takes to start. Set that (--starts-in) to be sure.',
   },
 } satisfies Record<string, Text>;
 
+/** Whether the rehearsal doesn't know what is inside a service's image. */
 export const isStandIn = (context: Context, service: string): boolean =>
-  context.standIns?.includes(repositoryOf(contentFor(context, service).image ?? '')) ?? false;
+  context.standIns.includes(repositoryOf(contentFor(context, service).image ?? '')) ||
+  context.lines.has(['services', service, 'build']);
 
 /** The files, secrets and configs of a service whose contents were invented. */
-export function inventedFiles(context: Context, service: string): string[] {
+function inventedFiles(context: Context, service: string): string[] {
   const { content, supplied } = context;
   const { configs = [], secrets = [], volumes = [], env_file: envFiles = [] } = contentFor(context, service);
   const isInvented = (path?: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
@@ -66,54 +77,75 @@ export function inventedFiles(context: Context, service: string): string[] {
   ];
 }
 
-/**
- * For a task that no node takes, or that goes to another node than before.
- *
- * @param withAnyCount whether it would happen with any number of nodes, as long as several match its constraints
- */
-export function guessAboutNodes(context: Context, service: string, withAnyCount = false): Text | undefined {
+const aboutFile = (name: string | undefined): Text | undefined =>
+  name === undefined ? undefined : say(texts.files, { name: name.replace(`${folder}/`, './') });
+
+export const guessAboutFiles = (context: Context, service: string, pattern = /./): Text | undefined =>
+  aboutFile(inventedFiles(context, service).find((name) => pattern.test(name)));
+
+export const guessAboutStart = (context: Context, service: string): Text | undefined =>
+  isStandIn(context, service) && context.stated.startsIn === undefined ? texts.start : undefined;
+
+/** For two full names of a service or volume that would be the same if the stack had another name. */
+export function guessAboutName({ stated, facts: { name } }: Context, a = '', b = ''): Text | undefined {
+  const [own, other] = a.startsWith(`${name}_`) ? [a, b] : [b, a];
+  const key = own.slice(name.length);
+  if (stated.name || a === b || !own.startsWith(`${name}_`) || !other.endsWith(key)) return undefined;
+  return say(texts.name, { name, other: other.slice(0, -key.length) });
+}
+
+/** For names that would be services of this stack if it had another name. */
+const guessAboutServices = (context: Context, names: readonly string[]): Text | undefined =>
+  Object.keys(context.content.services ?? {})
+    .flatMap((service) => names.map((name) => guessAboutName(context, `${context.facts.name}_${service}`, name)))
+    .find(Boolean);
+
+/** If an imported swarm runs this stack under another name, nothing in it is really new. */
+export const guessAboutStack = (context: Context): Text | undefined =>
+  context.running ? undefined : guessAboutServices(context, context.observed.names);
+
+/** @param needsIdentity whether it matters which nodes can run the service, and not only how many */
+export function guessAboutNodes(context: Context, service: string, needsIdentity = false): Text | undefined {
+  const { swarm, stated, observed } = context;
   const content = contentFor(context, service);
-  const variable = variableIn(context, service, 'deploy.placement');
-  if (variable) return aboutVariable(variable);
-  if (context.swarm === 'imported' || isPinned(content)) return undefined;
-  return (context.swarm === 'enlarged' && !withAnyCount) || constraintsOf(content).length > 0 ? texts.nodes : undefined;
+  const variable = guessAt(context, service, 'deploy.placement', 'deploy.replicas', 'deploy.resources');
+  if (variable || swarm === 'imported' || (isPinned(content) && !needsIdentity)) return variable;
+  const isRoleUnknown = constraintsOf(content).length > 0 && stated.managers === undefined && stated.hosts !== 1;
+  if (needsIdentity || swarm === 'enlarged' || isRoleUnknown || pinsOf(content).length > 0) return texts.nodes;
+  return stated.hosts === undefined ? say(texts.hosts, { n: observed.roles.length }) : undefined;
 }
 
 /** Constraints that some real node might satisfy, although no invented one does. */
 const plausible =
   /^\s*(node\.role\s*[!=]=\s*(manager|worker)\s*$|(node\.(id|ip|hostname|platform\.(os|arch))|(node|engine)\.labels\.\S+?)\s*[!=]=)/i;
 
-function guessForPending(context: Context, { service, unmet }: Problem): Text | undefined {
-  if (context.swarm === 'imported') return guessAboutNodes(context, service);
+export function guessForPending(
+  context: Context,
+  { service, unmet }: Pick<Problem, 'service' | 'unmet'>,
+): Text | undefined {
+  const { swarm, stated, observed } = context;
   const content = contentFor(context, service);
-  if (!constraintsOf(content).every((each) => plausible.test(each)))
-    return aboutVariable(variableIn(context, service, 'deploy.placement'));
+  const variable = guessAt(context, service, 'deploy.placement', 'deploy.resources');
+  if (variable || swarm === 'imported' || !constraintsOf(content).every((each) => plausible.test(each)))
+    return variable;
   if (unmet !== 'resources' && unmet !== 'max-replicas' && unmet !== 'ports') return texts.nodes;
-  // In a first deployment, replicas that don't all fit only show that the real swarm is larger.
-  const isPartlyUp = (context.observed.deployed.get(service)?.ready ?? 0) > 0;
-  const othersReserve = unmet === 'resources' && Object.keys(context.content.services ?? {}).length > 1;
-  const isNew = context.observed.before.size === 0 && !isPinned(content);
-  return isNew && (isPartlyUp || (othersReserve && !isHuge(context, service)))
-    ? texts.nodes
-    : guessAboutNodes(context, service);
+  const { spec, ready } = observed.deployed.get(service) ?? {};
+  const { NanoCPUs = 0, MemoryBytes = 0 } = (unmet === 'resources' && spec?.TaskTemplate.Resources?.Reservations) || {};
+  if (!ready && (NanoCPUs / 1e9 > (stated.cpus ?? Infinity) || MemoryBytes / 2 ** 30 > (stated.memory ?? Infinity)))
+    return undefined;
+  if ((NanoCPUs > 0 && !stated.cpus) || (MemoryBytes > 0 && !stated.memory)) return texts.size;
+  // A global service needs room on every node, so it doesn't matter how many there are.
+  return content.deploy?.mode === 'global' ? undefined : guessAboutNodes(context, service);
 }
 
-/** Whether a task reserves more than an ordinary server has. */
-function isHuge({ observed }: Context, service: string): boolean {
-  const { NanoCPUs = 0, MemoryBytes = 0 } =
-    observed.deployed.get(service)?.spec.TaskTemplate.Resources?.Reservations ?? {};
-  return NanoCPUs > 8e9 || MemoryBytes > 16 * 1024 ** 3;
-}
-
+/** Swarmbox's list of images is a snapshot, so it's only sure of typos in official ones, such as `ngnix` or `nginx:1.255`. */
 function guessForImage(context: Context, service: string): Text | undefined {
-  const variable = variableUsedIn(context, context.lines.textOf(['services', service, 'image']));
-  if (variable) return aboutVariable(variable);
   const { image = '' } = contentFor(context, service);
-  // A repository that the running version uses exists. Otherwise only Docker Hub's official images are known well enough.
-  const running = context.observed.before.get(service);
-  const isSame = repositoryOf(running?.spec.TaskTemplate.ContainerSpec?.Image ?? '') === repositoryOf(image);
-  const isBuilt = context.lines.has(['services', service, 'build']);
-  return !isBuilt && ((isSame && (running?.ready ?? 0) > 0) || !image.includes('/')) ? undefined : texts.registry;
+  const releases = catalogue.get(repositoryOf(image))?.tags.releases ?? '';
+  const highest = (text = ''): number => Math.max(...(text.replace(/@\S+/g, '').match(/\d+/g) ?? []).map(Number));
+  const isWithinReach = /:.*\d/.test(image) && highest(/:v?([\d.]*)/.exec(image)?.[1]) < highest(releases) + 30;
+  const mayExist = image.includes('/') || isWithinReach;
+  return guessAt(context, service, 'image') ?? (mayExist || isStandIn(context, service) ? texts.registry : undefined);
 }
 
 /** Messages with which official database images refuse to start, whatever else the service has. */
@@ -130,22 +162,11 @@ const wellEmulated =
 const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
   [entrypoint, command].flat().some((word) => /(^|\/)(ba|a)?sh$|\.sh$/.test(word));
 
-/** For a service that looks up `STACK_SERVICE`, where the stack's name isn't the one that the rehearsal assumed. */
-function guessAboutName(context: Context, problem: Problem): Text | undefined {
-  const { isNameStated, swarm, observed, facts, content } = context;
-  // If the user's swarm has services under this name, it's the right one.
-  if (isNameStated || (swarm === 'imported' && observed.before.size > 0)) return undefined;
-  const names = problem.unreached.filter((name) => !name.startsWith(`${facts.name}_`));
-  const sought = Object.keys(content.services ?? {}).find((each) => names.some((name) => name.endsWith(`_${each}`)));
-  return sought === undefined ? undefined : say(texts.stackName, { S: sought });
-}
-
 function guessForProgram(context: Context, problem: Problem): Text | undefined {
   const { service, why, log } = problem;
   const content = contentFor(context, service);
   const running = context.observed.before.get(service);
-  if (isStandIn(context, service) || context.lines.has(['services', service, 'build'])) return texts.standIn;
-  if (running?.ready === 0) return texts.imitation;
+  if (isStandIn(context, service) || running?.ready === 0) return texts.image;
   // Guesses with which the running version works are not the cause.
   const old = JSON.stringify(running?.spec ?? '');
   const files = inventedFiles(context, service).filter((name) => !old.includes(name));
@@ -155,21 +176,23 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
     const passwords = Object.keys(environment).filter((key) => key.includes('PASSWORD'));
     const isPassword = ({ path }: VariableUse): boolean =>
       path[1] === service && passwords.includes(path[3]?.replace(/=.*/s, '') ?? '');
-    return aboutVariable(context.variables?.find(({ uses }) => uses.some(isPassword)));
+    return aboutVariable(context.variables.assumed.find(({ uses }) => uses.some(isPassword)));
   }
-  const variable = variableIn(context, service, ...programSettings);
-  if (variable) return aboutVariable(variable);
-  const hasExternalData = !running && volumes.some(({ source = '' }) => context.content.volumes?.[source]?.external);
-  if (files.length > 0 || hasExternalData) return texts.files;
+  const changed = programSettings.filter((key) => !running || hasChanged(context, service, [key]));
+  const variable = guessAt(context, service, ...changed, 'image');
+  if (variable) return variable;
+  const external = volumes.find(({ source = '' }) => !running && context.content.volumes?.[source]?.external);
+  if (files.length > 0 || external) return aboutFile(files[0] ?? external?.source);
   const isImportedData = context.swarm === 'imported' && volumes.length + secrets.length > 0;
-  if (isImportedData && !hasChanged(context, service, startSettings)) return texts.files;
+  if (isImportedData && !hasChanged(context, service, startSettings))
+    return aboutFile(volumes[0]?.target ?? secrets[0]?.source);
   if (problem.unreached.length > 0 && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem))
     return texts.outside;
   // A server that worked and now exits has been given something that it rejects.
   if (running && problem.cause !== 'unhealthy') return undefined;
   const isScriptCutShort =
     problem.cause === 'exited' && /not found|no such file|can(no|')t|unable to/i.test(why) && runsScript(content);
-  return wellEmulated.test(content.image ?? '') && !isScriptCutShort ? undefined : texts.imitation;
+  return wellEmulated.test(content.image ?? '') && !isScriptCutShort ? undefined : texts.image;
 }
 
 /** Whether the host that a service couldn't reach may belong to another stack, to the internet, or to a failing service. */
@@ -183,13 +206,29 @@ function mayNeedOthers(context: Context, { service, unreached }: Problem): boole
   );
 }
 
+/** For a published port that doesn't respond. A program may listen where its files or variables say. */
+export function guessForPort(context: Context, service: string): Text | undefined {
+  const variables = variablesAt(context.variables.assumed, service, [...programSettings, 'ports']);
+  const isKnown = wellEmulated.test(contentFor(context, service).image ?? '') && !isStandIn(context, service);
+  return (
+    aboutVariable(
+      variables.find(({ name, source }) => source === 'guess' && /PORT|ADDR|LISTEN|BIND|ENTRY_?POINT/i.test(name)),
+    ) ??
+    guessAboutFiles(context, service) ??
+    (isKnown ? undefined : texts.image)
+  );
+}
+
 /** For a service that didn't come up, or whose update failed. */
 export function guessBehind(context: Context, problem: Problem): Text | undefined {
   const { service, cause, why } = problem;
   if (cause === 'pending') return guessForPending(context, problem);
   if (cause === 'no-image') return guessForImage(context, service);
   if (cause !== 'rejected' && cause !== 'no-path')
-    return guessAboutName(context, problem) ?? guessForProgram(context, problem);
+    return guessAboutServices(context, problem.unreached) ?? guessForProgram(context, problem);
   const [variable] = variablesBehind(context, why, service);
-  return aboutVariable(variable) ?? (cause === 'no-path' || why.includes('not found') ? texts.files : undefined);
+  return (
+    aboutVariable(variable) ??
+    (cause === 'no-path' || why.includes('not found') ? (guessAboutFiles(context, service) ?? texts.nodes) : undefined)
+  );
 }

@@ -1,6 +1,4 @@
-import type { Text } from '../types.ts';
 import { contentFor, type Context } from './context.ts';
-import { isStandIn } from './guesses.ts';
 import { tcpPorts } from './services.ts';
 
 /** Stands for a check that only the image's author can write. */
@@ -20,16 +18,8 @@ const checks: readonly (readonly [image: RegExp, test: string])[] = [
   [/(^|\/)(traefik:v?1[.\d]*|portainer(-ce|-ee)?(:[\d.]+|:latest)?)$/, placeholder],
 ];
 
-export interface HealthCheck {
-  readonly healthcheck: object;
-  /** Whether a fix can add it: it has no placeholder, and replaces no check that the file turns off. */
-  readonly isUsable: boolean;
-  /** What the user must make sure of, because the rehearsal can't. */
-  readonly caveat: Text | undefined;
-}
-
-/** A health check for a service. HTTP checks work in images with curl or wget. */
-export function healthCheckFor(context: Context, service: string): HealthCheck {
+/** A health check to suggest. It's never part of a fix, because only the real image can tell whether it works. */
+export function healthCheckFor(context: Context, service: string): object {
   const content = contentFor(context, service);
   const [port] = tcpPorts(content);
   const known = checks.find(([pattern]) => pattern.test(content.image ?? ''))?.[1];
@@ -38,13 +28,5 @@ export function healthCheckFor(context: Context, service: string): HealthCheck {
   const request = isPathless
     ? `nc -z localhost ${port?.target ?? 80}`
     : `curl -fs ${url} || wget -qO- ${url} || exit 1`;
-  const test = known ?? (port ? request : placeholder);
-  const caveat = isPathless
-    ? { ko: '이미지에 nc가 있어야 해요.', en: 'The image must have nc.' }
-    : { ko: '이미지에 curl이나 wget이 있어야 해요.', en: 'The image must have curl or wget.' };
-  return {
-    healthcheck: { test, interval: '5s', start_period: '30s' },
-    isUsable: test !== placeholder && content.healthcheck === undefined,
-    caveat: test === request && isStandIn(context, service) ? caveat : undefined,
-  };
+  return { test: known ?? (port ? request : placeholder), interval: '5s', start_period: '30s' };
 }

@@ -2,7 +2,6 @@ import { deprecated, unsupported } from '../../../../lab/compose-files.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { merging } from '../fixes/edit.ts';
-import { readFiles } from '../lines.ts';
 import type { NetworkState } from '../observations.ts';
 import type { NetworkContent } from '../stack-content.ts';
 import { buildFor, imageFor } from './build.ts';
@@ -62,8 +61,7 @@ function tmpfsMounts(context: Context, service: string): Pick<Draft, 'suggestion
 }
 
 export const ignoredKeys: Rule = (context) => {
-  const { lines, filesBefore, observed } = context;
-  const before = filesBefore && readFiles(filesBefore);
+  const { lines } = context;
   return servicesIn(context).flatMap(([service, { networks = {} }]) => {
     const addresses = Object.keys(networks).flatMap((network) =>
       ['ipv4_address', 'ipv6_address'].map((key) => ['networks', network, key]),
@@ -71,10 +69,10 @@ export const ignoredKeys: Rule = (context) => {
     const has = (path: readonly string[]): boolean => lines.has(['services', service, ...path]);
     return [...keys.map((key) => [key]).filter(has), ...addresses.filter(has).slice(0, 1)].map((path): Draft => {
       const key = path.length > 1 ? 'ipv4_address' : (path[0] ?? '');
-      const isOld = before ? before.has(['services', service, ...path]) : observed.before.has(service);
       return {
         kind: 'ignored-key',
-        severity: isOld || harmless.has(key) ? 'risk' : 'warning',
+        subject: key,
+        isGeneral: harmless.has(key),
         weight: 'note',
         ...at(context, service, path),
         what: say(explanations[key] ?? other, { S: service, key, image: imageFor(context, service) }),
@@ -113,9 +111,9 @@ export const dockerWarnings: Rule = (context) => {
     return [
       {
         kind: 'docker-warning',
-        severity: place && context.observed.before.size > 0 ? 'risk' : 'warning',
+        isGeneral: place !== undefined,
         weight: 'note',
-        ...(place ? { place } : {}),
+        place,
         what: say(what, { message: quote(context, line) === line ? message : quote(context, message) }),
         lesson: 'stacks#compose-keys',
       },
@@ -153,9 +151,8 @@ export const unchangedNetworks: Rule = ({ content, observed, facts, lines }) =>
     return [
       {
         kind: 'unchanged-network',
-        severity: 'warning',
         weight: 'note',
-        ...(place ? { place } : {}),
+        place,
         what: say(what, { key, keys: changed.join(', ') }),
         lesson: 'stack-data#networks',
       },
@@ -187,7 +184,6 @@ export const unchangedVolumes: Rule = (context) =>
     return [
       {
         kind: 'unchanged-volume',
-        severity: 'warning',
         weight: 'note',
         ...at(context, service, 'volumes'),
         what: say(what, { S: service, volume: changed.Source ?? '' }),

@@ -1,100 +1,84 @@
-import type { Proposal } from '../fixes/edit.ts';
-import { nothingObserved } from '../observations.ts';
 import type { Finding } from '../types.ts';
+import { isUnchanged, severityOf } from '../verdict.ts';
 import { acceptancesIn, reasonFor } from './accepted.ts';
 import { broken } from './broken.ts';
 import { joined, type Context, type Draft, type Rule } from './context.ts';
-import * as data from './data.ts';
 import { failures, futureDeadlocks } from './failures.ts';
 import { mountedFiles, movingTags, quotedValues } from './file.ts';
+import { guessAboutStack } from './guesses.ts';
+import { unknownHosts } from './host-names.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
+import { kinds } from './kinds.ts';
+import { dividedData, sharedVolumes, unpinnedData } from './local-volumes.ts';
 import { leader, nodes, registry } from './losses.ts';
-import { outsideVolumes, unnamedData, withoutVolume } from './missing-volumes.ts';
+import { unnamedData, withoutVolume } from './missing-volumes.ts';
 import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
-import { changedDataFolders, renamedDatabases, replacedVolumes } from './replaced-data.ts';
-import { severityOf } from './severity.ts';
+import { changedDataFolders, replacedVolumes } from './replaced-data.ts';
 import { blankVariables, dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
+import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
 
-const rules: readonly Rule[] = [
+/** Rules about what happens in this deployment and its trials. */
+const deploymentRules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
-  unsetVariables,
-  blankVariables,
-  dollarSigns,
-  furtherDocuments,
-  failures,
-  futureDeadlocks,
-  exposedPorts,
-  data.twoWriters,
-  data.movedData,
-  replacedVolumes,
-  changedDataFolders,
-  renamedDatabases,
-  silentPorts,
-  traefikLabels,
-  removedPorts,
-  gaps,
-  jobs,
-  broken,
-  leader,
-  nodes,
-  unnamedData,
-  withoutVolume,
-  outsideVolumes,
-  data.dividedData,
-  data.sharedFolders,
-  data.sharedVolumes,
-  registry,
-  unchangedNetworks,
-  unchangedVolumes,
-  mountedFiles,
-  quotedValues,
-  ignoredKeys,
-  dockerWarnings,
-  movingTags,
+  ...[replacedVolumes, changedDataFolders, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
+  ...[unchangedNetworks, unchangedVolumes, broken, leader, nodes, registry],
+];
+
+/** Rules about one version of a stack. They also look at the running version, to tell what is new. */
+const versionRules: readonly Rule[] = [
+  ...[furtherDocuments, failures, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
+  ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
+  ...[unsetVariables, mountedFiles, quotedValues, ignoredKeys, dockerWarnings, movingTags],
 ];
 
 /** A finding with the fix that has yet to be rehearsed. */
-export type Assessed = Finding & { readonly proposal?: Proposal };
+export type Assessed = Finding & Pick<Draft, 'proposal' | 'subject'>;
+
+/** The same for the same problem in two versions. Whether data ends up in an anonymous volume depends only on the image. */
+export const keyOf = ({ kind, service = '', subject = '' }: Draft | Assessed): string =>
+  `${kind.replace('unnamed-volume', 'no-volume')} ${service} ${subject}`;
 
 /** Kinds of findings that say all there is to say about a service, so that these others are left out. */
 const supersedes: Readonly<Record<string, readonly string[]>> = {
-  'update-leaves-data': ['left-data', 'pause-for-data', 'two-writers'],
+  'update-leaves-data': ['pause-for-data', 'two-writers'],
   'replaced-volume': ['unnamed-volume', 'no-volume'],
-  'shared-volume': ['left-data'],
+  'shared-folder': ['divided-data', 'two-writers', 'shared-volume'],
+  'shared-volume': ['left-data', 'divided-data'],
 };
 
-function withoutRepeats(findings: readonly Assessed[]): Assessed[] {
-  const covered = new Set(
-    findings.flatMap(({ kind, service = '' }) => (supersedes[kind] ?? []).map((other) => `${other} ${service}`)),
-  );
-  return findings.filter(
-    ({ kind, service = '', severity }) => severity === 'error' || !covered.has(`${kind} ${service}`),
-  );
-}
+const levelOf = ({ severity }: Finding): number => ['error', 'warning', 'risk'].indexOf(severity);
 
-/** All findings, the most severe first. */
-export function findingsOf(given: Omit<Context, 'observed'> & Partial<Context>): Assessed[] {
-  const context = { observed: nothingObserved, ...given };
+/** All findings, the most important first. */
+export function findingsOf(context: Context): Assessed[] {
+  const { running, facts } = context;
   const { accepted, invalid } = acceptancesIn(context.files);
-  // The trials say nothing about a service that could not run here.
-  const unchecked = new Set(context.facts.unchecked?.map(({ service }) => service));
-  const isTried = ({ service = '', moment, kind }: Draft): boolean =>
-    moment === undefined || kind === 'exposed-port' || !unchecked.has(service);
-  const drafts = withVersion(context, [...invalid, ...rules.flatMap((rule) => rule(context)).filter(isTried)]);
-  const findings = drafts.map((draft): Assessed => {
-    const { guess, ...finding } = draft;
+  const old = running ? versionRules.flatMap((rule) => rule(running)) : [];
+  const drafts = [...invalid, ...[...deploymentRules, ...versionRules].flatMap((rule) => rule(context))];
+  const findings = drafts.flatMap((draft): Assessed[] => {
+    const { topic, isGeneral: isUsual = false } = kinds.get(draft.kind) ?? {};
+    const { guess: own, happensNow = false, isGeneral = isUsual, ...finding } = withVersion(context, draft);
+    // The trials say nothing about a service that could not run here.
+    const isUntried = facts.unchecked?.some(({ service }) => service === draft.service);
+    if (isUntried && draft.moment && topic !== 'data' && draft.kind !== 'exposed-port') return [];
+    const { severity: level = isGeneral ? 'risk' : 'warning' } = draft;
+    const guess = (level === 'error' ? guessAboutStack(context) : undefined) ?? own;
+    // A problem that gets worse is new.
+    const isOld = old.some((each) => keyOf(each) === keyOf(draft) && (level !== 'error' || each.severity === 'error'));
+    const isNew = topic === 'refusal' || !(isOld || isUnchanged(context));
+    const severity = severityOf(level, { isNew, isGuess: guess !== undefined, happensNow });
     const reason = reasonFor(accepted, draft);
-    return {
-      ...finding,
-      severity: severityOf(context, draft),
-      what: joined(draft.what, draft.severity !== 'risk' && guess),
-      ...(reason === undefined ? {} : { accepted: reason }),
-    };
+    const more = { ...(isGeneral && { isGeneral }), ...(guess && { guess }), ...(reason && { accepted: reason }) };
+    return [{ ...finding, severity, what: joined(draft.what, guess), ...more }];
   });
-  const rank = ({ severity, weight }: Finding): number =>
-    2 * ['error', 'warning', 'risk'].indexOf(severity) + Number(weight === 'note');
-  return withoutRepeats(findings).sort((a, b) => rank(a) - rank(b));
+  const covers = (other: Finding, each: Finding): boolean =>
+    other.service === each.service &&
+    levelOf(other) <= levelOf(each) &&
+    !other.isGeneral &&
+    !other.accepted &&
+    (supersedes[other.kind] ?? []).includes(each.kind);
+  const rank = (each: Finding): number => 4 * levelOf(each) + (each.isGeneral ? 2 : 0) + Number(each.weight === 'note');
+  return findings.filter((each) => !findings.some((other) => covers(other, each))).sort((a, b) => rank(a) - rank(b));
 }

@@ -1,46 +1,29 @@
-import type { Text } from '../types.ts';
+import { text, type Text } from '../../../../lessons/model/text.ts';
 
 /* All kinds of findings. docs/rehearsal.md lists them too. */
 
 interface Traits {
-  /** The keys of a service that decide it. If the deployment changes none of them, the finding was there before. */
-  readonly settings?: readonly string[];
-  /** Whether it is only a risk in a new service too, because it follows from Docker's defaults or is often intended. */
-  readonly isUsual?: true;
-  /** Whether data may get lost or corrupted. That is never an existing risk in a new service. */
-  readonly endangersData?: true;
-  /** Whether it says that Docker refuses the files. */
-  readonly isRefusal?: boolean;
-  /** Whether it says that tasks don't start. */
-  readonly isFailure?: boolean;
+  /** Docker refuses the files, tasks don't start, an update interrupts a service, or data may get lost or corrupted. */
+  readonly topic?: 'refusal' | 'failure' | 'interruption' | 'data';
   /** How the verdict puts it if it is an error. */
   readonly headline?: Text;
+  /** Whether it's general unless its rule says otherwise, and the words for it in the line of general advice. */
+  readonly isGeneral?: true;
+  readonly advice?: Text;
 }
 
-const size = ['deploy.replicas', 'deploy.mode'];
-const placement = ['deploy.placement', 'deploy.resources.reservations'];
-const order = ['deploy.update_config.order', 'deploy.update_config.parallelism'];
-const action = 'deploy.update_config.failure_action';
-
-const refused = { isRefusal: true };
-const pending = {
-  isFailure: true,
-  headline: { ko: '{S}의 태스크를 받을 노드가 없어요', en: 'tasks of {S} stay pending' },
-};
-const failing = {
-  isFailure: true,
-  headline: { ko: '{S}의 태스크가 실행되지 못해요', en: "tasks of {S} don't come up" },
-};
-const down = { headline: { ko: '업데이트 중에 {S|이/가} 중단돼요', en: 'the update takes {S} down' } };
-const unreachable = { headline: { ko: '{S}에 접속할 수 없게 돼요', en: '{S} becomes unreachable' } };
-const losesData = {
-  endangersData: true,
-  headline: { ko: '{S|이/가} 데이터를 잃어요', en: '{S} loses its data' },
-} as const;
-const twoWriters = {
-  endangersData: true,
-  headline: { ko: '{S}의 태스크 여러 개가 같은 데이터에 써요', en: 'several tasks of {S} write to the same data' },
-} as const;
+const refused: Traits = { topic: 'refusal' };
+const failure = (ko: string, en: string): Traits => ({ topic: 'failure', headline: { ko, en } });
+const pending = failure('{S}의 태스크를 받을 노드가 없어요', 'tasks of {S} stay pending');
+const failing = failure('{S}의 태스크가 실행되지 못해요', "tasks of {S} don't come up");
+const unreachable = { headline: text('{S}에 접속할 수 없게 돼요', '{S} becomes unreachable') };
+const data = (ko: string, en: string): Traits => ({ topic: 'data', headline: { ko, en } });
+const losesData = data('{S|이/가} 데이터를 잃어요', '{S} loses its data');
+const twoWriters = data('{S}의 태스크 여러 개가 같은 데이터에 써요', 'several tasks of {S} write to the same data');
+const general = { isGeneral: true } as const;
+const interruption: Traits = { ...general, topic: 'interruption' };
+const healthChecks = { ...general, advice: text('헬스 체크 추가', 'add health checks') };
+const rollback = { ...general, advice: text('업데이트 실패 시 자동 롤백', 'roll back failed updates') };
 
 const table = {
   refused,
@@ -51,66 +34,64 @@ const table = {
   'no-place': pending,
   'no-node': pending,
   'host-port-taken': pending,
-  'no-image': {
-    isFailure: true,
-    headline: { ko: '{S}의 이미지를 받을 수 없어요', en: "the image of {S} can't be pulled" },
-  },
+  'no-image': failure('{S}의 이미지를 받을 수 없어요', "the image of {S} can't be pulled"),
   unhealthy: failing,
   'not-up': failing,
-  'update-hangs': {
-    isFailure: true,
-    settings: [...order, ...size, ...placement, 'ports'],
-    headline: { ko: '{S}의 업데이트가 끝나지 않아요', en: 'the update of {S} never finishes' },
-  },
+  'update-hangs': failure('{S}의 업데이트가 끝나지 않아요', 'the update of {S} never finishes'),
 
-  'exposed-port': {
-    headline: { ko: '{S}의 포트가 외부에 노출돼요', en: 'a local port of {S} is exposed to the network' },
-  },
-  'silent-port': { settings: ['ports'], ...unreachable },
+  'exposed-port': { headline: text('{S}의 포트가 외부에 노출돼요', 'a local port of {S} is exposed to the network') },
+  'silent-port': unreachable,
   'removed-port': {},
-  'traefik-labels': { settings: ['labels', 'deploy.labels'], ...unreachable },
+  'traefik-labels': unreachable,
+  'unknown-host': {},
 
-  gap: down,
-  'too-early': {
-    headline: { ko: '업데이트 중에 {S}의 요청이 실패해요', en: 'requests to {S} fail during the update' },
+  gap: {
+    ...interruption,
+    headline: text('업데이트 중에 {S|이/가} 중단돼요', 'the update takes {S} down'),
+    advice: text('상태 없는 서비스는 start-first로 업데이트', 'update stateless services with start-first'),
   },
-  'pause-for-data': down,
-  'pause-for-database': down,
-  'ends-meanwhile': {},
-  'host-port': {},
-  'lost-requests': {},
-  'job-runs-again': {},
+  'too-early': {
+    ...interruption,
+    ...healthChecks,
+    headline: text('업데이트 중에 {S}의 요청이 실패해요', 'requests to {S} fail during the update'),
+  },
+  'pause-for-data': interruption,
+  'pause-for-database': interruption,
+  'ends-meanwhile': interruption,
+  'host-port': interruption,
+  'lost-requests': interruption,
+  'job-runs-again': general,
 
-  'two-writers': { settings: [...order, 'volumes'], ...twoWriters },
-  'shared-folder': { settings: [...size, 'volumes', 'deploy.placement'], ...twoWriters },
+  'two-writers': twoWriters,
+  'shared-folder': twoWriters,
   'update-leaves-data': losesData,
+  'left-data': data('{S|이/가} 데이터를 잃을 수 있어요', '{S} can lose its data'),
   'replaced-volume': losesData,
-  'unnamed-volume': { settings: ['volumes'], ...losesData },
-  'no-volume': { settings: ['volumes'], ...losesData },
-  'divided-data': { settings: [...size, 'volumes'] },
-  'shared-volume': { settings: ['volumes', 'deploy.placement'] },
+  'unnamed-volume': losesData,
+  'no-volume': losesData,
+  'divided-data': data('{S}의 데이터가 노드마다 달라져요', 'the data of {S} is split between nodes'),
+  'shared-volume': {},
 
-  'broken-takes-down': { settings: [action, ...order, ...size], isUsual: true },
-  'broken-stops': { settings: [action], isUsual: true },
-  'broken-unnoticed': { settings: ['healthcheck'], isUsual: true },
-  'left-data': { settings: ['volumes', 'deploy.placement'], endangersData: true },
-  'pinned-data': { isUsual: true },
-  'no-spare-place': { settings: [...size, ...placement] },
-  'stays-down': { settings: [...placement, 'deploy.restart_policy'] },
-  'not-restarted': { settings: ['deploy.restart_policy'], isUsual: true },
-  'one-replica': { settings: size, isUsual: true },
-  'no-leader': { isUsual: true },
-  'needs-registry': { isUsual: true },
+  'broken-takes-down': rollback,
+  'broken-stops': rollback,
+  'broken-unnoticed': healthChecks,
+  'pinned-data': general,
+  'no-spare-place': general,
+  'stays-down': general,
+  'not-restarted': general,
+  'one-replica': general,
+  'no-leader': general,
+  'needs-registry': general,
 
   'unchanged-network': {},
   'unchanged-volume': {},
   'ignored-key': {},
   'unset-variable': {},
-  'docker-warning': {},
+  'docker-warning': general,
   'second-document': {},
-  'quoted-value': { settings: ['environment'] },
-  'mounted-file': { settings: ['volumes'], isUsual: true },
-  'latest-image': { settings: ['image'], isUsual: true },
+  'quoted-value': {},
+  'mounted-file': { ...general, advice: text('마운트할 파일을 모든 노드에 복사', 'copy mounted files to every node') },
+  'latest-image': { ...general, advice: text('이미지 버전 고정', 'pin image versions') },
   'invalid-accept': {},
 } satisfies Record<string, Traits>;
 

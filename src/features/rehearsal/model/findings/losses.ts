@@ -1,20 +1,11 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { Availability, Loss, Suggestion } from '../types.ts';
-import {
-  at,
-  contentFor,
-  joined,
-  servicesIn,
-  setting,
-  shellWord,
-  type Context,
-  type Draft,
-  type Rule,
-} from './context.ts';
-import { pinning, volumeGroup } from './data.ts';
-import { constraintsOf, downtimeSeconds, hasLocalData, isCache, isPinned, isSingle, runsOnce } from './services.ts';
-import { seemsDatabase, tcpPorts, writesToFolder } from './services.ts';
+import { at, contentFor, hasChanged, linesFor, servicesIn, shellWord } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
+import { guessForPending } from './guesses.ts';
+import { constraintsOf, hasLocalData, isPinned, isSingle, mayBeDatabase, runsOnce } from './services.ts';
+import { tcpPorts, writesToFolder } from './services.ts';
 
 /* Findings about what would happen if a node or the registry failed. They name no node, so that they read alike. */
 
@@ -25,43 +16,6 @@ const momentOf = ({ of, node, at: end }: Loss, availability?: Availability): Non
   trial: of === 'registry' ? 'registry' : `node ${node}`,
   at: availability?.worst ?? end,
 });
-
-const labelAdvice = {
-  ko: '데이터가 있는 노드에 라벨을 붙이고, 그 라벨을 배치 제약 조건에 넣으세요.',
-  en: 'Label the node that has the data, and add a placement constraint for that label.',
-};
-
-/** Data that stays on a failed node while the service starts over elsewhere. */
-function leftData(context: Context, service: string): Draft[] {
-  const content = contentFor(context, service);
-  const loss = nodeLosses(context).find((each) => each.leftData.some((left) => left.service === service));
-  if (!loss || localVolumes(context.content, content).length === 0) return [];
-  // A constraint may leave only one node in the real swarm, as node.role == manager often does.
-  const isUnlikely = isCache(content) || (context.swarm !== 'imported' && constraintsOf(content).length > 0);
-  const advice = pinning(context, volumeGroup(context, service), loss.node);
-  return [
-    {
-      kind: 'left-data',
-      ...(isUnlikely ? { severity: 'risk' } : {}),
-      weight: 'serious',
-      ...at(context, service, 'volumes'),
-      what: joined(
-        say(
-          {
-            ko: '노드에 장애가 나면 {S|은/는} 다른 노드에서 빈 볼륨으로 시작하고, 데이터는 장애가 난 노드에 남아요.',
-            en: 'If its node fails, {S} starts on another one with an empty volume, and its data stays behind.',
-          },
-          { S: service },
-        ),
-        !isUnlikely && advice.suggestion?.commands && labelAdvice,
-      ),
-      // In an invented swarm, the node that gets the label may not be the one that fails, so the trial would prove nothing.
-      ...(context.swarm === 'imported' ? advice : advice.suggestion && { suggestion: advice.suggestion }),
-      lesson: 'volumes#pin',
-      moment: momentOf(loss),
-    },
-  ];
-}
 
 /** A second node for a service that may only run on one. Another constraint wouldn't help, because they all apply. */
 function spareNode(context: Context, service: string): Suggestion | undefined {
@@ -106,13 +60,13 @@ function withoutPlace(context: Context, service: string): Draft[] {
     const [isConstrained, isLimited] = [unmet === 'constraints', unmet === 'max-replicas'];
     const state = hasData && isConstrained ? 'pinned' : availability.isDown ? 'down' : 'short';
     const suggestion = !hasData && isConstrained ? spareNode(context, service) : undefined;
-    // Constraints and limits per node are deliberate, and in an invented swarm the rehearsal chose the nodes that match them.
-    const isExpected =
-      state === 'short' || isPinned(content) || (constraintsOf(content).length > 0 && context.swarm !== 'imported');
+    // Constraints and limits per node are deliberate, but running out of room isn't.
+    const isNewlyFull =
+      unmet === 'resources' && hasChanged(context, service, ['deploy.resources.reservations', 'deploy.replicas']);
     return [
       {
         kind: state === 'pinned' ? 'pinned-data' : 'no-spare-place',
-        ...(isExpected && !context.observed.before.has(service) ? { severity: 'risk' } : {}),
+        isGeneral: !isNewlyFull || guessForPending(context, { service, unmet }) !== undefined,
         weight: availability.isDown && !hasData ? 'serious' : 'note',
         ...at(
           context,
@@ -138,11 +92,10 @@ function staysDown(context: Context, loss: Loss, { service, isRestartRefused }: 
   if (!loss.isLed) return [];
   const content = contentFor(context, service);
   const isRestarted = !isRestartRefused;
-  const isExpected = content.deploy?.mode === 'global' && !context.observed.before.has(service);
   return [
     {
       kind: isRestarted ? 'stays-down' : 'not-restarted',
-      ...(isExpected ? { severity: 'risk' } : {}),
+      isGeneral: isRestarted || runsOnce(context, service) || !hasChanged(context, service, ['deploy.restart_policy']),
       weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.restart_policy.condition', 'deploy.restart_policy', 'deploy'),
       what: say(
@@ -172,17 +125,17 @@ function outage(context: Context, service: string): Draft[] {
         : [],
     ),
   );
-  const [worst] = down.sort((a, b) => downtimeSeconds(b.availability) - downtimeSeconds(a.availability));
+  const [worst] = down.sort((a, b) => b.availability.without - a.availability.without);
   if (!worst) return [];
   const { loss, availability } = worst;
   if (availability.isDown) return staysDown(context, loss, availability);
   const content = contentFor(context, service);
-  const isStateless = !hasLocalData(context, service) && !writesToFolder(content) && !seemsDatabase(context, service);
+  const isStateless = !hasLocalData(context, service) && !writesToFolder(content) && !mayBeDatabase(context, service);
   const values = { S: service };
-  const summary = say({ ko: '{S}의 레플리카를 2개로 늘려요.', en: 'Run two replicas of {S}.' }, values);
   return [
     {
       kind: 'one-replica',
+      isGeneral: !isStateless || !isSingle(content) || (context.observed.before.get(service)?.ready ?? 0) < 2,
       weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.replicas', 'deploy'),
       what: say(
@@ -193,7 +146,7 @@ function outage(context: Context, service: string): Draft[] {
         values,
       ),
       ...(isSingle(content) && isStateless && !runsOnce(context, service)
-        ? setting(service, { deploy: { replicas: 2 } }, summary)
+        ? { suggestion: linesFor(service, { deploy: { replicas: 2 } }) }
         : {}),
       lesson: 'node-failure#power-off',
       moment: momentOf(loss, availability),
@@ -204,11 +157,10 @@ function outage(context: Context, service: string): Draft[] {
 /** For each service, the worst that the failure of a node does to it. */
 export const nodes: Rule = (context) =>
   servicesIn(context).flatMap(([service]) => {
-    for (const rule of [leftData, withoutPlace, outage]) {
-      const found = rule(context, service);
-      if (found.length > 0) return found;
-    }
-    return [];
+    // Data that stays behind has a finding of its own.
+    if (nodeLosses(context).some(({ leftData }) => leftData.some((each) => each.service === service))) return [];
+    const found = withoutPlace(context, service);
+    return found.length > 0 ? found : outage(context, service);
   });
 
 /** A swarm that has no leader after one node fails. */

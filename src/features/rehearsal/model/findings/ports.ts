@@ -1,10 +1,9 @@
 import { isPlain } from '../../../../lab/guards.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
-import { guessesIn } from '../unchecked.ts';
-import { at, changeOf, contentFor, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { at, changeOf, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
-import { inventedFiles, isStandIn } from './guesses.ts';
+import { guessForPort } from './guesses.ts';
 
 /* Findings about how a service can be reached: its published ports, and its routes through Traefik. */
 
@@ -63,22 +62,23 @@ export const exposedPorts: Rule = (context) => {
       const wasOpen = context.observed.before
         .get(service)
         ?.ports.some(({ TargetPort }) => String(TargetPort) === target);
-      const wasMeantLocal = context.filesBefore?.some(({ text }) => text.includes(entry)) ?? true;
       return [
         {
           kind: 'exposed-port',
-          severity: wasOpen && wasMeantLocal ? 'risk' : localAddress.test(address) ? 'error' : 'warning',
+          severity: localAddress.test(address) ? 'error' : 'warning',
+          subject: port,
           guess: aboutVariable(literal.length > 0 ? undefined : variableUsedIn(context, entry.split(':')[0])),
           weight: 'serious',
           ...at(context, service, ['ports', entry], 'ports'),
           what: say(
             {
-              ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요.',
-              en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node.',
+              ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
+              en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node. Stop publishing it, or block it with a firewall.',
             },
             { S: service, address, port },
           ),
-          proposal: unpublishing(service, entry, port),
+          // Programs on the host may depend on a port that is open already.
+          ...(!wasOpen && { proposal: unpublishing(service, entry, port) }),
           lesson: 'ingress#any-door',
           ...whenDeployed(context),
         },
@@ -116,38 +116,15 @@ export const removedPorts: Rule = (context) => {
   });
 };
 
-/** What is said about a port that doesn't respond, by the files that its service mounts. */
-const silence = {
-  none: {
-    ko: '{S|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
-    en: "{S} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
-  },
-  known: {
-    ko: '{S|은/는} 실행 중인데 리허설에서는 {port}번 포트가 응답하지 않아요. 마운트한 설정 파일이 컨테이너의 {target}번 포트를 여는지 확인하세요.',
-    en: "{S} runs, but port {port} doesn't respond here. Check that its mounted files make it listen on port {target} in the container.",
-  },
-  unknown: {
-    ko: '마운트하는 파일의 내용을 몰라서 {S}의 {port}번 포트는 확인하지 못했어요. 그 설정이 컨테이너의 {target}번 포트를 여는지 확인하세요.',
-    en: 'Port {port} of {S} could not be tried, because the contents of its mounted files are unknown here. Check that they make it listen on port {target}.',
-  },
-  guessed: {
-    ko: '{variable} 변수의 값을 몰라서 {S}의 {port}번 포트는 확인하지 못했어요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
-    en: 'Port {port} of {S} could not be tried, because the variable {variable} has no value here. Check that its program listens on port {target}.',
-  },
-} satisfies Record<string, Text>;
+const silence: Text = {
+  ko: '{S|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
+  en: "{S} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
+};
 
 const serverError: Text = {
   ko: '{S|은/는} 실행 중인데 {port}번 포트가 {status} 오류로 응답해요. 로그와 이 서비스가 의존하는 서비스를 확인하세요.',
   en: '{S} runs, but port {port} responds with status {status}. Check its logs and the services that it depends on.',
 };
-
-/** A program may listen where its own files say, which the rehearsal may not have or not understand. */
-function filesOf(context: Context, service: string): 'none' | 'known' | 'unknown' {
-  const { configs = [], volumes = [], secrets = [] } = contentFor(context, service);
-  if (inventedFiles(context, service).some((name) => !secrets.some(({ source }) => source === name))) return 'unknown';
-  const hasBind = volumes.some(({ type, source = '' }) => type === 'bind' && !source.endsWith('.sock'));
-  return configs.length > 0 || hasBind ? 'known' : 'none';
-}
 
 /** Published ports on which nothing responds although the service runs. */
 export const silentPorts: Rule = (context) =>
@@ -157,23 +134,23 @@ export const silentPorts: Rule = (context) =>
     // A service that doesn't run has a finding of its own.
     if (!service || !content || context.facts.notUp.some((each) => each.service === service)) return [];
     const target = content.ports?.find(({ published }) => published === port)?.target ?? 80;
-    const guesses = guessesIn(service, context.variables ?? []).filter(({ isNamed }) => isNamed);
-    const variable = guesses.find(({ name }) => /PORT|ADDR|LISTEN|BIND|ENTRY_?POINT/i.test(name))?.name;
-    const cause = variable === undefined ? filesOf(context, service) : 'guessed';
+    const guess = guessForPort(context, service);
     // Only ports that responded before the deployment get requests during it.
     const { isNext = true, services = [] } = context.facts.release ?? {};
     const responded = !isNext && services.some(({ ports }) => ports.some((each) => each.port === port));
-    const isCertain = (cause === 'none' || cause === 'known') && !isStandIn(context, service);
     const status = context.observed.statuses?.get(port) ?? 0;
-    const what = status >= 500 && isCertain ? serverError : silence[cause];
-    const severity = responded ? (isCertain ? 'error' : 'warning') : cause === 'none' ? undefined : 'risk';
+    // Many files publish a spare port, such as 443 before there is a certificate.
+    const isSpare = content.ports?.some(({ published = 0 }) => !context.facts.silentPorts.includes(published)) ?? false;
+    const isGeneral = !responded && (guess !== undefined || isSpare || status >= 500);
     return [
       {
         kind: 'silent-port',
-        ...(severity ? { severity } : {}),
-        weight: cause === 'none' || severity === 'error' ? 'serious' : 'note',
+        subject: String(port),
+        ...(responded ? { severity: 'error' } : { isGeneral }),
+        guess,
+        weight: isGeneral ? 'note' : 'serious',
         ...at(context, service, `ports.${port}:`, 'ports'),
-        what: say(what, { S: service, port, target, status, variable: variable ?? '' }),
+        what: say(status >= 500 ? serverError : silence, { S: service, port, target, status }),
         lesson: 'ingress#publish',
         ...whenDeployed(context),
       },

@@ -1,21 +1,13 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import type { Availability, Severity } from '../types.ts';
-import {
-  at,
-  changeOf,
-  contentFor,
-  hasChanged,
-  joined,
-  linesFor,
-  servicesIn,
-  setting,
-  whenDeployed,
-} from './context.ts';
-import type { Context, Draft, Rule } from './context.ts';
+import { at, changeOf, contentFor, hasChanged, joined, linesFor, servicesIn, setting } from './context.ts';
+import { whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { guessAt } from './guessed-variables.ts';
+import { guessAboutStart, isStandIn } from './guesses.ts';
 import { healthCheckFor } from './health-check.ts';
-import { canOverlap, downtimeSeconds, hasHealthCheck, hasReservations, isSingle } from './services.ts';
-import { isStartFirst, runsOnce, seemsDatabase, seemsStateful, tcpPorts, writesData } from './services.ts';
+import { canOverlap, hasHealthCheck, hasReservations, isSingle, isStartFirst, mayBeDatabase } from './services.ts';
+import { runsOnce, seemsStateful, tcpPorts, writesData } from './services.ts';
 
 /* Findings about what happens while services are updated: downtime, failed requests, and jobs that run again. */
 
@@ -34,18 +26,13 @@ type Explanation = Omit<Draft, 'moment'>;
 /** The measurements of this deployment. Those of the next release are left to its table, so that its findings read alike. */
 function measured({ availability, asked, lost, running }: ReleaseOutcome): Text | undefined {
   if (!running) return undefined;
-  const values = { seconds: Math.ceil(downtimeSeconds(availability)), asked, lost };
-  if (availability.fewest > 0)
-    return say({ ko: '요청 {asked}개 중 {lost}개가 실패해요.', en: '{lost} of {asked} requests fail.' }, values);
-  return say(
-    lost > 0
-      ? {
-          ko: '약 {seconds}초 동안 중단되고, 요청 {asked}개 중 {lost}개가 실패해요.',
-          en: "It's down for about {seconds} s, and {lost} of {asked} requests fail.",
-        }
-      : { ko: '약 {seconds}초 동안 중단돼요.', en: "It's down for about {seconds} s." },
-    values,
-  );
+  const values = { seconds: Math.max(1, Math.round(availability.without)), asked, lost };
+  const down = {
+    ko: '약 {seconds}초 동안 실행 중인 태스크가 없어요.',
+    en: 'It has no running task for about {seconds} s.',
+  };
+  const failed = { ko: '요청 {asked}개 중 {lost}개가 실패해요.', en: '{lost} of {asked} requests fail.' };
+  return say(joined(availability.fewest === 0 && down, lost > 0 && failed), values);
 }
 
 /** Whether the running version's settings would keep a task running throughout an update. */
@@ -87,30 +74,19 @@ function restoring(
   return setting(service, { deploy: { update_config: settings } }, say(summary, { S: service, list }));
 }
 
+/** Web servers that are known to run beside a second copy. Another image may be a scheduler, or migrate a database. */
+const stateless = /^(docker\.io\/)?(library\/)?(nginx|httpd|traefik\/whoami)([:@]|$)/;
+
 /** Starts the new task first, and lets Swarm wait until it is healthy. */
 function overlapping(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
   const content = contentFor(context, service);
-  if (!canOverlap(context, service) || isStartFirst(content)) return {};
-  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
-  const isChecked = hasHealthCheck(content);
-  const order = { ...(isSingle(content) ? {} : { parallelism: 1 }), order: 'start-first' };
-  const summary = isUsable
-    ? {
-        ko: '{S}에 헬스 체크를 넣고 start-first로 업데이트해요.',
-        en: 'Give {S} a health check, and update it with start-first.',
-      }
-    : { ko: '{S|을/를} start-first로 업데이트해요.', en: 'Update {S} with start-first.' };
-  const { proposal } = setting(
-    service,
-    { ...(isUsable ? { healthcheck } : {}), deploy: { update_config: order } },
-    joined(say(summary, { S: service }), isUsable && caveat),
-  );
-  const settings = {
-    ...(isChecked ? {} : { healthcheck }),
-    deploy: { update_config: { parallelism: 1, order: 'start-first' } },
-  };
-  // Only a rehearsal can tell whether reservations leave room for one more task.
-  return hasReservations(content) ? { proposal } : { suggestion: linesFor(service, settings), proposal };
+  if (!canOverlap(context, service) || isStartFirst(content) || hasReservations(content)) return {};
+  const deploy = { update_config: { ...(isSingle(content) ? {} : { parallelism: 1 }), order: 'start-first' } };
+  const summary = { ko: '{S|을/를} start-first로 업데이트해요.', en: 'Update {S} with start-first.' };
+  if (stateless.test(content.image ?? '') && !isStandIn(context, service))
+    return setting(service, { deploy }, say(summary, { S: service }));
+  const check = !hasHealthCheck(content) && { healthcheck: healthCheckFor(context, service) };
+  return { suggestion: linesFor(service, { ...check, deploy }) };
 }
 
 /** A time without any ready task. */
@@ -132,7 +108,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
       lesson: 'self-healing#how-it-died',
     };
   }
-  const keepsData = writesData(context, service) || seemsDatabase(context, service);
+  const keepsData = writesData(context, service) || mayBeDatabase(context, service);
   // Going back to one task is the fix for replicas that share their data.
   const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
   if (seemsStateful(context, service) && !isNew) {
@@ -165,6 +141,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   return {
     kind: 'gap',
     severity: isNew ? 'error' : usualSeverity(outcome),
+    ...(isNew && { isGeneral: false, guess: guessAt(context, service, 'deploy.replicas', 'deploy.update_config') }),
     weight: asked > 0 || isNew ? 'serious' : 'note',
     ...at(
       context,
@@ -223,9 +200,6 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
     };
   }
   const [test = 'NONE'] = running?.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? [];
-  const { healthcheck, isUsable, caveat } = healthCheckFor(context, service);
-  const summary = say({ ko: '{S}에 헬스 체크를 넣어요.', en: 'Give {S} a health check.' }, { S: service });
-  const { suggestion, proposal } = setting(service, { healthcheck }, joined(summary, caveat));
   const what = told({
     ko: '{S}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
     en: "{S} has no health check, so in an update its new tasks get requests before they're ready.",
@@ -233,14 +207,14 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
   return {
     kind: 'too-early',
     severity: test === 'NONE' ? 'warning' : 'error',
+    ...(test !== 'NONE' && { isGeneral: false, guess: guessAboutStart(context, service) }),
     weight: 'serious',
     ...at(context, service, 'image'),
     what: joined(
       what,
       test !== 'NONE' && { ko: '지금 실행 중인 버전에는 헬스 체크가 있어요.', en: 'The running version has one.' },
     ),
-    suggestion,
-    ...(isUsable ? { proposal } : {}),
+    suggestion: linesFor(service, { healthcheck: healthCheckFor(context, service) }),
     lesson,
   };
 }
@@ -266,7 +240,7 @@ export const gaps: Rule = (context) => {
       { S: service },
     );
     return [
-      { kind: 'gap', severity: 'warning', weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
+      { kind: 'gap', isGeneral: false, weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
     ];
   });
 };

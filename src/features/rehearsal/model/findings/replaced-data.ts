@@ -1,38 +1,25 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { isUnnamed } from '../stack-view.ts';
-import {
-  at,
-  contentFor,
-  hasChanged,
-  servicesIn,
-  whenDeployed,
-  type Context,
-  type Draft,
-  type Rule,
-} from './context.ts';
-import {
-  addsDatabase,
-  dataFoldersOf,
-  dataMountsOf,
-  isDatabaseServer,
-  isWithin,
-  keepsDataElsewhere,
-} from './databases.ts';
-import { isCache, seemsValuable, storesData } from './services.ts';
+import { at, contentFor, hasChanged, servicesIn, whenDeployed } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
+import { dataFoldersOf, isWithin, keepsDataElsewhere } from './data-folders.ts';
+import { guessAt, variableUsedIn, aboutVariable } from './guessed-variables.ts';
+import { guessAboutName } from './guesses.ts';
+import { isCache, isDatabase, isDatabaseServer, seemsValuable } from './services.ts';
 import { isPlain } from '../../../../lab/guards.ts';
 
-/* Findings about a change after which a service no longer has the data of the running version to itself. */
+/* Findings about a change after which a service no longer has the data of the running version. */
 
 /** Whether a database writes to a folder that has only the new anonymous volume of its image. */
 const startsEmptyAt = (context: Context, service: string, folder: string): boolean =>
-  storesData(context, service) &&
+  isDatabase(contentFor(context, service)) &&
   context.facts.unnamedVolumes.some((each) => each.service === service && each.path === folder) &&
   !keepsDataElsewhere(contentFor(context, service), folder);
 
 /** Whether a part of a mount's source is missing. Then it isn't the folder that the user has prepared. */
-const hasEmptyVariable = ({ empty = [] }: Context, service: string, target: string): boolean =>
-  empty.some(({ path, text, parent }) => {
+const hasEmptyVariable = ({ variables }: Context, service: string, target: string): boolean =>
+  variables.empty.some(({ path, text, parent }) => {
     if (path[1] !== service || path[2] !== 'volumes') return false;
     const parts = isPlain(parent) ? [path.at(-1) === 'source' && parent['target']] : text.split(':');
     return parts.some((part) => typeof part === 'string' && isSamePath(part, target));
@@ -54,7 +41,7 @@ export const replacedVolumes: Rule = (context) =>
         const now = mounts.find(({ Target }) => Target === Destination);
         const hasData =
           Type === 'volume' ||
-          (Type === 'bind' && storesData(context, service) && folders.some((each) => isWithin(each, Destination)));
+          (Type === 'bind' && isDatabase(content) && folders.some((each) => isWithin(each, Destination)));
         if (!hasData || !RW || !seemsValuable('', Destination) || isSamePath(now?.Source, old)) return [];
         if (
           old !== '' &&
@@ -69,12 +56,18 @@ export const replacedVolumes: Rule = (context) =>
         const isPrepared = isFolder || external === true || driver !== undefined || options !== undefined;
         const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
         const folder = old.replace(/^\/root\/stack/, '.');
-        const isLost =
-          isEmpty && !isCache(content) && (storesData(context, service) || (now !== undefined && old !== ''));
+        // Any update drops an anonymous volume, so the change that names it adds no risk.
+        const isLost = isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined);
+        const name = context.lines.textOf(['volumes', key, 'name']);
+        const guess =
+          guessAboutName(context, old, now?.Source) ??
+          guessAt(context, service, 'volumes') ??
+          aboutVariable(variableUsedIn(context, name));
         return [
           {
             kind: 'replaced-volume',
             severity: isLost ? 'error' : 'warning',
+            guess,
             weight: 'serious',
             ...at(context, service, 'volumes', 'image'),
             what: say(
@@ -114,9 +107,9 @@ function locationOf(state: ServiceState, folder: string): string | undefined {
 
 /** A database whose settings, such as `PGDATA`, send it to another folder than the one with its data. */
 export const changedDataFolders: Rule = (context) =>
-  servicesIn(context).flatMap(([service]): Draft[] => {
+  servicesIn(context).flatMap(([service, content]): Draft[] => {
     const [before, after] = [context.observed.before.get(service), context.observed.deployed.get(service)];
-    if (!before || !after?.containers[0] || !isDatabaseServer(context, service)) return [];
+    if (!before || !after?.containers[0] || !isDatabaseServer(content)) return [];
     const [from, to] = [dataFoldersOf(before), dataFoldersOf(after)];
     if (from.folders.length !== 1 || to.folders.length !== 1 || !(from.isChosen || to.isChosen)) return [];
     const plain = (folder: string): string =>
@@ -127,6 +120,7 @@ export const changedDataFolders: Rule = (context) =>
       {
         kind: 'replaced-volume',
         severity: 'error',
+        guess: guessAt(context, service, 'environment.PGDATA'),
         weight: 'serious',
         ...at(context, service, 'environment.PGDATA', 'command', 'environment'),
         what: say(
@@ -135,38 +129,6 @@ export const changedDataFolders: Rule = (context) =>
             en: '{S} looks for its data in a different folder than before, so it starts without that data unless you move it first.',
           },
           { S: service },
-        ),
-        lesson: 'volumes#mount',
-        ...whenDeployed(context),
-      },
-    ];
-  });
-
-/** A database that was renamed. Its old service isn't removed, and keeps the volume open. */
-export const renamedDatabases: Rule = (context) =>
-  servicesIn(context).flatMap(([service]): Draft[] => {
-    if (!addsDatabase(context, service)) return [];
-    const { deployed } = context.observed;
-    const own = dataMountsOf(deployed.get(service)).map(({ Source }) => Source);
-    const [old] =
-      [...deployed].find(
-        ([name, state]) =>
-          !Object.hasOwn(context.content.services ?? {}, name) &&
-          dataMountsOf(state).some(({ Source }) => own.includes(Source)),
-      ) ?? [];
-    if (old === undefined) return [];
-    return [
-      {
-        kind: 'shared-folder',
-        severity: 'error',
-        weight: 'serious',
-        ...at(context, service, 'volumes'),
-        what: say(
-          {
-            ko: '{old} 서비스는 파일에서 빠졌지만 {S}의 볼륨을 쓰면서 계속 실행돼요. 둘이 같은 데이터에 쓰면 데이터베이스가 손상될 수 있으니 {old} 서비스를 먼저 지우세요.',
-            en: '{old} is no longer in the file, but keeps running with the volume of {S}. Two servers on the same data can corrupt a database, so remove {old} first.',
-          },
-          { S: service, old },
         ),
         lesson: 'volumes#mount',
         ...whenDeployed(context),

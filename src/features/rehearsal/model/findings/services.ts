@@ -1,13 +1,8 @@
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
-import type { Availability } from '../types.ts';
 import { contentFor, type Context } from './context.ts';
 
 /* What kind of service something is, judging by its settings and its name. */
-
-/** Seconds without a ready task, or in which requests got no response. */
-export const downtimeSeconds = ({ without, ports }: Availability): number =>
-  Math.max(without, ...ports.map(({ silent }) => silent));
 
 export const isSingle = ({ deploy: { mode = 'replicated', replicas = 1 } = {} }: ServiceContent): boolean =>
   mode === 'replicated' && replicas === 1;
@@ -25,6 +20,12 @@ export const constraintsOf = ({ deploy }: ServiceContent): readonly string[] => 
 /** Whether a constraint names the one node on which a service may run. */
 export const isPinned = (content: ServiceContent): boolean =>
   constraintsOf(content).some((each) => /node\.(hostname|id)\s*==/i.test(each));
+
+/** The constraints that single out nodes by name or label, without spaces. */
+export const pinsOf = (content: ServiceContent): string[] =>
+  constraintsOf(content)
+    .map((each) => each.replace(/\s/g, ''))
+    .filter((each) => /^\w+\.(hostname|id|ip|labels\..*)==/i.test(each));
 
 export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
 
@@ -62,9 +63,12 @@ const expendable = /(^|[-_./])(caches?|logs?|te?mp|static|assets|conf|configs?|s
 
 /** Whether a mount's path and name suggest data that matters, as opposed to settings, logs or a cache. */
 export const seemsValuable = (source: string, target: string): boolean =>
-  !systemPaths.test(target) &&
-  !/\.\w+$/.test(target) &&
-  !expendable.test(`${source.split('/').at(-1) ?? ''}/${target}`);
+  databaseFolder.test(target) ||
+  !(
+    systemPaths.test(target) ||
+    /\.\w+$/.test(target) ||
+    expendable.test(`${source.split('/').at(-1) ?? ''}/${target}`)
+  );
 
 /** The named volumes and folders in which a service seems to keep data that matters. */
 export const dataMounts = ({ volumes = [] }: ServiceContent): (Mount & { readonly source: string })[] =>
@@ -95,46 +99,41 @@ export function stopFirst({ deploy = {} }: ServiceContent): object {
   return Object.fromEntries(keys.map((key) => [key, { order: 'stop-first' }]));
 }
 
-/** A pattern for the names of programs that store data. */
-export const databaseProducts =
-  'postgres(ql)?|postgis|timescaledb|mysql|mariadb|galera|mongo(db)?|couchdb|redis|valkey|elasticsearch|opensearch|rabbitmq|kafka|etcd|influxdb|cassandra|clickhouse';
+const products =
+  'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';
 
-const databases = new RegExp(String.raw`(^|[-_./])(db|database|${databaseProducts})([-_:.\d]|$)`, 'i');
+const databaseImage = new RegExp(`(^|/)(${products})(-server)?$`);
+const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
+const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
+const databaseName = new RegExp(String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`, 'i');
 
-/** Whether a service's name or image suggests a database. A second task would have different data, or share the same. */
-export const seemsDatabase = (context: Context, service: string): boolean =>
-  databases.test(service) || databases.test(contentFor(context, service).image ?? '');
+/** Whether a service runs a database's own image as a server, and not as a client. */
+export function isDatabaseServer({ image = '', entrypoint = [], command = [], deploy }: ServiceContent): boolean {
+  const [program = '-'] = [entrypoint, command].flat();
+  return databaseImage.test(repositoryOf(image)) && serverProgram.test(program) && !deploy?.mode?.endsWith('job');
+}
+
+/** Also true of a custom image or script that writes to a database's data folder. A service's name proves nothing. */
+export const isDatabase = (content: ServiceContent): boolean =>
+  isDatabaseServer(content) ||
+  (dataMounts(content).some(({ target }) => databaseFolder.test(target)) && !/backup|dump/.test(content.image ?? ''));
+
+/** Whether a name hints at a database. That is only enough to withhold the advice to run a second task. */
+export const mayBeDatabase = (context: Context, service: string): boolean =>
+  databaseName.test(`${service} ${contentFor(context, service).image ?? ''}`);
 
 /** Images that are often used for data that may get lost. */
-export const isCache = ({ image = '' }: ServiceContent): boolean => /redis|valkey|memcached/.test(image);
-
-/** Tools are often named after the database that they serve. */
-const tools = /exporter|admin|express|backup|dump|migrat|proxy|bouncer|pool|router|dashboards|client|[-_]ui\b/i;
-
-function seemsTool(context: Context, service: string): boolean {
-  const image = repositoryOf(contentFor(context, service).image ?? '');
-  return tools.test(`${service} ${image.replace(/^.*\//, '')}`);
-}
+export const isCache = ({ image = '' }: ServiceContent): boolean =>
+  /(^|\/)(redis(-stack.*)?|valkey|memcached)$/.test(repositoryOf(image));
 
 /** Mounts that a program only reads, although few stack files mark them as read-only. */
 const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
 
-/**
- * Whether a service seems to have data of its own. `writesData` and `seemsDatabase` rule out fixes, so they are true in any
- * doubtful case, such as a mounted configuration file or a database's exporter.
- */
+/** Whether a service seems to have data of its own. Unlike `writesData`, it's false for a mounted configuration file. */
 export const seemsStateful = (context: Context, service: string): boolean =>
   (contentFor(context, service).volumes ?? []).some((mount) => isWritable(mount) && !settingsFile.test(mount.target)) ||
   context.facts.unnamedVolumes.some((each) => each.service === service) ||
-  (seemsDatabase(context, service) && !seemsTool(context, service));
-
-/** A stricter `seemsDatabase`, without caches and tools: whether losing the service's files means losing data. */
-export function storesData(context: Context, service: string): boolean {
-  const content = contentFor(context, service);
-  return (
-    seemsDatabase(context, service) && !isCache(content) && !runsOnce(context, service) && !seemsTool(context, service)
-  );
-}
+  isDatabase(contentFor(context, service));
 
 /**
  * Whether a new task of a service can start while the old one runs: they need neither the same data nor the same port on a
@@ -144,7 +143,7 @@ export function canOverlap(context: Context, service: string): boolean {
   const content = contentFor(context, service);
   return (
     !writesData(context, service) &&
-    !seemsDatabase(context, service) &&
+    !mayBeDatabase(context, service) &&
     !(content.ports ?? []).some(({ mode }) => mode === 'host') &&
     content.deploy?.mode !== 'global' &&
     content.deploy?.placement?.max_replicas_per_node === undefined

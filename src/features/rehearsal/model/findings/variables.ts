@@ -1,7 +1,7 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { UnsetVariable, VariableUse } from '../variables.ts';
 import { hasChanged, joined, type Context, type Draft, type Rule } from './context.ts';
-import { variablesBehind } from './guessed-variables.ts';
+import { aboutVariable, variablesBehind } from './guessed-variables.ts';
 
 /* Findings about variables that the deploying shell doesn't have. They show no value, and no name that may be part of one. */
 
@@ -20,9 +20,14 @@ const texts = {
   },
 } satisfies Record<string, Text>;
 
-const rejectedGuess = {
-  ko: '값이 없는 변수를 추측해서 넣었는데 Docker가 받아들이지 않아요: {names}. 값을 설정하고 다시 실행하세요.',
-  en: "No value is set for {names}, and Docker doesn't accept the rehearsal's guess. Set one and try again.",
+const assumed = {
+  ko: '값이 없는 변수는 예시 값이나 추측한 값으로 채웠어요: {names}. 배포할 때 쓰는 값을 설정하면(--env-file) 그 값으로 확인해요.',
+  en: 'No value is set for {names}, so the rehearsal used examples or guesses. Set the values that you deploy with (--env-file).',
+};
+
+const rejected = {
+  ko: '값이 없는 변수 때문에 Docker가 파일을 거부해요: {names}.',
+  en: 'No value is set for {names}, and Docker refuses the file without a valid one.',
 };
 
 const dollarSign = {
@@ -40,37 +45,32 @@ const dollarSign = {
   },
 } satisfies Record<string, Text>;
 
-function troubleOf({ ifUnset, isInDotEnv, mayBeText }: UnsetVariable): keyof typeof texts | undefined {
-  if (mayBeText) return undefined;
-  if (isInDotEnv) return 'dotEnv';
-  return ifUnset === 'refuses' || ifUnset === 'empty' ? ifUnset : undefined;
-}
-
 const required = /required variable (\w+) is missing a value/;
 
 const namesOf = (uses: readonly VariableUse[]): string => [...new Set(uses.map(({ name }) => name))].join(', ');
 
 /** One finding for each kind of trouble, on the line of its first variable. */
-export const unsetVariables: Rule = ({ facts, unset = [], lines }) =>
-  Object.entries(texts).flatMap(([trouble, text]): Draft[] => {
-    const uses = unset.filter((use) => troubleOf(use) === trouble);
-    const [first] = uses;
-    if (!first || (trouble === 'refuses' && required.test(facts.refusal ?? ''))) return [];
-    const place = lines.lineOf(first.path);
-    return [
-      {
-        kind: 'unset-variable',
-        severity: 'warning',
-        weight: 'note',
-        ...(place ? { place } : {}),
-        what: say(text, { names: namesOf(uses) }),
-      },
-    ];
+export const unsetVariables: Rule = ({ variables, lines }) => {
+  const troubleOf = ({ name, ifUnset, isInDotEnv, mayBeText }: UnsetVariable): Text | undefined => {
+    if (mayBeText || (!isInDotEnv && ifUnset !== 'refuses' && ifUnset !== 'empty')) return undefined;
+    if (isInDotEnv) return texts.dotEnv;
+    if (variables.assumed.find((each) => each.name === name)?.source !== 'unset') return assumed;
+    // A required one has a refusal of its own.
+    return ifUnset === 'empty' ? texts.empty : undefined;
+  };
+  return [texts.dotEnv, texts.empty, assumed].flatMap((text): Draft[] => {
+    const uses = variables.unset.filter((use) => troubleOf(use) === text);
+    if (!uses[0]) return [];
+    const [names, place] = [namesOf(uses), lines.lineOf(uses[0].path)];
+    const rating = { severity: 'warning', weight: 'note', isGeneral: text !== texts.empty } as const;
+    return [{ kind: 'unset-variable', subject: names, ...rating, place, what: say(text, { names }) }];
   });
+};
 
 /** Variables that are set to nothing, as a pipeline's missing secrets are. That may be meant, if it was so before. */
 export const blankVariables: Rule = (context) => {
-  const { facts, empty = [], unset = [], lines } = context;
+  const { facts, lines } = context;
+  const { empty, unset } = context.variables;
   const uses = empty.filter(
     ({ name, path: [, service = '', key = ''] }) =>
       !unset.some((use) => use.name === name) && (facts.refusal !== undefined || hasChanged(context, service, [key])),
@@ -85,11 +85,11 @@ export const blankVariables: Rule = (context) => {
     },
     { names: namesOf(uses) },
   );
-  return [{ kind: 'unset-variable', severity: 'warning', weight: 'note', ...(place ? { place } : {}), what }];
+  return [{ kind: 'unset-variable', weight: 'note', place, what }];
 };
 
 /** The uses with an unescaped `$` in the value that Docker refuses to interpolate. Its error names the last key before any list. */
-function refusedDollars({ facts, unset = [] }: Context): UnsetVariable[] {
+function refusedDollars({ facts, variables: { unset } }: Context): UnsetVariable[] {
   const [, key] = /invalid interpolation format for (\S+?)(?:\.\[\]\S*)?: /.exec(facts.refusal ?? '') ?? [];
   const [, missing = ''] = required.exec(facts.refusal ?? '') ?? [];
   return unset.filter(
@@ -99,19 +99,19 @@ function refusedDollars({ facts, unset = [] }: Context): UnsetVariable[] {
 
 /** One finding for each line with a `$` that seems to be text, since there are no names to list. */
 export const dollarSigns: Rule = (context) => {
-  const { unset = [], lines } = context;
+  const { variables, lines } = context;
   const lineOf = ({ path }: UnsetVariable): string => JSON.stringify(lines.lineOf(path));
-  const uses = new Map(unset.filter(({ mayBeText }) => mayBeText).map((use) => [lineOf(use), use]));
+  const uses = new Map(variables.unset.filter(({ mayBeText }) => mayBeText).map((use) => [lineOf(use), use]));
   const [refused] = refusedDollars(context);
   if (refused) uses.delete(lineOf(refused));
-  return [...uses.values()].map(({ path }) => {
+  return [...uses.values()].map(({ path, text }) => {
     const [[section, service], place] = [path, lines.lineOf(path)];
     return {
       kind: 'unset-variable',
-      severity: 'warning',
-      weight: 'note',
+      subject: text,
+      weight: 'serious',
       ...(section === 'services' && service !== undefined ? { service } : {}),
-      ...(place ? { place } : {}),
+      place,
       what: joined(dollarSign.unset, dollarSign.advice),
     };
   });
@@ -120,24 +120,26 @@ export const dollarSigns: Rule = (context) => {
 /** Points a refusal at what caused it: an unescaped `$`, required variables, or those whose guessed value Docker rejects. */
 export function withMissingVariable(context: Context, draft: Draft): Draft {
   if (draft.kind !== 'refused') return draft;
-  const { facts, unset = [], variables = [], lines } = context;
-  const at = ({ path }: UnsetVariable): Draft => {
-    const place = lines.lineOf(path);
-    return { ...draft, ...(place ? { place } : {}), guess: undefined };
-  };
+  const { facts, variables, lines } = context;
+  const at = ({ path }: UnsetVariable): Draft => ({ ...draft, place: lines.lineOf(path), guess: undefined });
   const [dollar] = refusedDollars(context);
   if (dollar) return { ...at(dollar), what: joined(dollarSign.refused, dollarSign.advice) };
   const message = facts.refusal ?? '';
   const isRequired = required.test(message);
   const suspects = variablesBehind(context, message.split('\n').at(-1) ?? '');
-  const culprits = unset.filter(({ name, path, ifUnset, mayBeText }) => {
+  const culprits = variables.unset.filter(({ name, path, ifUnset, mayBeText }) => {
     if (mayBeText) return false;
     if (isRequired) return ifUnset === 'refuses';
-    const guess = variables.find((each) => each.name === name && each.isGuessed);
+    const guess = variables.assumed.find((each) => each.name === name);
     return guess !== undefined && (suspects.includes(guess) || message.includes(`${path.join('.')} `));
   });
   const [first] = culprits;
   if (!first) return draft;
-  const what = say(isRequired ? texts.refuses : rejectedGuess, { names: namesOf(culprits) });
-  return { ...at(first), what, severity: isRequired ? 'error' : 'warning' };
+  const what = say(isRequired ? texts.refuses : rejected, { names: namesOf(culprits) });
+  const variable = variables.assumed.find(({ name }) => name === first.name);
+  return {
+    ...at(first),
+    what,
+    guess: isRequired && variable?.source === 'unset' ? undefined : aboutVariable(variable),
+  };
 }

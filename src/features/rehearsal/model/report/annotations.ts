@@ -1,6 +1,7 @@
 import type { Finding, Place, Rehearsal } from '../types.ts';
 import { annotationText } from '../../../../text/escape.ts';
 import type { ReportOptions } from './outline.ts';
+import { selectionOf } from './selection.ts';
 import { reportWords } from './words.ts';
 
 const levels: Readonly<Record<Finding['severity'], string>> = { error: 'error', warning: 'warning', risk: 'notice' };
@@ -9,7 +10,8 @@ const levels: Readonly<Record<Finding['severity'], string>> = { error: 'error', 
  * Workflow commands that make GitHub Actions show findings on the lines of a pull request. GitHub keeps only the first ten
  * of each level in a step, so existing risks come last.
  */
-export function annotationsOf({ findings, unknowns = [] }: Rehearsal, { paths }: ReportOptions = {}): string {
+export function annotationsOf(rehearsal: Rehearsal, { paths, all }: ReportOptions = {}): string {
+  const { findings, unknowns = [] } = all ? rehearsal : { findings: selectionOf(rehearsal).shown.flat() };
   const command = (level: string, title: string, message: string, place: Place | undefined): string => {
     const location = place ? { file: paths?.get(place.file) ?? place.file, line: String(place.line) } : {};
     const properties = Object.entries({ ...location, title }).map(

@@ -30,11 +30,10 @@ function changeBlocks({ title, services, refusal }: ChangesSection, w: ReportWor
   ]);
 }
 
-/** @param w given if each finding is labeled with its severity */
-function findingBlocks({ title, entries }: FindingsSection, w?: ReportWords): string[] {
+function findingBlocks({ title, entries, isRated }: FindingsSection, w: ReportWords): string[] {
   const items = entries.map(({ finding: { severity, kind }, location, text: what, details, commands }) =>
     [
-      (w ? `**${w.severity[severity]}**: ` : '') + text(what) + inBrackets(location, kind),
+      (isRated ? `**${w.severity[severity]}**: ` : '') + text(what) + inBrackets(location, kind),
       ...list(details.map(text)),
       ...(commands.length > 0 ? [block(commands.join('\n'), 'sh')] : []),
     ].join('\n'),
@@ -52,18 +51,13 @@ function tableBlocks({ title, columns, rows }: Table): string[] {
 export function markdownOf(rehearsal: Rehearsal, options: ReportOptions = {}): string {
   const outliner = new Outliner(options);
   const { words: w } = outliner;
-  const { verdict, changes, caused, unknowns, release, risks, accepted, whatIf, assumptions } =
-    outliner.outline(rehearsal);
   const blocks = [
-    `## ${text(verdict)}`,
-    ...changeBlocks(changes, w),
-    ...findingBlocks(caused, w),
-    ...section(unknowns.title, list(unknowns.entries.map((each) => text(each.text) + inBrackets(each.location)))),
-    ...tableBlocks(release),
-    ...findingBlocks(risks),
-    ...findingBlocks(accepted),
-    ...tableBlocks(whatIf),
-    ...section(assumptions.title, list(assumptions.entries.map(text))),
+    `## ${text(rehearsal.verdict.text[options.language ?? 'en'])}`,
+    ...changeBlocks(outliner.changes(rehearsal), w),
+    ...outliner.sections(rehearsal).flatMap((each) => {
+      if ('items' in each) return section(each.title, list(each.items.map(text)));
+      return 'rows' in each ? tableBlocks(each) : findingBlocks(each, w);
+    }),
     ...(rehearsal.valuesHidden ? [w.valuesHidden] : []),
   ];
   return `${blocks.join('\n\n')}\n`;

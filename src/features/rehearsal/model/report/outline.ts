@@ -1,5 +1,7 @@
 import { fill, type Language, type Values } from '../../../../lessons/model/text.ts';
-import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange } from '../types.ts';
+import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange, Text } from '../types.ts';
+import { notesOf } from './notes.ts';
+import { selectionOf, type Group } from './selection.ts';
 import { reportWords, type ReportWords } from './words.ts';
 
 /*
@@ -10,6 +12,8 @@ import { reportWords, type ReportWords } from './words.ts';
 export interface ReportOptions {
   /** English by default. */
   readonly language?: Language;
+  /** Everything, instead of the few findings that matter most. */
+  readonly all?: boolean;
   /** The paths to show for stack files, by their names. */
   readonly paths?: ReadonlyMap<string, string>;
 }
@@ -49,6 +53,8 @@ export interface FindingEntry {
 export interface FindingsSection {
   readonly title: string;
   readonly entries: readonly FindingEntry[];
+  /** Whether each finding is labeled with its severity. */
+  readonly isRated: boolean;
 }
 
 export interface Table {
@@ -57,18 +63,8 @@ export interface Table {
   readonly rows: readonly (readonly string[])[];
 }
 
-/** The sections of a report in their order. Those without entries or rows are not shown. */
-export interface Outline {
-  readonly verdict: string;
-  readonly changes: ChangesSection;
-  readonly caused: FindingsSection;
-  readonly unknowns: { readonly title: string; readonly entries: readonly { location: string; text: string }[] };
-  readonly release: Table;
-  readonly risks: FindingsSection;
-  readonly accepted: FindingsSection;
-  readonly whatIf: Table;
-  readonly assumptions: { readonly title: string; readonly entries: readonly string[] };
-}
+/** What follows the verdict and the changes. A section without entries, rows or items is not shown. */
+export type Section = FindingsSection | Table | { readonly title: string; readonly items: readonly string[] };
 
 const signs: Readonly<Record<ServiceChange['change'], string>> = {
   made: '+',
@@ -88,35 +84,35 @@ export class Outliner {
   readonly words: ReportWords;
   readonly #language: Language;
   readonly #paths: ReportOptions['paths'];
+  readonly #all: boolean;
 
-  constructor({ language = 'en', paths }: ReportOptions = {}) {
+  constructor({ language = 'en', paths, all = false }: ReportOptions = {}) {
     this.words = reportWords[language];
     this.#language = language;
     this.#paths = paths;
+    this.#all = all;
   }
 
-  outline(rehearsal: Rehearsal): Outline {
+  sections(rehearsal: Rehearsal): Section[] {
     const { words: w } = this;
-    const { verdict, findings, unknowns = [], assumptions, untried } = rehearsal;
-    const open = findings.filter(({ accepted }) => accepted === undefined);
-    const rated = (severity: Finding['severity']): Finding[] => open.filter((each) => each.severity === severity);
-    return {
-      verdict: verdict.text[this.#language],
-      changes: this.changes(rehearsal),
-      caused: this.#findings(w.caused, [...rated('error'), ...rated('warning')]),
-      unknowns: {
-        title: w.unknowns,
-        entries: unknowns.map(({ place, what }) => ({ location: this.#location(place), text: what[this.#language] })),
-      },
-      release: this.#release(rehearsal),
-      risks: this.#findings(w.risks, rated('risk')),
-      accepted: this.#findings(
-        w.accepted,
-        findings.filter(({ accepted }) => accepted !== undefined),
-      ),
-      whatIf: this.#whatIf(rehearsal),
-      assumptions: { title: w.assumptions, entries: [...assumptions, ...untried].map((text) => text[this.#language]) },
-    };
+    const { unknowns = [], assumptions, untried, changes } = rehearsal;
+    const { shown, more, existing, general, accepted } = selectionOf(rehearsal);
+    const title = changes.every(({ ran }) => ran === 0) ? w.found : w.caused;
+    const items = (texts: readonly Text[]): string[] => texts.map((text) => text[this.#language]);
+    if (!this.#all) return [this.#findings(title, shown, true), { title: w.notes, items: items(notesOf(rehearsal)) }];
+    const located = unknowns.map(
+      ({ place, what }) => (place ? `${this.#location(place)}: ` : '') + what[this.#language],
+    );
+    return [
+      this.#findings(title, [...shown, ...more], true),
+      { title: w.unknowns, items: located },
+      this.#release(rehearsal),
+      this.#findings(w.risks, existing),
+      this.#findings(w.general, general),
+      this.#findings(w.accepted, accepted),
+      this.whatIf(rehearsal),
+      { title: w.assumptions, items: items([...assumptions, ...untried]) },
+    ];
   }
 
   /** The one section that is known before the longer trials have run. */
@@ -124,7 +120,8 @@ export class Outliner {
     return {
       title: this.#say(this.words.changes, { name }),
       services: changes.map((each) => this.#service(each)),
-      ...(refusal === undefined ? {} : { refusal }),
+      // The short report leaves it to the finding.
+      ...(refusal === undefined || !this.#all ? {} : { refusal }),
     };
   }
 
@@ -173,15 +170,9 @@ export class Outliner {
     return to === undefined ? this.#say(difference.removed, { what: from }) : `${from} → ${to}`;
   }
 
-  #findings(title: string, findings: readonly Finding[]): FindingsSection {
+  #findings(title: string, groups: readonly Group[], isRated = false): FindingsSection {
     const { words: w } = this;
-    const groups = new Map<string, [Finding, ...Finding[]]>();
-    for (const finding of findings) {
-      const group = groups.get(patternOf(finding));
-      if (group) group.push(finding);
-      else groups.set(patternOf(finding), [finding]);
-    }
-    const entries = [...groups.values()].map((group): FindingEntry => {
+    const entries = groups.map((group): FindingEntry => {
       const [finding, ...others] = group;
       const { place, what, accepted, fix } = finding;
       const isBrief = finding.severity === 'risk' && others.length > mostLocations;
@@ -191,7 +182,6 @@ export class Outliner {
           return own && !isBrief ? `${service} (${this.#location(own)})` : service;
         })
         .join(', ');
-      // Existing risks are only listed: their fixes are in the patch.
       const isAdvised = accepted === undefined && finding.severity !== 'risk';
       return {
         finding,
@@ -205,7 +195,7 @@ export class Outliner {
         commands: isAdvised ? [...new Set(group.flatMap(({ suggestion }) => suggestion?.commands ?? []))] : [],
       };
     });
-    return { title: `${title} (${findings.length})`, entries };
+    return { title: `${title} (${groups.length})`, entries, isRated };
   }
 
   #release({ release }: Rehearsal): Table {
@@ -224,7 +214,7 @@ export class Outliner {
     };
   }
 
-  #whatIf({ broken, losses }: Rehearsal): Table {
+  whatIf({ broken, losses }: Rehearsal): Table {
     const { words: w } = this;
     // The trials say nothing about a service that wasn't running.
     const tried = [...broken, ...losses.flatMap(({ services }) => services)].filter(({ before }) => before > 0);
@@ -258,19 +248,13 @@ export class Outliner {
     const availability = losses.flatMap(({ services }) => services.filter(isOwn));
     if (availability.length === 0) return '-';
     if (availability.some(({ isDown }) => isDown)) return w.staysDown;
-    const n = Math.round(
-      Math.max(...availability.flatMap(({ without, ports }) => [without, ...ports.map((p) => p.silent)])),
-    );
+    const n = Math.round(Math.max(...availability.map(({ without }) => without)));
+    const lost = Math.max(0, ...availability.flatMap(({ ports }) => ports.map((port) => port.lost)));
     return [
       n > 0 ? this.#say(w.downFor, { n }) : w.staysUp,
+      ...(n === 0 && lost > 0 ? [this.#say(w.lost, { lost })] : []),
       ...(losses.some(({ leftData }) => leftData.some(isOwn)) ? [w.emptyVolume] : []),
       ...(losses.some(({ waiting }) => waiting.some(isOwn)) ? [w.pending] : []),
     ].join(', ');
   }
-}
-
-/** What a finding says, apart from the name of its service. */
-export function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
-  const general = (text = ''): string[] => text.split(/([\w-]+)/).map((word) => (word === service ? '…' : word));
-  return JSON.stringify([kind, severity, accepted, general(what.en), severity === 'risk' || general(fix?.summary.en)]);
 }

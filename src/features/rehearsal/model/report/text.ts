@@ -7,7 +7,7 @@ import { reportWords } from './words.ts';
 
 const w = reportWords.en;
 
-export interface TextOptions extends Pick<ReportOptions, 'paths'> {
+export interface TextOptions extends Pick<ReportOptions, 'paths' | 'all'> {
   /** Lines about what to do next, for the end of the report. */
   readonly hints?: readonly string[];
   /** Set if `changesText` has been printed already. The verdict then comes last, where it stays on the screen. */
@@ -44,12 +44,12 @@ function changeLines({ title, services, refusal }: ChangesSection): string[] {
   ]);
 }
 
-const findingLines = ({ title, entries }: FindingsSection, hasSeverity = false): string[] =>
+const findingLines = ({ title, entries, isRated }: FindingsSection): string[] =>
   section(
     title,
     entries.flatMap(({ finding: { severity, kind, lesson }, location, text, details, commands }) => [
-      located(location, hasSeverity ? `${severity}: ${text}` : text) +
-        ` [${kind}${hasSeverity && lesson !== undefined ? `, lesson ${lesson}` : ''}]`,
+      located(location, isRated ? `${severity}: ${text}` : text) +
+        ` [${kind}${isRated && lesson !== undefined ? `, lesson ${lesson}` : ''}]`,
       ...indented([...details, ...commands.map((command) => `$ ${command}`)], 4),
     ]),
   );
@@ -69,24 +69,20 @@ export const changesText = (known: Pick<Rehearsal, 'name' | 'changes' | 'refusal
   printed([changeLines(new Outliner(options).changes(known))]);
 
 export function textOf(rehearsal: Rehearsal, options: TextOptions = {}): string {
-  const { verdict, changes, caused, unknowns, release, risks, accepted, whatIf, assumptions } = new Outliner(
-    options,
-  ).outline(rehearsal);
-  const body = [
-    findingLines(caused, true),
-    section(
-      unknowns.title,
-      unknowns.entries.map(({ location, text }) => located(location, text)),
-    ),
-    tableLines(release),
-    findingLines(risks),
-    findingLines(accepted),
-    tableLines(whatIf),
-    section(
-      assumptions.title,
-      assumptions.entries.map((text) => `- ${text}`),
-    ),
-    [...(options.hints ?? []), ...(rehearsal.valuesHidden ? [`${w.valuesHidden} Use --show-values to see them.`] : [])],
+  const outliner = new Outliner(options);
+  const body = outliner.sections(rehearsal).map((each) => {
+    if ('items' in each)
+      return section(
+        each.title,
+        each.items.map((item) => `- ${item}`),
+      );
+    return 'rows' in each ? tableLines(each) : findingLines(each);
+  });
+  const end = [
+    ...(options.hints ?? []),
+    ...(options.all ? [] : ['Add --all for every finding, the what-if table and the assumptions.']),
+    ...(rehearsal.valuesHidden ? [`${w.valuesHidden} Use --show-values to see them.`] : []),
   ];
-  return printed(options.afterChanges ? [...body, [verdict]] : [[verdict], changeLines(changes), ...body]);
+  const [verdict, changes] = [[rehearsal.verdict.text.en], changeLines(outliner.changes(rehearsal))];
+  return printed(options.afterChanges ? [...body, end, verdict] : [verdict, changes, ...body, end]);
 }

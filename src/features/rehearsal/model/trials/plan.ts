@@ -1,7 +1,6 @@
 import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { Script, ScriptLine, View } from '../../../../lab/index.ts';
 import { steady } from '../stack-lab.ts';
-import type { TrialName } from '../types.ts';
 import type { StackNode } from './losses.ts';
 import type { Start, Trial } from './trial.ts';
 
@@ -32,19 +31,13 @@ export function lastProgressOf({ swarm, clock }: View, deployedAt: Micros): Micr
   return Math.min(clock.now, starts.reduce((a, b) => Math.max(a, b), deployedAt) + steady);
 }
 
-/** The trial of a broken release (`exits`, `silent`) or of a node's loss (`node NAME`). */
-export const trialNamed = (name: TrialName, start: Start): Trial => ({
-  name,
-  start,
-  fault:
-    name === 'exits' || name === 'silent' ? { image: name } : { node: name.replace(/^node /, ''), registry: false },
-});
-
 /** Two broken releases, the loss of each node, and that of the busiest one while the registry is down. */
 export function trialsOf(start: Start, nodes: readonly StackNode[]): Trial[] {
-  const names = ['exits', 'silent', ...nodes.slice(0, mostLosses).map(({ name }) => `node ${name}`)];
   return [
-    ...names.map((name) => trialNamed(name, start)),
+    ...(['exits', 'silent'] as const).map((image) => ({ name: image, start, fault: { image } })),
+    ...nodes
+      .slice(0, mostLosses)
+      .map(({ name }) => ({ name: `node ${name}`, start, fault: { node: name, registry: false } })),
     ...nodes.slice(0, 1).map(({ name }) => ({ name: 'registry', start, fault: { node: name, registry: true } })),
   ];
 }

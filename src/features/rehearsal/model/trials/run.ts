@@ -1,66 +1,56 @@
 import type { Script } from '../../../../lab/index.ts';
 import { nextRelease, type Deployment } from '../deploy.ts';
-import { observeNextRelease, type Observations } from '../observations.ts';
+import { observeNextRelease } from '../observations.ts';
 import type { RehearsalSetup } from '../setup.ts';
-import type { Facts, TrialName } from '../types.ts';
-import type { StackNode } from './losses.ts';
+import type { TrialName } from '../types.ts';
+import { nodesOf } from './losses.ts';
 import { numbered, scriptUpTo, trialsOf } from './plan.ts';
 import { TrialRunner, type Threads } from './runner.ts';
+import type { TrialResult } from './trial.ts';
 
-interface Tried {
-  readonly facts: Facts;
-  readonly observed: Observations;
-  /** The lab of each trial, as the report may contain it. */
-  readonly scripts: Record<TrialName, Script>;
+/** A deployment whose facts include those of the trials. */
+export type Tried = Deployment & { readonly results: readonly TrialResult[] };
+
+interface Options {
+  readonly threads?: Threads | undefined;
+  /** Limits the run to these trials, and the next release to these services. */
+  readonly only?: { readonly trials: readonly TrialName[]; readonly services: readonly string[] };
 }
 
 /** Runs all that follows a deployment: the next release if nothing ran before, and the what-if trials. */
 export async function runTrials(
-  setup: RehearsalSetup,
+  { input }: RehearsalSetup,
   deployment: Deployment,
-  nodes: readonly StackNode[],
-  threads?: Threads,
+  { threads, only }: Options,
 ): Promise<Tried> {
-  const { onlyChanges, onTrial, onProgress } = setup.input;
-  const { facts, stackLab, settled, start } = deployment;
-  let { observed } = deployment;
-  const releaseScript = (): Script => setup.scriptOf(stackLab, facts.changes);
-  if (onlyChanges || !start)
-    return { facts: { ...facts, broken: [], losses: [] }, observed, scripts: { release: releaseScript() } };
-
-  const trials = trialsOf(start, nodes);
-  const total = trials.length + 1;
+  const { stackLab, settled, start } = deployment;
+  let { facts, observed } = deployment;
+  if (input.onlyChanges || !start) return { ...deployment, results: [] };
+  const trials = trialsOf(start, nodesOf(settled, input.name)).filter(
+    ({ name }) => only?.trials.includes(name) ?? true,
+  );
   let done = facts.release ? 1 : 0;
-  const announce = (trial: TrialName): void => onProgress?.({ trial, done, total });
+  const announce = (trial: TrialName): void => input.onProgress?.({ trial, done, total: trials.length + 1 });
   const runner = new TrialRunner(
     trials,
-    ({ name }) => {
-      onTrial?.(name);
-      announce(name);
-    },
+    ({ name }) => announce(name),
     () => void done++,
   );
   if (threads) runner.share(threads, Object.keys(settled.swarm?.tasks ?? {}).length);
-  let { release } = facts;
-  if (!release) {
+  if (!facts.release && only?.services.length !== 0) {
     announce('release');
-    release = await nextRelease(stackLab, start.ports);
+    facts = { ...facts, release: await nextRelease(stackLab, start.ports, only?.services) };
     observed = await observeNextRelease(stackLab, observed, facts.deployedAt);
     done++;
   }
   const results = await runner.finish();
+  const [broken, losses] = [results.flatMap((each) => each.broken), results.flatMap((each) => each.losses)];
+  return { ...deployment, facts: { ...facts, broken, losses }, observed, results };
+}
 
-  const script = releaseScript();
-  const { header, lines: shared } = scriptUpTo(script, start.at);
+/** The lab of each trial, given that of the release. */
+export function scriptsOf({ start, results }: Tried, release: Script): Record<TrialName, Script> {
+  const { header, lines: shared } = scriptUpTo(release, start?.at ?? 0);
   const scripts = results.map(({ name, lines }) => [name, { header, lines: numbered([...shared, ...lines]) }] as const);
-  return {
-    facts: {
-      ...facts,
-      release,
-      broken: results.flatMap(({ broken }) => broken),
-      losses: results.flatMap(({ losses }) => losses),
-    },
-    observed,
-    scripts: { release: script, ...Object.fromEntries(scripts) },
-  };
+  return { release, ...Object.fromEntries(scripts) };
 }

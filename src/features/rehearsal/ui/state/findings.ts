@@ -1,5 +1,5 @@
 import type { Finding, Rehearsal } from '../../model/index.ts';
-import { patternOf } from '../../model/report/outline.ts';
+import { patternOf } from '../../model/report/selection.ts';
 
 /* A rehearsal's findings as the page shows them: in groups, with numbers, and as marks in the editor. */
 

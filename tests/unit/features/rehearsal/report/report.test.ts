@@ -65,7 +65,7 @@ function full(text: string): Rehearsal {
       finding('web', 4, text, { fix }),
       finding('web', 5, text, { severity: 'warning', accepted: text }),
     ],
-    unknowns: [{ kind: 'image', place: { file: 'shop.yml', line: 3 }, what: both(text) }],
+    unknowns: [{ kind: 'image', name: text, place: { file: 'shop.yml', line: 3 }, what: both(text) }],
     release: { isNext: false, took: 11, services: [course] },
     broken: [{ service: 'web', kind: 'exits', outcome: 'stopped', left: 1, before: 2, at: 0 }],
     losses: [
@@ -80,7 +80,7 @@ const paths = new Map([['shop.yml', 'deploy/shop.yml']]);
 
 describe('the text report', () => {
   it('has the verdict, the changes, what they cause, and then the existing risks', () => {
-    expect(textOf(full('X'), { paths })).toBe(`Not safe: X
+    expect(textOf(full('X'), { paths, all: true })).toBe(`Not safe: X
 
 What changes in X
   ~ web: updated, 2 of 2 tasks restart
@@ -93,7 +93,7 @@ Caused by this change (1)
       $ docker X
 
 Check these yourself
-  deploy/shop.yml:3: X
+  - deploy/shop.yml:3: X
 
 During the release: done after 11 s
   SERVICE   FEWEST READY TASKS   FAILED REQUESTS
@@ -127,7 +127,7 @@ Assumptions and limits
       finding('api', 5, 'If the node a fails, api is down for about 46 s.'),
       finding('db', 8, 'If the node b fails, db is down for about 15 s.'),
     ];
-    const report = textOf({ ...empty, findings });
+    const report = textOf({ ...empty, findings }, { all: true });
     expect(report).toContain('web is down for about 46 s. [one-replica]\n      Also applies to api (shop.yml:5)\n');
     expect(report).toContain('shop.yml:8: If the node b fails, db is down for about 15 s. [one-replica]\n');
   });
@@ -150,8 +150,22 @@ Assumptions and limits
   });
 });
 
+it.each([textOf, markdownOf, annotationsOf])('%o lists five findings, and all of them on request', (format) => {
+  const findings = [
+    ...Array.from('abcdefg', (name, i) => finding(name, 1, `Problem ${i}`, { kind: 'not-up', severity: 'error' })),
+    finding('a', 1, 'Problem of any file', { kind: 'latest-image', isGeneral: true }),
+  ];
+  expect(format({ ...empty, findings }).match(/Problem/g)).toHaveLength(5);
+  expect(format({ ...empty, findings }, { all: true }).match(/Problem/g)).toHaveLength(8);
+  expect(textOf({ ...empty, findings })).toContain(
+    '- More errors and warnings: not-up (f, g).\n  - General advice: pin image versions.\n',
+  );
+});
+
 it('annotates the paths as they were given, and leaves out accepted findings', () => {
-  expect(annotationsOf(full('100%'), { paths: new Map([['shop.yml', 'a,b/shop.yml']]) }).split('\n')).toEqual([
+  expect(
+    annotationsOf(full('100%'), { all: true, paths: new Map([['shop.yml', 'a,b/shop.yml']]) }).split('\n'),
+  ).toEqual([
     '::error file=a%2Cb/shop.yml,line=3,title=gap::100%25 Fix: 100%25',
     '::notice file=a%2Cb/shop.yml,line=3,title=Check these yourself::100%25',
     '::notice file=a%2Cb/shop.yml,line=4,title=one-replica::100%25 Fix: 100%25',
@@ -193,11 +207,13 @@ describe("text from the user's files", () => {
   const structure = (markdown: string): string[] => typesOf(parsed(markdown));
 
   it('adds no line, escape sequence or CI command to a terminal', () => {
-    const { length } = textOf(full('X')).split('\n');
+    const reportOn = (text: string): string =>
+      [false, true].map((all) => textOf(full(text), { all, paths: new Map([['shop.yml', text]]) })).join('');
+    const { length } = reportOn('X').split('\n');
     always((text) => {
-      const report = textOf(full(text), { paths: new Map([['shop.yml', text]]) });
+      const report = reportOn(text);
       expect(report.split('\n')).toHaveLength(length);
-      for (const output of [report, textOf({ ...empty, refusal: text })]) {
+      for (const output of [report, textOf({ ...empty, refusal: text }, { all: true })]) {
         expect(output).not.toMatch(controls);
         expect(output).not.toMatch(/^\s*::|##(vso)?\[/m);
       }
@@ -223,7 +239,7 @@ describe("text from the user's files", () => {
   });
 
   it("doesn't change the structure of the Markdown report", () => {
-    const report = (text: string): string => markdownOf({ ...full(`${text}x`), refusal: text });
+    const report = (text: string): string => markdownOf({ ...full(`${text}x`), refusal: text }, { all: true });
     const expected = structure(report(''));
     always((text) => {
       expect(structure(report(text))).toEqual(expected);

@@ -1,25 +1,8 @@
-import { readFiles } from '../lines.ts';
 import type { ServiceState } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
-import { repositoryOf } from '../supply/index.ts';
-import { contentFor, type Context } from './context.ts';
-import { databaseProducts, seemsValuable, storesData } from './services.ts';
+import { seemsValuable } from './services.ts';
 
-/* Decides when the rehearsal knows enough about a database to fail a deployment for the sake of its data. */
-
-const databaseImage = new RegExp(`(^|/)(${databaseProducts})(-server)?$`);
-const server = new RegExp(`^-|(^|/)((${databaseProducts})(d|-server)?|influxd|docker-entrypoint\\.sh)$`);
-
-/** Whether a service runs a database's own image as a server, and not as a client or under a suggestive name. */
-export function isDatabaseServer(context: Context, service: string): boolean {
-  const { image = '', entrypoint = [], command = [] } = contentFor(context, service);
-  const [program = '-'] = [entrypoint, command].flat();
-  return storesData(context, service) && databaseImage.test(repositoryOf(image)) && server.test(program);
-}
-
-/** Whether the deployment creates a service. One from a running version that failed to deploy here doesn't count. */
-export const isAdded = ({ observed, filesBefore }: Context, service: string): boolean =>
-  !observed.before.has(service) && !(filesBefore && readFiles(filesBefore).has(['services', service]));
+/* Finds the folders in which a database keeps its data. */
 
 /*
  * A guess must not fail a deployment. So only a known setting can show that data is in the wrong place, while a likely one
@@ -41,20 +24,20 @@ export const ofConfigServers = '/data/configdb';
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
 /** The writable mounts in which a service's first container seems to keep data. */
-export const dataMountsOf = (state: ServiceState | undefined) =>
+const dataMountsOf = (state: ServiceState | undefined) =>
   (state?.containers[0]?.mounts ?? []).filter(
     ({ Type, RW, Destination }) =>
       Type !== 'tmpfs' && RW && seemsValuable('', Destination) && Destination !== ofConfigServers,
   );
 
 /** Where the images of databases keep their data. Other folders may be mounted for backups or imports. */
-const usualFolder = /^\/(var\/lib|bitnami)\/|\/data(\/db)?$/;
+export const isUsualFolder = (path: string): boolean => /^\/(var\/lib|bitnami)\/|\/data(\/db)?$/.test(path);
 
 /** Where a database keeps its data: in the folders that its settings choose, or else in its mounts at the usual places. */
 export function dataFoldersOf(state: ServiceState | undefined): { folders: string[]; isChosen: boolean } {
   const { Env = [], Args = [] } = state?.spec.TaskTemplate.ContainerSpec ?? {};
   const chosen = dataFoldersIn([...Env, ...Args]);
-  const usual = dataMountsOf(state).flatMap(({ Destination }) => (usualFolder.test(Destination) ? Destination : []));
+  const usual = dataMountsOf(state).flatMap(({ Destination }) => (isUsualFolder(Destination) ? Destination : []));
   return { folders: chosen.length > 0 ? chosen : usual, isChosen: chosen.length > 0 };
 }
 
@@ -69,7 +52,3 @@ export const keepsDataElsewhere = (content: ServiceContent, path: string): boole
       ({ source, target }) => source && isWithin(folder, target) && (!isWithin(folder, path) || isWithin(target, path)),
     ),
   );
-
-/** Whether the deployment creates a database. Its first update is certain to come, so what that does counts too. */
-export const addsDatabase = (context: Context, service: string): boolean =>
-  isDatabaseServer(context, service) && isAdded(context, service);

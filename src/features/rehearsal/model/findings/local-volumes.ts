@@ -1,0 +1,209 @@
+import { say } from '../../../../lessons/model/text.ts';
+import { localVolumes, type ServiceContent } from '../stack-content.ts';
+import { at, contentFor, hasChanged, joined, runningContent, servicesIn, setting, shellWord } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
+import { guessAt } from './guessed-variables.ts';
+import { guessAboutNodes } from './guesses.ts';
+import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask, isPinned } from './services.ts';
+import { isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeName } from './services.ts';
+
+/* Findings about local volumes, of which each node has its own. */
+
+const texts = {
+  unpinned: {
+    ko: '{S|이/가} 데이터가 있는 노드에 고정돼 있지 않아요. 업데이트나 노드 장애로 다른 노드에 뜨면 빈 볼륨으로 시작해요.',
+    en: 'Nothing keeps {S} on the node that has its data. An update or a node failure can start it elsewhere with an empty volume.',
+  },
+  order: {
+    ko: '업데이트하면 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. start-first에서는 기존 태스크가 없는 노드를 먼저 고르거든요. 같은 노드에 뜨더라도 두 태스크가 한 볼륨에 동시에 쓰게 되니 stop-first를 쓰세요.',
+    en: 'An update starts {S} on another node with an empty volume. With start-first, Swarm prefers a node without the old task, and on the same node both tasks would write to the data. Use stop-first.',
+  },
+  port: {
+    ko: '업데이트하면 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. 기존 태스크가 host 모드 포트를 쥐고 있거든요.',
+    en: 'An update starts {S} on another node with an empty volume, because the old task still holds the host-mode port.',
+  },
+  placement: {
+    ko: '새 배치 조건 때문에 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. 데이터를 먼저 옮겨 두세요.',
+    en: 'Its new placement starts {S} on another node with an empty volume. Copy the data there first.',
+  },
+  pin: { ko: '배치 제약 조건으로 노드를 고정하세요.', en: 'Pin it with a placement constraint.' },
+  pinTo: { ko: '{S|을/를} 데이터가 있는 {node} 노드에 고정해요.', en: 'Pin {S} to {node}, which has the data.' },
+  divided: {
+    ko: '{volume} 볼륨은 노드마다 따로 있어서, {S|이/가} 직접 복제하지 않으면 태스크마다 데이터가 달라져요.',
+    en: 'Each node has its own {volume} volume, so the tasks of {S} see different data unless they replicate it themselves.',
+  },
+  shared: {
+    ko: '{names} 서비스가 {volume} 볼륨을 함께 쓰는데, 볼륨은 노드마다 따로 있어요. 서로의 파일을 보려면 같은 노드에 고정해야 해요.',
+    en: "The services {names} share the volume {volume}, but each node has its own copy. Pin them to one node, or they won't see each other's files.",
+  },
+};
+
+/** The role that a service's constraints ask for. */
+function roleOf(content: ServiceContent): string | undefined {
+  const [, sign, role] = /node\.role\s*([!=])=\s*(\w+)/.exec(constraintsOf(content).join().toLowerCase()) ?? [];
+  return role && ((sign === '=') === (role === 'manager') ? 'manager' : 'worker');
+}
+
+/** Whether several nodes can run a service. A label is taken to single out the node with the data. */
+const canMove = ({ observed }: Context, content: ServiceContent): boolean =>
+  pinsOf(content).length === 0 && observed.roles.filter((role) => role === (roleOf(content) ?? role)).length > 1;
+
+/** Most swarms have one manager, so people pin services with `node.role == manager`. */
+const isOnOnlyManager = ({ swarm, stated }: Context, content: ServiceContent): boolean =>
+  roleOf(content) === 'manager' && swarm !== 'imported' && stated.managers === undefined;
+
+/** An external volume may be prepared on every node, or use a driver that the file doesn't name. */
+const isExternal = ({ content }: Context, volume: string): boolean => content.volumes?.[volume]?.external ?? false;
+
+const localDataOf = (context: Context, content: ServiceContent) =>
+  dataMounts(content).find(({ source }) => localVolumes(context.content, content).includes(source));
+
+/** Only in the user's own swarm is the node known. A label that nobody has added would keep the service from running. */
+function pinning(context: Context, service: string, node: string | undefined): Pick<Draft, 'suggestion' | 'proposal'> {
+  const isKnown = context.swarm === 'imported' && node !== undefined;
+  const constraints = [isKnown ? `node.hostname == ${node}` : `node.labels.${service} == true`];
+  const deploy = { ...stopFirst(contentFor(context, service)), placement: { constraints } };
+  const fix = setting(service, { deploy }, say(texts.pinTo, { S: service, node: node ?? '' }));
+  const commands = [`docker node update --label-add ${shellWord(`${service}=true`)} NODE`];
+  return isKnown ? fix : { suggestion: { ...fix.suggestion, commands } };
+}
+
+/** A single task that can start on another node, without its volume. */
+export const unpinnedData: Rule = (context) =>
+  servicesIn(context).flatMap(([service, content]): Draft[] => {
+    const mount = localDataOf(context, content);
+    if (!mount || !isSingle(content) || (runsOnce(context, service) && !isDatabase(content))) return [];
+    const { facts, observed } = context;
+    const [old, now, next] = [observed.before, observed.deployed, observed.next?.state].map(
+      (state) => state?.get(service)?.containers[0],
+    );
+    const hadVolume = old?.mounts.some(({ Name }) => Name === volumeName(context, mount.source)) ?? false;
+    const hasMoved = hadVolume && now !== undefined && now.host !== old?.host;
+    const before = runningContent(context, service) ?? {};
+    const isFree = canMove(context, content);
+    const wasPinned = pinsOf(before).length > 0;
+    // In an invented swarm, a first pin is taken to name the node that has the data.
+    const isReplaced =
+      hasMoved &&
+      !isFree &&
+      hasChanged(context, service, ['deploy.placement.constraints']) &&
+      (wasPinned || context.swarm === 'imported');
+    const loss = facts.losses.find(({ leftData }) => leftData.some((each) => each.service === service));
+    if (!isFree && !isReplaced && !(loss && context.swarm === 'imported')) return [];
+    const cause = isReplaced
+      ? 'placement'
+      : isStartFirst(content)
+        ? 'order'
+        : hasHostPort(content)
+          ? 'port'
+          : 'unpinned';
+    const isGeneral =
+      !wasPinned && (isCache(content) || isOnOnlyManager(context, content) || isExternal(context, mount.source));
+    const isError =
+      !isCache(content) &&
+      !isExternal(context, mount.source) &&
+      (cause !== 'unpinned' || wasPinned || isDatabase(content));
+    // Start-first does harm with any number of nodes, and nobody pins a service in a swarm of one.
+    const isCertain = isReplaced
+      ? isPinned(before) && isPinned(content)
+      : (cause === 'order' || wasPinned) && constraintsOf(content).length === 0;
+    const moment =
+      hasMoved || (next && next.host !== now?.host)
+        ? { trial: 'release', at: observed.next?.at ?? facts.deployedAt }
+        : loss && { trial: `node ${loss.node}`, at: loss.at };
+    return [
+      {
+        kind: cause === 'unpinned' ? 'left-data' : 'update-leaves-data',
+        // Giving up start-first leaves a smaller risk, not a new one.
+        severity:
+          isGeneral ||
+          (!isReplaced && hadVolume && canMove(context, before) && isStartFirst(before) && cause !== 'order')
+            ? 'risk'
+            : isError
+              ? 'error'
+              : 'warning',
+        isGeneral,
+        subject: isReplaced ? 'moved' : '',
+        guess: isCertain ? guessAt(context, service, 'deploy') : guessAboutNodes(context, service, isReplaced),
+        happensNow: hasMoved && (cause !== 'unpinned' || context.swarm === 'imported'),
+        weight: 'serious',
+        ...at(
+          context,
+          service,
+          ...(cause === 'order' ? ['deploy.update_config.order'] : []),
+          ['volumes', `${mount.source}:`],
+          'volumes',
+        ),
+        what: joined(say(texts[cause], { S: service }), !isReplaced && texts.pin),
+        ...(!isReplaced && pinning(context, service, old?.host)),
+        lesson: 'volumes#pin',
+        ...(moment && { moment }),
+      },
+    ];
+  });
+
+/** Databases whose official images don't form a cluster by themselves. */
+const standalone = /^(docker\.io\/)?(library\/)?(postgres|mysql|mariadb)([:@]|$)/;
+
+/** Several tasks with a local volume. */
+export const dividedData: Rule = (context) =>
+  servicesIn(context).flatMap(([service, content]): Draft[] => {
+    const mount = localDataOf(context, content);
+    const { mode, replicas = 1, placement } = content.deploy ?? {};
+    const isSplit = standalone.test(content.image ?? '') && isDatabase(content);
+    if (
+      !mount ||
+      isPerTask(context, mount) ||
+      !canMove(context, content) ||
+      (mode === 'global' ? !isSplit : replicas < 2)
+    )
+      return [];
+    // Members of a cluster such as etcd are meant to have one volume each.
+    const isGeneral =
+      (placement?.max_replicas_per_node === 1 && !isSplit) ||
+      isOnOnlyManager(context, content) ||
+      isExternal(context, mount.source);
+    return [
+      {
+        kind: 'divided-data',
+        ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
+        guess: guessAboutNodes(context, service),
+        ...at(context, service, 'deploy.replicas', 'deploy.mode'),
+        what: say(texts.divided, { S: service, volume: mount.source }),
+        lesson: 'volumes#moved',
+      },
+    ];
+  });
+
+/** Services that exchange files through a local volume, although nothing keeps them on one node. */
+export const sharedVolumes: Rule = (context) => {
+  const reported = new Set<string>();
+  return Object.keys(context.content.volumes ?? {}).flatMap((volume): Draft[] => {
+    // A global service is on every node, so it sees each copy.
+    const users = servicesIn(context).filter(
+      ([, each]) => each.deploy?.mode !== 'global' && localVolumes(context.content, each).includes(volume),
+    );
+    const names = users
+      .map(([name]) => name)
+      .sort()
+      .join(', ');
+    const free = users.filter(([, each]) => canMove(context, each));
+    const [service] = free.map(([name]) => name).sort();
+    if (!service || users.length < 2 || reported.has(names) || volumeName(context, volume).includes('{{')) return [];
+    reported.add(names);
+    const isExpendable = /(^|[-_])(logs?|cache)($|[-_])/.test(volume);
+    return [
+      {
+        kind: 'shared-volume',
+        subject: names,
+        isGeneral:
+          isExpendable || isExternal(context, volume) || free.every(([, each]) => isOnOnlyManager(context, each)),
+        guess: guessAboutNodes(context, service),
+        weight: 'serious',
+        ...at(context, service, ['volumes', `${volume}:`], 'volumes'),
+        what: say(texts.shared, { names, volume }),
+        lesson: 'volumes#pin',
+      },
+    ];
+  });
+};

@@ -1,0 +1,58 @@
+import { say, text, type Text } from '../../../../lessons/model/text.ts';
+import { kinds } from '../findings/kinds.ts';
+import type { Rehearsal } from '../types.ts';
+import { grouped, selectionOf, servicesIn, type Group } from './selection.ts';
+
+const texts = {
+  more: text('그 밖의 오류와 경고: {list}.', 'More errors and warnings: {list}.'),
+  existing: text('운영 중인 버전에도 있는 위험: {list}.', 'Already in the running version: {list}.'),
+  accepted: text('스택 파일에서 허용한 항목: {list}.', 'Accepted in the stack file: {list}.'),
+  failed: text('리허설에서 {list} 서비스가 뜨지 않았어요. {guess}', "{list} didn't come up. {guess}"),
+  unchecked: text(
+    '에뮬레이션하지 않는 기능이나 변수의 실제 값이 필요해서 확인하지 못한 서비스: {list}.',
+    "Not checked, for lack of an emulated feature or a variable's real value: {list}.",
+  ),
+  unknowns: text('있다고 가정했으니 직접 확인하세요: {list}.', 'Assumed to exist, so check these yourself: {list}.'),
+  advice: text('일반적인 권장 사항: {list}.', 'General advice: {list}.'),
+};
+
+function listing(template: Text, items: readonly (string | Text)[]): Text[] {
+  const list = (language: keyof Text): string =>
+    [...new Set(items.map((item) => (typeof item === 'string' ? item : item[language])))].join(', ');
+  return items.length > 0 ? [say(template, { list: text(list('ko'), list('en')) })] : [];
+}
+
+const kindsIn = (groups: readonly Group[]): string[] =>
+  grouped(groups.flat(), ({ kind }) => kind).map((group) =>
+    `${group[0].kind} (${servicesIn(group)})`.replace(' ()', ''),
+  );
+
+/** One line for each sort of thing that a short report doesn't list. */
+export function notesOf(rehearsal: Rehearsal): Text[] {
+  const { caveats = [], unknowns = [], unchecked = [], refusal } = rehearsal;
+  const selection = selectionOf(rehearsal);
+  const general = refusal === undefined ? selection.general.flat() : [];
+  const failures = grouped(
+    general.filter(({ kind }) => kinds.get(kind)?.topic === 'failure'),
+    ({ guess }) => guess?.en ?? '',
+  );
+  const assumed = unknowns.filter(({ kind }) => kind !== 'update-race' && kind !== 'secret-content');
+  return [
+    ...(['more', 'existing', 'accepted'] as const).flatMap((key) => listing(texts[key], kindsIn(selection[key]))),
+    ...caveats,
+    ...general.flatMap(({ kind, what }) => (kind === 'unset-variable' ? what : [])),
+    ...failures.map((group) => say(texts.failed, { list: servicesIn(group), guess: group[0].guess ?? '' })),
+    ...listing(
+      texts.unchecked,
+      unchecked.map(({ service }) => service),
+    ),
+    ...listing(
+      texts.unknowns,
+      assumed.map(({ name }) => name),
+    ),
+    ...listing(
+      texts.advice,
+      general.flatMap(({ kind }) => kinds.get(kind)?.advice ?? []),
+    ),
+  ];
+}
