@@ -116,6 +116,7 @@ test('on a phone, a refused file gets one error, which leads to its line', async
   await page.getByRole('button', { name: w.panes.input, exact: true }).click();
   const editor = page.getByRole('textbox', { name: w.tabs.stack });
   await editor.fill('services:\n  web:\n    image: nginx\n    restarts: always\n');
+  await page.locator('.actions').getByRole('button', { name: w.again }).click({ trial: true });
   await page.keyboard.press('Control+Enter');
   await expect(page.getByText(/Additional property restarts is not allowed/)).toHaveCount(1, whileRehearsing);
   await expect(page.getByRole('heading', { name: w.changes.title })).toBeHidden();
