@@ -1,6 +1,6 @@
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
-import { rehearse } from './rehearse.ts';
+import { runRehearsal } from './rehearse.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
 import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
@@ -33,21 +33,11 @@ const answer = (message: Answer): void => postMessage(message);
 addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial }>) => {
   if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
   const { files, before, ...input } = data;
-  const run = (showValues: boolean) =>
-    rehearse(
-      {
-        ...input,
-        showValues,
-        stack: { files },
-        ...(before ? { before: { files: before } } : {}),
-        onChanges: (changes) => showValues && answer({ changes }),
-        onProgress: answer,
-      },
-      webThreads(location.href),
-    );
-  run(true)
-    .then(async (rehearsal) => ({ rehearsal, hidden: await run(false) }))
-    .then(answer, (error: unknown) => {
+  const stacks = { stack: { files }, ...(before && { before: { files: before } }) };
+  const onChanges = (changes: readonly ServiceChange[]): void => answer({ changes });
+  runRehearsal({ ...input, ...stacks, showValues: true, onChanges, onProgress: answer }, webThreads(location.href))
+    .then((reportOf) => answer({ rehearsal: reportOf(true), hidden: reportOf(false) }))
+    .catch((error: unknown) => {
       if (error instanceof TwinError) answer({ fault: error.fault });
       else if (error instanceof LimitError) answer({ limit: error.text });
       // The page gets it as an error of the worker.

@@ -19,7 +19,10 @@ export function ExportButton({ report: { task, hidden } }: { report: Report }): 
       label={w.export.button}
       disabled={session.outdated.value !== undefined}
       items={[
-        { ...w.export.markdown, onSelect: () => saveFile(`${base}.md`, markdownOf(hidden, { language: locale })) },
+        {
+          ...w.export.markdown,
+          onSelect: () => saveFile(`${base}.md`, markdownOf(hidden, { language: locale, all: true })),
+        },
         { ...w.export.json, onSelect: () => saveFile(`${base}.json`, jsonOf(hidden), 'application/json') },
         { ...w.export.file, onSelect: () => saveFile(name, text, 'application/yaml') },
       ]}

@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Finding, Rehearsal } from '../model/index.ts';
-import { bySimilarity, changedLines, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
+import { changedLines, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
+import { notesOf } from '../model/report/notes.ts';
 import { canWatch } from './state/replay.ts';
 import { pageAddress } from '../../../ui/layout/site-root.ts';
 import { fill, lookUp } from '../../../ui/words/index.ts';
@@ -9,13 +10,13 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { useRehearsal } from './context.ts';
 import { LineLink, Pin, Snippet } from './parts.tsx';
 
-/** The errors and warnings that this change causes. */
+/** The most important errors and warnings that this deployment causes, and the report's notes. */
 export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
   const { session, locale, w } = useRehearsal();
-  const { caused } = groupsOf(rehearsal);
+  const { shown, more } = groupsOf(rehearsal);
   const { fix, findings, refusal, changes } = rehearsal;
-  const errors = caused.filter(({ finding }) => finding.severity === 'error').length;
-  const warnings = caused.length - errors;
+  const errors = [...shown, ...more].filter(([first]) => first!.finding.severity === 'error').length;
+  const warnings = shown.length + more.length - errors;
   const fixes = findings.filter((finding) => finding.fix).length;
   return (
     <section class="box caused">
@@ -36,19 +37,21 @@ export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
           </button>
         )}
       </header>
-      {caused.length > 0 ? (
-        <FindingList rehearsal={rehearsal} listed={caused} />
-      ) : (
-        <p class="in mute">{w.caused.none}</p>
-      )}
+      <FindingList rehearsal={rehearsal} entries={shown} />
+      {errors + warnings === 0 && <p class="in mute">{w.caused.none}</p>}
+      <ul class="notes mute">
+        {notesOf(rehearsal).map((note) => (
+          <li key={note.en}>{note[locale]}</li>
+        ))}
+      </ul>
     </section>
   );
 }
 
-export function FindingList(props: { rehearsal: Rehearsal; listed: readonly ListedFinding[] }): JSX.Element {
+export function FindingList(props: { rehearsal: Rehearsal; entries: readonly ListedFinding[][] }): JSX.Element {
   return (
     <ul>
-      {bySimilarity(props.listed).map((similar) => (
+      {props.entries.map((similar) => (
         <Item key={similar[0]!.index} rehearsal={props.rehearsal} similar={similar} />
       ))}
     </ul>

@@ -138,7 +138,7 @@ function Header({ attempt, report }: { attempt: Attempt | undefined; report: Rep
 function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
   const { locale, w } = useRehearsal();
   const { changes, release, refusal, unknowns = [], assumptions, untried } = rehearsal;
-  const { risks, accepted } = groupsOf(rehearsal);
+  const groups = groupsOf(rehearsal);
   const chart = release && chartOf(release);
   const assumed = [...assumptions, ...untried].map((text) => text[locale]);
   return (
@@ -150,6 +150,13 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
         </div>
       )}
       <Caused rehearsal={rehearsal} />
+      {(['more', 'existing', 'general', 'accepted'] as const)
+        .filter((name) => groups[name].length > 0)
+        .map((name) => (
+          <Folded key={name} {...w[name]} count={groups[name].length}>
+            <FindingList rehearsal={rehearsal} entries={groups[name]} />
+          </Folded>
+        ))}
       {unknowns.length > 0 && (
         <Folded {...w.unknowns} count={unknowns.length}>
           <ul class="notes">
@@ -159,16 +166,6 @@ function Details({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
               </li>
             ))}
           </ul>
-        </Folded>
-      )}
-      {risks.length > 0 && (
-        <Folded {...w.risks} count={risks.length}>
-          <FindingList rehearsal={rehearsal} listed={risks} />
-        </Folded>
-      )}
-      {accepted.length > 0 && (
-        <Folded {...w.accepted} count={accepted.length}>
-          <FindingList rehearsal={rehearsal} listed={accepted} />
         </Folded>
       )}
       <WhatIf rehearsal={rehearsal} />

@@ -2,6 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { advanceTo, createLab, runCommand } from '../../../../src/lab/index.ts';
 import { rehearse, type Finding, type Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { runRehearsal } from '../../../../src/features/rehearsal/model/rehearse.ts';
+import { markdownOf } from '../../../../src/features/rehearsal/model/report/markdown.ts';
 import { jsonOf } from '../../../../src/features/rehearsal/model/report/json.ts';
 import { chartOf } from '../../../../src/features/rehearsal/ui/state/chart.ts';
 import { emptyDraft, taskOf } from '../../../../src/features/rehearsal/ui/state/draft.ts';
@@ -17,13 +19,21 @@ import { replayOf } from '../../../../src/features/rehearsal/ui/state/replay.ts'
 
 const secret = 'hunter2';
 let rehearsal: Rehearsal;
+let hidden: Rehearsal;
 
 beforeAll(async () => {
   const example = examples.update;
   const stack = example.stack.replace('${LOG_LEVEL}', secret);
   const variables = { ...example.variables, DB_PASSWORD: secret };
   const { files, before = [], ...task } = taskOf({ ...emptyDraft, ...example, stack, variables });
-  rehearsal = await rehearse({ ...task, stack: { files }, before: { files: before }, skipFixes: true });
+  const reportOf = await runRehearsal({
+    ...task,
+    stack: { files },
+    before: { files: before },
+    skipFixes: true,
+    showValues: true,
+  });
+  [rehearsal, hidden] = [reportOf(true), reportOf(false)];
 });
 
 const findingAt = (trial: string, service: string): Finding =>
@@ -44,7 +54,7 @@ async function watch(finding: Finding, report = rehearsal) {
 
 test('the example fails because of api, and the editor marks the changed lines', () => {
   expect(rehearsal.verdict.outcome).toBe('fails');
-  const [first] = groupsOf(rehearsal).caused;
+  const [first] = groupsOf(rehearsal).shown.flat();
   expect(first).toMatchObject({ number: 1, finding: { service: 'api' } });
   const marks = marksOf(rehearsal);
   expect(marks.filter(({ isChanged }) => isChanged).map(({ line }) => line)).toEqual(
@@ -53,14 +63,21 @@ test('the example fails because of api, and the editor marks the changed lines',
   expect(marks.find(({ line }) => line === first!.finding.place!.line)?.findings[0]).toEqual(first);
 });
 
-test('findings that differ only in their service share a number, and a refusal hides all but errors', () => {
+test('findings that differ only in their service share a number, and a refusal folds all but errors', () => {
   const about = (service: string, severity: Finding['severity']): Finding => {
     const text = `${service} stops.`;
     return { kind: 'gap', weight: 'serious', severity, service, what: { en: text, ko: text } };
   };
   const findings = [about('a', 'error'), about('b', 'warning'), about('c', 'warning'), about('d', 'risk')];
-  expect(groupsOf({ ...rehearsal, findings }).caused.map(({ number }) => number)).toEqual([1, 2, 2]);
-  expect(groupsOf({ ...rehearsal, findings, refusal: 'no' })).toMatchObject({ caused: [{ index: 0 }], risks: [] });
+  expect(
+    groupsOf({ ...rehearsal, findings })
+      .shown.flat()
+      .map(({ number }) => number),
+  ).toEqual([1, 2, 2]);
+  expect(groupsOf({ ...rehearsal, findings, refusal: 'no' })).toMatchObject({
+    shown: [[{ index: 0 }]],
+    more: [[{ number: 2 }, { number: 2 }]],
+  });
 });
 
 test('the chart has the changed services, the worst first', () => {
@@ -111,11 +128,13 @@ test('a watched bad image ends as it did in the trial', async () => {
   expect(Object.values(view.swarm!.services).find(({ name }) => name === 'shop_api')?.update?.state).toBe('paused');
 });
 
-test('neither the JSON nor a lab contains a secret', () => {
+test('the page shows a secret, but no export or shared lab contains it', () => {
+  expect(JSON.stringify(rehearsal.changes)).toContain(secret);
+  expect(markdownOf(hidden, { all: true })).not.toContain(secret);
   const fix = { summary: { en: '', ko: '' }, patch: '', files: [{ name: 'shop.yml', text: secret }] };
-  const findings = rehearsal.findings.map((finding) => ({ ...finding, fix }));
-  expect(jsonOf({ ...rehearsal, findings, fix })).not.toContain(secret);
-  expect(JSON.stringify(findings.map((finding) => replayOf(rehearsal, finding)))).not.toContain(secret);
+  const findings = hidden.findings.map((finding) => ({ ...finding, fix }));
+  expect(jsonOf({ ...hidden, findings, fix })).not.toContain(secret);
+  expect(JSON.stringify(rehearsal.findings.map((finding) => replayOf(hidden, finding)))).not.toContain(secret);
 });
 
 test('a service’s name is never typed as shell code', () => {

@@ -9,7 +9,7 @@ const mostShown = 5;
 export type Group = readonly [Finding, ...Finding[]];
 
 /** What a finding says, apart from the name of its service. */
-export function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
+function patternOf({ kind, severity, service, what, accepted, fix }: Finding): string {
   const general = (text = ''): string[] => text.split(/([\w-]+)/).map((word) => (word === service ? '…' : word));
   return JSON.stringify([kind, severity, accepted, general(what.en), severity === 'risk' || general(fix?.summary.en)]);
 }

@@ -1,5 +1,5 @@
 import type { Finding, Rehearsal } from '../../model/index.ts';
-import { patternOf } from '../../model/report/selection.ts';
+import { selectionOf, type Group } from '../../model/report/selection.ts';
 
 /* A rehearsal's findings as the page shows them: in groups, with numbers, and as marks in the editor. */
 
@@ -11,39 +11,32 @@ export interface ListedFinding {
   readonly number?: number;
 }
 
-export interface FindingGroups {
-  readonly caused: readonly ListedFinding[];
-  readonly risks: readonly ListedFinding[];
-  readonly accepted: readonly ListedFinding[];
-}
+/** The entries of each section. An entry has the findings of one cause. */
+type FindingGroups = Record<keyof ReturnType<typeof selectionOf>, ListedFinding[][]>;
 
-/** Puts findings together that differ only in their service, so that one cause is listed once. */
-export function bySimilarity(listed: readonly ListedFinding[]): ListedFinding[][] {
-  const groups = new Map<string, ListedFinding[]>();
-  for (const each of listed)
-    groups.set(patternOf(each.finding), [...(groups.get(patternOf(each.finding)) ?? []), each]);
-  return [...groups.values()];
-}
-
-/** For a refused deployment, only the errors: everything else is about a stack that doesn't run. */
-export function groupsOf({ findings, refusal }: Rehearsal): FindingGroups {
-  const listed = findings
-    .map((finding, index) => ({ finding, index }))
-    .filter(({ finding }) => refusal === undefined || finding.severity === 'error');
-  const open = listed.filter(({ finding }) => finding.accepted === undefined);
-  const caused = bySimilarity(open.filter(({ finding }) => finding.severity !== 'risk'));
+export function groupsOf(rehearsal: Rehearsal): FindingGroups {
+  const { shown, more, existing, general, accepted } = selectionOf(rehearsal);
+  const numbered = [...shown, ...more];
+  const listed = (group: Group): ListedFinding[] =>
+    group.map((finding) => ({
+      finding,
+      index: rehearsal.findings.indexOf(finding),
+      ...(numbered.includes(group) && { number: numbered.indexOf(group) + 1 }),
+    }));
   return {
-    caused: caused.flatMap((similar, i) => similar.map((each) => ({ ...each, number: i + 1 }))),
-    risks: open.filter(({ finding }) => finding.severity === 'risk'),
-    accepted: listed.filter(({ finding }) => finding.accepted !== undefined),
+    shown: shown.map(listed),
+    more: more.map(listed),
+    existing: existing.map(listed),
+    general: general.map(listed),
+    accepted: accepted.map(listed),
   };
 }
 
 /** The finding that a kind of trial, such as `node`, has for a service. */
 export const findingOfTrial = (groups: FindingGroups, service: string, trial: string): ListedFinding | undefined =>
-  [...groups.caused, ...groups.risks, ...groups.accepted].find(
-    ({ finding }) => finding.service === service && finding.moment?.trial.split(' ')[0] === trial,
-  );
+  Object.values(groups)
+    .flat(2)
+    .find(({ finding }) => finding.service === service && finding.moment?.trial.split(' ')[0] === trial);
 
 /** A finding's first sentence, which serves as its heading, and the rest. */
 export function splitHeadline(text: string): { headline: string; rest: string } {
@@ -68,8 +61,8 @@ export interface LineMark {
 }
 
 export function marksOf(rehearsal: Rehearsal): LineMark[] {
-  const { caused, risks } = groupsOf(rehearsal);
-  const listed = [...caused, ...risks];
+  const { shown, more, existing } = groupsOf(rehearsal);
+  const listed = [...shown, ...more, ...existing].flat();
   const changed = rehearsal.changes.flatMap(({ fields }) => fields.flatMap(({ place }) => place?.line ?? []));
   const lines = new Set([...changed, ...listed.flatMap(({ finding }) => finding.place?.line ?? [])]);
   return [...lines]

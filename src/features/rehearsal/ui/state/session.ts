@@ -166,7 +166,7 @@ export class RehearsalSession {
       this.attempt.value = undefined;
       this.report.value = report;
       this.revealed.value = {};
-      this.selected.value = report && groupsOf(report.rehearsal).caused[0]?.index;
+      this.selected.value = report && groupsOf(report.rehearsal).shown[0]?.[0]?.index;
     });
   }
 
