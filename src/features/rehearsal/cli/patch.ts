@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-import type { Fix } from '../model/index.ts';
+import type { Fix, Rehearsal } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { quoted } from '../model/supply/index.ts';
 import { fail } from '../../../bin/options.ts';
@@ -48,7 +48,11 @@ function missingFrom({ notInPatch = [] }: Fix): string[] {
  *
  * @param paths the stack files on disk, by their names in the rehearsal
  */
-export function writePatch(target: string, fix: Fix | undefined, paths: ReadonlyMap<string, string>): string[] {
+export function writePatch(
+  target: string,
+  { fix, findings }: Pick<Rehearsal, 'fix' | 'findings'>,
+  paths: ReadonlyMap<string, string>,
+): string[] {
   const save = (patch: string, ...hints: string[]): string[] => {
     try {
       writeFileSync(target, patch);
@@ -84,5 +88,6 @@ export function writePatch(target: string, fix: Fix | undefined, paths: Readonly
     folder === process.cwd()
       ? `git ${apply} ${shellWord(target)}`
       : `git -C ${shellWord(folder)} ${apply} ${shellWord(resolve(target))}`;
-  return save(patch.join(''), `To apply the rehearsed fixes, run: ${command}`, ...missingFrom(fix));
+  const summaries = findings.flatMap((each) => (each.fix?.patch ? `- ${each.fix.summary.en}` : []));
+  return save(patch.join(''), `To apply the rehearsed fixes, run: ${command}`, ...summaries, ...missingFrom(fix));
 }

@@ -119,9 +119,8 @@ const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
 const shown = selectionOf(rehearsal).shown.flat();
 // A run must not fail for a reason that its report leaves out.
 const all = values.all || (hasFailed && shown.length === 0);
-const summaries = rehearsal.findings.flatMap(({ fix }) => (fix?.patch ? `In the patch: ${fix.summary.en}` : []));
 const hints: string[] = [];
-if (values.patch !== undefined) hints.push(...summaries, ...writePatch(values.patch, rehearsal.fix, given));
+if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal, given));
 else if (all ? rehearsal.fix : shown.some(({ fix }) => fix))
   hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
 if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);

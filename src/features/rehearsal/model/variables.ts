@@ -119,7 +119,11 @@ export function fillVariables({
     [...uses, ...earlier].flatMap(({ name, mayBeText }) => (!mayBeText || isDefined(name) ? name : [])),
   );
   const named = showValues ? used : real;
-  const assumed = Object.entries(variablesOf(text, {}))
+  // Databases don't start without the password that `environment` passes on from the shell.
+  const passedOn = [...uses, ...earlier].flatMap(({ name, ifUnset }) =>
+    ifUnset === 'skips' && name.includes('PASSWORD') ? `$${name}` : [],
+  );
+  const assumed = Object.entries(variablesOf([text, ...passedOn].join('\n'), {}))
     .filter(([name]) => used.has(name) && isMissing(name) && !ofClient.test(name))
     .map(([name, guess]): AssumedVariable => ({
       name,

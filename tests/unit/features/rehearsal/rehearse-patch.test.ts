@@ -24,7 +24,11 @@ it('writes a patch that the suggested command applies, also to a file saved on W
   const folder = saved({ 'base/s.yml': 'a: 1\nb: 1\n', 'my prod/s.yml': '\ufeffa: 1\r\nb: 1\r\n' });
   const [base, prod] = [join(folder, 'base/s.yml'), join(folder, 'my prod/s.yml')];
   const paths = new Map(Object.entries({ 's.yml': base, '2-s.yml': prod }));
-  const [hint = ''] = writePatch(join(folder, 'fix.patch'), fixOf(diff('s.yml') + diff('2-s.yml', '\r\n')), paths);
+  const [hint = ''] = writePatch(
+    join(folder, 'fix.patch'),
+    { fix: fixOf(diff('s.yml') + diff('2-s.yml', '\r\n')), findings: [] },
+    paths,
+  );
   execSync(hint.replace(/.*run: /, ''), { stdio: 'pipe' });
   expect([base, prod].map((file) => readFileSync(file, 'utf8'))).toEqual(['a: 2\nb: 1\n', '\ufeffa: 2\r\nb: 1\r\n']);
 });
@@ -37,7 +41,7 @@ it('suggests the flag for a patch without context, and lists the fixes that it l
     notInPatch: [{ en: 'Add a health check to api.', ko: '' }],
   };
   const file = join(folder, 's.yml');
-  const [hint = '', ...rest] = writePatch(join(folder, 'fix.patch'), fix, new Map([['s.yml', file]]));
+  const [hint = '', ...rest] = writePatch(join(folder, 'fix.patch'), { fix, findings: [] }, new Map([['s.yml', file]]));
   execSync(hint.replace(/.*run: /, ''), { stdio: 'pipe' });
   expect(readFileSync(file, 'utf8')).toBe('a: 1\nc: 1\nb: 1\n');
   expect(rest).toEqual([expect.stringContaining('--show-values'), '- Add a health check to api.']);
@@ -49,7 +53,11 @@ it.each([
   ['UTF-16', fixOf(diff('s.yml'))],
 ])('empties an earlier patch and says why: %s', (reason, fix) => {
   const folder = saved({ 's.yml': Buffer.from('\ufeffa: 1\nb: 1\n', 'utf16le'), 'fix.patch': 'old' });
-  const hints = writePatch(join(folder, 'fix.patch'), fix, new Map([['s.yml', join(folder, 's.yml')]]));
+  const hints = writePatch(
+    join(folder, 'fix.patch'),
+    { ...(fix && { fix }), findings: [] },
+    new Map([['s.yml', join(folder, 's.yml')]]),
+  );
   expect(hints).toEqual([expect.stringContaining(reason)]);
   expect(readFileSync(join(folder, 'fix.patch'), 'utf8')).toBe('');
 });

@@ -216,7 +216,7 @@ volumes:
       'ignored-key',
     ]);
     const fixed = await rehearse({ ...input, stack: { files: fix?.files ?? [] } });
-    expect(caused(fixed)).toEqual(['warning shared-volume']);
+    expect(caused(fixed)).toEqual(['error left-data', 'warning shared-volume']);
   });
 
   it("aren't offered if they would make an update hang", async () => {

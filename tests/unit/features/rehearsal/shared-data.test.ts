@@ -115,7 +115,7 @@ describe('advice for a service with mounts', () => {
       'pins a service to a node',
       [volume('local')],
       { losses: [{ ...loss, leftData: [{ service: 'app', volume: 'shop_local' }] }] },
-      'node.labels.app',
+      'node.hostname == NODE',
     ],
   ])('%s only so that one task at a time writes to it', (_, volumes, facts, expected) => {
     const startFirst = { order: 'start-first' };

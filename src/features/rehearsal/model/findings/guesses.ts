@@ -7,7 +7,7 @@ import { programSettings } from '../unchecked.ts';
 import { variablesAt, type VariableUse } from '../variables.ts';
 import { contentFor, hasChanged, type Context } from './context.ts';
 import { aboutVariable, guessAt, variablesBehind } from './guessed-variables.ts';
-import { constraintsOf, isPinned, pinsOf } from './services.ts';
+import { constraintsOf, dataMounts, isPinned, pinsOf } from './services.ts';
 
 /*
  * Finds out whether a failure may come from something that the rehearsal made up. Each function returns a sentence that says
@@ -156,7 +156,7 @@ const startSettings = ['command', 'entrypoint', 'healthcheck', 'user', 'read_onl
 
 /** Images whose programs are emulated closely enough to trust their failures. Others only get a rough imitation. */
 const wellEmulated =
-  /^(docker\.io\/)?(library\/)?(nginx|traefik|postgres|mysql|mariadb|redis|registry|alpine|busybox|debian|ubuntu)([:@]|$)/;
+  /^(docker\.io\/)?(library\/)?(nginx|traefik(?!:v?1)|postgres|mysql|mariadb|redis|registry|alpine|busybox|debian|ubuntu)([:@]|$)/;
 
 /** Whether a service starts with a shell script, which may need packages or files that the lab doesn't have. */
 const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
@@ -171,7 +171,9 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
   const old = JSON.stringify(running?.spec ?? '');
   const files = inventedFiles(context, service).filter((name) => !old.includes(name));
   const { volumes = [], secrets = [], environment = {} } = content;
-  const hasOldData = volumes.length > 0 && (running !== undefined || context.swarm === 'imported');
+  const hasOldData = dataMounts(content).some(
+    ({ type }) => type === 'bind' || running !== undefined || context.swarm === 'imported',
+  );
   if (missingPassword.test(log) && !hasOldData && !content.env_file) {
     const passwords = Object.keys(environment).filter((key) => key.includes('PASSWORD'));
     const isPassword = ({ path }: VariableUse): boolean =>

@@ -9,7 +9,7 @@ import { guessAboutStack } from './guesses.ts';
 import { unknownHosts } from './host-names.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
 import { kinds } from './kinds.ts';
-import { dividedData, sharedVolumes, unpinnedData } from './local-volumes.ts';
+import { dividedData, movedData, sharedVolumes, unpinnedData } from './local-volumes.ts';
 import { leader, nodes, registry } from './losses.ts';
 import { unnamedData, withoutVolume } from './missing-volumes.ts';
 import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.ts';
@@ -23,7 +23,7 @@ import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
 /** Rules about what happens in this deployment and its trials. */
 const deploymentRules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
-  ...[replacedVolumes, changedDataFolders, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
+  ...[replacedVolumes, changedDataFolders, movedData, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
   ...[unchangedNetworks, unchangedVolumes, broken, leader, nodes, registry],
 ];
 
@@ -43,10 +43,15 @@ export const keyOf = ({ kind, service = '', subject = '' }: Draft | Assessed): s
 
 /** Kinds of findings that say all there is to say about a service, so that these others are left out. */
 const supersedes: Readonly<Record<string, readonly string[]>> = {
-  'update-leaves-data': ['pause-for-data', 'two-writers'],
+  'update-leaves-data': ['pause-for-data', 'two-writers', 'left-data'],
   'replaced-volume': ['unnamed-volume', 'no-volume'],
   'shared-folder': ['divided-data', 'two-writers', 'shared-volume'],
   'shared-volume': ['left-data', 'divided-data'],
+};
+
+const notNew = {
+  ko: '운영 중인 버전에도 있는 위험이라 경고로만 알려요.',
+  en: "The running version has this risk too, so it's only a warning.",
 };
 
 const levelOf = ({ severity }: Finding): number => ['error', 'warning', 'risk'].indexOf(severity);
@@ -71,10 +76,12 @@ export function findingsOf(context: Context): Assessed[] {
     const severity = severityOf(level, { isNew, isGuess: guess !== undefined, happensNow });
     const reason = reasonFor(accepted, draft);
     const more = { ...(isGeneral && { isGeneral }), ...(guess && { guess }), ...(reason && { accepted: reason }) };
-    return [{ ...finding, severity, what: joined(draft.what, guess), ...more }];
+    return [
+      { ...finding, severity, what: joined(draft.what, !isNew && severity === 'warning' && notNew, guess), ...more },
+    ];
   });
-  const covers = (other: Finding, each: Finding): boolean =>
-    other.service === each.service &&
+  const covers = (other: Assessed, each: Finding): boolean =>
+    [other.service, ...(other.subject?.split(', ') ?? [])].includes(each.service) &&
     levelOf(other) <= levelOf(each) &&
     !other.isGeneral &&
     !other.accepted &&

@@ -65,7 +65,10 @@ const table = {
   'two-writers': twoWriters,
   'shared-folder': twoWriters,
   'update-leaves-data': losesData,
-  'left-data': data('{S|이/가} 데이터를 잃을 수 있어요', '{S} can lose its data'),
+  'left-data': {
+    ...data('{S|이/가} 데이터를 잃을 수 있어요', '{S} can lose its data'),
+    advice: text('볼륨을 쓰는 서비스를 노드에 고정', 'pin services with volumes to a node'),
+  },
   'replaced-volume': losesData,
   'unnamed-volume': losesData,
   'no-volume': losesData,

@@ -1,10 +1,11 @@
 import { say } from '../../../../lessons/model/text.ts';
+import type { StackState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { at, contentFor, hasChanged, joined, runningContent, servicesIn, setting, shellWord } from './context.ts';
+import { at, contentFor, hasChanged, joined, runningContent, servicesIn, setting, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutNodes } from './guesses.ts';
-import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask, isPinned } from './services.ts';
+import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask } from './services.ts';
 import { isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeName } from './services.ts';
 
 /* Findings about local volumes, of which each node has its own. */
@@ -23,10 +24,13 @@ const texts = {
     en: 'An update starts {S} on another node with an empty volume, because the old task still holds the host-mode port.',
   },
   placement: {
-    ko: '새 배치 조건 때문에 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. 데이터를 먼저 옮겨 두세요.',
-    en: 'Its new placement starts {S} on another node with an empty volume. Copy the data there first.',
+    ko: '새 배치 조건에서는 {S|이/가} 다른 노드에서 시작할 수 있는데, {path}의 데이터는 따라가지 않아요. 데이터를 먼저 옮겨 두세요.',
+    en: 'Its new placement can start {S} on another node, but the data in {path} stays behind. Copy it there first.',
   },
-  pin: { ko: '배치 제약 조건으로 노드를 고정하세요.', en: 'Pin it with a placement constraint.' },
+  pin: {
+    ko: 'node.hostname == NODE 같은 제약 조건으로 노드를 고정하세요.',
+    en: 'Pin it with a constraint such as node.hostname == NODE.',
+  },
   pinTo: { ko: '{S|을/를} 데이터가 있는 {node} 노드에 고정해요.', en: 'Pin {S} to {node}, which has the data.' },
   divided: {
     ko: '{volume} 볼륨은 노드마다 따로 있어서, {S|이/가} 직접 복제하지 않으면 태스크마다 데이터가 달라져요.',
@@ -58,86 +62,89 @@ const isExternal = ({ content }: Context, volume: string): boolean => content.vo
 const localDataOf = (context: Context, content: ServiceContent) =>
   dataMounts(content).find(({ source }) => localVolumes(context.content, content).includes(source));
 
-/** Only in the user's own swarm is the node known. A label that nobody has added would keep the service from running. */
-function pinning(context: Context, service: string, node: string | undefined): Pick<Draft, 'suggestion' | 'proposal'> {
-  const isKnown = context.swarm === 'imported' && node !== undefined;
-  const constraints = [isKnown ? `node.hostname == ${node}` : `node.labels.${service} == true`];
-  const deploy = { ...stopFirst(contentFor(context, service)), placement: { constraints } };
-  const fix = setting(service, { deploy }, say(texts.pinTo, { S: service, node: node ?? '' }));
-  const commands = [`docker node update --label-add ${shellWord(`${service}=true`)} NODE`];
-  return isKnown ? fix : { suggestion: { ...fix.suggestion, commands } };
+/** The node of a service's first task. */
+const hostOf = (state: StackState | undefined, service: string) => state?.get(service)?.containers[0]?.host;
+
+/** Only in the user's own swarm is the node with the data known. */
+function pinning(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
+  const node = (context.swarm === 'imported' && hostOf(context.observed.before, service)) || 'NODE';
+  const placement = { constraints: [`node.hostname == ${node}`] };
+  const deploy = { ...stopFirst(contentFor(context, service)), placement };
+  const fix = setting(service, { deploy }, say(texts.pinTo, { S: service, node }));
+  return node === 'NODE' ? { suggestion: fix.suggestion } : fix;
 }
 
 /** A single task that can start on another node, without its volume. */
 export const unpinnedData: Rule = (context) =>
   servicesIn(context).flatMap(([service, content]): Draft[] => {
+    const { facts, observed, swarm } = context;
     const mount = localDataOf(context, content);
-    if (!mount || !isSingle(content) || (runsOnce(context, service) && !isDatabase(content))) return [];
-    const { facts, observed } = context;
-    const [old, now, next] = [observed.before, observed.deployed, observed.next?.state].map(
-      (state) => state?.get(service)?.containers[0],
-    );
-    const hadVolume = old?.mounts.some(({ Name }) => Name === volumeName(context, mount.source)) ?? false;
-    const hasMoved = hadVolume && now !== undefined && now.host !== old?.host;
-    const before = runningContent(context, service) ?? {};
-    const isFree = canMove(context, content);
-    const wasPinned = pinsOf(before).length > 0;
-    // In an invented swarm, a first pin is taken to name the node that has the data.
-    const isReplaced =
-      hasMoved &&
-      !isFree &&
-      hasChanged(context, service, ['deploy.placement.constraints']) &&
-      (wasPinned || context.swarm === 'imported');
     const loss = facts.losses.find(({ leftData }) => leftData.some((each) => each.service === service));
-    if (!isFree && !isReplaced && !(loss && context.swarm === 'imported')) return [];
-    const cause = isReplaced
-      ? 'placement'
-      : isStartFirst(content)
-        ? 'order'
-        : hasHostPort(content)
-          ? 'port'
-          : 'unpinned';
-    const isGeneral =
-      !wasPinned && (isCache(content) || isOnOnlyManager(context, content) || isExternal(context, mount.source));
-    const isError =
-      !isCache(content) &&
-      !isExternal(context, mount.source) &&
-      (cause !== 'unpinned' || wasPinned || isDatabase(content));
+    if (!mount || !isSingle(content) || (runsOnce(context, service) && !isDatabase(content))) return [];
+    // Several real nodes may have the label that was meant to pin it.
+    if (!canMove(context, content) && !(loss && swarm === 'imported')) return [];
+    const before = runningContent(context, service) ?? {};
+    const wasPinned = pinsOf(before).length > 0;
+    const cause = isStartFirst(content) ? 'order' : hasHostPort(content) ? 'port' : 'unpinned';
     // Start-first does harm with any number of nodes, and nobody pins a service in a swarm of one.
-    const isCertain = isReplaced
-      ? isPinned(before) && isPinned(content)
-      : (cause === 'order' || wasPinned) && constraintsOf(content).length === 0;
-    const moment =
-      hasMoved || (next && next.host !== now?.host)
-        ? { trial: 'release', at: observed.next?.at ?? facts.deployedAt }
-        : loss && { trial: `node ${loss.node}`, at: loss.at };
+    const isCertain = (cause === 'order' || wasPinned) && constraintsOf(content).length === 0;
+    const guess = isCertain
+      ? guessAt(context, service, 'deploy.update_config', 'deploy.replicas')
+      : guessAboutNodes(context, service);
+    const isMinor =
+      isCache(content) || isExternal(context, mount.source) || (isOnOnlyManager(context, content) && !wasPinned);
+    const isGeneral = isMinor || (guess !== undefined && cause === 'unpinned' && !wasPinned && !isDatabase(content));
+    // Giving up start-first or a host-mode port leaves a smaller risk, not a new one.
+    const isReduced =
+      !wasPinned && cause !== 'order' && (isStartFirst(before) || (hasHostPort(before) && cause !== 'port'));
+    const [from, to] = observed.next ? [observed.deployed, observed.next.state] : [observed.before, observed.deployed];
+    const hasMoved = from.has(service) && hostOf(from, service) !== hostOf(to, service);
+    const inRelease = { trial: 'release', at: observed.next?.at ?? facts.deployedAt };
+    const moment = hasMoved ? inRelease : loss && { trial: `node ${loss.node}`, at: loss.at };
     return [
       {
         kind: cause === 'unpinned' ? 'left-data' : 'update-leaves-data',
-        // Giving up start-first leaves a smaller risk, not a new one.
-        severity:
-          isGeneral ||
-          (!isReplaced && hadVolume && canMove(context, before) && isStartFirst(before) && cause !== 'order')
-            ? 'risk'
-            : isError
-              ? 'error'
-              : 'warning',
+        severity: isGeneral || isReduced ? 'risk' : 'error',
         isGeneral,
-        subject: isReplaced ? 'moved' : '',
-        guess: isCertain ? guessAt(context, service, 'deploy') : guessAboutNodes(context, service, isReplaced),
-        happensNow: hasMoved && (cause !== 'unpinned' || context.swarm === 'imported'),
+        guess,
+        happensNow: hasMoved && (cause !== 'unpinned' || swarm === 'imported'),
         weight: 'serious',
-        ...at(
-          context,
-          service,
-          ...(cause === 'order' ? ['deploy.update_config.order'] : []),
-          ['volumes', `${mount.source}:`],
-          'volumes',
-        ),
-        what: joined(say(texts[cause], { S: service }), !isReplaced && texts.pin),
-        ...(!isReplaced && pinning(context, service, old?.host)),
+        ...at(context, service, cause === 'order' ? 'deploy.update_config.order' : 'volumes'),
+        what: joined(say(texts[cause], { S: service }), texts.pin),
+        ...pinning(context, service),
         lesson: 'volumes#pin',
         ...(moment && { moment }),
+      },
+    ];
+  });
+
+/** New constraints that take a task away from its data. In an invented swarm, a first pin is taken to name the right node. */
+export const movedData: Rule = (context) =>
+  servicesIn(context).flatMap(([service, content]): Draft[] => {
+    const [before = {}, volume] = [runningContent(context, service), localDataOf(context, content)];
+    // A folder may be on shared storage, so that's only worth a warning.
+    const mount = volume ?? dataMounts(content).find(({ type }) => type === 'bind' && isDatabase(content));
+    if (!mount || !isSingle(content) || !hasChanged(context, service, ['deploy.placement.constraints'])) return [];
+    const dropped = pinsOf(before).filter((each) => !pinsOf(content).includes(each));
+    const excludesOldNode =
+      new Set([roleOf(before), roleOf(content), undefined]).size === 3 ||
+      dropped.some((old) => pinsOf(content).some((each) => each.split('==')[0] === old.split('==')[0]));
+    const [from, to = from] = [context.observed.before, context.observed.deployed].map((each) => hostOf(each, service));
+    const mayMove = excludesOldNode || (dropped.length > 0 && !(volume && canMove(context, content)));
+    if (dataMounts(before).length === 0 || !(context.swarm === 'imported' ? from !== to : mayMove)) return [];
+    return [
+      {
+        kind: 'update-leaves-data',
+        subject: 'placement',
+        severity: volume && !isCache(content) && !isExternal(context, volume.source) ? 'error' : 'warning',
+        guess: excludesOldNode
+          ? guessAt(context, service, 'deploy.placement')
+          : guessAboutNodes(context, service, true),
+        weight: 'serious',
+        ...at(context, service, 'deploy.placement.constraints'),
+        what: say(texts.placement, { S: service, path: mount.target }),
+        lesson: 'volumes#pin',
+        ...whenDeployed(context),
       },
     ];
   });

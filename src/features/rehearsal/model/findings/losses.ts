@@ -135,7 +135,6 @@ function outage(context: Context, service: string): Draft[] {
   return [
     {
       kind: 'one-replica',
-      isGeneral: !isStateless || !isSingle(content) || (context.observed.before.get(service)?.ready ?? 0) < 2,
       weight: tcpPorts(content).length > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.replicas', 'deploy'),
       what: say(

@@ -68,7 +68,11 @@ export const unnamedData: Rule = (context) =>
     const isKept = isCache(content)
       ? /appendonly\W+yes/.test(settingsOf(content).join(' '))
       : keepsRecords.test(content.image);
-    const volume = freeVolumeName(context, service, all.slice(0, i).filter((each) => each.service === service).length);
+    const volume = freeVolumeName(
+      context,
+      service,
+      all.slice(0, i).filter((each) => each.service === service && seemsValuable('', each.path)).length,
+    );
     const values = { S: service, path, volume };
     const deploy = oneTaskPerNode(content);
     const settings = { volumes: [`${volume}:${path}`], ...(Object.keys(deploy ?? {}).length > 0 && { deploy }) };

@@ -1,4 +1,5 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
+import { shortList } from '../report/selection.ts';
 import type { UnsetVariable, VariableUse } from '../variables.ts';
 import { hasChanged, joined, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variablesBehind } from './guessed-variables.ts';
@@ -63,7 +64,15 @@ export const unsetVariables: Rule = ({ variables, lines }) => {
     if (!uses[0]) return [];
     const [names, place] = [namesOf(uses), lines.lineOf(uses[0].path)];
     const rating = { severity: 'warning', weight: 'note', isGeneral: text !== texts.empty } as const;
-    return [{ kind: 'unset-variable', subject: names, ...rating, place, what: say(text, { names }) }];
+    return [
+      {
+        kind: 'unset-variable',
+        subject: names,
+        ...rating,
+        place,
+        what: say(text, { names: text === assumed ? shortList(names.split(', '), 6) : names }),
+      },
+    ];
   });
 };
 

@@ -19,8 +19,8 @@ const texts = {
     en: "With start-first, the old and the new task of {S} can write to the same data. Use stop-first if the program can't handle that, as with an embedded database.",
   },
   replicas: {
-    ko: '{S}의 태스크가 한 노드에 여러 개 뜨면 모두 {path}에 써서 데이터베이스가 손상될 수 있어요. 다른 노드에 뜨면 데이터가 서로 달라지고요. 레플리카를 하나만 두세요.',
-    en: 'Tasks of {S} on the same node all write to {path}, which can corrupt a database. On different nodes, each has its own data. Run a single replica.',
+    ko: '{S}의 태스크가 한 노드에 여러 개 뜨면 모두 {path}에 써서 데이터베이스가 손상될 수 있어요. 레플리카를 하나만 두거나, 클러스터라면 max_replicas_per_node: 1을 설정하세요.',
+    en: 'Tasks of {S} on the same node all write to {path}, which can corrupt a database. Run a single replica, or set max_replicas_per_node: 1 if they form a cluster.',
   },
   renamed: {
     ko: '{other} 서비스는 파일에서 빠졌지만 {S}의 볼륨을 쓰면서 계속 실행돼요. 둘이 같은 데이터에 쓰면 데이터베이스가 손상될 수 있으니 {other} 서비스를 먼저 지우세요.',
@@ -73,7 +73,8 @@ export const sharedFolders: Rule = (context) =>
     return [
       {
         kind: 'shared-folder',
-        severity: isDatabase(content) ? 'error' : 'warning',
+        // A custom image may be made for a cluster with one task on each node.
+        severity: isDatabaseServer(content) ? 'error' : 'warning',
         guess: guessAt(context, service, 'deploy.replicas'),
         weight: 'serious',
         ...at(context, service, 'deploy.replicas'),

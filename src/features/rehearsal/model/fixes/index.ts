@@ -17,7 +17,8 @@ const allFixes = { ko: '리허설을 거친 수정 {n}개를 모두 적용해요
 
 /** Includes failures that are only warnings because of a guess. An unpinned volume is still better than none. */
 const isFailure = ({ severity, kind }: Finding): boolean =>
-  (severity === 'error' && kind !== 'left-data') || /refusal|failure/.test(kinds.get(kind)?.topic ?? '');
+  (severity === 'error' && kind !== 'left-data') ||
+  (severity === 'warning' && /refusal|failure/.test(kinds.get(kind)?.topic ?? ''));
 
 const editorOf = ({ input, lines, showValues }: RehearsalSetup) => new Editor(input.stack.files, lines, showValues);
 

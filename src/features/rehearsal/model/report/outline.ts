@@ -117,9 +117,10 @@ export class Outliner {
 
   /** The one section that is known before the longer trials have run. */
   changes({ name, changes, refusal }: Pick<Rehearsal, 'name' | 'changes' | 'refusal'>): ChangesSection {
+    const isUntouched = refusal !== undefined && changes.every(({ change }) => change === 'unreached');
     return {
       title: this.#say(this.words.changes, { name }),
-      services: changes.map((each) => this.#service(each)),
+      services: (isUntouched ? [] : changes).map((each) => this.#service(each)),
       // The short report leaves it to the finding.
       ...(refusal === undefined || !this.#all ? {} : { refusal }),
     };

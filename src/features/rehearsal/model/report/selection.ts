@@ -20,11 +20,12 @@ export function grouped(findings: readonly Finding[], keyOf = patternOf): Group[
   return [...groups.values()];
 }
 
+export const shortList = (names: readonly string[], most = 3): string =>
+  names.length > most + 1 ? `${names.slice(0, most).join(', ')} (+${names.length - most})` : names.join(', ');
+
 /** The first few services of some findings. */
-export function servicesIn(findings: readonly { readonly service?: string }[]): string {
-  const names = [...new Set(findings.flatMap(({ service }) => service ?? []))];
-  return names.length > 4 ? `${names.slice(0, 3).join(', ')} (+${names.length - 3})` : names.join(', ');
-}
+export const servicesIn = (findings: readonly { readonly service?: string }[]): string =>
+  shortList([...new Set(findings.flatMap(({ service }) => service ?? []))]);
 
 /** `shown` and `more` are the errors and warnings. Warnings about a stack that Docker refuses can wait. */
 export function selectionOf({ findings, refusal }: Pick<Rehearsal, 'findings' | 'refusal'>) {
