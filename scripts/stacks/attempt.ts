@@ -6,11 +6,11 @@ import { runCommand } from '../../src/lab/index.ts';
 import { folderBeside } from '../../src/features/rehearsal/cli/disk-files.ts';
 import { diagnose } from '../../src/features/rehearsal/model/diagnosis.ts';
 import { rehearsalLab } from '../../src/features/rehearsal/model/stack-lab.ts';
+import { syntaxOf } from '../../src/features/rehearsal/model/parse.ts';
 import { tasksByService } from '../../src/features/rehearsal/model/stack-view.ts';
 import { hasNoImage, notUp } from '../../src/features/rehearsal/model/standing.ts';
 import { headerFor } from '../../src/features/rehearsal/model/swarm.ts';
 import {
-  documentOf,
   filledIn,
   folder,
   givenBy,
@@ -69,7 +69,7 @@ function definedBy(file: string, refusal: string): string | undefined {
     .filter((other) => /\.ya?ml$/.test(other) && other !== basename(file))
     .sort((a, b) => Number(/main|base|common|core/.test(b)) - Number(/main|base|common|core/.test(a)))
     .map((other) => join(dirname(file), other))
-    .find((other) => documentOf(readFileSync(other, 'utf8'))?.hasIn([`${kind}s`, name]));
+    .find((other) => syntaxOf(readFileSync(other, 'utf8')).document.hasIn([`${kind}s`, name]));
 }
 
 /** Whether a service has no image, in this file or another one. */

@@ -64,6 +64,7 @@ const others: readonly Mistake[] = [
     ['mem_limit: Set resource limits', web('mem_limit: 1g #!')],
     ['several files with -c', web('extends: {service: other} #!')],
     ['enviroment is not allowed', web('enviroment: [A=zq9] #!')],
+    ['property … is not allowed', web('user zq9: a #!')],
     ['tyt is not allowed', `x-a: &a\n  tyt: true #!\n${web('<<: *a')}`],
     ["Raise the file's version", web('init: true #!\n^version: "3.3"')],
     ['must be a string', web('environment:\n- A=b\n- B: zq9 #!')],
@@ -88,7 +89,7 @@ const others: readonly Mistake[] = [
     ['undefined secret "key"', web('secrets:\n- source: key #!')],
     ['duplicate secret target', web('secrets:\n- key\n- source: key #!\n^secrets: {key: {external: true}}')],
     ['unknown restart policy', web('restart: sometimes #!')],
-    ['must be lowercase', web('tty: true\nimage: Shop/Web #!')],
+    ['must be lowercase', web('tty: true\nimage: me:a/Zq9@registry.example/web #!')],
     ['invalid reference format', web('tty: true\nimage: "nginx:" #!')],
     ['not a valid repository', web('tty: true\nimage: me:zq9@registry.example/web #!')],
     ['Put the value in quotes', deploy('resources:\n  limits:\n    cpus: 0.5 #!')],
@@ -139,4 +140,23 @@ it('names the line of an update that Docker refuses', { tags: 'full' }, async ()
   const before = stackOf(web(''));
   await expectRefusal(['Remove the service first', deploy('mode: global #!'), 'web'], { before });
   await expectRefusal(['TAG', web('environment:\n- A=b\n- B=${TAG:?zq9} #!'), 'web'], { before });
+});
+
+it('names the line whose variable has the wrong value', { tags: 'full' }, async () => {
+  const text = deploy('resources:\n  limits: {memory: "${A}"}\n  reservations: {memory: "${B}"} #!');
+  await expectRefusal(['invalid suffix', text, 'web'], { variables: { A: '1G', B: '1Gi' } });
+});
+
+it.for(['\r', '\r\n'])('counts lines that end in %j', async (end) => {
+  const { rehearsal } = await reported({ stack: stackOf(web('tyt: true').replaceAll('\n', end)) });
+  expect(rehearsal.findings).toMatchObject([{ kind: 'refused', place: { line: 9 } }]);
+});
+
+it("doesn't fail for a change to a config that it had to invent", { tags: 'full' }, async () => {
+  const text = web('configs: [site]\n^configs: {site: {file: ./site}}');
+  const { rehearsal } = await reported({
+    before: stackOf(text.replace('./site', './old')),
+    stack: stackOf(text, { site: 'real' }),
+  });
+  expect(rehearsal.findings).toContainEqual(expect.objectContaining({ kind: 'changed-file', severity: 'warning' }));
 });

@@ -1,7 +1,7 @@
-import { isMap, isScalar, LineCounter, parseDocument } from 'yaml';
+import { isMap, isScalar } from 'yaml';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { nearest } from '../../../../text/nearest.ts';
-import { commentsIn } from '../comments.ts';
+import { commentsIn, syntaxOf } from '../parse.ts';
 import type { Place, StackFile } from '../types.ts';
 import type { Draft } from './context.ts';
 import { kinds } from './kinds.ts';
@@ -41,14 +41,13 @@ const problems = {
 
 /** Finds the service that a comment is in or right above. Null: it belongs to no service and isn't at the top level either. */
 function scopesIn(text: string): (offset: number) => { line: number; service: string | undefined | null } {
-  const lineCounter = new LineCounter();
-  const { contents } = parseDocument(text, { lineCounter, uniqueKeys: false, logLevel: 'silent' });
+  const { document, lineCounter } = syntaxOf(text);
   const keysOf = (node: unknown) =>
     (isMap(node) ? node.items : []).flatMap(({ key }) =>
       isScalar(key) ? [{ name: String(key.source ?? key.value), ...lineCounter.linePos(key.range?.[0] ?? 0) }] : [],
     );
-  const sections = keysOf(contents);
-  const services = keysOf(isMap(contents) ? contents.get('services', true) : undefined);
+  const sections = keysOf(document.contents);
+  const services = keysOf(document.get('services', true));
   return (offset) => {
     const { line, col } = lineCounter.linePos(offset);
     if (col === 1 || text.slice(0, offset) === '\ufeff') return { line, service: undefined };

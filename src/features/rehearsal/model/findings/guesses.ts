@@ -77,7 +77,7 @@ function inventedFiles(context: Context, service: string): string[] {
   ];
 }
 
-const aboutFile = (name: string | undefined): Text | undefined =>
+export const aboutFile = (name: string | undefined): Text | undefined =>
   name === undefined ? undefined : say(texts.files, { name: name.replace(`${folder}/`, './') });
 
 export const guessAboutFiles = (context: Context, service: string, pattern = /./): Text | undefined =>

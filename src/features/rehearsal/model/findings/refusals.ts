@@ -2,25 +2,17 @@ import { blame, faultsOf, syntaxErrorIn } from '../../../../lab/compose-files.ts
 import { say } from '../../../../lessons/model/text.ts';
 import { readFiles } from '../lines.ts';
 import { dataOf } from '../parse.ts';
-import type { Place, Suggestion } from '../types.ts';
+import type { Suggestion } from '../types.ts';
 import { buildFor } from './build.ts';
 import { adding, at, contentFor, joined, linesFor, quote, shellWord, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { aboutVariable, variablesBehind, variableUsedIn } from './guessed-variables.ts';
+import { aboutFile } from './guesses.ts';
 import { isOld, raisedVersion, raiseVersion, sufficient } from './version.ts';
 
 /* Findings about files that Docker refuses. */
 
 type Refusal = Omit<Draft, 'weight'>;
-
-/** The line of an error in the files' text; undefined where the text alone doesn't show it. */
-function faultIn({ files }: Context): Place | undefined {
-  for (const { name, text } of files) {
-    const [fault] = faultsOf(text);
-    if (fault) return { file: name, line: text.slice(0, fault.from).split('\n').length };
-  }
-  return undefined;
-}
 
 /** What to write instead, for the commonest errors. */
 const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
@@ -37,6 +29,12 @@ const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
   [/: undefined \w+ "/, "Declare it at the file's top level too.", '파일의 최상위에도 선언하세요.'],
   [/cannot be used with services/, 'Write driver: overlay.', 'driver: overlay로 쓰세요.'],
   [/invalid RestartCondition/, 'Use any, on-failure or none.', 'any, on-failure, none 중 하나를 쓰세요.'],
+  [/cannot start any token/, 'Indent with spaces, and quote values.', '공백으로 들여 쓰고, 값은 따옴표로 감싸세요.'],
+  [
+    /no image specified/,
+    "Swarm doesn't build images, so name one. If the file overrides another that names the image, pass that one too.",
+    '스웜은 이미지를 빌드하지 않으니 image를 적으세요. 다른 파일을 덮어쓰는 파일이라면 그 파일도 함께 넘기세요.',
+  ],
   [/mode change is not/, 'Remove the service first, or rename it.', '서비스를 먼저 지우거나 이름을 바꾸세요.'],
 ];
 
@@ -45,17 +43,13 @@ const errorIn = (output: string): string =>
   /^(yaml: |Compose file contains|decoding failed|failed to )[^]*|.*(?![^])/m.exec(output)?.[0] ?? output;
 
 /** The line that an error is about, and its service. */
-function sourceOf(
-  context: Context & { values?: Record<string, string> },
-  error: string,
-): Pick<Draft, 'place' | 'service'> {
-  const { files, facts, values } = context;
+function sourceOf({ files, facts, variables }: Context, error: string): Pick<Draft, 'place' | 'service'> {
   for (const { name: file, text } of files) {
     const line = syntaxErrorIn(text)?.line;
     if (line) return { place: { file, line } };
   }
   const contents = files.map(({ text }) => dataOf(text));
-  const { file = 0, path = [] } = blame(error, contents, facts.name, (name) => values?.[name]) ?? {};
+  const { file = 0, path = [] } = blame(error, contents, facts.name, (name) => variables.values[name]) ?? {};
   const place = readFiles(files.slice(file, file + 1)).lineOf(path);
   const [section, service] = path;
   return { ...(place && { place }), ...(section === 'services' && typeof service === 'string' && { service }) };
@@ -116,6 +110,7 @@ function changedFile(context: Context, message: string): Refusal | undefined {
   const named = Object.entries(context.content[`${kind}s`] ?? {}).find(([, each]) => each?.name === name);
   const key = named?.[0] ?? name.replace(`${context.facts.name}_`, '');
   const place = context.lines.lineOf([`${kind}s`, key]);
+  const files = [context, context.running].map((version) => version?.content[`${kind}s`]?.[key]?.file);
   const [, base = name, version = '1'] = /^(.*)_v(\d+)$/.exec(name) ?? [];
   const next = `${base}_v${Number(version) + 1}`;
   const summary = say(
@@ -124,6 +119,7 @@ function changedFile(context: Context, message: string): Refusal | undefined {
   );
   return {
     kind: 'changed-file',
+    guess: aboutFile(context.supplied.find((each) => each.kind === 'file' && files.includes(each.name))?.name),
     ...(place ? { place } : {}),
     what: say(
       {
@@ -144,22 +140,10 @@ function needsNewerVersion({ lines, files }: Context): boolean {
   return isOld(lines.textOf(['version']) ?? '') && !isValid() && isValid(raised);
 }
 
-/** A service with neither `image` nor `build`, as in a file that only overrides another. */
-function withoutImage(context: Context, message: string): Refusal | undefined {
-  const [, service] = /service (\S+): no image specified/.exec(message) ?? [];
-  const has = (key: string): boolean => context.lines.has(['services', service ?? '', key]);
-  if (service === undefined || has('build') || has('image')) return undefined;
-  const what = {
-    ko: '{S}에 image가 없어서 Docker가 이 파일을 거부해요. 다른 파일을 덮어쓰는 파일이라면 이미지가 적힌 파일도 함께 넘기세요.',
-    en: 'Docker refuses this file, because {S} has no image. If the file overrides another that names the image, pass that one too.',
-  };
-  return { kind: 'refused', ...at(context, service), what: say(what, { S: service }), lesson: 'stacks#deploy' };
-}
-
 function otherRefusal(context: Context, message: string): Refusal {
-  const [, unnamed] = /service (\S+): no image specified/.exec(message) ?? [];
+  const [, unnamed = ''] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
-  const suggestion = unnamed === undefined ? created : buildFor(context, unnamed);
+  const suggestion = context.lines.has(['services', unnamed, 'build']) ? buildFor(context, unnamed) : created;
   const error = errorIn(message);
   const isTooOld = needsNewerVersion(context);
   const [, en, ko = ''] = advice.find(([pattern]) => pattern.test(error)) ?? [];
@@ -179,17 +163,13 @@ function otherRefusal(context: Context, message: string): Refusal {
 export const refusal: Rule = (context) => {
   const { refusal: message } = context.facts;
   if (message === undefined) return [];
-  const found =
-    changedFile(context, message) ??
-    takenPort(context, message) ??
-    withoutImage(context, message) ??
-    otherRefusal(context, message);
+  const found = changedFile(context, message) ?? takenPort(context, message) ?? otherRefusal(context, message);
   const { file, line = 0 } = found.place ?? {};
   const source = context.files.find(({ name }) => name === file)?.text.split('\n')[line - 1];
   // Errors in the text alone are found without looking at any variable.
-  const guess = faultIn(context)
-    ? undefined
-    : aboutVariable(variableUsedIn(context, source) ?? variablesBehind(context, message.split('\n').at(-1) ?? '')[0]);
+  const isCertain = context.files.some(({ text }) => faultsOf(text).some((fault) => message.includes(fault.message)));
+  const variable = variableUsedIn(context, source) ?? variablesBehind(context, errorIn(message))[0];
+  const guess = found.guess ?? (isCertain ? undefined : aboutVariable(variable));
   const severity = message.includes('not emulated by Swarmbox') ? 'warning' : 'error';
   return [{ ...found, severity, guess, weight: 'serious', ...whenDeployed(context) }];
 };

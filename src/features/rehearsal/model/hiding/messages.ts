@@ -49,7 +49,6 @@ const phrases = [
     error decoding '[\w.[\]]*': (?:EOF found [a-z ]+|invalid empty volume spec)
     invalid image reference for service ${name}|no image specified|invalid reference format
     invalid (?:restart policy format|credential spec)[\w :,"]*$|duplicate \w+ target for ${name} not allowed|value is too precise
-    repository name \(${path}\) must be lowercase
     undefined (?:network|volume|secret|config) "${name}"|(?:open|read) ${path}: (?:no such file or|is a) directory
     replicas can only be used with replicated or replicated-job mode|test and disable can't be set at the same time
     volume type must be volume, bind, tmpfs, npipe, or cluster|\w+ options are incompatible with type \w+
@@ -77,7 +76,6 @@ const phrases = [
     only updates to Labels are allowed|network with name ${name} already exists
     port '\d+' is already in use by service '${name}' \(\w+\) as (?:a host-published|an ingress) port
     name must be (?:valid as a DNS name component|63 characters or fewer)|Jobs may not have an update config
-    more than \d+ tasks of a service are not emulated by Swarmbox
     invalid (?:cpu|memory) value [\d.e-]+: Must be at least [\w.]+|TaskSpec: [a-z-]+ cannot be [\w ]+
     ContainerSpec: (?:duplicate mount point: ${path}|\w+ in HealthConfig cannot be (?:negative|less than 1ms))
     EndpointSpec: (?:duplicate published ports provided|port published with ingress mode can't be used with dnsrr mode)
@@ -101,29 +99,18 @@ const phrases = [
 const openings = patterns(String.raw`
   unknown anchor |cannot decode |invalid map key: |invalid interpolation format for ${key}: |failed to cast to expected type:\s
   invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid \w+: )?|invalid spec: |failed to parse |Unknown mode:\s
-  ContainerSpec: |unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
+  Additional property |repository name |ContainerSpec: |unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
   task: non-zero exit \(-?\d+\)(?:: dockerexec: unhealthy container)?"?(?: \()?|unhealthy container \(
 `);
 
 /** Fixed explanations, which are still shown when they occur in the hidden part. */
 const explanations = [
-  '; you may need to escape any $ with another $',
-  ' contains whitespaces',
-  ' no variable name on line',
-  ' as a rational number',
-  ' is not a valid repository/tag',
-  ': invalid syntax',
-  ': too many colons',
-  ': empty section between colons',
-  ': executable file not found in $PATH',
-  ': no such file or directory',
-  ': permission denied',
-  ': no matching entries in passwd file',
-  ' Database is uninitialized and superuser password is not specified',
-  ' Database is uninitialized and password option is not specified',
-  ' is missing a value',
-  ' host not found in upstream',
-  ' Read-only file system',
+  /; you may need to escape any \$ with another \$| contains whitespaces| no variable name on line| as a rational number/,
+  / is not a valid repository\/tag| must be lowercase| is not allowed$| is missing a value/,
+  /: (invalid syntax|too many colons|empty section between colons)/,
+  /: (executable file not found in \$PATH|no such file or directory|permission denied|no matching entries in passwd file)/,
+  / Database is uninitialized and (superuser password|password option) is not specified/,
+  / host not found in upstream| Read-only file system/,
 ];
 
 const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>
@@ -148,7 +135,7 @@ function knownPartOf(message: string): string {
   known += (matchOf(openings, unknown) ?? /^[\s"():;,.]*$|^[:\s]*/.exec(unknown)?.[0] ?? '').length;
   const [shown, hidden] = [message.slice(0, known), message.slice(known)];
   if (hidden === '') return shown;
-  const explanation = explanations.find((each) => hidden.includes(each)) ?? '';
+  const explanation = matchOf(explanations, hidden) ?? '';
   const isInQuotes = shown.lastIndexOf('"') === 0;
   return `${shown}${ellipsis}${explanation}${shown.endsWith('(') ? ')' : isInQuotes ? '"' : ''}`;
 }

@@ -1,7 +1,7 @@
-import { parse } from 'yaml';
 import type { Input, Script } from '../../../../lab/index.ts';
 import { Placeholders } from '../../../../twin/placeholders.ts';
 import { publicSwarm } from '../../../../twin/public-swarm.ts';
+import { dataOf } from '../parse.ts';
 import type { StackContent } from '../stack-content.ts';
 import type { StackLab, Upload } from '../stack-lab.ts';
 import type { ServiceChange, Stack } from '../types.ts';
@@ -9,7 +9,7 @@ import { folder } from '../supply/index.ts';
 import { withoutRoutedPaths } from './routes.ts';
 import { publicStackFile } from './stack-file.ts';
 
-const contentIn = ({ printed }: Upload): StackContent => (parse(printed) as StackContent | null) ?? {};
+const contentIn = ({ printed }: Upload) => dataOf(printed) as StackContent;
 
 /** Where containers see the files that a stack mounts or uses as configs, by their paths on the host. */
 function targetsOf({ services = {}, configs = {} }: StackContent): Map<string | undefined, string | undefined> {

@@ -1,6 +1,5 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
-import { commentsIn } from '../comments.ts';
-import { syntaxOf } from '../parse.ts';
+import { commentsIn, syntaxOf } from '../parse.ts';
 import { allowed, fieldOf, type AllowList } from '../../../../twin/allow-list.ts';
 import { isShown, stackFile } from './stack-file.ts';
 

@@ -114,7 +114,8 @@ export function excerptsOf(text: string): ReadonlyMap<number, string> {
       }
     if (isMap(node) && list !== undefined)
       for (const { key, value } of node.items) {
-        if (!isScalar(key)) continue;
+        // After a missing colon, a key may include a value.
+        if (!isScalar(key) || /[\s=:]/.test(key.source ?? '')) continue;
         const [inner, line] = [fieldOf(list, key.source ?? ''), lineOf(key)];
         add(line, `${key.source ?? ''}:${lineOf(value) === line ? ` ${shown(value, inner)}` : ''}`);
         visit(value, inner);

@@ -1,6 +1,6 @@
 export { besideOf, type Beside } from './beside.ts';
 export { quoted, write } from './files.ts';
 export { hostsFor } from './nodes.ts';
-export { anyPassword, documentOf, filledIn, givenBy, isOwn, repositoryOf, variablesOf } from './own.ts';
+export { anyPassword, filledIn, givenBy, isOwn, repositoryOf, variablesOf } from './own.ts';
 export { withoutPlugins } from './plugins.ts';
 export { folder, supply, supplyNamedFile, type Supplied } from './supply.ts';

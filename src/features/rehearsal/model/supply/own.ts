@@ -1,4 +1,3 @@
-import { parseDocument, type Document } from 'yaml';
 import { catalogue, isOneOff, isOpenRegistry } from '../../../../lab/image-names.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { variablesIn } from '../env-file.ts';
@@ -6,20 +5,6 @@ import type { Beside } from './beside.ts';
 
 /* Replaces things that only the author of a stack file has: values of variables, and images that were built by hand.
  */
-
-/** A file's YAML; undefined if it has errors, which the client reports. */
-export function documentOf(text: string): Document | undefined {
-  // The parser's warnings quote the file's values.
-  const document = parseDocument(text, { uniqueKeys: false, merge: true, logLevel: 'error' });
-  // Docker reads the first document of a file with several.
-  if (document.errors.some(({ code }) => code !== 'MULTIPLE_DOCS')) return undefined;
-  try {
-    document.toJS();
-    return document;
-  } catch {
-    return undefined;
-  }
-}
 
 /** The guess for a password or token. */
 export const anyPassword = 'own';

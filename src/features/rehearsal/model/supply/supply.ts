@@ -1,6 +1,6 @@
-import { parse } from 'yaml';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
 import { isImageName } from '../hiding/image-names.ts';
+import { dataOf } from '../parse.ts';
 import type { Beside } from './beside.ts';
 import { filesOf, makeFolder, quoted, write } from './files.ts';
 import { supplyLabels, type ServicePlacement } from './nodes.ts';
@@ -143,7 +143,7 @@ export async function supply(
   printed: string,
   { swarm = true }: SupplyOptions = {},
 ): Promise<readonly Supplied[]> {
-  const stack = parse(printed) as Stack;
+  const stack = dataOf(printed) as Stack;
   const services = Object.values(stack.services ?? {});
   const supplied: Supplied[] = [];
   if (swarm) {
