@@ -214,7 +214,8 @@ async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Sta
       if (!(await isMissing(path))) continue;
       invented.add(path);
       if (await fromImage(lab, manager, image, target, path)) continue;
-      if (/\.\w+$/.test(path) || used.some((config) => config.target === target)) await write(lab, path, unknown);
+      if (/\.\w+$/.test(path) || used.some(({ source }) => configs[source]?.file === path))
+        await write(lab, path, unknown);
       else await makeFolder(lab, path);
     }
   }
