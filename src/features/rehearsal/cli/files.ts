@@ -65,5 +65,5 @@ export function readRunningStack(files: readonly string[]): Stack {
 /** The default name of a stack: that of its file, or of the folder if the file has a generic name. */
 export function nameOf(file: string): string {
   const own = basename(file).replace(/\.ya?ml$/, '');
-  return stackName(/^(docker-)?(compose|stack)/.test(own) ? basename(dirname(resolve(file))) : own);
+  return stackName(/^(compose|stack)|docker-(compose|stack)/.test(own) ? basename(dirname(resolve(file))) : own);
 }

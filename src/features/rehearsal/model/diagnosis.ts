@@ -113,6 +113,7 @@ export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: rea
     tasks.find(({ error }) => error !== '') ??
     tasks.find(({ state }) => state === 'complete') ??
     tasks.find(({ desiredState }) => desiredState === 'shutdown') ??
+    tasks.find(({ state }) => state === 'new') ??
     tasks[0];
   if (!task) return { cause: 'other', why: 'no task', log: '', unreached: [] };
   const { id, state, error, exitCode } = task;

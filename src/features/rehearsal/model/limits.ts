@@ -8,7 +8,14 @@ import { filledIn } from './supply/index.ts';
 import type { Place, RehearsalInput } from './types.ts';
 
 /** What a rehearsal can finish within minutes. `values` and `characters` are per file, with its aliases expanded. */
-export const limits = { tasks: 2000, services: 500, depth: DEEPEST, values: 100_000, characters: 5_000_000 } as const;
+export const limits = {
+  tasks: 2000,
+  services: 500,
+  ports: 2000,
+  depth: DEEPEST,
+  values: 100_000,
+  characters: 5_000_000,
+} as const;
 
 const texts = {
   depth: {
@@ -22,6 +29,10 @@ const texts = {
   tasks: {
     ko: '{at}스웜의 태스크가 {n}개가 되는데, Swarmbox는 {tasks}개까지 리허설해요. 레플리카를 줄여서 해 보세요.',
     en: '{at}The swarm would have {n} tasks, but Swarmbox rehearses up to {tasks}. Try it with fewer replicas.',
+  },
+  ports: {
+    ko: '{at}TCP 포트 {n}개를 공개하는데, Swarmbox는 {ports}개까지 리허설해요. 범위를 줄여서 해 보세요.',
+    en: '{at}This publishes {n} TCP ports, but Swarmbox rehearses up to {ports}. Try it with a shorter range.',
   },
   services: {
     ko: '스웜의 서비스가 {n}개가 되는데, Swarmbox는 {services}개까지 리허설해요.',
@@ -60,7 +71,7 @@ export function checkLimits({ stack, before }: Pick<RehearsalInput, 'stack' | 'b
   }
 }
 
-/** Throws LimitError if the swarm has too many tasks or services, before or after the deployment. */
+/** Throws LimitError if the swarm has too many tasks, services or ports, before or after the deployment. */
 export function checkTasks(input: RehearsalInput, variables: Record<string, string>, header: LabHeader): void {
   const { length: hosts } = header.topology.hosts;
   const tasks = new Map<string, number>();
@@ -71,15 +82,19 @@ export function checkTasks(input: RehearsalInput, variables: Record<string, stri
     const merged = new Map<string, { mode?: string; replicas?: number }>();
     for (const [name, service] of files.flatMap(({ text }) => Object.entries(dataOf(text).services ?? {})))
       merged.set(name, { ...merged.get(name), ...(service?.['deploy'] as object) });
+    const lines = readFiles(files);
     let largest = { name: '', count: 0 };
     for (const [name, { mode, replicas = 1 }] of merged) {
       const count = filled(mode).startsWith('global') ? hosts : Math.max(0, Number(filled(replicas)) || 0);
       tasks.set(`${input.name}_${name}`, count);
+      const ranges = filled(lines.itemsOf(['services', name, 'ports']).join('\n')).matchAll(/(\d+)-(\d+)(?!.*udp).*/g);
+      const ports = [...ranges].reduce((sum, [, from, to]) => sum + Number(to) - Number(from) + 1, 0);
+      if (ports > limits.ports) throw new LimitError('ports', lines.lineOf(['services', name, 'ports']), ports);
       if (count > largest.count) largest = { name, count };
     }
     if (tasks.size > limits.services) throw new LimitError('services', undefined, tasks.size);
     const total = [...tasks.values()].reduce((sum, count) => sum + count, 0);
     if (total > limits.tasks)
-      throw new LimitError('tasks', readFiles(files).lineOf(['services', largest.name, 'deploy', 'replicas']), total);
+      throw new LimitError('tasks', lines.lineOf(['services', largest.name, 'deploy', 'replicas']), total);
   }
 }

@@ -102,7 +102,7 @@ export class RehearsalSetup {
 
   /** The script of a lab, as the report may contain it. */
   scriptOf(stackLab: StackLab, changes: readonly ServiceChange[]): Script {
-    return this.showValues ? stackLab.lab.script() : publicScript(stackLab, this.input.stack, changes);
+    return this.showValues ? stackLab.lab.script() : publicScript(stackLab, changes);
   }
 
   /** The tasks of an imported swarm start with the lab. */

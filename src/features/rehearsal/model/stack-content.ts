@@ -1,6 +1,5 @@
-import { parse } from 'yaml';
 import type { ReadFiles } from './lines.ts';
-import type { StackState } from './observations.ts';
+import { dataOf } from './parse.ts';
 
 /** The parts of a stack file that findings depend on, as `docker stack config` prints them. */
 export interface StackContent {
@@ -76,7 +75,7 @@ export interface ServiceContent {
   };
 }
 
-interface VolumeContent {
+export interface VolumeContent {
   readonly name?: string;
   readonly external?: boolean;
   readonly driver?: string;
@@ -86,47 +85,10 @@ interface VolumeContent {
 /** Reads what `docker stack config` printed, and gives the services their order in the files. */
 export function contentOf(printed: string, { lineOf }: ReadFiles): StackContent {
   if (printed === '') return {};
-  const content = parse(printed) as StackContent;
+  const content = dataOf(printed) as StackContent;
   const position = (name: string): number => lineOf(['services', name])?.line ?? 0;
   const services = Object.entries(content.services ?? {}).sort(([a], [b]) => position(a) - position(b));
   return { ...content, services: Object.fromEntries(services) };
-}
-
-/** What a stack file would say about running services, as far as the findings compare it. */
-export function contentOfSpecs(state: StackState): StackContent {
-  const volumes: Record<string, VolumeContent> = {};
-  const services = [...state].map(([name, { spec, ports }]) => {
-    const { ContainerSpec: container, Placement, RestartPolicy } = spec.TaskTemplate;
-    const { Env = [], Mounts = [] } = container ?? {};
-    for (const { Source = '', VolumeOptions: { DriverConfig: driver } = {} } of Mounts)
-      volumes[Source] = { name: Source, driver: driver?.Name || 'local', driver_opts: driver?.Options ?? {} };
-    const service = {
-      image: container?.Image?.replace(/@.*/, ''),
-      entrypoint: container?.Command,
-      command: container?.Args,
-      environment: Object.fromEntries(Env.map((entry) => entry.split(/=(.*)/s, 2) as [string, string])),
-      healthcheck: container?.Healthcheck && { test: container.Healthcheck.Test },
-      labels: container?.Labels,
-      ports: ports.map((port) => ({ target: port.TargetPort, published: port.PublishedPort, mode: port.PublishMode })),
-      volumes: Mounts.map(({ Type, Source, Target, ReadOnly }) => ({
-        type: Type,
-        source: Source,
-        target: Target,
-        read_only: ReadOnly,
-      })),
-      deploy: {
-        mode: spec.Mode.Replicated ? 'replicated' : spec.Mode.Global ? 'global' : 'replicated-job',
-        replicas: spec.Mode.Replicated?.Replicas,
-        labels: spec.Labels,
-        update_config: { order: spec.UpdateConfig?.Order, failure_action: spec.UpdateConfig?.FailureAction },
-        rollback_config: { order: spec.RollbackConfig?.Order },
-        restart_policy: { condition: RestartPolicy?.Condition },
-        placement: { constraints: Placement?.Constraints, max_replicas_per_node: Placement?.MaxReplicas || undefined },
-      },
-    };
-    return [name, service as ServiceContent] as const;
-  });
-  return { services: Object.fromEntries(services), volumes };
 }
 
 /** The local volumes of a service, by their keys in the file: each node has one of its own. */

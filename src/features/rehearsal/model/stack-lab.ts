@@ -1,7 +1,8 @@
-import { parse } from 'yaml';
 import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
 import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
 import { LabRecording } from '../../../lab/why/lab-recording.ts';
+import { dataOf } from './parse.ts';
+import type { StackContent } from './stack-content.ts';
 import { lastUpdateOf, unsettledIn } from './stack-view.ts';
 import {
   besideOf,
@@ -215,8 +216,7 @@ export class StackLab {
   }
 }
 
-const secretsIn = (printed: string): Readonly<Record<string, { name?: string; file?: string } | null>> =>
-  (parse(printed) as { secrets?: Record<string, { name?: string; file?: string } | null> }).secrets ?? {};
+const secretsIn = (printed: string) => (dataOf(printed) as StackContent).secrets ?? {};
 
 /**
  * The files beside a stack, with a hash in place of each secret's content, so that scripts contain none.

@@ -1,7 +1,7 @@
 import type { UpdateState } from '../../../emulator/api/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import type { Script } from '../../../lab/index.ts';
-import type { Beside } from './supply/index.ts';
+import type { Beside } from './supply/beside.ts';
 
 export type { Text };
 

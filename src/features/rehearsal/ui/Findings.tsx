@@ -14,10 +14,10 @@ import { LineLink, Pin, Snippet } from './parts.tsx';
 export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
   const { session, locale, w } = useRehearsal();
   const { shown, more } = groupsOf(rehearsal);
-  const { fix, findings, refusal, changes } = rehearsal;
+  const { fix, refusal, changes } = rehearsal;
   const errors = [...shown, ...more].filter(([first]) => first!.finding.severity === 'error').length;
   const warnings = shown.length + more.length - errors;
-  const fixes = findings.filter((finding) => finding.fix).length;
+  const fixes = [...shown, ...more].flat().filter(({ finding }) => finding.fix).length;
   return (
     <section class="box caused">
       <header>

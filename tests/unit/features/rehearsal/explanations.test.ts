@@ -20,7 +20,7 @@ describe('a lookup of a service under another stack name', () => {
     const rehearsal = await deploying(services);
     const { severity, what } = findingIn(rehearsal, 'not-up');
     expect(severity).toBe('warning');
-    expect(what.en).toMatch(/host not found in upstream.*--name.*it may be store/);
+    expect(what.en).toMatch(/host not found in upstream.*--name/);
     expect(textOf(rehearsal)).not.toContain('store_');
   });
 

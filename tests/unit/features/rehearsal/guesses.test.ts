@@ -49,3 +49,17 @@ test("a service's name doesn't make it a database", async () => {
   const { findings } = await deployed('services:\n  db-sync: { image: "python:3.12", command: sleep 1d }\n');
   expect(findings).toEqual([]);
 });
+
+test("a guessed name that is too long for Docker doesn't fail the file", async () => {
+  const rehearsal = await rehearsed('image: nginx', { name: 'a'.repeat(61) });
+  expect(findingIn(rehearsal, 'refused')).toMatchObject({
+    severity: 'warning',
+    guess: { en: expect.stringContaining('--name') },
+  });
+});
+
+test("the external networks that are made up for two versions don't overlap", async () => {
+  const on = (name: string) =>
+    stackOf(`services: { web: { image: nginx } }\nnetworks: { default: { external: true, name: ${name} } }`);
+  expect((await rehearse({ name: 'shop', before: on('a'), stack: on('b'), onlyChanges: true })).notUp).toEqual([]);
+});

@@ -3,10 +3,12 @@ import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLab, replayLab } from '../../../../src/library/index.ts';
 import { hideValuesIn } from '../../../../src/features/rehearsal/model/hiding/messages.ts';
 import type { Rehearsal } from '../../../../src/features/rehearsal/model/index.ts';
+import { runRehearsal } from '../../../../src/features/rehearsal/model/rehearse.ts';
+import { jsonOf } from '../../../../src/features/rehearsal/model/report/json.ts';
 import { textOf } from '../../../../src/features/rehearsal/model/report/text.ts';
 import { twinLine } from '../../../../src/twin/index.ts';
 import { markersIn, reported, type Reported } from './outputs.ts';
-import { findingIn, stackOf } from './stacks.ts';
+import { findingIn, oneHost, stackOf } from './stacks.ts';
 
 /** A stack file whose free-form values all differ between versions. */
 const file = (v: string): string => `# zq9comment${v}
@@ -90,6 +92,11 @@ describe('a report on two versions of a stack', () => {
 
   it('has scripts that replay the update', async () => {
     expect(await replayed(report.rehearsal)).toEqual(['shop_web 2/2 completed', 'shop_worker 1/1 completed']);
+  });
+
+  it('is the same when the rehearsal ran with its values shown, as on the page', async () => {
+    const reportOf = await runRehearsal({ name: 'shop', onlyChanges: true, ...oneHost, ...input, showValues: true });
+    expect(jsonOf(reportOf(false))).toBe(jsonOf(report.rehearsal));
   });
 
   it('shows the values on request', async () => {

@@ -63,3 +63,9 @@ it('counts the services of an imported swarm', () => {
   expect(counting({ stack: full }, header)).not.toThrow();
   expect(counting({ stack: web('', 'other') }, header)).toThrow(`${limits.tasks + 1} tasks`);
 });
+
+it('refuses a long range of TCP ports, each of which would get requests', () => {
+  const publishing = (protocol: string) => counting({ stack: many(1, `{ports: ["1000-9000:1000-9000/${protocol}"]}`) });
+  expect(publishing('tcp')).toThrow(/^shop.yml:2: .* 8001 TCP ports/);
+  expect(publishing('udp')).not.toThrow();
+});

@@ -33,6 +33,7 @@ describe('the variables of a rehearsal', () => {
   it.each([
     ['replicas: "${X}"', 'X', '1'],
     ['deploy: { update_config: { delay: $X } }', 'X', '10s'],
+    ['image: ghcr.io/${REPOSITORY}:1', 'REPOSITORY', 'own-image'],
     ['ports: ["${X}:80"]', 'X', '8100'],
     ['A: ${ROOT_DOMAIN}', 'ROOT_DOMAIN', 'example.org'],
     ['A: ${MINIO_ROOT_PASSWORD}', 'MINIO_ROOT_PASSWORD', 'own'],

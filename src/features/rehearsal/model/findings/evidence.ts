@@ -2,7 +2,8 @@ import type { Deployment } from '../deploy.ts';
 import { readFiles } from '../lines.ts';
 import { unnamedVolumesIn } from '../observations.ts';
 import type { RehearsalSetup } from '../setup.ts';
-import { contentOf, contentOfSpecs } from '../stack-content.ts';
+import { contentOfSpecs } from '../spec-content.ts';
+import { contentOf } from '../stack-content.ts';
 import { fillVariables } from '../variables.ts';
 import type { Context } from './context.ts';
 

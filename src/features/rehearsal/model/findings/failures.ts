@@ -72,6 +72,16 @@ const reasons: readonly Reason[] = [
     lesson: 'placement#label',
   },
   {
+    matches: ({ why }) => why === 'task state: new',
+    kind: 'not-up',
+    keys: ['deploy.replicas', 'networks'],
+    what: {
+      ko: '{S}의 태스크가 IP 주소를 받지 못해 New 상태로 남아요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
+      en: "Tasks of {S} stay in the state New, because they get no IP address. Check whether a network's subnet is full, or overlaps another.",
+    },
+    lesson: 'stack-data#networks',
+  },
+  {
     matches: ({ cause }) => cause === 'no-image',
     kind: 'no-image',
     keys: ['image'],

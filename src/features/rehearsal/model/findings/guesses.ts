@@ -32,8 +32,8 @@ const texts = {
     en: "The image may be private, or a version that Swarmbox doesn't know. Run docker manifest inspect to be sure.",
   },
   name: {
-    ko: '스택 이름을 {name|으로/로} 가정한 결과예요. 실제 이름이 {other|이라면/라면} 스택 이름(--name)을 지정하세요.',
-    en: "This assumes that the stack is named {name}. Set the stack's name (--name) to be sure: it may be {other}.",
+    ko: '스택 이름을 {name|으로/로} 가정한 결과예요. 실제 스택 이름(--name)을 지정하면 확실해져요.',
+    en: "This assumes that the stack is named {name}. Set the stack's name (--name) to be sure.",
   },
   hosts: {
     ko: '노드를 {n}대로 가정한 결과예요. 노드 수(--hosts)를 지정하면 확실해져요.',
@@ -86,12 +86,15 @@ export const guessAboutFiles = (context: Context, service: string, pattern = /./
 export const guessAboutStart = (context: Context, service: string): Text | undefined =>
   isStandIn(context, service) && context.stated.startsIn === undefined ? texts.start : undefined;
 
+export const aboutName = ({ stated, facts: { name } }: Context): Text | undefined =>
+  stated.name ? undefined : say(texts.name, { name });
+
 /** For two full names of a service or volume that would be the same if the stack had another name. */
-export function guessAboutName({ stated, facts: { name } }: Context, a = '', b = ''): Text | undefined {
+export function guessAboutName(context: Context, a = '', b = ''): Text | undefined {
+  const { name } = context.facts;
   const [own, other] = a.startsWith(`${name}_`) ? [a, b] : [b, a];
-  const key = own.slice(name.length);
-  if (stated.name || a === b || !own.startsWith(`${name}_`) || !other.endsWith(key)) return undefined;
-  return say(texts.name, { name, other: other.slice(0, -key.length) });
+  const isAlike = own.startsWith(`${name}_`) && a !== b && other.endsWith(own.slice(name.length));
+  return isAlike ? aboutName(context) : undefined;
 }
 
 /** For names that would be services of this stack if it had another name. */

@@ -7,6 +7,8 @@ interface Traits {
   readonly topic?: 'refusal' | 'failure' | 'interruption' | 'data';
   /** How the verdict puts it if it is an error. */
   readonly headline?: Text;
+  /** What a list calls it, if its name isn't plain enough. */
+  readonly label?: Text;
   /** Whether it's general unless its rule says otherwise, and the words for it in the line of general advice. */
   readonly isGeneral?: true;
   readonly advice?: Text;
@@ -67,6 +69,7 @@ const table = {
   'update-leaves-data': losesData,
   'left-data': {
     ...data('{S|이/가} 데이터를 잃을 수 있어요', '{S} can lose its data'),
+    label: text('노드에 고정되지 않은 데이터', 'data not pinned to a node'),
     advice: text('볼륨을 쓰는 서비스를 노드에 고정', 'pin services with volumes to a node'),
   },
   'replaced-volume': losesData,

@@ -7,7 +7,7 @@ import { buildFor } from './build.ts';
 import { adding, at, contentFor, joined, linesFor, quote, shellWord, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { aboutVariable, variablesBehind, variableUsedIn } from './guessed-variables.ts';
-import { aboutFile } from './guesses.ts';
+import { aboutFile, aboutName } from './guesses.ts';
 import { isOld, raisedVersion, raiseVersion, sufficient } from './version.ts';
 
 /* Findings about files that Docker refuses. */
@@ -21,6 +21,12 @@ const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
   [/property include |extends:/, 'Pass several files with -c instead.', '대신 -c로 파일을 여러 개 넘기세요.'],
   [/property (profiles|platform|pull_policy|develop) /, 'Only Compose has this key.', 'Compose 전용 키예요.'],
   [/property (cpus|mem_reservation|pids_limit) /, 'Use deploy.resources.', 'deploy.resources를 쓰세요.'],
+  [/key "<<" already/, 'Merge several anchors with <<: [*a, *b].', '앵커 여러 개는 <<: [*a, *b]로 합치세요.'],
+  [
+    /property (restart_policy|replicas|placement|resources|update_config) /,
+    'It belongs right under deploy.',
+    'deploy 바로 아래에 쓰세요.',
+  ],
   [/file version: /, 'Write version: "3.8", or remove the line.', 'version: "3.8"로 쓰거나 이 줄을 지우세요.'],
   [/(cpus|version|user) must be a string|invalid map key/, 'Put the value in quotes.', '값을 따옴표로 감싸세요.'],
   [/json: unsupported type/, 'Put the key in quotes.', '키를 따옴표로 감싸세요.'],
@@ -123,8 +129,8 @@ function changedFile(context: Context, message: string): Refusal | undefined {
     ...(place ? { place } : {}),
     what: say(
       {
-        ko: '{key}의 내용은 바뀌었는데 이름이 그대로예요. 스웜의 컨피그와 시크릿은 수정할 수 없어서 Docker가 배포를 중단해요.',
-        en: "The content of {key} has changed, but its name hasn't. Configs and secrets are immutable, so Docker stops the deployment.",
+        ko: '{key}의 내용은 바뀌었는데 이름이 그대로예요. 스웜의 컨피그와 시크릿은 수정할 수 없어서 Docker가 배포를 중단해요. 새 이름을 붙이세요.',
+        en: "The content of {key} has changed, but its name hasn't. Configs and secrets are immutable, so Docker stops the deployment. Give it a new name.",
       },
       { key },
     ),
@@ -153,7 +159,7 @@ function otherRefusal(context: Context, message: string): Refusal {
   return {
     kind: created ? 'missing-object' : 'refused',
     ...sourceOf(context, error),
-    what: joined(say(what, { cause: instead ? cause.replace(/\.?$/, '.') : cause }), instead),
+    what: joined(say(what, { cause: cause.replace(/\.?$/, '.') }), instead),
     ...(suggestion ? { suggestion } : {}),
     ...(isTooOld ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
     lesson: created ? 'stack-data#networks' : 'stacks#deploy',
@@ -169,7 +175,8 @@ export const refusal: Rule = (context) => {
   // Errors in the text alone are found without looking at any variable.
   const isCertain = context.files.some(({ text }) => faultsOf(text).some((fault) => message.includes(fault.message)));
   const variable = variableUsedIn(context, source) ?? variablesBehind(context, errorIn(message))[0];
-  const guess = found.guess ?? (isCertain ? undefined : aboutVariable(variable));
+  const name = /63 characters|only 64/.test(message) ? aboutName(context) : undefined;
+  const guess = found.guess ?? name ?? (isCertain ? undefined : aboutVariable(variable));
   const severity = message.includes('not emulated by Swarmbox') ? 'warning' : 'error';
   return [{ ...found, severity, guess, weight: 'serious', ...whenDeployed(context) }];
 };

@@ -29,7 +29,7 @@ function measured({ availability, asked, lost, running }: ReleaseOutcome): Text 
   const values = { seconds: Math.max(1, Math.round(availability.without)), asked, lost };
   const down = {
     ko: '약 {seconds}초 동안 실행 중인 태스크가 없어요.',
-    en: 'It has no running task for about {seconds} s.',
+    en: 'For about {seconds} s, it has no running task.',
   };
   const failed = { ko: '요청 {asked}개 중 {lost}개가 실패해요.', en: '{lost} of {asked} requests fail.' };
   return say(joined(availability.fewest === 0 && down, lost > 0 && failed), values);

@@ -59,8 +59,10 @@ export const replacedVolumes: Rule = (context) =>
         // Any update drops an anonymous volume, so the change that names it adds no risk.
         const isLost = isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined);
         const name = context.lines.textOf(['volumes', key, 'name']);
+        const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
+        const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));
         const guess =
-          guessAboutName(context, old, now?.Source) ??
+          (isScoped ? undefined : guessAboutName(context, old, now?.Source)) ??
           guessAt(context, service, 'volumes') ??
           aboutVariable(variableUsedIn(context, name));
         return [

@@ -102,7 +102,7 @@ export function stopFirst({ deploy = {} }: ServiceContent): object {
 const products =
   'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';
 
-const databaseImage = new RegExp(`(^|/)(${products})(-server)?$`);
+const databaseImage = new RegExp(`(^|/)(${products})(-(server|galera|repmgr|(xtradb-)?cluster))?$`);
 const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
 const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
 const databaseName = new RegExp(String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`, 'i');

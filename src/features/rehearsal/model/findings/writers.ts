@@ -1,5 +1,6 @@
 import { say } from '../../../../lessons/model/text.ts';
-import { contentOfSpecs, localVolumes, type ServiceContent } from '../stack-content.ts';
+import { contentOfSpecs } from '../spec-content.ts';
+import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { at, isRestarted, linesFor, servicesIn, type Draft, type Rule } from './context.ts';
 import { isUsualFolder } from './data-folders.ts';
 import { stoppingFirst } from './failures.ts';

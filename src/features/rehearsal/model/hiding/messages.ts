@@ -25,7 +25,7 @@ const phrases = [
   ...patterns(String.raw`
     yaml: (?:line \d+: )?(?:(?:did not find|could not find|found) (?:'.'|[\w <>%-])+|invalid [\w ]*(?:UTF-8|Unicode) \w+)$
     yaml(?=:)|line \d+|unmarshal errors|top-level object must be a mapping
-    mapping key "${name}" already defined at line \d+
+    mapping key "(?:${name}|<<)" already defined at line \d+
     (?:mapping (?:values|keys)|block sequence entries) are not allowed in this context|control characters are not allowed
     map merge requires map or sequence of maps as the value|anchor '${name}' value contains itself
     json: unsupported (?:type: map.*|value: (?:NaN|.Inf))

@@ -4,7 +4,7 @@ import { publicSwarm } from '../../../../twin/public-swarm.ts';
 import { dataOf } from '../parse.ts';
 import type { StackContent } from '../stack-content.ts';
 import type { StackLab, Upload } from '../stack-lab.ts';
-import type { ServiceChange, Stack } from '../types.ts';
+import type { ServiceChange } from '../types.ts';
 import { folder } from '../supply/index.ts';
 import { withoutRoutedPaths } from './routes.ts';
 import { publicStackFile } from './stack-file.ts';
@@ -40,10 +40,9 @@ function publicFiles(upload: Upload, changed: readonly string[], placeholders: P
  * The script of a trial without free-form values. These enter a lab in three ways: in the imported swarm, in files, and as
  * variables of the deploying shell. The lines lose their digests, because the replay no longer reaches the identical state.
  *
- * @param stack the rehearsed stack, as opposed to the one that ran before
- * @param changes what deploying it changed
+ * @param changes what the last deployment changed
  */
-export function publicScript(stackLab: StackLab, stack: Stack, changes: readonly ServiceChange[]): Script {
+export function publicScript(stackLab: StackLab, changes: readonly ServiceChange[]): Script {
   const { header, lines } = stackLab.lab.script();
   const placeholders = new Placeholders();
   const placement = stackLab.uploads
@@ -58,7 +57,7 @@ export function publicScript(stackLab: StackLab, stack: Stack, changes: readonly
     .map(({ service }) => service);
   const uploads = stackLab.uploads.map((upload) => ({
     firstLine: upload.firstLine,
-    contentOf: publicFiles(upload, upload.stack === stack ? changed : [], placeholders),
+    contentOf: publicFiles(upload, upload === stackLab.uploads.at(-1) ? changed : [], placeholders),
   }));
   const publicInput = (input: Input, line: number): Input => {
     if (input.type === 'exec') return { ...input, command: stackLab.withoutVariables(input.command) };

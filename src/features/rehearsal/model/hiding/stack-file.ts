@@ -1,4 +1,4 @@
-import { isMap, isNode, isScalar, isSeq, parse, stringify } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, stringify } from 'yaml';
 import { isPlain, type Plain } from '../../../../lab/guards.ts';
 import {
   allowed,
@@ -82,7 +82,7 @@ function inOriginalOrder(file: Plain, { files }: Upload['stack']): Plain {
  */
 export function publicStackFile({ printed, stack }: Upload, changed: readonly string[]): string {
   if (printed === '') return '# Docker refused this file. It is left out because it may contain passwords.\n';
-  const content = parse(printed) as StackContent;
+  const content = dataOf(printed) as StackContent;
   const file = allowed(stackFile, content) as { readonly services?: Readonly<Record<string, { labels?: Plain }>> };
   const services = Object.entries(content.services ?? {}).map(([name, original]): [string, Plain] => {
     const kept = file.services?.[name];

@@ -22,23 +22,29 @@ function listing(template: Text, items: readonly (string | Text)[]): Text[] {
   return items.length > 0 ? [say(template, { list: text(list('ko'), list('en')) })] : [];
 }
 
-const kindsIn = (groups: readonly Group[]): string[] =>
-  grouped(groups.flat(), ({ kind }) => kind).map((group) =>
-    `${group[0].kind} (${servicesIn(group)})`.replace(' ()', ''),
-  );
+const kindsIn = (groups: readonly Group[]): Text[] =>
+  grouped(groups.flat(), ({ kind }) => kind).map((group) => {
+    const [[{ kind }], S] = [group, servicesIn(group)];
+    const label = kinds.get(kind)?.label ?? kind;
+    return say(S ? text('{label}({S})', '{label} ({S})') : text('{label}', '{label}'), { label, S });
+  });
 
-/** One line for each sort of thing that a short report doesn't list. */
+/** One line for each group of findings that a short report leaves out. The page folds them instead. */
+export function omissionsOf(rehearsal: Rehearsal): Text[] {
+  const selection = selectionOf(rehearsal);
+  return (['more', 'existing', 'accepted'] as const).flatMap((key) => listing(texts[key], kindsIn(selection[key])));
+}
+
+/** What was guessed or couldn't be checked, and the general advice, in a line each. */
 export function notesOf(rehearsal: Rehearsal): Text[] {
   const { caveats = [], unknowns = [], unchecked = [], refusal } = rehearsal;
-  const selection = selectionOf(rehearsal);
-  const general = refusal === undefined ? selection.general.flat() : [];
+  const general = refusal === undefined ? selectionOf(rehearsal).general.flat() : [];
   const failures = grouped(
     general.filter(({ kind }) => kinds.get(kind)?.topic === 'failure'),
     ({ guess }) => guess?.en ?? '',
   );
   const assumed = unknowns.filter(({ kind }) => kind !== 'update-race' && kind !== 'secret-content');
   return [
-    ...(['more', 'existing', 'accepted'] as const).flatMap((key) => listing(texts[key], kindsIn(selection[key]))),
     ...caveats,
     ...general.flatMap(({ kind, what }) => (kind === 'unset-variable' ? what : [])),
     ...failures.map((group) => say(texts.failed, { list: servicesIn(group), guess: group[0].guess ?? '' })),
@@ -52,7 +58,7 @@ export function notesOf(rehearsal: Rehearsal): Text[] {
     ),
     ...listing(
       texts.advice,
-      general.flatMap(({ kind }) => kinds.get(kind)?.advice ?? []),
+      general.flatMap(({ kind, suggestion }) => (kind === 'gap' && !suggestion ? [] : (kinds.get(kind)?.advice ?? []))),
     ),
   ];
 }

@@ -1,6 +1,6 @@
 import { fill, type Language, type Values } from '../../../../lessons/model/text.ts';
 import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange, Text } from '../types.ts';
-import { notesOf } from './notes.ts';
+import { notesOf, omissionsOf } from './notes.ts';
 import { selectionOf, type Group } from './selection.ts';
 import { reportWords, type ReportWords } from './words.ts';
 
@@ -99,7 +99,8 @@ export class Outliner {
     const { shown, more, existing, general, accepted } = selectionOf(rehearsal);
     const title = changes.every(({ ran }) => ran === 0) ? w.found : w.caused;
     const items = (texts: readonly Text[]): string[] => texts.map((text) => text[this.#language]);
-    if (!this.#all) return [this.#findings(title, shown, true), { title: w.notes, items: items(notesOf(rehearsal)) }];
+    const notes = [...omissionsOf(rehearsal), ...notesOf(rehearsal)];
+    if (!this.#all) return [this.#findings(title, shown, true), { title: w.notes, items: items(notes) }];
     const located = unknowns.map(
       ({ place, what }) => (place ? `${this.#location(place)}: ` : '') + what[this.#language],
     );
@@ -155,7 +156,7 @@ export class Outliner {
       fields: fields.map((each) => ({
         field: each.field,
         difference: this.#difference(each),
-        effect: each.restarts ? w.restartsTasks : '',
+        effect: each.restarts && entry.replaced > 0 ? w.restartsTasks : '',
         location: this.#location(each.place),
       })),
     };

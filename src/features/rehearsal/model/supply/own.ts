@@ -61,6 +61,8 @@ function guessFor(text: string, name: string): string {
   // A prefix of a volume's name: `- ${PREFIX}data:/data`.
   const [, volume] = find(String.raw`${use}([\w-]+):/`);
   if (volume !== undefined && find(String.raw`^ +${volume}:\s*$`).length > 0) return '';
+  // A part of an image's path: `ghcr.io/${REPOSITORY}:1`.
+  if (find(String.raw`\bimage:.*/[\w.-]*${use}`).length > 0) return 'own-image';
   if (find(String.raw`^\s*user:.*${use}`).length > 0) return '1000';
   // The source of a volume: `- ${DATA}:/data`.
   if (find(String.raw`^\s*-\s*["']?${use}[^:\n]*:/`).length > 0) return '/srv/own';

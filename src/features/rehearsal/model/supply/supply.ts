@@ -1,9 +1,10 @@
 import { runCommand, type Lab } from '../../../../lab/index.ts';
 import { isImageName } from '../hiding/image-names.ts';
 import { dataOf } from '../parse.ts';
+import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Beside } from './beside.ts';
 import { filesOf, makeFolder, quoted, write } from './files.ts';
-import { supplyLabels, type ServicePlacement } from './nodes.ts';
+import { supplyLabels } from './nodes.ts';
 import { isOwn, repositoryOf } from './own.ts';
 
 /*
@@ -13,23 +14,6 @@ import { isOwn, repositoryOf } from './own.ts';
 
 /** The folder of the stack file in a lab. */
 export const folder = '/root/stack';
-
-/** The part of the output of `docker stack config` that refers to external objects. */
-interface Stack {
-  readonly services?: Readonly<Record<string, Service>>;
-  readonly networks?: NamedObjects;
-  readonly secrets?: NamedObjects;
-  readonly configs?: NamedObjects;
-  readonly volumes?: Readonly<Record<string, { driver_opts?: { device?: string } } | null>>;
-}
-
-type NamedObjects = Readonly<Record<string, { name?: string; external?: boolean; file?: string } | null>>;
-
-interface Service extends ServicePlacement {
-  readonly image?: string;
-  readonly configs?: readonly { readonly source: string; readonly target?: string }[];
-  readonly volumes?: readonly { readonly type: string; readonly source?: string; readonly target: string }[];
-}
 
 /** The most files and characters that are copied from a folder beside the stack file. Each host gets its own copy. */
 const most = { files: 500, characters: 500_000 };
@@ -143,7 +127,7 @@ export async function supply(
   printed: string,
   { swarm = true }: SupplyOptions = {},
 ): Promise<readonly Supplied[]> {
-  const stack = dataOf(printed) as Stack;
+  const stack = dataOf(printed) as StackContent;
   const services = Object.values(stack.services ?? {});
   const supplied: Supplied[] = [];
   if (swarm) {
@@ -151,7 +135,7 @@ export async function supply(
     supplied.push(...(await supplyLabels(lab, manager, services)));
   }
   for (const volume of Object.values(stack.volumes ?? {})) {
-    const device = volume?.driver_opts?.device ?? '';
+    const device = volume?.driver_opts?.['device'] ?? '';
     if (/^\/[^/]/.test(device)) await makeFolder(lab, device);
   }
   const own = [...new Set(services.flatMap(({ image = '' }) => (isImageName(image) && isOwn(image) ? [image] : [])))];
@@ -167,34 +151,27 @@ export async function supply(
 }
 
 /** Creates external networks, secrets and configs that do not exist. */
-async function supplyObjects(lab: Lab, manager: string, stack: Stack): Promise<Supplied[]> {
+async function supplyObjects(lab: Lab, manager: string, stack: StackContent): Promise<Supplied[]> {
   const supplied: Supplied[] = [];
-  const create = async (kind: 'network' | 'secret' | 'config', things: NamedObjects, how: (n: number) => string) => {
-    const outside = Object.entries(things).flatMap(([key, thing]) => (thing?.external ? [thing.name ?? key] : []));
-    for (const [n, name] of outside.entries()) {
-      if ((await runCommand(lab, manager, `docker ${kind} inspect ${quoted(name)}`)).exit === 0) continue;
-      await runCommand(
-        lab,
-        manager,
-        how(n).replace('NAME', () => quoted(name)),
-      );
+  const contents = { secret: 'printf secret', config: "echo '#!/bin/sh'" };
+  for (const kind of ['network', 'secret', 'config'] as const)
+    for (const [key, declared] of Object.entries(stack[`${kind}s`] ?? {})) {
+      const { name = key, external } = (declared ?? {}) as { name?: string; external?: boolean };
+      if (!external || (await runCommand(lab, manager, `docker ${kind} inspect ${quoted(name)}`)).exit === 0) continue;
+      // Most subnets in stack files are in 10.0.0.0/8.
+      const subnet = `172.30.${4 * Object.keys(lab.view().swarm?.networks ?? {}).length}.0/22`;
+      const command =
+        kind === 'network'
+          ? `docker network create -d overlay --attachable --subnet ${subnet} ${quoted(name)}`
+          : `${contents[kind]} | docker ${kind} create ${quoted(name)} -`;
+      await runCommand(lab, manager, command);
       supplied.push({ kind, name });
     }
-  };
-  // A range that does not overlap with the subnets in stack files, most of which are in 10.0.0.0/8.
-  const subnet = (n: number): string => `--subnet 172.30.${8 * n}.0/21`;
-  await create(
-    'network',
-    stack.networks ?? {},
-    (n) => `docker network create -d overlay --attachable ${subnet(n)} NAME`,
-  );
-  await create('secret', stack.secrets ?? {}, () => 'printf secret | docker secret create NAME -');
-  await create('config', stack.configs ?? {}, () => `echo '#!/bin/sh' | docker config create NAME -`);
   return supplied;
 }
 
 /** Writes the files and folders that services mount and that secrets and configs come from; returns the invented ones. */
-async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Stack): Promise<string[]> {
+async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: StackContent): Promise<string[]> {
   const { secrets = {}, configs = {} } = stack;
   const services = Object.values(stack.services ?? {});
   const invented = new Set<string>();
@@ -234,7 +211,11 @@ async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Sta
 }
 
 /** Writes the certificates and keys that mounted configuration refers to, because repositories do not contain them. */
-async function supplyCertificates(lab: Lab, manager: string, volumes: NonNullable<Service['volumes']>): Promise<void> {
+async function supplyCertificates(
+  lab: Lab,
+  manager: string,
+  volumes: NonNullable<ServiceContent['volumes']>,
+): Promise<void> {
   const files = filesOf(lab, manager);
   const mounts = volumes.flatMap(({ type, source = '', target }) =>
     type === 'bind' && files?.exists(source) ? [{ source, target }] : [],

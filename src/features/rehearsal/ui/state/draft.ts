@@ -84,7 +84,7 @@ export function taskOf(draft: Draft): Task {
   const { fileName, stack, before, target, nodes, swarm, variables, prune } = draft;
   const isNameStated = !isBlank(draft.name);
   const name = isNameStated ? stackName(draft.name) : assumedName(fileName);
-  const assumptions = nodes === undefined ? {} : { hosts: nodes, managers: nodes < 3 ? 1 : 3 };
+  const assumptions = nodes === undefined ? {} : { hosts: nodes, ...(nodes < 3 && { managers: 1 }) };
   return {
     name,
     isNameStated,

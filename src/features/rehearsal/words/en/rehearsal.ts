@@ -40,7 +40,7 @@ export const rehearsal = {
     unset: 'Not set',
     show: 'Show the value of {name}',
     privacy:
-      'Values stay in this tab until you close it. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. In an update, a variable without a value stays unset, as in Docker. In a first deployment, it gets a made-up one.',
+      'Values stay in this tab until you close it. The report on this page shows them. Exported reports and shared labs hide them, except in harmless fields such as an image’s tag. If a variable has no value, the report says what it used instead.',
     paste: 'Paste a .env file',
     envFile: 'Contents of your .env file',
     done: 'Done',
@@ -131,7 +131,7 @@ export const rehearsal = {
     refused: 'What to fix',
     errors: '{n} {n|error|errors}',
     warnings: '{n} {n|warning|warnings}',
-    none: 'The rehearsal found no errors or warnings.',
+    none: 'The rehearsal found nothing that you have to fix first.',
   },
   severities: { error: 'Error {n}', warning: 'Warning {n}', risk: 'Risk' },
   line: 'Line {n}',

@@ -42,7 +42,7 @@ export const rehearsal: typeof en.rehearsal = {
     unset: '값 없음',
     show: '{name} 값 보기',
     privacy:
-      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수는 업데이트할 때는 Docker처럼 비워 두고, 첫 배포에서는 임의의 값으로 채워요.',
+      '값은 이 탭에만 남고 탭을 닫으면 사라져요. 이 화면의 보고서에는 그대로 나오지만, 보고서를 내보내거나 실습을 공유할 때는 이미지 태그처럼 민감하지 않은 필드만 빼고 숨겨요. 값이 없는 변수를 어떻게 처리했는지는 보고서에 나와요.',
     paste: '.env 파일 붙여 넣기',
     envFile: '.env 파일의 내용',
     done: '완료',
@@ -133,7 +133,7 @@ export const rehearsal: typeof en.rehearsal = {
     refused: '고쳐야 할 곳',
     errors: '오류 {n}개',
     warnings: '경고 {n}개',
-    none: '리허설에서는 오류나 경고가 나오지 않았어요.',
+    none: '리허설에서는 먼저 고쳐야 할 문제가 나오지 않았어요.',
   },
   severities: { error: '오류 {n}', warning: '경고 {n}', risk: '위험' },
   line: '{n}번째 줄',
