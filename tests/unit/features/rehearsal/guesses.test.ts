@@ -35,6 +35,16 @@ test.each([
   ['an unchanged file without its variables', 'image: "acme/app:${TAG:?}"<|>', 'passes'],
   ['a password from the shell', placed('node.hostname == a').replace(': x', ': null'), 'passes'],
   ['a tag that may be newer than Swarmbox', `image: "nginx:1.41", deploy: { ${noRetries} }`, 'warns'],
+  [
+    'a script that never gets healthy here',
+    `image: nginx, command: sh -c "sleep 1d", healthcheck: { test: "false", retries: 1 }, deploy: { ${noRetries} }`,
+    'warns',
+  ],
+  [
+    'PostgreSQL 18 with the old path, whatever its env file has',
+    `${db.replace(':16', ':18')}, env_file: a.env, deploy: { ${noRetries} }`,
+    'fails',
+  ],
   ['a move to another node', placed('node.hostname == <a|b>'), 'fails'],
   ['a label in place of a host name', placed('node.<hostname|labels.db> == a'), 'warns'],
 ])('%s', async (_, service, outcome) => expect((await rehearsed(service)).verdict.outcome).toBe(outcome));

@@ -2,7 +2,7 @@ import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { Problem } from '../observations.ts';
 import { at, contentFor, hasChanged, joined, quote, runningContent, setting, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
-import { guessBehind, guessForPending } from './guesses.ts';
+import { guessBehind, guessForPending, isStandIn } from './guesses.ts';
 import type { Kind } from './kinds.ts';
 import { isStartFirst, runsOnce, stopFirst } from './services.ts';
 
@@ -72,12 +72,12 @@ const reasons: readonly Reason[] = [
     lesson: 'placement#label',
   },
   {
-    matches: ({ why }) => why === 'task state: new',
+    matches: ({ why }) => /^task state: new|addresses may be exhausted/.test(why),
     kind: 'not-up',
     keys: ['deploy.replicas', 'networks'],
     what: {
-      ko: '{S}의 태스크가 IP 주소를 받지 못해 New 상태로 남아요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
-      en: "Tasks of {S} stay in the state New, because they get no IP address. Check whether a network's subnet is full, or overlaps another.",
+      ko: '{S}의 태스크 일부가 IP 주소를 받지 못해요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
+      en: "Some tasks of {S} get no IP address. Check whether a network's subnet is full, or overlaps another.",
     },
     lesson: 'stack-data#networks',
   },
@@ -210,6 +210,7 @@ function failure(context: Context, problem: Problem): Draft[] {
   if (isUp && hasFinished) return [];
   const wasRunning = (context.observed.before.get(service)?.ready ?? 0) > 0;
   const guess = guessBehind(context, problem);
+  const needsHost = cause !== 'unhealthy' && problem.unreached.length > 0;
   // A task that runs once may only have lost the race against a service that it needs.
   const isHarmless = (hasFinished && !wasRunning) || (runsOnce(context, service) && problem.unreached.length > 0);
   return [
@@ -217,8 +218,9 @@ function failure(context: Context, problem: Problem): Draft[] {
       kind: reason.kind,
       severity: isHarmless ? 'warning' : 'error',
       guess,
-      // If it has never run here, a failure that rests on a guess says more about the rehearsal than about the file.
-      isGeneral: guess !== undefined && !wasRunning && cause !== 'pending' && problem.unreached.length === 0,
+      // If the real program has never run here, a failure that rests on a guess says little about the file.
+      isGeneral:
+        guess !== undefined && cause !== 'pending' && (isStandIn(context, service) || !(wasRunning || needsHost)),
       weight: 'serious',
       ...at(context, service, ...reason.keys),
       what: joined(say(reason.what, { S: service, why: quote(context, why) }), update && outcomes[update]),

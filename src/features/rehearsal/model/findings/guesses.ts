@@ -47,6 +47,10 @@ const texts = {
     ko: '제약 조건에 맞는 노드가 무엇인지에 따라 달라요. 스웜을 가져오면(--swarm) 확실해져요.',
     en: 'This depends on which of your nodes can run it. Import your swarm (--swarm) to be sure.',
   },
+  port: {
+    ko: '리허설의 노드에서는 host 모드 포트가 이미 쓰이고 있어요. 실제 노드에서는 ss -ltn으로 확인하세요.',
+    en: "Its host-mode port is in use on the rehearsal's nodes. Run ss -ltn on yours to be sure.",
+  },
   start: {
     ko: '이미지가 뜨는 데 걸리는 시간(--starts-in)을 지정하면 확실해져요.',
     en: 'This depends on how long the image takes to start. Set that (--starts-in) to be sure.',
@@ -114,7 +118,8 @@ export function guessAboutNodes(context: Context, service: string, needsIdentity
   const variable = guessAt(context, service, 'deploy.placement', 'deploy.replicas', 'deploy.resources');
   if (variable || swarm === 'imported' || (isPinned(content) && !needsIdentity)) return variable;
   const isRoleUnknown = constraintsOf(content).length > 0 && stated.managers === undefined && stated.hosts !== 1;
-  if (needsIdentity || swarm === 'enlarged' || isRoleUnknown || pinsOf(content).length > 0) return texts.nodes;
+  if (needsIdentity || (swarm === 'enlarged' && stated.hosts === 1) || isRoleUnknown || pinsOf(content).length > 0)
+    return texts.nodes;
   return stated.hosts === undefined ? say(texts.hosts, { n: observed.roles.length }) : undefined;
 }
 
@@ -151,8 +156,9 @@ function guessForImage(context: Context, service: string): Text | undefined {
   return guessAt(context, service, 'image') ?? (mayExist || isStandIn(context, service) ? texts.registry : undefined);
 }
 
-/** Messages with which official database images refuse to start, whatever else the service has. */
+/** Messages with which official images refuse to start, whatever else the service has. */
 const missingPassword = /Database is uninitialized and (superuser )?password/;
+const wrongVersion = /in 18\+, these Docker images|has been removed in v3/;
 
 /** Settings that decide by themselves whether a program starts. */
 const startSettings = ['command', 'entrypoint', 'healthcheck', 'user', 'read_only', 'working_dir'];
@@ -169,7 +175,9 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
   const { service, why, log } = problem;
   const content = contentFor(context, service);
   const running = context.observed.before.get(service);
+  if (why.includes('failed to bind host port') && !running) return texts.port;
   if (isStandIn(context, service) || running?.ready === 0) return texts.image;
+  if (wrongVersion.test(why)) return guessAt(context, service, 'image');
   // Guesses with which the running version works are not the cause.
   const old = JSON.stringify(running?.spec ?? '');
   const files = inventedFiles(context, service).filter((name) => !old.includes(name));
@@ -193,11 +201,10 @@ function guessForProgram(context: Context, problem: Problem): Text | undefined {
     return aboutFile(volumes[0]?.target ?? secrets[0]?.source);
   if (problem.unreached.length > 0 && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem))
     return texts.outside;
+  const isCutShort = problem.cause === 'unhealthy' || /not found|no such file|can(no|')t|unable to/i.test(why);
+  if (isCutShort && runsScript(content)) return texts.image;
   // A server that worked and now exits has been given something that it rejects.
-  if (running && problem.cause !== 'unhealthy') return undefined;
-  const isScriptCutShort =
-    problem.cause === 'exited' && /not found|no such file|can(no|')t|unable to/i.test(why) && runsScript(content);
-  return wellEmulated.test(content.image ?? '') && !isScriptCutShort ? undefined : texts.image;
+  return (running && problem.cause !== 'unhealthy') || wellEmulated.test(content.image ?? '') ? undefined : texts.image;
 }
 
 /** Whether the host that a service couldn't reach may belong to another stack, to the internet, or to a failing service. */

@@ -110,7 +110,8 @@ const explanations = [
   /: (invalid syntax|too many colons|empty section between colons)/,
   /: (executable file not found in \$PATH|no such file or directory|permission denied|no matching entries in passwd file)/,
   / Database is uninitialized and (superuser password|password option) is not specified/,
-  / host not found in upstream| Read-only file system/,
+  / host not found in upstream| Read-only file system|: address already in use| `\w+` option has been removed in v3/,
+  / The requested URL returned error: \d{3}| Connection refused| Couldn't connect to server| (curl|wget): (command )?not found/,
 ];
 
 const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>
