@@ -4,7 +4,7 @@ import { compareSpecs, keyOfField } from './fields.ts';
 import type { RehearsalSetup } from './setup.ts';
 import { servicesOf, tasksByService } from './stack-view.ts';
 import type { Output } from './stack-lab.ts';
-import type { FieldChange, ServiceChange } from './types.ts';
+import type { ServiceChange } from './types.ts';
 
 /** The tasks of a service that run, and are meant to. */
 const runningTasks = (view: View, { id }: ServiceView): TaskView[] =>
@@ -90,12 +90,10 @@ export function changesOf(
       (spec, field) => spelledLike(spec, to.spec.TaskTemplate, field),
       from.spec.TaskTemplate,
     );
-    const fields = compareSpecs(named({ ...from.spec, TaskTemplate }), named(to.spec), showValues).map(
-      (difference): FieldChange => {
-        const place = lines.lineOf(['services', service, ...difference.field.split('.')]);
-        return { ...difference, ...(place ? { place } : {}) };
-      },
-    );
+    const fields = compareSpecs(named({ ...from.spec, TaskTemplate }), named(to.spec), showValues).map((each) => ({
+      ...each,
+      place: lines.lineOf(['services', service, ...each.field.split('.')]),
+    }));
     const was = runningTasks(before, from);
     const staying = new Set(runningTasks(settled, to).map(({ id }) => id));
     const refilled = newPlacesOf(to, before, settled);

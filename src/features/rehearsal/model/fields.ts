@@ -4,19 +4,9 @@ import { fieldOf, isHarmlessLabel, isVariableName, type AllowList } from '../../
 import { serviceFields } from '../../../twin/public-swarm.ts';
 import { ellipsis } from './hiding/messages.ts';
 import { withoutPaths } from './hiding/routes.ts';
-import type { HiddenChange } from './types.ts';
+import type { FieldChange, HiddenChange } from './types.ts';
 
 /* Compares two specs of a service, and names the differences as stack files do. */
-
-export interface FieldDifference {
-  /** Such as `deploy.replicas`. */
-  readonly field: string;
-  readonly from?: string;
-  readonly to?: string;
-  readonly hidden?: readonly HiddenChange[];
-  /** Whether SwarmKit replaces tasks for it: it is part of the task template or of the endpoint. */
-  readonly restarts: boolean;
-}
 
 /** Parts of a spec, with their keys in stack files. The first that fits a path is used. */
 const keys: readonly (readonly [path: string, key: string])[] = [
@@ -185,7 +175,7 @@ function keysOnlyIn(list: unknown, other: unknown, path: string): string[] {
 }
 
 /** The difference in a free-form field, without its values. */
-function hiddenDifference(a: unknown, b: unknown, path: string): Pick<FieldDifference, 'from' | 'to' | 'hidden'> {
+function hiddenDifference(a: unknown, b: unknown, path: string): Pick<FieldChange, 'from' | 'to' | 'hidden'> {
   const changeOf = (was: boolean, is: boolean): HiddenChange['change'] => (!was ? 'added' : is ? 'changed' : 'removed');
   const isKeyed = free.test(path) || path.endsWith('.Env');
   const [old, next] = isKeyed ? [keysOnlyIn(a, b, path), keysOnlyIn(b, a, path)] : [[], []];
@@ -204,7 +194,7 @@ function hiddenDifference(a: unknown, b: unknown, path: string): Pick<FieldDiffe
   };
 }
 
-function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldDifference, 'from' | 'to'> {
+function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldChange, 'from' | 'to'> {
   const isImage = path === 'TaskTemplate.ContainerSpec.Image';
   const [from, to] = isImage ? images(String(a), String(b)) : [only(a, b, path), only(b, a, path)];
   return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
@@ -215,10 +205,11 @@ function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldDiffer
  *
  * @param showValues whether to include the values of free-form fields
  */
-export function compareSpecs(from: ServiceSpec, to: ServiceSpec, showValues = false): FieldDifference[] {
+export function compareSpecs(from: ServiceSpec, to: ServiceSpec, showValues = false): FieldChange[] {
   return differences(comparable(from), comparable(to), '').map(([path, a, b]) => ({
     field: keyOf(path),
     ...(showValues || isHarmless([path, a, b]) ? shownDifference(a, b, path) : hiddenDifference(a, b, path)),
+    // SwarmKit replaces tasks for any change to these two.
     restarts: /^(TaskTemplate|EndpointSpec)\b/.test(path),
   }));
 }

@@ -93,7 +93,7 @@ export interface FieldChange {
   readonly hidden?: readonly HiddenChange[];
   /** Whether a change of this field replaces tasks. */
   readonly restarts: boolean;
-  readonly place?: Place;
+  readonly place?: Place | undefined;
 }
 
 /** What a deployment does to one service. */

@@ -2,22 +2,12 @@ import { second, type Micros } from '../../../emulator/sim/index.ts';
 import type { ContainerView, Lab, Patch } from '../../../lab/index.ts';
 import { apply } from '../../../lab/patch.ts';
 import { isReady, readyContainers } from './stack-view.ts';
+import type { Availability } from './types.ts';
 
 /** How many containers of a service were ready for work over a time. */
-export interface Readiness {
-  readonly before: number;
-  readonly fewest: number;
-  /** Seconds without any. */
-  readonly without: number;
-  readonly isDown: boolean;
-  /** Whether there were as many at the end as before. */
-  readonly isComplete: boolean;
-  /** When the fewest were first ready. */
-  readonly worst: Micros;
-  /** The IDs of the tasks that had stopped being ready by then. */
+export interface Readiness extends Omit<Availability, 'service' | 'ports'> {
+  /** The IDs of the tasks that had stopped being ready by the worst moment. */
   readonly gone: readonly string[];
-  /** Each change in their number, with the seconds since the watching began. */
-  readonly counts: readonly (readonly [seconds: number, ready: number])[];
 }
 
 /** A task's container is called SERVICE.SLOT.TASK, and a service's name has no dots. */

@@ -5,17 +5,7 @@ import type { ReadFiles } from '../lines.ts';
 import type { Observations } from '../observations.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import { quoted, type Supplied } from '../supply/index.ts';
-import type {
-  Assumptions,
-  Facts,
-  Finding,
-  Place,
-  ServiceChange,
-  Severity,
-  StackFile,
-  Suggestion,
-  Text,
-} from '../types.ts';
+import type { Assumptions, Facts, Finding, ServiceChange, Severity, StackFile, Suggestion, Text } from '../types.ts';
 import type { FilledVariables } from '../variables.ts';
 import type { Kind } from './kinds.ts';
 
@@ -92,10 +82,9 @@ export const shellWord = (word: string): string => (/^[\w./:@=+,][\w./:@=+,-]*$/
 type Key = string | readonly string[];
 
 /** The service and the line of the first of these keys that the file has, or else the service's own line. */
-export function at({ lines }: Context, service: string, ...keys: readonly Key[]): { service: string; place?: Place } {
+export function at({ lines }: Context, service: string, ...keys: readonly Key[]): Pick<Draft, 'service' | 'place'> {
   const path = (key: Key): string[] => ['services', service, ...(typeof key === 'string' ? key.split('.') : key)];
-  const place = lines.lineOf(path(keys.find((key) => lines.has(path(key))) ?? ''));
-  return place ? { service, place } : { service };
+  return { service, place: lines.lineOf(path(keys.find((key) => lines.has(path(key))) ?? '')) };
 }
 
 /** The end of the deployment, in the lab of the release. */
@@ -104,6 +93,12 @@ export const whenDeployed = ({ facts }: Context): Pick<Draft, 'moment'> => ({
 });
 
 export const servicesIn = ({ content }: Context): [string, ServiceContent][] => Object.entries(content.services ?? {});
+
+/** A rule that looks at one service at a time. */
+export const perService =
+  (rule: (context: Context, service: string, content: ServiceContent) => Draft | readonly Draft[]): Rule =>
+  (context) =>
+    servicesIn(context).flatMap(([service, content]) => rule(context, service, content));
 
 export const contentFor = ({ content }: Context, service: string): ServiceContent => content.services?.[service] ?? {};
 

@@ -1,32 +1,29 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { folder } from '../supply/index.ts';
-import { at, runningContent, servicesIn, written, type Draft, type Rule } from './context.ts';
+import { at, perService, runningContent, written } from './context.ts';
 
 /* Findings about settings that work, but probably not as their author expects. */
 
 /** Images whose name may mean another version tomorrow. */
-export const movingTags: Rule = (context) =>
-  servicesIn(context).flatMap(([service, { image = '' }]): Draft[] => {
-    if (image === '') return [];
-    const name = image.replace(/^.*\//, '');
-    // Only the shell that deploys the stack knows the version.
-    if (context.lines.textOf(['services', service, 'image'])?.includes('$')) return [];
-    if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
-    const what = {
-      ko: '{S}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
-      en: "The image of {S} isn't pinned to a version, so any deployment may upgrade it.",
-    };
-    return [
-      {
-        kind: 'latest-image',
-        isGeneral: !/:v?\d[^/]*$/.test(runningContent(context, service)?.image ?? ''),
-        weight: 'note',
-        ...at(context, service, 'image'),
-        what: say(what, { S: service }),
-        lesson: 'rolling-updates#update',
-      },
-    ];
-  });
+export const movingTags = perService((context, service, { image = '' }) => {
+  if (image === '') return [];
+  const name = image.replace(/^.*\//, '');
+  // Only the shell that deploys the stack knows the version.
+  if (context.lines.textOf(['services', service, 'image'])?.includes('$')) return [];
+  if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
+  const what = {
+    ko: '{S}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
+    en: "The image of {S} isn't pinned to a version, so any deployment may upgrade it.",
+  };
+  return {
+    kind: 'latest-image',
+    isGeneral: !/:v?\d[^/]*$/.test(runningContent(context, service)?.image ?? ''),
+    weight: 'note',
+    ...at(context, service, 'image'),
+    what: say(what, { S: service }),
+    lesson: 'rolling-updates#update',
+  };
+});
 
 const mounted = {
   file: {
@@ -40,49 +37,41 @@ const mounted = {
 } as const;
 
 /** Bind mounts of files beside the stack file, which exist only on the machine that deploys it. */
-export const mountedFiles: Rule = (context) =>
-  servicesIn(context).flatMap(([service, { volumes = [] }]): Draft[] => {
-    const mount = volumes.find(({ type, source = '' }) => type === 'bind' && `${source}/`.startsWith(`${folder}/`));
-    if (!mount) return [];
-    const path = `.${(mount.source ?? '').slice(folder.length) || '/'}`;
-    const isFile = /\.\w+$/.test(path);
-    const config = `${service}_file`;
-    const lines = written({
-      services: { [service]: { configs: [{ source: config, target: mount.target }] } },
-      configs: { [config]: { file: path } },
-    });
-    return [
-      {
-        kind: 'mounted-file',
-        weight: 'note',
-        ...at(context, service, ['volumes', `${path}:`], 'volumes'),
-        what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
-        ...(isFile ? { suggestion: { lines } } : {}),
-        lesson: 'volumes#bind',
-      },
-    ];
+export const mountedFiles = perService((context, service, { volumes = [] }) => {
+  const mount = volumes.find(({ type, source = '' }) => type === 'bind' && `${source}/`.startsWith(`${folder}/`));
+  if (!mount) return [];
+  const path = `.${(mount.source ?? '').slice(folder.length) || '/'}`;
+  const isFile = /\.\w+$/.test(path);
+  const config = `${service}_file`;
+  const lines = written({
+    services: { [service]: { configs: [{ source: config, target: mount.target }] } },
+    configs: { [config]: { file: path } },
   });
+  return {
+    kind: 'mounted-file',
+    weight: 'note',
+    ...at(context, service, ['volumes', `${path}:`], 'volumes'),
+    what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
+    ...(isFile ? { suggestion: { lines } } : {}),
+    lesson: 'volumes#bind',
+  };
+});
 
 /** Variables whose values include their quotes, because YAML only removes quotes around a whole list entry. */
-export const quotedValues: Rule = (context) =>
-  servicesIn(context).flatMap(([service, { environment = {} }]): Draft[] => {
-    const names = Object.entries(environment).flatMap(([name, value]) =>
-      /^(["']).*\1$/.test(value ?? '') ? name : [],
-    );
-    const [first] = names;
-    // Only a list has entries with `=`.
-    if (first === undefined || !context.lines.has(['services', service, 'environment', `${first}=`])) return [];
-    const what = {
-      ko: '{S}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
-      en: 'The quotes become part of these variables of {S}: {names}. In a list, write values without quotes.',
-    };
-    return [
-      {
-        kind: 'quoted-value',
-        weight: 'note',
-        ...at(context, service, ['environment', `${first}=`]),
-        what: say(what, { S: service, names: names.join(', ') }),
-        lesson: 'stacks#compose-keys',
-      },
-    ];
-  });
+export const quotedValues = perService((context, service, { environment = {} }) => {
+  const names = Object.entries(environment).flatMap(([name, value]) => (/^(["']).*\1$/.test(value ?? '') ? name : []));
+  const [first] = names;
+  // Only a list has entries with `=`.
+  if (first === undefined || !context.lines.has(['services', service, 'environment', `${first}=`])) return [];
+  const what = {
+    ko: '{S}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
+    en: 'The quotes become part of these variables of {S}: {names}. In a list, write values without quotes.',
+  };
+  return {
+    kind: 'quoted-value',
+    weight: 'note',
+    ...at(context, service, ['environment', `${first}=`]),
+    what: say(what, { S: service, names: names.join(', ') }),
+    lesson: 'stacks#compose-keys',
+  };
+});

@@ -5,7 +5,8 @@ import { merging } from '../fixes/edit.ts';
 import type { NetworkState } from '../observations.ts';
 import type { NetworkContent } from '../stack-content.ts';
 import { buildFor, imageFor } from './build.ts';
-import { at, contentFor, linesFor, quote, servicesIn, type Context, type Draft, type Rule } from './context.ts';
+import { at, contentFor, linesFor, perService, quote, servicesIn } from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
 import { ignoredAddress } from './ports.ts';
 
 /* Findings about parts of a stack file that Docker accepts, but doesn't apply. */
@@ -160,34 +161,31 @@ export const unchangedNetworks: Rule = ({ content, observed, facts, lines }) =>
   });
 
 /** A node that has a volume already keeps it with the driver and options that it was created with. */
-export const unchangedVolumes: Rule = (context) =>
-  servicesIn(context).flatMap(([service]): Draft[] => {
-    const { before, deployed } = context.observed;
-    const [old = [], mounts = []] = [before, deployed].map(
-      (state) => state.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts,
-    );
-    const driverOf = ({ VolumeOptions }: (typeof mounts)[number]): string => {
-      const { Name, Options = {} } = VolumeOptions?.DriverConfig ?? {};
-      return JSON.stringify([Name || 'local', Object.entries(Options).sort()]);
-    };
-    const changed = mounts.find((mount) =>
-      old.some(
-        (each) =>
-          each.Type === 'volume' && each.Source && each.Source === mount.Source && driverOf(each) !== driverOf(mount),
-      ),
-    );
-    if (!changed) return [];
-    const what = {
-      ko: '{volume} 볼륨이 이미 있는 노드에서는 새 드라이버 설정이 적용되지 않아서 {S|이/가} 기존 볼륨을 그대로 써요. 볼륨 이름을 바꾸세요.',
-      en: 'Nodes that already have the volume {volume} ignore its new driver settings, so {S} keeps using the old one there. Give the volume a new name.',
-    };
-    return [
-      {
-        kind: 'unchanged-volume',
-        weight: 'note',
-        ...at(context, service, 'volumes'),
-        what: say(what, { S: service, volume: changed.Source ?? '' }),
-        lesson: 'volumes#mount',
-      },
-    ];
-  });
+export const unchangedVolumes = perService((context, service) => {
+  const { before, deployed } = context.observed;
+  const [old = [], mounts = []] = [before, deployed].map(
+    (state) => state.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts,
+  );
+  const driverOf = ({ VolumeOptions }: (typeof mounts)[number]): string => {
+    const { Name, Options = {} } = VolumeOptions?.DriverConfig ?? {};
+    return JSON.stringify([Name || 'local', Object.entries(Options).sort()]);
+  };
+  const changed = mounts.find((mount) =>
+    old.some(
+      (each) =>
+        each.Type === 'volume' && each.Source && each.Source === mount.Source && driverOf(each) !== driverOf(mount),
+    ),
+  );
+  if (!changed) return [];
+  const what = {
+    ko: '{volume} 볼륨이 이미 있는 노드에서는 새 드라이버 설정이 적용되지 않아서 {S|이/가} 기존 볼륨을 그대로 써요. 볼륨 이름을 바꾸세요.',
+    en: 'Nodes that already have the volume {volume} ignore its new driver settings, so {S} keeps using the old one there. Give the volume a new name.',
+  };
+  return {
+    kind: 'unchanged-volume',
+    weight: 'note',
+    ...at(context, service, 'volumes'),
+    what: say(what, { S: service, volume: changed.Source ?? '' }),
+    lesson: 'volumes#mount',
+  };
+});

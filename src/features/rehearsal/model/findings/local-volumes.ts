@@ -1,7 +1,17 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { StackState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { at, contentFor, hasChanged, joined, runningContent, servicesIn, setting, whenDeployed } from './context.ts';
+import {
+  at,
+  contentFor,
+  hasChanged,
+  joined,
+  perService,
+  runningContent,
+  servicesIn,
+  setting,
+  whenDeployed,
+} from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutNodes } from './guesses.ts';
@@ -75,112 +85,101 @@ function pinning(context: Context, service: string): Pick<Draft, 'suggestion' | 
 }
 
 /** A single task that can start on another node, without its volume. */
-export const unpinnedData: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const { facts, observed, swarm } = context;
-    const mount = localDataOf(context, content);
-    const loss = facts.losses.find(({ leftData }) => leftData.some((each) => each.service === service));
-    if (!mount || !isSingle(content) || (runsOnce(context, service) && !isDatabase(content))) return [];
-    // Several real nodes may have the label that was meant to pin it.
-    if (!canMove(context, content) && !(loss && swarm === 'imported')) return [];
-    const before = runningContent(context, service) ?? {};
-    const wasPinned = pinsOf(before).length > 0;
-    const cause = isStartFirst(content) ? 'order' : hasHostPort(content) ? 'port' : 'unpinned';
-    // Start-first does harm with any number of nodes, and nobody pins a service in a swarm of one.
-    const isCertain = (cause === 'order' || wasPinned) && constraintsOf(content).length === 0;
-    const guess = isCertain
-      ? guessAt(context, service, 'deploy.update_config', 'deploy.replicas')
-      : guessAboutNodes(context, service);
-    const isMinor =
-      isCache(content) || isExternal(context, mount.source) || (isOnOnlyManager(context, content) && !wasPinned);
-    const isGeneral = isMinor || (guess !== undefined && cause === 'unpinned' && !wasPinned && !isDatabase(content));
-    // Giving up start-first or a host-mode port leaves a smaller risk, not a new one.
-    const isReduced =
-      !wasPinned && cause !== 'order' && (isStartFirst(before) || (hasHostPort(before) && cause !== 'port'));
-    const [from, to] = observed.next ? [observed.deployed, observed.next.state] : [observed.before, observed.deployed];
-    const hasMoved = from.has(service) && hostOf(from, service) !== hostOf(to, service);
-    const inRelease = { trial: 'release', at: observed.next?.at ?? facts.deployedAt };
-    const moment = hasMoved ? inRelease : loss && { trial: `node ${loss.node}`, at: loss.at };
-    return [
-      {
-        kind: cause === 'unpinned' ? 'left-data' : 'update-leaves-data',
-        severity: isGeneral || isReduced ? 'risk' : 'error',
-        isGeneral,
-        guess,
-        happensNow: hasMoved && (cause !== 'unpinned' || swarm === 'imported'),
-        weight: 'serious',
-        ...at(context, service, cause === 'order' ? 'deploy.update_config.order' : 'volumes'),
-        what: joined(say(texts[cause], { S: service }), texts.pin),
-        ...pinning(context, service),
-        lesson: 'volumes#pin',
-        ...(moment && { moment }),
-      },
-    ];
-  });
+export const unpinnedData = perService((context, service, content) => {
+  const { facts, observed, swarm } = context;
+  const mount = localDataOf(context, content);
+  const loss = facts.losses.find(({ leftData }) => leftData.some((each) => each.service === service));
+  if (!mount || !isSingle(content) || (runsOnce(context, service) && !isDatabase(content))) return [];
+  // Several real nodes may have the label that was meant to pin it.
+  if (!canMove(context, content) && !(loss && swarm === 'imported')) return [];
+  const before = runningContent(context, service) ?? {};
+  const wasPinned = pinsOf(before).length > 0;
+  const cause = isStartFirst(content) ? 'order' : hasHostPort(content) ? 'port' : 'unpinned';
+  // Start-first does harm with any number of nodes, and nobody pins a service in a swarm of one.
+  const isCertain = (cause === 'order' || wasPinned) && constraintsOf(content).length === 0;
+  const guess = isCertain
+    ? guessAt(context, service, 'deploy.update_config', 'deploy.replicas')
+    : guessAboutNodes(context, service);
+  const isMinor =
+    isCache(content) || isExternal(context, mount.source) || (isOnOnlyManager(context, content) && !wasPinned);
+  const isGeneral = isMinor || (guess !== undefined && cause === 'unpinned' && !wasPinned && !isDatabase(content));
+  // Giving up start-first or a host-mode port leaves a smaller risk, not a new one.
+  const isReduced =
+    !wasPinned && cause !== 'order' && (isStartFirst(before) || (hasHostPort(before) && cause !== 'port'));
+  const [from, to] = observed.next ? [observed.deployed, observed.next.state] : [observed.before, observed.deployed];
+  const hasMoved = from.has(service) && hostOf(from, service) !== hostOf(to, service);
+  const inRelease = { trial: 'release', at: observed.next?.at ?? facts.deployedAt };
+  const moment = hasMoved ? inRelease : loss && { trial: `node ${loss.node}`, at: loss.at };
+  return {
+    kind: cause === 'unpinned' ? 'left-data' : 'update-leaves-data',
+    severity: isGeneral || isReduced ? 'risk' : 'error',
+    isGeneral,
+    guess,
+    happensNow: hasMoved && (cause !== 'unpinned' || swarm === 'imported'),
+    weight: 'serious',
+    ...at(context, service, cause === 'order' ? 'deploy.update_config.order' : 'volumes'),
+    what: joined(say(texts[cause], { S: service }), texts.pin),
+    ...pinning(context, service),
+    lesson: 'volumes#pin',
+    ...(moment && { moment }),
+  };
+});
 
 /** New constraints that take a task away from its data. In an invented swarm, a first pin is taken to name the right node. */
-export const movedData: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const [before = {}, volume] = [runningContent(context, service), localDataOf(context, content)];
-    // A folder may be on shared storage, so that's only worth a warning.
-    const mount = volume ?? dataMounts(content).find(({ type }) => type === 'bind' && isDatabase(content));
-    if (!mount || !isSingle(content) || !hasChanged(context, service, ['deploy.placement.constraints'])) return [];
-    const dropped = pinsOf(before).filter((each) => !pinsOf(content).includes(each));
-    const excludesOldNode =
-      new Set([roleOf(before), roleOf(content), undefined]).size === 3 ||
-      dropped.some((old) => pinsOf(content).some((each) => each.split('==')[0] === old.split('==')[0]));
-    const [from, to = from] = [context.observed.before, context.observed.deployed].map((each) => hostOf(each, service));
-    const mayMove = excludesOldNode || (dropped.length > 0 && !(volume && canMove(context, content)));
-    if (dataMounts(before).length === 0 || !(context.swarm === 'imported' ? from !== to : mayMove)) return [];
-    return [
-      {
-        kind: 'update-leaves-data',
-        subject: 'placement',
-        severity: volume && !isCache(content) && !isExternal(context, volume.source) ? 'error' : 'warning',
-        guess: excludesOldNode
-          ? guessAt(context, service, 'deploy.placement')
-          : guessAboutNodes(context, service, true),
-        weight: 'serious',
-        ...at(context, service, 'deploy.placement.constraints'),
-        what: say(texts.placement, { S: service, path: mount.target }),
-        lesson: 'volumes#pin',
-        ...whenDeployed(context),
-      },
-    ];
-  });
+export const movedData = perService((context, service, content) => {
+  const [before = {}, volume] = [runningContent(context, service), localDataOf(context, content)];
+  // A folder may be on shared storage, so that's only worth a warning.
+  const mount = volume ?? dataMounts(content).find(({ type }) => type === 'bind' && isDatabase(content));
+  if (!mount || !isSingle(content) || !hasChanged(context, service, ['deploy.placement.constraints'])) return [];
+  const dropped = pinsOf(before).filter((each) => !pinsOf(content).includes(each));
+  const excludesOldNode =
+    new Set([roleOf(before), roleOf(content), undefined]).size === 3 ||
+    dropped.some((old) => pinsOf(content).some((each) => each.split('==')[0] === old.split('==')[0]));
+  const [from, to = from] = [context.observed.before, context.observed.deployed].map((each) => hostOf(each, service));
+  const mayMove = excludesOldNode || (dropped.length > 0 && !(volume && canMove(context, content)));
+  if (dataMounts(before).length === 0 || !(context.swarm === 'imported' ? from !== to : mayMove)) return [];
+  return {
+    kind: 'update-leaves-data',
+    subject: 'placement',
+    severity: volume && !isCache(content) && !isExternal(context, volume.source) ? 'error' : 'warning',
+    guess: excludesOldNode ? guessAt(context, service, 'deploy.placement') : guessAboutNodes(context, service, true),
+    weight: 'serious',
+    ...at(context, service, 'deploy.placement.constraints'),
+    what: say(texts.placement, { S: service, path: mount.target }),
+    lesson: 'volumes#pin',
+    ...whenDeployed(context),
+  };
+});
 
 /** Databases whose official images don't form a cluster by themselves. */
 const standalone = /^(docker\.io\/)?(library\/)?(postgres|mysql|mariadb)([:@]|$)/;
 
 /** Several tasks with a local volume. */
-export const dividedData: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const mount = localDataOf(context, content);
-    const { mode, replicas = 1, placement } = content.deploy ?? {};
-    const isSplit = standalone.test(content.image ?? '') && isDatabase(content);
-    if (
-      !mount ||
-      isPerTask(context, mount) ||
-      !canMove(context, content) ||
-      (mode === 'global' ? !isSplit : replicas < 2)
-    )
-      return [];
-    // Members of a cluster such as etcd are meant to have one volume each.
-    const isGeneral =
-      (placement?.max_replicas_per_node === 1 && !isSplit) ||
-      isOnOnlyManager(context, content) ||
-      isExternal(context, mount.source);
-    return [
-      {
-        kind: 'divided-data',
-        ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
-        guess: guessAboutNodes(context, service),
-        ...at(context, service, 'deploy.replicas', 'deploy.mode'),
-        what: say(texts.divided, { S: service, volume: mount.source }),
-        lesson: 'volumes#moved',
-      },
-    ];
-  });
+export const dividedData = perService((context, service, content) => {
+  const mount = localDataOf(context, content);
+  const { mode, replicas = 1, placement } = content.deploy ?? {};
+  const isSplit = standalone.test(content.image ?? '') && isDatabase(content);
+  if (
+    !mount ||
+    isPerTask(context, mount) ||
+    !canMove(context, content) ||
+    (mode === 'global' ? !isSplit : replicas < 2)
+  )
+    return [];
+  // Members of a cluster such as etcd are meant to have one volume each.
+  const isGeneral =
+    (placement?.max_replicas_per_node === 1 && !isSplit) ||
+    isOnOnlyManager(context, content) ||
+    isExternal(context, mount.source);
+  return {
+    kind: 'divided-data',
+    ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
+    guess: guessAboutNodes(context, service),
+    ...at(context, service, 'deploy.replicas', 'deploy.mode'),
+    what: say(texts.divided, { S: service, volume: mount.source }),
+    lesson: 'volumes#moved',
+  };
+});
 
 /** Services that exchange files through a local volume, although nothing keeps them on one node. */
 export const sharedVolumes: Rule = (context) => {

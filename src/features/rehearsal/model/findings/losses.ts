@@ -1,7 +1,7 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { Availability, Loss, Suggestion } from '../types.ts';
-import { at, contentFor, hasChanged, linesFor, servicesIn, shellWord } from './context.ts';
+import { at, contentFor, hasChanged, linesFor, perService, shellWord } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { guessForPending } from './guesses.ts';
 import { constraintsOf, hasLocalData, isPinned, isSingle, mayBeDatabase, runsOnce } from './services.ts';
@@ -154,13 +154,12 @@ function outage(context: Context, service: string): Draft[] {
 }
 
 /** For each service, the worst that the failure of a node does to it. */
-export const nodes: Rule = (context) =>
-  servicesIn(context).flatMap(([service]) => {
-    // Data that stays behind has a finding of its own.
-    if (nodeLosses(context).some(({ leftData }) => leftData.some((each) => each.service === service))) return [];
-    const found = withoutPlace(context, service);
-    return found.length > 0 ? found : outage(context, service);
-  });
+export const nodes = perService((context, service) => {
+  // Data that stays behind has a finding of its own.
+  if (nodeLosses(context).some(({ leftData }) => leftData.some((each) => each.service === service))) return [];
+  const found = withoutPlace(context, service);
+  return found.length > 0 ? found : outage(context, service);
+});
 
 /** A swarm that has no leader after one node fails. */
 export const leader: Rule = (context) => {

@@ -1,6 +1,6 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { VariableUse } from '../variables.ts';
-import { adding, at, contentFor, isRestarted, joined, runningContent, servicesIn, whenDeployed } from './context.ts';
+import { adding, at, contentFor, isRestarted, joined, perService, runningContent, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import {
   dataFoldersIn,
@@ -101,26 +101,23 @@ export const unnamedData: Rule = (context) =>
   });
 
 /** Databases without any volume for their data, or whose settings put the data outside all of them. */
-export const withoutVolume: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const anonymous = context.facts.unnamedVolumes.flatMap((each) => (each.service === service ? each.path : []));
-    // This includes a tmpfs, on which a database is meant to be temporary.
-    const targets = [...anonymous, ...(content.volumes ?? []).map(({ target }) => target)];
-    const [folder] = dataFoldersIn(settingsOf(content));
-    const mayHaveData = (target: string): boolean =>
-      folder ? isWithin(folder, target) || isWithin(target, folder) : seemsValuable('', target);
-    if (!isDatabaseServer(content) || targets.some(mayHaveData)) return [];
-    const happensNow = isRestarted(context, service);
-    return [
-      {
-        kind: 'no-volume',
-        severity: 'error',
-        guess: guessAboutFolders(context, service),
-        happensNow,
-        weight: 'serious',
-        ...at(context, service, ...(folder ? ['environment.PGDATA', 'command', 'environment'] : ['image'])),
-        what: joined(say(texts.none, { S: service }), happensNow && texts.now),
-        lesson: 'volumes#mount',
-      },
-    ];
-  });
+export const withoutVolume = perService((context, service, content) => {
+  const anonymous = context.facts.unnamedVolumes.flatMap((each) => (each.service === service ? each.path : []));
+  // This includes a tmpfs, on which a database is meant to be temporary.
+  const targets = [...anonymous, ...(content.volumes ?? []).map(({ target }) => target)];
+  const [folder] = dataFoldersIn(settingsOf(content));
+  const mayHaveData = (target: string): boolean =>
+    folder ? isWithin(folder, target) || isWithin(target, folder) : seemsValuable('', target);
+  if (!isDatabaseServer(content) || targets.some(mayHaveData)) return [];
+  const happensNow = isRestarted(context, service);
+  return {
+    kind: 'no-volume',
+    severity: 'error',
+    guess: guessAboutFolders(context, service),
+    happensNow,
+    weight: 'serious',
+    ...at(context, service, ...(folder ? ['environment.PGDATA', 'command', 'environment'] : ['image'])),
+    what: joined(say(texts.none, { S: service }), happensNow && texts.now),
+    lesson: 'volumes#mount',
+  };
+});

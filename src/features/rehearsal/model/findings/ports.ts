@@ -1,7 +1,7 @@
 import { isPlain } from '../../../../lab/guards.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
-import { at, changeOf, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { at, changeOf, perService, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
 import { guessForPort } from './guesses.ts';
 
@@ -196,35 +196,32 @@ function movingLabels(context: Context, service: string): Edit {
 }
 
 /** Routes on a service's containers, where Traefik doesn't look in a swarm. */
-export const traefikLabels: Rule = (context) =>
-  servicesIn(context).flatMap(([service, { labels, deploy }]): Draft[] => {
-    if (!hasRoute(labels) || hasRoute(deploy?.labels) || readsContainerLabels(context)) return [];
-    const wasRouted = hasRoute(context.observed.before.get(service)?.spec.Labels);
-    const values = { S: service };
-    return [
+export const traefikLabels = perService((context, service, { labels, deploy }) => {
+  if (!hasRoute(labels) || hasRoute(deploy?.labels) || readsContainerLabels(context)) return [];
+  const wasRouted = hasRoute(context.observed.before.get(service)?.spec.Labels);
+  const values = { S: service };
+  return {
+    kind: 'traefik-labels',
+    ...(wasRouted && changeOf(context, service)?.change === 'updated' ? { severity: 'error' } : {}),
+    weight: 'serious',
+    ...at(context, service, 'labels'),
+    what: say(
       {
-        kind: 'traefik-labels',
-        ...(wasRouted && changeOf(context, service)?.change === 'updated' ? { severity: 'error' } : {}),
-        weight: 'serious',
-        ...at(context, service, 'labels'),
-        what: say(
-          {
-            ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
-            en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
-          },
-          values,
-        ),
-        proposal: {
-          summary: say(
-            {
-              ko: '{S}의 traefik 라벨을 deploy.labels로 옮겨요.',
-              en: 'Move the traefik labels of {S} to deploy.labels.',
-            },
-            values,
-          ),
-          edits: [movingLabels(context, service)],
-        },
-        lesson: 'front-door#route',
+        ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
+        en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
       },
-    ];
-  });
+      values,
+    ),
+    proposal: {
+      summary: say(
+        {
+          ko: '{S}의 traefik 라벨을 deploy.labels로 옮겨요.',
+          en: 'Move the traefik labels of {S} to deploy.labels.',
+        },
+        values,
+      ),
+      edits: [movingLabels(context, service)],
+    },
+    lesson: 'front-door#route',
+  };
+});

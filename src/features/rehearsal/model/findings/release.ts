@@ -1,8 +1,18 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import type { Availability, Severity } from '../types.ts';
-import { at, changeOf, contentFor, hasChanged, joined, linesFor, servicesIn, setting } from './context.ts';
-import { whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import {
+  at,
+  changeOf,
+  contentFor,
+  hasChanged,
+  joined,
+  linesFor,
+  perService,
+  setting,
+  whenDeployed,
+} from './context.ts';
+import type { Context, Draft, Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutStart, isStandIn } from './guesses.ts';
 import { healthCheckFor } from './health-check.ts';
@@ -246,29 +256,26 @@ export const gaps: Rule = (context) => {
 };
 
 /** Docker runs a job again whenever its stack is deployed. */
-export const jobs: Rule = (context) =>
-  servicesIn(context).flatMap(([service, { deploy }]): Draft[] => {
-    const change = changeOf(context, service)?.change;
-    if (!deploy?.mode?.endsWith('job') || change === 'unreached' || change === 'refused') return [];
-    const isNow = context.observed.before.has(service);
-    const what = isNow
-      ? {
-          ko: '이번 배포에서 {S} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
-          en: "The job {S} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
-        }
-      : {
-          ko: '{S} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
-          en: "The job {S} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
-        };
-    return [
-      {
-        kind: 'job-runs-again',
-        severity: isNow ? 'warning' : 'risk',
-        weight: 'note',
-        ...at(context, service, 'deploy.mode'),
-        what: say(what, { S: service }),
-        lesson: 'jobs#again',
-        ...(isNow ? whenDeployed(context) : {}),
-      },
-    ];
-  });
+export const jobs = perService((context, service, { deploy }) => {
+  const change = changeOf(context, service)?.change;
+  if (!deploy?.mode?.endsWith('job') || change === 'unreached' || change === 'refused') return [];
+  const isNow = context.observed.before.has(service);
+  const what = isNow
+    ? {
+        ko: '이번 배포에서 {S} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
+        en: "The job {S} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
+      }
+    : {
+        ko: '{S} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
+        en: "The job {S} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
+      };
+  return {
+    kind: 'job-runs-again',
+    severity: isNow ? 'warning' : 'risk',
+    weight: 'note',
+    ...at(context, service, 'deploy.mode'),
+    what: say(what, { S: service }),
+    lesson: 'jobs#again',
+    ...(isNow ? whenDeployed(context) : {}),
+  };
+});

@@ -1,8 +1,7 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { isUnnamed } from '../stack-view.ts';
-import { at, contentFor, hasChanged, servicesIn, whenDeployed } from './context.ts';
-import type { Context, Draft, Rule } from './context.ts';
+import { at, contentFor, hasChanged, perService, whenDeployed, type Context, type Draft } from './context.ts';
 import { dataFoldersOf, isWithin, keepsDataElsewhere } from './data-folders.ts';
 import { guessAt, variableUsedIn, aboutVariable } from './guessed-variables.ts';
 import { guessAboutName } from './guesses.ts';
@@ -28,73 +27,70 @@ const hasEmptyVariable = ({ variables }: Context, service: string, target: strin
 const isSamePath = (a = '', b = ''): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
 
 /** A path that had a volume, or a database's path that had a folder of the host, and now has another one or none. */
-export const replacedVolumes: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const { before, deployed } = context.observed;
-    if (!hasChanged(context, service, ['volumes'])) return [];
-    const mounts = deployed.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    const sources = before.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    const { folders } = dataFoldersOf(before.get(service));
-    return (before.get(service)?.containers[0]?.mounts ?? []).flatMap(
-      ({ Type, Name = '', Destination, RW }): Draft[] => {
-        const old = sources.find(({ Target }) => Target === Destination)?.Source ?? '';
-        const now = mounts.find(({ Target }) => Target === Destination);
-        const hasData =
-          Type === 'volume' ||
-          (Type === 'bind' && isDatabase(content) && folders.some((each) => isWithin(each, Destination)));
-        if (!hasData || !RW || !seemsValuable('', Destination) || isSamePath(now?.Source, old)) return [];
-        if (
-          old !== '' &&
-          mounts.some(({ Source }) => isSamePath(Source, old)) &&
-          !startsEmptyAt(context, service, Destination)
-        )
-          return [];
-        const key = content.volumes?.find(({ target }) => target === Destination)?.source ?? '';
-        const { external, driver, driver_opts: options } = context.content.volumes?.[key] ?? {};
-        // The user may have copied the data to a folder or volume that exists already.
-        const isFolder = now?.Type === 'bind' && !hasEmptyVariable(context, service, Destination);
-        const isPrepared = isFolder || external === true || driver !== undefined || options !== undefined;
-        const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
-        const folder = old.replace(/^\/root\/stack/, '.');
-        // Any update drops an anonymous volume, so the change that names it adds no risk.
-        const isLost = isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined);
-        const name = context.lines.textOf(['volumes', key, 'name']);
-        const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
-        const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));
-        const guess =
-          (isScoped ? undefined : guessAboutName(context, old, now?.Source)) ??
-          guessAt(context, service, 'volumes') ??
-          aboutVariable(variableUsedIn(context, name));
-        return [
+export const replacedVolumes = perService((context, service, content) => {
+  const { before, deployed } = context.observed;
+  if (!hasChanged(context, service, ['volumes'])) return [];
+  const mounts = deployed.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
+  const sources = before.get(service)?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
+  const { folders } = dataFoldersOf(before.get(service));
+  return (before.get(service)?.containers[0]?.mounts ?? []).flatMap(({ Type, Name = '', Destination, RW }): Draft[] => {
+    const old = sources.find(({ Target }) => Target === Destination)?.Source ?? '';
+    const now = mounts.find(({ Target }) => Target === Destination);
+    const hasData =
+      Type === 'volume' ||
+      (Type === 'bind' && isDatabase(content) && folders.some((each) => isWithin(each, Destination)));
+    if (!hasData || !RW || !seemsValuable('', Destination) || isSamePath(now?.Source, old)) return [];
+    if (
+      old !== '' &&
+      mounts.some(({ Source }) => isSamePath(Source, old)) &&
+      !startsEmptyAt(context, service, Destination)
+    )
+      return [];
+    const key = content.volumes?.find(({ target }) => target === Destination)?.source ?? '';
+    const { external, driver, driver_opts: options } = context.content.volumes?.[key] ?? {};
+    // The user may have copied the data to a folder or volume that exists already.
+    const isFolder = now?.Type === 'bind' && !hasEmptyVariable(context, service, Destination);
+    const isPrepared = isFolder || external === true || driver !== undefined || options !== undefined;
+    const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
+    const folder = old.replace(/^\/root\/stack/, '.');
+    // Any update drops an anonymous volume, so the change that names it adds no risk.
+    const isLost = isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined);
+    const name = context.lines.textOf(['volumes', key, 'name']);
+    const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
+    const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));
+    const guess =
+      (isScoped ? undefined : guessAboutName(context, old, now?.Source)) ??
+      guessAt(context, service, 'volumes') ??
+      aboutVariable(variableUsedIn(context, name));
+    return [
+      {
+        kind: 'replaced-volume',
+        severity: isLost ? 'error' : 'warning',
+        guess,
+        weight: 'serious',
+        ...at(context, service, 'volumes', 'image'),
+        what: say(
           {
-            kind: 'replaced-volume',
-            severity: isLost ? 'error' : 'warning',
-            guess,
-            weight: 'serious',
-            ...at(context, service, 'volumes', 'image'),
-            what: say(
-              {
-                ko: '{S|이/가} {path}에 {volume|을/를} 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
-                en: '{S} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
-              },
-              {
-                S: service,
-                path: Destination,
-                volume:
-                  Type === 'bind'
-                    ? { ko: `${folder} 폴더`, en: `the folder ${folder}` }
-                    : isUnnamed(Name)
-                      ? { ko: '기존 익명 볼륨', en: 'its anonymous volume' }
-                      : { ko: `${old} 볼륨`, en: `the volume ${old}` },
-              },
-            ),
-            lesson: 'volumes#mount',
-            ...whenDeployed(context),
+            ko: '{S|이/가} {path}에 {volume|을/를} 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
+            en: '{S} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
           },
-        ];
+          {
+            S: service,
+            path: Destination,
+            volume:
+              Type === 'bind'
+                ? { ko: `${folder} 폴더`, en: `the folder ${folder}` }
+                : isUnnamed(Name)
+                  ? { ko: '기존 익명 볼륨', en: 'its anonymous volume' }
+                  : { ko: `${old} 볼륨`, en: `the volume ${old}` },
+          },
+        ),
+        lesson: 'volumes#mount',
+        ...whenDeployed(context),
       },
-    );
+    ];
   });
+});
 
 /** From version 18, PostgreSQL keeps its data in such a folder of its volume by default. */
 const defaultSubfolder = /(?<=^\/var\/lib\/postgresql)\/\d+\/docker$/;
@@ -108,32 +104,29 @@ function locationOf(state: ServiceState, folder: string): string | undefined {
 }
 
 /** A database whose settings, such as `PGDATA`, send it to another folder than the one with its data. */
-export const changedDataFolders: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const [before, after] = [context.observed.before.get(service), context.observed.deployed.get(service)];
-    if (!before || !after?.containers[0] || !isDatabaseServer(content)) return [];
-    const [from, to] = [dataFoldersOf(before), dataFoldersOf(after)];
-    if (from.folders.length !== 1 || to.folders.length !== 1 || !(from.isChosen || to.isChosen)) return [];
-    const plain = (folder: string): string =>
-      from.isChosen && to.isChosen ? folder : folder.replace(defaultSubfolder, '');
-    const [old, now] = [plain(from.folders[0]!), plain(to.folders[0]!)];
-    if (old === now || [undefined, locationOf(after, now)].includes(locationOf(before, old))) return [];
-    return [
+export const changedDataFolders = perService((context, service, content) => {
+  const [before, after] = [context.observed.before.get(service), context.observed.deployed.get(service)];
+  if (!before || !after?.containers[0] || !isDatabaseServer(content)) return [];
+  const [from, to] = [dataFoldersOf(before), dataFoldersOf(after)];
+  if (from.folders.length !== 1 || to.folders.length !== 1 || !(from.isChosen || to.isChosen)) return [];
+  const plain = (folder: string): string =>
+    from.isChosen && to.isChosen ? folder : folder.replace(defaultSubfolder, '');
+  const [old, now] = [plain(from.folders[0]!), plain(to.folders[0]!)];
+  if (old === now || [undefined, locationOf(after, now)].includes(locationOf(before, old))) return [];
+  return {
+    kind: 'replaced-volume',
+    severity: 'error',
+    guess: guessAt(context, service, 'environment.PGDATA'),
+    weight: 'serious',
+    ...at(context, service, 'environment.PGDATA', 'command', 'environment'),
+    what: say(
       {
-        kind: 'replaced-volume',
-        severity: 'error',
-        guess: guessAt(context, service, 'environment.PGDATA'),
-        weight: 'serious',
-        ...at(context, service, 'environment.PGDATA', 'command', 'environment'),
-        what: say(
-          {
-            ko: '{S|이/가} 데이터를 지금과 다른 폴더에서 찾아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
-            en: '{S} looks for its data in a different folder than before, so it starts without that data unless you move it first.',
-          },
-          { S: service },
-        ),
-        lesson: 'volumes#mount',
-        ...whenDeployed(context),
+        ko: '{S|이/가} 데이터를 지금과 다른 폴더에서 찾아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
+        en: '{S} looks for its data in a different folder than before, so it starts without that data unless you move it first.',
       },
-    ];
-  });
+      { S: service },
+    ),
+    lesson: 'volumes#mount',
+    ...whenDeployed(context),
+  };
+});

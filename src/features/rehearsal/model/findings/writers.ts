@@ -1,7 +1,7 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { contentOfSpecs } from '../spec-content.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { at, isRestarted, linesFor, servicesIn, type Draft, type Rule } from './context.ts';
+import { at, isRestarted, linesFor, perService, type Draft, type Rule } from './context.ts';
 import { isUsualFolder } from './data-folders.ts';
 import { stoppingFirst } from './failures.ts';
 import { guessAt } from './guessed-variables.ts';
@@ -37,54 +37,48 @@ const isOnePerNode = (content: ServiceContent): boolean =>
   hasHostPort(content) || content.deploy?.placement?.max_replicas_per_node === 1;
 
 /** With start-first, the new task opens the data while the old one still has it open. */
-export const twoWriters: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const [mount] = dataMounts(content);
-    // Redis is no mere cache once it has a volume.
-    const isFragile = isDatabase(content) || isCache(content);
-    const overlaps = isStartFirst(content) || (isFragile && content.deploy?.rollback_config?.order === 'start-first');
-    // Replicas of other programs share their data all the time, so they are presumably made for it.
-    if (!mount || !overlaps || !(isFragile || isSingle(content))) return [];
-    if (content.deploy?.mode?.endsWith('job') || /\.Task\.(ID|Name)/.test(volumeName(context, mount.source))) return [];
-    // Then the new task never runs on the old one's node, and has a finding of its own.
-    if (isOnePerNode(content) && localVolumes(context.content, content).includes(mount.source)) return [];
-    const key = `deploy.${isStartFirst(content) ? 'update' : 'rollback'}_config.order`;
-    const { suggestion, proposal } = stoppingFirst(context, service);
-    return [
-      {
-        kind: 'two-writers',
-        ...(isFragile ? { severity: 'error', weight: 'serious', proposal } : { weight: 'note' }),
-        guess: guessAt(context, service, key),
-        happensNow: isFragile && isStartFirst(content) && isRestarted(context, service),
-        ...at(context, service, key),
-        what: say(isFragile ? texts.database : texts.other, { S: service, path: mount.target }),
-        suggestion,
-        lesson: 'rolling-updates#no-gap',
-      },
-    ];
-  });
+export const twoWriters = perService((context, service, content) => {
+  const [mount] = dataMounts(content);
+  // Redis is no mere cache once it has a volume.
+  const isFragile = isDatabase(content) || isCache(content);
+  const overlaps = isStartFirst(content) || (isFragile && content.deploy?.rollback_config?.order === 'start-first');
+  // Replicas of other programs share their data all the time, so they are presumably made for it.
+  if (!mount || !overlaps || !(isFragile || isSingle(content))) return [];
+  if (content.deploy?.mode?.endsWith('job') || /\.Task\.(ID|Name)/.test(volumeName(context, mount.source))) return [];
+  // Then the new task never runs on the old one's node, and has a finding of its own.
+  if (isOnePerNode(content) && localVolumes(context.content, content).includes(mount.source)) return [];
+  const key = `deploy.${isStartFirst(content) ? 'update' : 'rollback'}_config.order`;
+  const { suggestion, proposal } = stoppingFirst(context, service);
+  return {
+    kind: 'two-writers',
+    ...(isFragile ? { severity: 'error', weight: 'serious', proposal } : { weight: 'note' }),
+    guess: guessAt(context, service, key),
+    happensNow: isFragile && isStartFirst(content) && isRestarted(context, service),
+    ...at(context, service, key),
+    what: say(isFragile ? texts.database : texts.other, { S: service, path: mount.target }),
+    suggestion,
+    lesson: 'rolling-updates#no-gap',
+  };
+});
 
 /** Replicas of a database that write to the same volume or folder when they run on the same node. */
-export const sharedFolders: Rule = (context) =>
-  servicesIn(context).flatMap(([service, content]): Draft[] => {
-    const [mount] = dataMounts(content);
-    if (!mount || (content.deploy?.replicas ?? 1) < 2 || isOnePerNode(content)) return [];
-    if (!(isDatabase(content) || isCache(content)) || dataMounts(content).some((each) => isPerTask(context, each)))
-      return [];
-    return [
-      {
-        kind: 'shared-folder',
-        // A custom image may be made for a cluster with one task on each node.
-        severity: isDatabaseServer(content) ? 'error' : 'warning',
-        guess: guessAt(context, service, 'deploy.replicas'),
-        weight: 'serious',
-        ...at(context, service, 'deploy.replicas'),
-        what: say(texts.replicas, { S: service, path: mount.target }),
-        suggestion: linesFor(service, { deploy: { replicas: 1 } }),
-        lesson: 'placement#max',
-      },
-    ];
-  });
+export const sharedFolders = perService((context, service, content) => {
+  const [mount] = dataMounts(content);
+  if (!mount || (content.deploy?.replicas ?? 1) < 2 || isOnePerNode(content)) return [];
+  if (!(isDatabase(content) || isCache(content)) || dataMounts(content).some((each) => isPerTask(context, each)))
+    return [];
+  return {
+    kind: 'shared-folder',
+    // A custom image may be made for a cluster with one task on each node.
+    severity: isDatabaseServer(content) ? 'error' : 'warning',
+    guess: guessAt(context, service, 'deploy.replicas'),
+    weight: 'serious',
+    ...at(context, service, 'deploy.replicas'),
+    what: say(texts.replicas, { S: service, path: mount.target }),
+    suggestion: linesFor(service, { deploy: { replicas: 1 } }),
+    lesson: 'placement#max',
+  };
+});
 
 /** Two database services with one volume. Docker doesn't remove the old service of one that was renamed. */
 export const sharedDatabases: Rule = (context) => {
