@@ -53,7 +53,7 @@ describe('npx swarmbox', () => {
   it('passes its own rehearsal with the class server’s stack, and has the files that its image needs', () => {
     const variables = 'CLASS_IMAGE=swarmbox-class:1\nCLASS_NODE=swarm-manager\nCLASS_ADDRESS=https://class.example\n';
     writeFileSync(join(user.folder, 'class.env'), variables);
-    const options = ['--env-file', 'class.env', '--fail-on', 'any'];
+    const options = ['--env-file', 'class.env', '--fail-on', 'any', '--all'];
     const { status, stdout } = user.run('npx', ['swarmbox', 'rehearse', ...options, `${installed}/deploy/stack.yml`]);
     expect(status, stdout).toBe(0);
     // Both come with keeping the database in a volume.

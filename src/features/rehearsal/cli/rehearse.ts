@@ -115,7 +115,8 @@ const rehearsal = await rehearse({ ...input, ...progress.callbacks }, trialThrea
 });
 progress.clear();
 
-const hasFailed = rehearsal.findings.some((finding) => failsOn(finding, level));
+const failing = new Set(rehearsal.findings.flatMap((finding) => (failsOn(finding, level) ? finding.kind : [])));
+const hasFailed = failing.size > 0;
 const shown = selectionOf(rehearsal).shown.flat();
 // A run must not fail for a reason that its report leaves out.
 const all = values.all || (hasFailed && shown.length === 0);
@@ -123,7 +124,8 @@ const hints: string[] = [];
 if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal, given));
 else if (all ? rehearsal.fix : shown.some(({ fix }) => fix))
   hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');
-if (hasFailed && rehearsal.verdict.outcome !== 'fails') hints.push(`This run fails because of --fail-on ${level}.`);
+if (hasFailed && rehearsal.verdict.outcome !== 'fails')
+  hints.push(`This run fails because of --fail-on ${level}. Fix or accept: ${[...failing].join(', ')}.`);
 
 printReport(format, {
   text: () => textOf(rehearsal, { paths, all, hints, afterChanges: progress.hasPrintedChanges }),

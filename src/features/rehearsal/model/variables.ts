@@ -48,6 +48,8 @@ export interface FilledVariables {
   readonly unset: readonly UnsetVariable[];
   /** Every use in the new files for which Docker will put in nothing, because the variable is unset or blank. */
   readonly empty: readonly VariableUse[];
+  /** Whether the user gave values for all variables of the running version, so that a missing one is no guess. */
+  readonly areStated: boolean;
   /** The variables that a report may name. */
   readonly named: readonly string[];
 }
@@ -144,6 +146,7 @@ export function fillVariables({
     empty: uses.filter(
       ({ name, ifUnset }) => ifUnset === 'empty' && (isMissing(name) ? isExact(name) : given[name]?.trim() === ''),
     ),
+    areStated: isDeployingShell && earlier.some(({ name }) => Object.hasOwn(given, name) && !ofShell.test(name)),
     named: [...named],
   };
 }

@@ -52,13 +52,13 @@ const texts = {
     en: "Couldn't be checked: Docker refused the deployment in the rehearsal.",
   },
   data: {
-    ko: '배포하기 전에 확인하세요. {names}의 데이터가 위험해요.',
-    en: 'Check before you deploy: the data of {names} is at risk.',
+    ko: '배포하기 전에 확인하세요. {names}의 데이터가 위험할 수 있어요.',
+    en: 'Check before you deploy: the data of {names} may be at risk.',
   },
   warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n|warning/warnings} before you deploy.' },
   doubtful: {
-    ko: '오류는 없지만 리허설에서 뜨지 않은 서비스가 있어요: {names}.',
-    en: "No errors found, but {names} didn't come up in the rehearsal.",
+    ko: '오류는 없지만 확인하지 못한 서비스가 있어요: {names}.',
+    en: "No errors found, but {names} couldn't be checked.",
   },
   interrupts: {
     ko: '오류는 없지만 업데이트할 때 {names} 서비스가 잠시 끊겨요.',

@@ -19,6 +19,10 @@ const texts = {
     ko: '이전 버전을 끝까지 배포하지 못해서 비교 결과가 정확하지 않을 수 있어요: {why}',
     en: "The running version couldn't be fully deployed here, so the comparison may be wrong: {why}",
   },
+  routes: {
+    ko: 'Traefik 라우트로는 요청을 보내 보지 않았으니 배포한 뒤에 확인하세요: {names}',
+    en: "No requests were sent along Traefik's routes, so check those of {names} after you deploy.",
+  },
   order: {
     ko: '여기서는 파일에 적힌 순서대로 서비스를 배포했어요. 실제 Docker는 순서가 매번 달라서, 중단되기 전에 배포되는 서비스도 달라질 수 있어요.',
     en: 'Docker deploys services in no fixed order, so different ones may be updated before it hits the error.',
@@ -120,9 +124,16 @@ function importedServices({ header }: TwinLab, stack: string): Text[] {
   ];
 }
 
-export function caveatsOf(setup: RehearsalSetup, { running }: Deployment): Text[] {
+export function caveatsOf(setup: RehearsalSetup, { running, facts, content }: Deployment): Text[] {
   const { exit = 0, stderr = '' } = running?.output ?? {};
-  return exit === 0 ? [] : [say(texts.earlier, { why: setup.quote(stderr.trim()).split('\n').at(-1) ?? '' })];
+  if (exit !== 0) return [say(texts.earlier, { why: setup.quote(stderr.trim()).split('\n').at(-1) ?? '' })];
+  const rerouted = facts.changes.flatMap(({ service, fields }) => {
+    const isRouted = Object.keys(content.services?.[service]?.deploy?.labels ?? {}).some((key) =>
+      key.startsWith('traefik.'),
+    );
+    return isRouted && fields.some(({ field }) => field === 'deploy.labels') ? service : [];
+  });
+  return about(texts.routes, rerouted);
 }
 
 export function assumptionsOf(setup: RehearsalSetup, deployment: Deployment): Text[] {

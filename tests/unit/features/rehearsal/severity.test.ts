@@ -138,7 +138,7 @@ describe('a first deployment on two hosts', () => {
     [
       'a missing password',
       `db: { image: "postgres:17", deploy: { ${noRetries} } }`,
-      ['error not-up', 'error no-volume'],
+      ['error no-volume', 'error not-up'],
     ],
     [
       'a failing stand-in',

@@ -53,7 +53,7 @@ function findingsFor(app: ServiceContent, more: Partial<Facts> = {}): Finding[] 
   return findingsOf({
     ...{ facts, content, lines: readFiles([]), files: [], supplied: [], standIns: [], showValues: false },
     observed: { before: new Map(), deployed: new Map(), problems: [], stderr: '', ...swarm },
-    variables: { values: {}, assumed: [], unset: [], empty: [], named: [] },
+    variables: { values: {}, assumed: [], unset: [], empty: [], areStated: false, named: [] },
     swarm: 'sized',
     stated: { name: true },
   });

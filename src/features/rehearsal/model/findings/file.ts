@@ -1,5 +1,5 @@
 import { say } from '../../../../lessons/model/text.ts';
-import { folder } from '../supply/index.ts';
+import { folder, repositoryOf } from '../supply/index.ts';
 import { at, perService, runningContent, written } from './context.ts';
 
 /* Findings about settings that work, but probably not as their author expects. */
@@ -15,9 +15,10 @@ export const movingTags = perService((context, service, { image = '' }) => {
     ko: '{S}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
     en: "The image of {S} isn't pinned to a version, so any deployment may upgrade it.",
   };
+  const { image: old = '' } = runningContent(context, service) ?? {};
   return {
     kind: 'latest-image',
-    isGeneral: !/:v?\d[^/]*$/.test(runningContent(context, service)?.image ?? ''),
+    isGeneral: !/:v?\d[^/]*$/.test(old) || repositoryOf(old) !== repositoryOf(image),
     weight: 'note',
     ...at(context, service, 'image'),
     what: say(what, { S: service }),

@@ -39,6 +39,10 @@ const texts = {
     ko: '노드를 {n}대로 가정한 결과예요. 노드 수(--hosts)를 지정하면 확실해져요.',
     en: 'This assumes {n|node/nodes}. Set the number of nodes (--hosts) to be sure.',
   },
+  managers: {
+    ko: '매니저가 몇 대인지에 따라 달라요. 노드 수(--hosts)와 매니저 수(--managers)를 지정하면 확실해져요.',
+    en: 'This depends on how many nodes are managers. Set both numbers (--hosts, --managers) to be sure.',
+  },
   size: {
     ko: '노드의 사양을 가정한 결과예요. 사양(--cpus, --memory)을 지정하거나 스웜을 가져오면(--swarm) 확실해져요.',
     en: 'This depends on the size of your nodes. Set it (--cpus, --memory) or import your swarm (--swarm) to be sure.',
@@ -118,8 +122,8 @@ export function guessAboutNodes(context: Context, service: string, needsIdentity
   const variable = guessAt(context, service, 'deploy.placement', 'deploy.replicas', 'deploy.resources');
   if (variable || swarm === 'imported' || (isPinned(content) && !needsIdentity)) return variable;
   const isRoleUnknown = constraintsOf(content).length > 0 && stated.managers === undefined && stated.hosts !== 1;
-  if (needsIdentity || (swarm === 'enlarged' && stated.hosts === 1) || isRoleUnknown || pinsOf(content).length > 0)
-    return texts.nodes;
+  if (needsIdentity || (swarm === 'enlarged' && stated.hosts === 1) || pinsOf(content).length > 0) return texts.nodes;
+  if (isRoleUnknown) return constraintsOf(content).join().includes('node.role') ? texts.managers : texts.nodes;
   return stated.hosts === undefined ? say(texts.hosts, { n: observed.roles.length }) : undefined;
 }
 

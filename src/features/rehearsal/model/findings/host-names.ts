@@ -4,6 +4,7 @@ import { isVariableName } from '../../../../twin/allow-list.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { at, runningContent, servicesIn, type Context, type Draft, type Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
+import { shareNetwork } from './services.ts';
 
 /* Findings about variables that point at a host that is nearly, but not quite, a service of the stack. */
 
@@ -15,6 +16,10 @@ const texts = {
   container: {
     ko: '{S}의 {key|이/가} {meant}의 container_name을 가리키는데, 스웜은 이 설정을 무시해요. 서비스 이름을 쓰세요.',
     en: "{key} in {S} points at the container_name of {meant}, which Swarm ignores. Use the service's name.",
+  },
+  apart: {
+    ko: '{S}의 {key|이/가} {meant|을/를} 가리키는데, 두 서비스가 함께 쓰는 네트워크가 없어요.',
+    en: '{key} in {S} points at {meant}, but the two services share no network.',
   },
   removed: {
     ko: '{S}의 {key|이/가} 파일에서 빠진 {meant} 서비스를 아직 가리켜요.',
@@ -29,8 +34,13 @@ export function hostsIn(key: string, value: string): string[] {
   const inside = /(?::\/\/(?:[^/\s]*@)?|@tcp\(|\b(?:host|server|data source)=)([\w.-]+)/gi;
   const listed = value.split(/[,\s]+/).filter((item) => hostKey.test(key) || /:\d{2,5}$/.test(item));
   return [...[...value.matchAll(inside)].map(([, host = '']) => host), ...listed]
-    .map((host) => host.toLowerCase().replace(/^tasks\.|:\d+$/g, ''))
-    .filter((host) => /^[a-z][\w-]*$/.test(host) && host !== 'localhost');
+    .map((host) =>
+      host
+        .toLowerCase()
+        .replace(/^tasks\.|:\d+$/g, '')
+        .replace('127.0.0.1', 'localhost'),
+    )
+    .filter((host) => /^[a-z][\w-]*$/.test(host));
 }
 
 const namesOf = (service: string, { hostname, networks = {} }: ServiceContent): string[] =>
@@ -41,6 +51,7 @@ const namesOf = (service: string, { hostname, networks = {} }: ServiceContent): 
 /** The service that a host name was probably meant to be. */
 function mistakeIn(context: Context, service: string, key: string, host: string) {
   const others = servicesIn(context).filter(([name]) => name !== service);
+  if (others.some(([name]) => name === host)) return { text: texts.apart, meant: host };
   const [named] = others.find(([, each]) => each.container_name?.toLowerCase() === host) ?? [];
   if (named) return { text: texts.container, meant: named };
   if (runningContent(context, host)) return { text: texts.removed, meant: host };
@@ -50,7 +61,9 @@ function mistakeIn(context: Context, service: string, key: string, host: string)
   // `nearest` allows no typo in a name as short as "db".
   const isShortTypo = (name: string): boolean => name.length < 3 && editDistance(bare, name) === 1;
   const meant =
-    nearest(bare, names) ?? names.find(isShortTypo) ?? names.find((name) => before.length === 1 && before[0] === name);
+    (host === 'localhost' ? undefined : nearest(bare, names)) ??
+    names.find(isShortTypo) ??
+    names.find((name) => before.length === 1 && before[0] === name);
   return meant === undefined ? undefined : { text: texts.mistyped, meant };
 }
 
@@ -70,7 +83,8 @@ export const unknownHosts: Rule = (context) => {
     Object.entries(environment).flatMap(([key, value]): Draft[] => {
       if (!isVariableName(key) || guessAt(context, service, `environment.${key}`)) return [];
       const host = hostsIn(key, value ?? '').find(
-        (each) => !resolves(each) && !extra.some((entry) => entry.startsWith(each)),
+        (each) =>
+          !(resolves(each) && shareNetwork(context, service, each)) && !extra.some((entry) => entry.startsWith(each)),
       );
       const { text, meant } = (host && mistakeIn(context, service, key, host)) || {};
       if (!text || !meant) return [];

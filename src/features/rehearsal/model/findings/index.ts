@@ -3,6 +3,7 @@ import { isUnchanged, severityOf } from '../verdict.ts';
 import { acceptancesIn, reasonFor } from './accepted.ts';
 import { broken } from './broken.ts';
 import { joined, type Context, type Draft, type Rule } from './context.ts';
+import { ignoredCredentials, readOnlyData } from './databases.ts';
 import { failures, futureDeadlocks } from './failures.ts';
 import { mountedFiles, movingTags, quotedValues } from './file.ts';
 import { guessAboutStack } from './guesses.ts';
@@ -12,10 +13,11 @@ import { kinds } from './kinds.ts';
 import { dividedData, movedData, sharedVolumes, unpinnedData } from './local-volumes.ts';
 import { leader, nodes, registry } from './losses.ts';
 import { unnamedData, withoutVolume } from './missing-volumes.ts';
-import { exposedPorts, removedPorts, silentPorts, traefikLabels } from './ports.ts';
+import { exposedPorts, removedPorts, silentPorts } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
 import { changedDataFolders, replacedVolumes } from './replaced-data.ts';
+import { brokenRoutes, traefikLabels } from './routes.ts';
 import { blankVariables, dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
@@ -24,12 +26,12 @@ import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
 const deploymentRules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
   ...[replacedVolumes, changedDataFolders, movedData, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
-  ...[unchangedNetworks, unchangedVolumes, broken, leader, nodes, registry],
+  ...[unchangedNetworks, unchangedVolumes, ignoredCredentials, brokenRoutes, broken, leader, nodes, registry],
 ];
 
 /** Rules about one version of a stack. They also look at the running version, to tell what is new. */
 const versionRules: readonly Rule[] = [
-  ...[furtherDocuments, failures, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
+  ...[furtherDocuments, failures, readOnlyData, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
   ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
   ...[unsetVariables, mountedFiles, quotedValues, ignoredKeys, dockerWarnings, movingTags],
 ];
@@ -55,6 +57,13 @@ const notNew = {
 };
 
 const levelOf = ({ severity }: Finding): number => ['error', 'warning', 'risk'].indexOf(severity);
+
+/** By severity. Within one, a refusal and the loss of data come first, and general advice last. */
+const rank = (each: Finding): number =>
+  8 * levelOf(each) +
+  4 * Number(each.isGeneral ?? false) +
+  2 * Number(each.weight === 'note') +
+  Number(!['refusal', 'data'].includes(kinds.get(each.kind)?.topic ?? ''));
 
 /** All findings, the most important first. */
 export function findingsOf(context: Context): Assessed[] {
@@ -86,6 +95,5 @@ export function findingsOf(context: Context): Assessed[] {
     !other.isGeneral &&
     !other.accepted &&
     (supersedes[other.kind] ?? []).includes(each.kind);
-  const rank = (each: Finding): number => 4 * levelOf(each) + (each.isGeneral ? 2 : 0) + Number(each.weight === 'note');
   return findings.filter((each) => !findings.some((other) => covers(other, each))).sort((a, b) => rank(a) - rank(b));
 }

@@ -1,22 +1,12 @@
 import { say } from '../../../../lessons/model/text.ts';
 import type { StackState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import {
-  at,
-  contentFor,
-  hasChanged,
-  joined,
-  perService,
-  runningContent,
-  servicesIn,
-  setting,
-  whenDeployed,
-} from './context.ts';
-import type { Context, Draft, Rule } from './context.ts';
+import { at, contentFor, hasChanged, joined, perService, runningContent, servicesIn } from './context.ts';
+import { setting, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutNodes } from './guesses.ts';
 import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask } from './services.ts';
-import { isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeName } from './services.ts';
+import { isPinned, isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeName } from './services.ts';
 
 /* Findings about local volumes, of which each node has its own. */
 
@@ -134,6 +124,7 @@ export const movedData = perService((context, service, content) => {
   const dropped = pinsOf(before).filter((each) => !pinsOf(content).includes(each));
   const excludesOldNode =
     new Set([roleOf(before), roleOf(content), undefined]).size === 3 ||
+    constraintsOf(content).some((each) => dropped.includes(each.replace(/\s/g, '').replace('!=', '=='))) ||
     dropped.some((old) => pinsOf(content).some((each) => each.split('==')[0] === old.split('==')[0]));
   const [from, to = from] = [context.observed.before, context.observed.deployed].map((each) => hostOf(each, service));
   const mayMove = excludesOldNode || (dropped.length > 0 && !(volume && canMove(context, content)));
@@ -159,22 +150,19 @@ export const dividedData = perService((context, service, content) => {
   const mount = localDataOf(context, content);
   const { mode, replicas = 1, placement } = content.deploy ?? {};
   const isSplit = standalone.test(content.image ?? '') && isDatabase(content);
-  if (
-    !mount ||
-    isPerTask(context, mount) ||
-    !canMove(context, content) ||
-    (mode === 'global' ? !isSplit : replicas < 2)
-  )
-    return [];
+  // These replicas need several nodes, whichever they are.
+  const isSpread = isSplit && replicas > 1 && placement?.max_replicas_per_node === 1 && !isPinned(content);
+  if (!mount || isPerTask(context, mount) || (mode === 'global' ? !isSplit : replicas < 2)) return [];
+  if (!isSpread && !canMove(context, content)) return [];
   // Members of a cluster such as etcd are meant to have one volume each.
   const isGeneral =
     (placement?.max_replicas_per_node === 1 && !isSplit) ||
-    isOnOnlyManager(context, content) ||
+    (isOnOnlyManager(context, content) && !isSpread) ||
     isExternal(context, mount.source);
   return {
     kind: 'divided-data',
     ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
-    guess: guessAboutNodes(context, service),
+    guess: isSpread ? guessAt(context, service, 'deploy') : guessAboutNodes(context, service),
     ...at(context, service, 'deploy.replicas', 'deploy.mode'),
     what: say(texts.divided, { S: service, volume: mount.source }),
     lesson: 'volumes#moved',

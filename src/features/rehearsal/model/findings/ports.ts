@@ -1,11 +1,10 @@
-import { isPlain } from '../../../../lab/guards.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
-import { listOf, type Edit, type Proposal } from '../fixes/edit.ts';
-import { at, changeOf, perService, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { listOf, type Proposal } from '../fixes/edit.ts';
+import { at, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
 import { guessForPort } from './guesses.ts';
 
-/* Findings about how a service can be reached: its published ports, and its routes through Traefik. */
+/* Findings about published ports. */
 
 /** Docker's warning about a port with a host address. */
 export const ignoredAddress = /ignoring IP-address \((.+):(\d*):(\d+)\/(\w+)\)/;
@@ -156,72 +155,3 @@ export const silentPorts: Rule = (context) =>
       },
     ];
   });
-
-const isForTraefik = (label: string): boolean => /^traefik\./i.test(label);
-
-const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
-  Object.entries(labels).some(
-    ([key, value]) => isForTraefik(key) && !(/^traefik\.enable$/i.test(key) && value === 'false'),
-  );
-
-/** Whether the stack has a Traefik that reads the labels of containers, as it does outside a swarm. */
-const readsContainerLabels = (context: Context): boolean =>
-  servicesIn(context).some(([, { image = '', command, environment }]) => {
-    const options = JSON.stringify([command, environment]);
-    return (
-      /traefik/.test(image) &&
-      /providers[._]docker|--docker\b/i.test(options) &&
-      !/swarm_?mode(?!\W+false)/i.test(options)
-    );
-  });
-
-/** Moves Traefik's labels from `labels` to `deploy.labels`, in the form that each of them has. */
-function movingLabels(context: Context, service: string): Edit {
-  const entriesOf = (labels: unknown): [string, unknown][] =>
-    isPlain(labels) ? Object.entries(labels) : listOf(labels).map((item) => [String(item), item]);
-  const update = (old: unknown): unknown => {
-    if (!isPlain(old)) return old;
-    const deploy = isPlain(old['deploy']) ? old['deploy'] : {};
-    const [from, to] = [old['labels'], deploy['labels'] ?? (isPlain(old['labels']) ? {} : [])];
-    const moved = entriesOf(from).filter(([key]) => isForTraefik(key));
-    const kept = entriesOf(from).filter(([key]) => !isForTraefik(key));
-    const items = moved.map(([key, value]) => (isPlain(from) ? `${key}=${String(value)}` : key));
-    const pairs = isPlain(from) ? moved : items.map((item) => item.split(/=(.*)/s, 2));
-    const rest = isPlain(from) ? Object.fromEntries(kept) : kept.map(([, item]) => item);
-    const labels: unknown = isPlain(to) ? { ...to, ...Object.fromEntries(pairs) } : [...listOf(to), ...items];
-    return { ...old, labels: kept.length > 0 ? rest : undefined, deploy: { ...deploy, labels } };
-  };
-  const file = context.lines.lineOf(['services', service, 'labels'])?.file;
-  return { path: ['services', service], update, ...(file === undefined ? {} : { file }) };
-}
-
-/** Routes on a service's containers, where Traefik doesn't look in a swarm. */
-export const traefikLabels = perService((context, service, { labels, deploy }) => {
-  if (!hasRoute(labels) || hasRoute(deploy?.labels) || readsContainerLabels(context)) return [];
-  const wasRouted = hasRoute(context.observed.before.get(service)?.spec.Labels);
-  const values = { S: service };
-  return {
-    kind: 'traefik-labels',
-    ...(wasRouted && changeOf(context, service)?.change === 'updated' ? { severity: 'error' } : {}),
-    weight: 'serious',
-    ...at(context, service, 'labels'),
-    what: say(
-      {
-        ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
-        en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
-      },
-      values,
-    ),
-    proposal: {
-      summary: say(
-        {
-          ko: '{S}의 traefik 라벨을 deploy.labels로 옮겨요.',
-          en: 'Move the traefik labels of {S} to deploy.labels.',
-        },
-        values,
-      ),
-      edits: [movingLabels(context, service)],
-    },
-    lesson: 'front-door#route',
-  };
-});

@@ -53,8 +53,12 @@ export const replacedVolumes = perService((context, service, content) => {
     const isPrepared = isFolder || external === true || driver !== undefined || options !== undefined;
     const isEmpty = !isPrepared && !context.observed.volumes.has(now?.Source ?? '');
     const folder = old.replace(/^\/root\/stack/, '.');
+    const isHandedOn = [...deployed.values()].some(({ spec }) =>
+      spec.TaskTemplate.ContainerSpec?.Mounts?.some(({ Source }) => Source === old),
+    );
     // Any update drops an anonymous volume, so the change that names it adds no risk.
-    const isLost = isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined);
+    const isLost =
+      isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined || !isHandedOn);
     const name = context.lines.textOf(['volumes', key, 'name']);
     const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
     const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));

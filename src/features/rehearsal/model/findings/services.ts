@@ -29,6 +29,11 @@ export const pinsOf = (content: ServiceContent): string[] =>
 
 export const tcpPorts = ({ ports = [] }: ServiceContent) => ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
 
+export function shareNetwork({ observed }: Context, ...services: [string, string]): boolean {
+  const [a, b] = services.map((name) => observed.deployed.get(name)?.spec.TaskTemplate.Networks);
+  return !a || !b || a.some(({ Target }) => b.some((each) => each.Target === Target));
+}
+
 const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
 
 /** Whether a service seems to do one piece of work, such as a migration. Two tasks would do it twice. */
@@ -104,7 +109,7 @@ const products =
 
 const databaseImage = new RegExp(`(^|/)(${products})(-(server|galera|repmgr|(xtradb-)?cluster))?$`);
 const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
-const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
+export const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
 const databaseName = new RegExp(String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`, 'i');
 
 /** Whether a service runs a database's own image as a server, and not as a client. */

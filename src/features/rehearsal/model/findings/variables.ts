@@ -149,6 +149,6 @@ export function withMissingVariable(context: Context, draft: Draft): Draft {
   return {
     ...at(first),
     what,
-    guess: isRequired && variable?.source === 'unset' ? undefined : aboutVariable(variable),
+    guess: (isRequired || variables.areStated) && variable?.source === 'unset' ? undefined : aboutVariable(variable),
   };
 }

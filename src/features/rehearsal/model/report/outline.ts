@@ -141,7 +141,7 @@ export class Outliner {
     if (replaced > 0) return this.#say(w.restarts, { replaced, ran });
     if (mayRestart.length > 0) return this.#say(w.mayRestart, { keys: mayRestart.join(', ') });
     if (change === 'removed') return this.#say(w.stopped, { ran });
-    return change === 'updated' ? w.noRestart : undefined;
+    return change === 'updated' && ran > 0 ? w.noRestart : undefined;
   }
 
   #service(entry: ServiceChange): ServiceEntry {

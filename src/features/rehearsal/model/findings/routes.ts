@@ -1,0 +1,103 @@
+import { isPlain } from '../../../../lab/guards.ts';
+import { say, text } from '../../../../lessons/model/text.ts';
+import { listOf, type Edit } from '../fixes/edit.ts';
+import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';
+import { shareNetwork } from './services.ts';
+
+/* Findings about routes through Traefik. They come from the files, because no trial sends requests along a route. */
+
+const texts = {
+  misplaced: {
+    ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
+    en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
+  },
+  move: text('{S}의 traefik 라벨을 deploy.labels로 옮겨요.', 'Move the traefik labels of {S} to deploy.labels.'),
+  lost: {
+    ko: '{need|이/가} 빠져서 Traefik이 {S|으로/로} 요청을 전달하지 못할 수 있어요.',
+    en: 'Traefik may stop routing requests to {S}, because this change removes {need}.',
+  },
+  enable: text('traefik.enable 라벨', 'the traefik.enable label'),
+  port: text('서비스의 포트를 지정하는 라벨', "the label with the service's port"),
+  network: text('Traefik과 함께 쓰는 네트워크', 'the network that they share'),
+  socket: text('Traefik의 Docker 소켓 마운트', "Traefik's mount of the Docker socket"),
+};
+
+const isForTraefik = (label: string): boolean => /^traefik\./i.test(label);
+
+const hasRoute = (labels: Readonly<Record<string, string>> = {}): boolean =>
+  Object.entries(labels).some(
+    ([key, value]) => isForTraefik(key) && !(/^traefik\.enable$/i.test(key) && value === 'false'),
+  );
+
+/** Whether the stack has a Traefik that reads the labels of containers, as it does outside a swarm. */
+const readsContainerLabels = (context: Context): boolean =>
+  servicesIn(context).some(([, { image = '', command, environment }]) => {
+    const options = JSON.stringify([command, environment]);
+    return (
+      /traefik/.test(image) &&
+      /providers[._]docker|--docker\b/i.test(options) &&
+      !/swarm_?mode(?!\W+false)/i.test(options)
+    );
+  });
+
+/** Moves Traefik's labels from `labels` to `deploy.labels`, in the form that each of them has. */
+function movingLabels(context: Context, service: string): Edit {
+  const entriesOf = (labels: unknown): [string, unknown][] =>
+    isPlain(labels) ? Object.entries(labels) : listOf(labels).map((item) => [String(item), item]);
+  const update = (old: unknown): unknown => {
+    if (!isPlain(old)) return old;
+    const deploy = isPlain(old['deploy']) ? old['deploy'] : {};
+    const [from, to] = [old['labels'], deploy['labels'] ?? (isPlain(old['labels']) ? {} : [])];
+    const moved = entriesOf(from).filter(([key]) => isForTraefik(key));
+    const kept = entriesOf(from).filter(([key]) => !isForTraefik(key));
+    const items = moved.map(([key, value]) => (isPlain(from) ? `${key}=${String(value)}` : key));
+    const pairs = isPlain(from) ? moved : items.map((item) => item.split(/=(.*)/s, 2));
+    const rest = isPlain(from) ? Object.fromEntries(kept) : kept.map(([, item]) => item);
+    const labels: unknown = isPlain(to) ? { ...to, ...Object.fromEntries(pairs) } : [...listOf(to), ...items];
+    return { ...old, labels: kept.length > 0 ? rest : undefined, deploy: { ...deploy, labels } };
+  };
+  const file = context.lines.lineOf(['services', service, 'labels'])?.file;
+  return { path: ['services', service], update, ...(file === undefined ? {} : { file }) };
+}
+
+/** Routes on a service's containers, where Traefik doesn't look in a swarm. */
+export const traefikLabels = perService((context, service, { labels, deploy }) => {
+  if (!hasRoute(labels) || hasRoute(deploy?.labels) || readsContainerLabels(context)) return [];
+  return {
+    kind: 'traefik-labels',
+    severity: hasRoute(runningContent(context, service)?.deploy?.labels) ? 'error' : 'warning',
+    weight: 'serious',
+    ...at(context, service, 'labels'),
+    what: say(texts.misplaced, { S: service }),
+    proposal: { summary: say(texts.move, { S: service }), edits: [movingLabels(context, service)] },
+    lesson: 'front-door#route',
+  };
+});
+
+/** What a service's route lacks. A Traefik in another stack can only reach it over an external network. */
+function lacksOf(context: Context, service: string) {
+  const { deploy, networks = {} } = contentFor(context, service);
+  const has = (label: RegExp): boolean => Object.keys(deploy?.labels ?? {}).some((key) => label.test(key));
+  const proxies = servicesIn(context).filter(([, { image = '' }]) => /(^|\/)traefik([:@]|$)/.test(image));
+  const isMet = {
+    enable: has(/^traefik\.enable$/i),
+    port: has(/^traefik\.(.*\.)?(port|url)$/i),
+    network:
+      proxies.some(([proxy]) => shareNetwork(context, service, proxy)) ||
+      Object.keys(networks).some((key) => context.content.networks?.[key]?.external),
+    socket: proxies.every(([, proxy]) => /docker\.sock|endpoint|docker_host/i.test(JSON.stringify(proxy))),
+  };
+  return (['enable', 'port', 'network', 'socket'] as const).filter((need) => !isMet[need]);
+}
+
+/** A route that stays in the file, but loses something that it needs. */
+export const brokenRoutes = perService((context, service, { deploy: { labels = {} } = {} }) => {
+  const { running } = context;
+  if (!running || !runningContent(context, service) || !hasRoute(labels) || labels['traefik.enable'] === 'false')
+    return [];
+  const need = lacksOf(context, service).find((each) => !lacksOf(running, service).includes(each));
+  if (!need) return [];
+  const place = at(context, service, need === 'network' ? 'networks' : 'deploy.labels');
+  const what = say(texts.lost, { S: service, need: texts[need] });
+  return { kind: 'traefik-labels', subject: need, weight: 'serious', ...place, what, lesson: 'front-door#route' };
+});
