@@ -94,7 +94,7 @@ const others: readonly Mistake[] = [
     ['not a valid repository', web('tty: true\nimage: me:zq9@registry.example/web #!')],
     ['Put the value in quotes', deploy('resources:\n  limits:\n    cpus: 0.5 #!')],
     ['rational number', deploy('resources:\n  limits:\n    cpus: 500m #!')],
-    ['invalid suffix', deploy('resources:\n  limits:\n    memory: 512Mi #!')],
+    ["invalid suffix: 'mi'", deploy('resources:\n  limits:\n    memory: 512Mi #!')],
     ['at least 4MiB', deploy('resources:\n  limits: {memory: 1G}\n  reservations: {memory: "512"} #!')],
     ['Unknown mode', deploy('mode: replicate #!')],
     ['replicas can only', deploy('mode: global\nreplicas: 1 #!')],

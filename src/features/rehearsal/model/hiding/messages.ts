@@ -13,11 +13,8 @@ const image = String.raw`[\w./:@-]+`;
 const key = String.raw`(?:\(root\)|(?:services|networks|volumes|secrets|configs|version|x-)[\w./[\]-]*)`;
 const type = '(?:string|number|integer|boolean|mapping|list|null)';
 
-const patterns = (lines: string): RegExp[] =>
-  lines
-    .trim()
-    .split('\n')
-    .map((line) => new RegExp(`^[\\s"():;,.]*(?:${line.trim()})`));
+const linesOf = (table: string): string[] => table.trim().split(/\n\s*/);
+const patterns = (table: string): RegExp[] => linesOf(table).map((line) => new RegExp(`^[\\s"():;,.]*(?:${line})`));
 
 /** Phrases that may be followed by another phrase. One regular expression per line; the first match is used. */
 const phrases = [
@@ -46,7 +43,7 @@ const phrases = [
     time="[\dTZ:-]+" level=warning msg="(?:ignoring IP-address |\w+ ${name}: \w+\.external\.name is deprecated ).*
     invalid interpolation format for ${key}: "required variable \w+ is missing a value
     decoding failed due to the following error\(s\)|error while interpolating ${key}
-    error decoding '[\w.[\]]*': (?:EOF found [a-z ]+|invalid empty volume spec)
+    error decoding '[\w.[\]]*': (?:EOF found [a-z ]+|invalid empty volume spec|invalid suffix: '[a-zA-Z]{1,3}')
     invalid image reference for service ${name}|no image specified|invalid reference format
     invalid (?:restart policy format|credential spec)[\w :,"]*$|duplicate \w+ target for ${name} not allowed|value is too precise
     undefined (?:network|volume|secret|config) "${name}"|(?:open|read) ${path}: (?:no such file or|is a) directory
@@ -103,16 +100,34 @@ const openings = patterns(String.raw`
   task: non-zero exit \(-?\d+\)(?:: dockerexec: unhealthy container)?"?(?: \()?|unhealthy container \(
 `);
 
-/** Fixed explanations, which are still shown when they occur in the hidden part. */
-const explanations = [
-  /; you may need to escape any \$ with another \$| contains whitespaces| no variable name on line| as a rational number/,
-  / is not a valid repository\/tag| must be lowercase| is not allowed$| is missing a value/,
-  /: (invalid syntax|too many colons|empty section between colons)/,
-  /: (executable file not found in \$PATH|no such file or directory|permission denied|no matching entries in passwd file)/,
-  / Database is uninitialized and (superuser password|password option) is not specified/,
-  / host not found in upstream| Read-only file system|: address already in use| `\w+` option has been removed in v3/,
-  / The requested URL returned error: \d{3}| Connection refused| Couldn't connect to server| (curl|wget): (command )?not found/,
-];
+/**
+ * Fixed explanations, which are still shown in the hidden part, so they must have no room for a value. In order, they come
+ * from Docker, the system and its tools, PostgreSQL, MySQL and MariaDB, Redis, nginx and Traefik.
+ */
+const explanations = linesOf(String.raw`
+  you may need to escape any \$ with another \$|contains whitespaces|no variable name on line|as a rational number
+  is not a valid repository/tag|must be lowercase|is not allowed$|is missing a value|too many colons
+  empty section between colons|executable file not found in \$PATH|no matching entries in passwd file
+  invalid (?:syntax|duration|option|port|parameter|value|condition|URL prefix|return code|location modifier|number of arguments|node)
+  no such file or directory|is a directory|permission denied|read-only file system|address already in use|connection refused
+  The requested URL returned error: \d{3}|Couldn't connect to server|(?:curl|wget): (?:command )?not found|command not found
+  Database is uninitialized and (?:superuser password|password option) is not specified|database files are incompatible with server
+  (?:both |and )(?:POSTGRES|MYSQL|MARIADB)_(?:(?:ROOT_)?PASSWORD|USER|DB|DATABASE)(?:_FILE are set \(but are exclusive\))?
+  execution of the PostgreSQL server is not permitted|could not access the server configuration file|in 18\+, these Docker images
+  could not create (?:(?:unix socket )?lock file|any TCP/IP sockets)|docker-entrypoint-initdb\.d|syntax error|does not exist|already exists
+  Unable to create temporary file|Can't start server|You have an error in your SQL syntax|No database selected|Unknown database|doesn't exist
+  FATAL CONFIG FILE ERROR|can't open config file|(?:Bad directive or )?wrong number of arguments|Failed listening on port
+  argument (?:couldn't be parsed into an integer|must be between 0 and 65535 inclusive)
+  host not found in upstream|unknown directive|directive (?:is duplicate|is not allowed here)|is not terminated by ";"|has no opening "\{"
+  unexpected (?:end of file|"[;{}]")|expecting (?:";" or )?"\}"|it must be "on" or "off"|unknown(?= "\w+" variable)|(?<=" )variable$
+  no "events" section in configuration|no "ssl_certificate(?:_key)?" is defined|cannot load certificate(?: key)?|key values mismatch
+  missing closing parenthesis|is not writable|in(?= /\S+:\d+$)|:\d+$(?<=\[emerg\] .* in /\S+)
+  (?:\x60(?:swarmMode|namespace)\x60 option|Pilot configuration|(?:Marathon|Rancher) provider|Tracing(?: backend)?) has been removed(?: in v3)?
+  please use the Swarm Provider instead|HTTP3 is not an experimental feature in v3|no valid configuration found in file
+  failed to decode configuration from (?:flags|environment variables)|field not found|cannot be a standalone element
+  bad flag syntax|flag needs an argument|missing port in address|unsupported file extension|yaml: line \d+
+`);
+const explanation = new RegExp(`((?:[:;,]? )?(?:${explanations.join('|')})(?:[:;,]? )?)`, 'i');
 
 const matchOf = (candidates: readonly RegExp[], text: string): string | undefined =>
   candidates.map((pattern) => pattern.exec(text)?.[0]).find((match) => match !== undefined);
@@ -136,7 +151,8 @@ function knownPartOf(message: string): string {
   known += (matchOf(openings, unknown) ?? /^[\s"():;,.]*$|^[:\s]*/.exec(unknown)?.[0] ?? '').length;
   const [shown, hidden] = [message.slice(0, known), message.slice(known)];
   if (hidden === '') return shown;
-  const explanation = matchOf(explanations, hidden) ?? '';
-  const isInQuotes = shown.lastIndexOf('"') === 0;
-  return `${shown}${ellipsis}${explanation}${shown.endsWith('(') ? ')' : isInQuotes ? '"' : ''}`;
+  const closing = shown.endsWith('(') ? ')' : shown.lastIndexOf('"') === 0 ? '"' : '';
+  // The explanations are at the odd positions.
+  const parts = (hidden.at(-1) === closing ? hidden.slice(0, -1) : hidden).split(explanation);
+  return shown + parts.map((part, i) => (i % 2 === 1 ? part : part && ellipsis)).join('') + closing;
 }
