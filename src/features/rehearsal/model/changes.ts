@@ -36,12 +36,6 @@ const guessedIn = ({ spec: old }: ServiceView, { spec, previousSpec = spec }: Se
 const refusedIn = (error: string, stack: string): string | undefined =>
   new RegExp(`failed to (?:create|update) service ${stack}_(\\S+?):`).exec(error)?.[1];
 
-/** The services that `docker stack deploy` has sent, or tried to. */
-const sentIn = (printed: string, stack: string): string[] =>
-  [...printed.matchAll(new RegExp(`^(?:Creating|Updating) service ${stack}_(\\S+)`, 'gm'))].map(
-    ([, name = '']) => name,
-  );
-
 interface Views {
   /** Before the deployment, right after the command, and when the swarm has settled. */
   readonly before: View;
@@ -64,7 +58,7 @@ export function changesOf(
 ): ServiceChange[] {
   const [old, current] = [servicesOf(before, stack), servicesOf(after, stack)];
   const refused = output.exit === 0 ? undefined : refusedIn(output.stderr, stack);
-  const sent = sentIn(output.stdout, stack);
+  const sent: string[] = output.stdout.match(/(?<=^(?:Creating|Updating) service )\S+/gm) ?? [];
   const networks = after.swarm?.networks ?? {};
   /** A spec with the names of networks in place of their IDs. */
   const named = ({ TaskTemplate, ...spec }: ServiceSpec): ServiceSpec => ({
@@ -83,7 +77,7 @@ export function changesOf(
     if (service === refused) return { ...unchanged, change: 'refused' };
     // Without names, the client has refused the files.
     if (names.length > 0 && !names.includes(service)) return { ...unchanged, change: to ? 'left' : 'removed' };
-    if (!to || !sent.includes(service)) return { ...unchanged, change: 'unreached' };
+    if (!to || !sent.includes(`${stack}_${service}`)) return { ...unchanged, change: 'unreached' };
     if (!from) return { ...unchanged, change: 'made' };
     const guessed = guessedIn(from, to);
     const TaskTemplate = guessed.reduce(

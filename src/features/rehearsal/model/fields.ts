@@ -1,9 +1,9 @@
 import { isPlain } from '../../../lab/guards.ts';
 import { asStored, same, updateDefaults, type DefaultedField, type ServiceSpec } from '../../../lab/spec-defaults.ts';
-import { fieldOf, isHarmlessLabel, isVariableName, type AllowList } from '../../../twin/allow-list.ts';
+import { fieldOf, isVariableName, type AllowList } from '../../../twin/allow-list.ts';
 import { serviceFields } from '../../../twin/public-swarm.ts';
 import { ellipsis } from './hiding/messages.ts';
-import { withoutPaths } from './hiding/routes.ts';
+import { isPublicLabel } from './hiding/routes.ts';
 import type { FieldChange, HiddenChange } from './types.ts';
 
 /* Compares two specs of a service, and names the differences as stack files do. */
@@ -133,8 +133,8 @@ const onlyIn = (list: unknown, other: unknown): unknown[] =>
   (Array.isArray(list) ? list : []).filter((each) => !(Array.isArray(other) && other.some((one) => same(one, each))));
 
 /** A value, or the entries of a list that the other side lacks. */
-function only(value: unknown, other: unknown, path: string): string | undefined {
-  if (!Array.isArray(value)) return value === undefined || value === null ? undefined : shown(value, path);
+function only(value: unknown, other: unknown, path: string): string {
+  if (!Array.isArray(value)) return shown(value ?? '', path);
   const counterparts = onlyIn(other, value);
   const words = onlyIn(value, other).map((each) => {
     // Entries may differ in settings that their short form leaves out, and that may be free-form.
@@ -143,7 +143,7 @@ function only(value: unknown, other: unknown, path: string): string | undefined 
     const names = settings.map(([inner]) => written(inner.replace(/.*\./, '')));
     return shown(each, path) + (names.length > 0 ? ` (${names.join(', ')})` : '');
   });
-  return words.length === 0 ? undefined : words.join(', ');
+  return words.join(', ');
 }
 
 /** An image without its digest, unless only the digest has changed. */
@@ -152,52 +152,41 @@ const images = (from: string, to: string): readonly [string, string] => {
   return a === b ? [from.replace(/(@sha256:.{12}).*/, '$1'), to.replace(/(@sha256:.{12}).*/, '$1')] : [a, b];
 };
 
-/** Whether a report may show the values of a difference. The short forms of mounts, networks and files have only names. */
-function isHarmless([path, a, b]: Difference): boolean {
-  if (path.endsWith('Labels'))
-    return [...onlyIn(a, b), ...onlyIn(b, a)].every((entry) => {
-      const [key = '', value = ''] = String(entry).split(/=(.*)/s);
-      return isHarmlessLabel(key, value) && withoutPaths(key, value) === value;
-    });
-  const list = path.split('.').reduce<AllowList | undefined>(fieldOf, serviceFields);
-  return list === true || /\.(Mounts|Networks|Secrets|Configs)$/.test(path);
-}
+/** Whether a report may show a field's values. The short forms of mounts, networks and files have only names. */
+const isHarmless = (path: string): boolean =>
+  path.split('.').reduce<AllowList | undefined>(fieldOf, serviceFields) === true ||
+  /\.(Mounts|Networks|Secrets|Configs)$/.test(path);
 
-/** The keys of the `key=value` entries that only the first list has. */
-function keysOnlyIn(list: unknown, other: unknown, path: string): string[] {
-  const [own = [], others = []] = [list, other].map((each) => (Array.isArray(each) ? each.map(String) : []));
-  return own
-    .filter((entry) => !others.includes(entry))
-    .map((entry) => {
-      const key = entry.replace(/=.*/s, '');
-      return free.test(path) || (isVariableName(key) && entry.includes('=')) ? key : ellipsis;
-    });
-}
+type Values = Pick<FieldChange, 'from' | 'to' | 'hidden'>;
 
-/** The difference in a free-form field, without its values. */
-function hiddenDifference(a: unknown, b: unknown, path: string): Pick<FieldChange, 'from' | 'to' | 'hidden'> {
-  const changeOf = (was: boolean, is: boolean): HiddenChange['change'] => (!was ? 'added' : is ? 'changed' : 'removed');
-  const isKeyed = free.test(path) || path.endsWith('.Env');
-  const [old, next] = isKeyed ? [keysOnlyIn(a, b, path), keysOnlyIn(b, a, path)] : [[], []];
-  const changed = [...new Set([...old, ...next])];
-  if (changed.length === 0)
-    return {
-      ...(isEmpty(a) ? {} : { from: ellipsis }),
-      ...(isEmpty(b) ? {} : { to: ellipsis }),
-      hidden: [{ change: changeOf(!isEmpty(a), !isEmpty(b)) }],
-    };
-  const listed = (names: readonly string[]): string => names.map((key) => `${key}=${ellipsis}`).join(', ');
-  return {
-    ...(old.length === 0 ? {} : { from: listed(old) }),
-    ...(next.length === 0 ? {} : { to: listed(next) }),
-    hidden: changed.map((key) => ({ key, change: changeOf(old.includes(key), next.includes(key)) })),
+const sides = (from?: string, to?: string): Values => ({ ...(from && { from }), ...(to && { to }) });
+const changeOf = (was: unknown, is: unknown): HiddenChange['change'] => (!was ? 'added' : is ? 'changed' : 'removed');
+
+/** Changed `key=value` entries: a row for each key whose values are shown, and one for all other keys. */
+function changedEntries([path, a, b]: Difference, showValues: boolean): Values[] {
+  const keyIn = (entry: string): string => {
+    const key = entry.replace(/=.*/s, '');
+    return showValues || free.test(path) || (isVariableName(key) && entry.includes('=')) ? key : ellipsis;
   };
+  const byKey = (entries: unknown[]) => new Map(entries.map(String).map((entry) => [keyIn(entry), entry]));
+  const [old, next] = [byKey(onlyIn(a, b)), byKey(onlyIn(b, a))];
+  const isShown = (entry?: string) =>
+    showValues || entry === undefined || (path.endsWith('Labels') && isPublicLabel(entry));
+  const changed = [...new Set([...old.keys(), ...next.keys()])];
+  const secret = changed.filter((key) => !isShown(old.get(key)) || !isShown(next.get(key)));
+  const rows = changed.filter((key) => !secret.includes(key)).map((key) => sides(old.get(key), next.get(key)));
+  const listed = (side: typeof old) => secret.flatMap((key) => (side.has(key) ? `${key}=${ellipsis}` : [])).join(', ');
+  const hidden = secret.map((key) => ({ key, change: changeOf(old.has(key), next.has(key)) }));
+  return hidden.length > 0 ? [...rows, { ...sides(listed(old), listed(next)), hidden }] : rows;
 }
 
-function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldChange, 'from' | 'to'> {
-  const isImage = path === 'TaskTemplate.ContainerSpec.Image';
-  const [from, to] = isImage ? images(String(a), String(b)) : [only(a, b, path), only(b, a, path)];
-  return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
+function changedValues([path, a, b]: Difference, showValues: boolean): Values[] {
+  const entries = free.test(path) || path.endsWith('.Env') ? changedEntries([path, a, b], showValues) : [];
+  if (entries.length > 0) return entries;
+  if (path === 'TaskTemplate.ContainerSpec.Image') return [sides(...images(String(a), String(b)))];
+  if (showValues || isHarmless(path)) return [sides(only(a, b, path), only(b, a, path))];
+  const [from, to] = [a, b].map((each) => (isEmpty(each) ? undefined : ellipsis));
+  return [{ ...sides(from, to), hidden: [{ change: changeOf(from, to) }] }];
 }
 
 /**
@@ -206,10 +195,9 @@ function shownDifference(a: unknown, b: unknown, path: string): Pick<FieldChange
  * @param showValues whether to include the values of free-form fields
  */
 export function compareSpecs(from: ServiceSpec, to: ServiceSpec, showValues = false): FieldChange[] {
-  return differences(comparable(from), comparable(to), '').map(([path, a, b]) => ({
-    field: keyOf(path),
-    ...(showValues || isHarmless([path, a, b]) ? shownDifference(a, b, path) : hiddenDifference(a, b, path)),
+  return differences(comparable(from), comparable(to), '').flatMap(([path, a, b]) => {
     // SwarmKit replaces tasks for any change to these two.
-    restarts: /^(TaskTemplate|EndpointSpec)\b/.test(path),
-  }));
+    const restarts = /^(TaskTemplate|EndpointSpec)\b/.test(path);
+    return changedValues([path, a, b], showValues).map((values) => ({ field: keyOf(path), ...values, restarts }));
+  });
 }

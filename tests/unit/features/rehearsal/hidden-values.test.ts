@@ -101,7 +101,7 @@ describe('a report on two versions of a stack', () => {
 
   it('shows the values on request', async () => {
     const { rehearsal, output } = await reported({ ...input, showValues: true, skipFixes: true });
-    expect(textOf(rehearsal)).toMatch(/PLAIN=zq9enva.* → .*PLAIN=zq9envb/);
+    expect(textOf(rehearsal)).toMatch(/environment +PLAIN=zq9enva → PLAIN=zq9envb +restarts/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
     expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
   });
@@ -174,6 +174,36 @@ it.each([
   const { rehearsal, output } = await reported({ stack, variables });
   expect(findingIn(rehearsal, 'refused').severity).toBe('error');
   expect(markersIn(output)).toEqual([]);
+});
+
+describe.each([
+  ['a list', '- $1=$2'],
+  ['a map', '$1: "$2"'],
+])("Traefik's labels in %s", (_, form) => {
+  const route = ['traefik.enable=true', 'traefik.http.routers.a.rule=Host(`a.example`)'];
+  const moved = (labels: readonly string[]): Promise<Reported> => {
+    const lines = labels.map((label) => `        ${label.replace(/(.*?)=(.*)/, form)}\n`).join('');
+    const under = (indent: string) =>
+      stackOf(`services:\n  web:\n    image: nginx:1.27\n    deploy:\n      replicas: 2\n${indent}labels:\n${lines}`);
+    return reported({ before: under('      '), stack: under('    ') });
+  };
+
+  it('get a row each, and are shown in the patch too', async () => {
+    const { rehearsal } = await moved(route);
+    expect(rehearsal.changes[0]?.fields.flatMap(({ to }) => to ?? [])).toEqual(route);
+    expect(findingIn(rehearsal, 'traefik-labels').fix?.patch).toContain('a.example');
+  });
+
+  it.each(['routers.b.rule=Path(`/zq9`)', 'middlewares.b.basicauth.users=zq9'])(
+    'hide %s in both',
+    { tags: ['full'] },
+    async (label) => {
+      const { rehearsal, output } = await moved([...route, `traefik.http.${label}`]);
+      expect(output).toContain('traefik.enable=true added');
+      expect(findingIn(rehearsal, 'traefik-labels').fix?.patch).toBe('');
+      expect(markersIn(output)).toEqual([]);
+    },
+  );
 });
 
 describe('an error message', () => {

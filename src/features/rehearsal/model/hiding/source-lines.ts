@@ -1,12 +1,9 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import { commentsIn, syntaxOf } from '../parse.ts';
-import { allowed, fieldOf, type AllowList } from '../../../../twin/allow-list.ts';
+import { fieldOf, type AllowList } from '../../../../twin/allow-list.ts';
 import { isShown, stackFile } from './stack-file.ts';
 
 /* Decides which parts of a stack file a patch may quote. */
-
-/** Maps with hidden values whose keys are still shown. */
-const namedValues = new Set(['environment', 'labels']);
 
 /** Tells for a line of a stack file, counted from 1, whether it has neither a hidden value nor a comment. */
 export function publicLines(text: string): (line: number) => boolean {
@@ -17,18 +14,18 @@ export function publicLines(text: string): (line: number) => boolean {
     if (to <= from) return;
     for (let line = lineAt(from); line <= lineAt(to - 1); line++) hidden.add(line);
   };
-  const walk = (node: unknown, list: AllowList | undefined, showsKeys: boolean): void => {
-    if (!isNode(node) || list === true || (isScalar(node) && isShown(list, node.value))) return;
+  const walk = (node: unknown, list: AllowList | undefined, field = ''): void => {
+    if (!isNode(node) || list === true || (isScalar(node) && isShown(list, node.value, field))) return;
     if (isScalar(node)) hide(node.range?.[0] ?? 0, node.range?.[1] ?? 0);
-    else if (isSeq(node)) for (const item of node.items) walk(item, list, false);
+    else if (isSeq(node)) for (const item of node.items) walk(item, list);
     else if (isMap(node))
       for (const { key, value } of node.items) {
         const name = isScalar(key) ? (key.source ?? '') : '';
-        if (!isScalar(key) || (list === undefined && !showsKeys)) walk(key, undefined, false);
-        walk(value, fieldOf(list, name), list !== undefined && namedValues.has(name));
+        if (!isScalar(key) || (list === undefined && field !== 'environment')) walk(key, undefined);
+        walk(value, fieldOf(list, name), list === undefined ? '' : name);
       }
   };
-  walk(document.contents, stackFile, false);
+  walk(document.contents, stackFile);
   for (const { offset } of commentsIn(text)) hide(offset, offset + 1);
   // Further documents.
   hide(document.range?.[2] ?? 0, text.length);
@@ -36,7 +33,5 @@ export function publicLines(text: string): (line: number) => boolean {
 }
 
 /** Whether a report may show all of a value at a path in a stack file. */
-export function isPublicValue(path: readonly string[], value: unknown): boolean {
-  const list = path.reduce<AllowList | undefined>(fieldOf, stackFile);
-  return list !== undefined && JSON.stringify(allowed(list, value)) === JSON.stringify(value);
-}
+export const isPublicValue = (path: readonly string[], value: unknown): boolean =>
+  isShown(path.reduce<AllowList | undefined>(fieldOf, stackFile), value, path.at(-1));

@@ -15,16 +15,23 @@ import type { Upload } from '../stack-lab.ts';
 import { dataOf, syntaxOf } from '../parse.ts';
 import { isImageName } from './image-names.ts';
 import { ellipsis } from './messages.ts';
-import { withoutRoutedPaths } from './routes.ts';
+import { isPublicLabel, withoutRoutedPaths } from './routes.ts';
 
 /* The parts of a stack file that a report may contain. `src/twin/public-swarm.ts` must keep the same parts of a service's spec. */
 
 /** The placeholder is invalid too, so that a replay is refused like the deployment. */
 const image: AllowList = (name) => (isImageName(String(name)) ? name : `${leftOut}@${leftOut}`);
 
-/** Whether a single value may be quoted as the file has it. */
-export const isShown = (list: AllowList | undefined, value: unknown): boolean =>
-  list === true || (list === image && isImageName(String(value)));
+/** Whether all of a value may be quoted as the file has it. */
+export function isShown(list: AllowList | undefined, value: unknown, key = ''): boolean {
+  if (list === undefined) return value === undefined;
+  if (list === true || value === null || value === undefined) return true;
+  if (Array.isArray(value)) return value.every((item) => isShown(list, item));
+  if (isPlain(value)) return Object.entries(value).every(([name, each]) => isShown(fieldOf(list, name), each, name));
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  if (list === image) return isImageName(text);
+  return list === labels ? isPublicLabel(text) : list === fieldOf(labels, key) && isPublicLabel(`${key}=${text}`);
+}
 
 const service: AllowList = {
   image,
