@@ -26,6 +26,7 @@ test('a draft from the former form is rehearsed, watched, exported and fixed', a
   const finding = page.locator('.caused .finding').first();
   const watch = finding.getByRole('button', { name: w.watch.open });
   await expect(watch).toBeVisible(whileRehearsing);
+  await expect(finding.getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.cm-pins .number').first()).toBeVisible();
   await expect(page.locator('.changed-services')).toContainText('TOKEN=hunter2');
   expect(await violations(page)).toEqual([]);

@@ -14,35 +14,32 @@ function badgeOf({ change, replaced, runsAgain }: ServiceChange): string | undef
   return change === 'made' ? 'badge ok' : undefined;
 }
 
-const isUntouched = ({ change }: ServiceChange): boolean => ['same', 'left', 'unreached'].includes(change);
-
 /** The services and their changed fields, with the most disruptive changes first. */
 export function Changes({ changes }: { changes: readonly ServiceChange[] }): JSX.Element {
   const { locale, w } = useRehearsal();
   const rank = (each: ServiceChange): number => (badgeOf(each) ? 0 : each.change === 'same' ? 2 : 1);
   const sorted = changes.toSorted((a, b) => rank(a) - rank(b));
   const { services } = new Outliner({ language: locale }).changes({ name: '', changes: sorted });
-  const changed = changes.filter((each) => !isUntouched(each)).length;
+  const changed = changes.filter(({ change }) => !['same', 'left', 'unreached'].includes(change)).length;
   return (
     <section class="box">
       <header>
         <h3>{w.changes.title}</h3>
         <span class="aside">{fill(w.changes.count, { changed, n: changes.length })}</span>
       </header>
-      <ul class="changed-services">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it */}
+      <ul class="changed-services" tabIndex={0} aria-label={w.changes.title}>
         {sorted.map((each, position) => (
           <li key={each.service}>
             <p class="row">
               <ServiceName changes={changes} service={each.service} />
               <span class={badgeOf(each) ?? 'mute'}>{services[position]!.text}</span>
             </p>
-            {each.fields.length > 0 && (
-              <ul>
-                {each.fields.map((field, i) => (
-                  <Field key={i} {...field} />
-                ))}
-              </ul>
-            )}
+            <ul>
+              {each.fields.map((field, i) => (
+                <Field key={i} {...field} />
+              ))}
+            </ul>
           </li>
         ))}
       </ul>
@@ -52,23 +49,19 @@ export function Changes({ changes }: { changes: readonly ServiceChange[] }): JSX
 
 function Field({ field, from, to }: FieldChange): JSX.Element {
   const w = useRehearsal().w.changes;
-  const row = (change: keyof typeof signs, value: JSX.Element): JSX.Element => (
+  const change = from === undefined ? 'added' : to === undefined ? 'removed' : 'changed';
+  // A new tag or value is easier to spot without the repository or the key repeated.
+  const [prefix = ''] = (field === 'image' ? /^.*:/ : /^[\w.-]+=(?!=)/).exec(from ?? '') ?? [];
+  return (
     <li>
       <span role="img" aria-label={w.signs[change]}>
         {signs[change]}
       </span>
-      <span class="mute">{field.replace(/^deploy\./, '')}</span>
-      <span>{value}</span>
+      <span class="mute">{field.replace(/^deploy\.(?!labels)/, '')}</span>
+      <span>
+        {change === 'removed' ? <s>{from}</s> : from && `${from} → `}
+        <b>{to?.startsWith(prefix) && to !== prefix ? to.slice(prefix.length) : to}</b>
+      </span>
     </li>
-  );
-  if (from === undefined) return row('added', <b>{to}</b>);
-  if (to === undefined) return row('removed', <s>{from}</s>);
-  // A new tag is easier to spot without the repository's name repeated.
-  const repository = field === 'image' ? (/^.*:/.exec(from)?.[0] ?? '') : '';
-  return row(
-    'changed',
-    <>
-      {from} → <b>{to.startsWith(repository) ? to.slice(repository.length) : to}</b>
-    </>,
   );
 }

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { LabStore } from '../../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
@@ -7,7 +7,7 @@ import type { RequestView } from '../../../lab/index.ts';
 import type { Finding } from '../model/index.ts';
 import type { Reports } from '../model/worker.ts';
 import { splitHeadline } from './state/findings.ts';
-import { replayOf, type Replay } from './state/replay.ts';
+import { isAboutPorts, replayOf, type Replay } from './state/replay.ts';
 import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -60,6 +60,10 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
     heading.current!.focus();
     return open(page, lab.current!);
   }, [page]);
+  // This runs after the map has restored the visitor's own layers.
+  useEffect(() => {
+    if (isAboutPorts(finding)) page.layers.shown.value = ['ports'];
+  }, [page, finding]);
   const { headline, rest } = splitHeadline(finding.what[locale]);
   const { layout } = page;
   const view = layout.phoneView.value === 'terminal' ? 'terminal' : 'map';

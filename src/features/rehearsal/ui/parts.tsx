@@ -29,8 +29,8 @@ export function Pin({ finding, number }: ListedFinding): JSX.Element {
   const { w } = useRehearsal();
   const label = fill(w.severities[finding.severity], { n: number ?? '' }).trim();
   return (
-    <span class={number === undefined ? 'risk-sign' : `number ${finding.severity}`} role="img" aria-label={label}>
-      {number ?? <Icon name="faults" size={14} />}
+    <span class={number === undefined ? 'risk-mark' : `number ${finding.severity}`} role="img" aria-label={label}>
+      {number}
     </span>
   );
 }

@@ -122,6 +122,11 @@ test('a watched release shows its commands and the first failed request, and can
   expect(saved.lines.at(-1)!.at).toBeGreaterThan(pauseAt);
 });
 
+test('a watched finding about a port lists the published ports', async () => {
+  const { printed } = await watch({ ...findingAt('release', 'api'), kind: 'exposed-port' });
+  expect(printed).toContain('*:8080->8080/tcp');
+});
+
 test('a watched bad image ends as it did in the trial', async () => {
   const { printed, view } = await watch(findingAt('exits', 'api'));
   expect(printed).toContain('docker service update -d --image busybox');

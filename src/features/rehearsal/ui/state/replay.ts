@@ -57,6 +57,9 @@ class Typist {
 export const canWatch = ({ scripts }: Rehearsal, { moment }: Finding): boolean =>
   moment !== undefined && Object.hasOwn(scripts, moment.trial);
 
+/** Whether a finding is about the routing mesh's ports, which `docker service ps` doesn't list. */
+export const isAboutPorts = ({ kind }: Finding): boolean => /^(exposed|removed|silent)-port$/.test(kind);
+
 /** Requests to other services would draw the wrong paths on the map. */
 function isRelevant({ release, losses }: Rehearsal, { service }: Finding, input: Input): boolean {
   if (input.type !== 'request' || service === undefined) return true;
@@ -78,7 +81,7 @@ function managerAfter(
 
 /**
  * The lab of the trial in which a finding can be seen. Its commands appear in the terminal, followed at the finding's moment
- * by a list of the affected tasks. The script goes on past that moment, so that Play shows what happens next.
+ * by a list of the tasks or ports. The script goes on past that moment, so that Play shows what happens next.
  */
 export function replayOf(rehearsal: Rehearsal, finding: Finding): Replay | undefined {
   const { moment, service } = finding;
@@ -93,8 +96,8 @@ export function replayOf(rehearsal: Rehearsal, finding: Finding): Replay | undef
 
   const host = managerAfter(past, [...typist.hosts], header.topology);
   const name = `${rehearsal.name}_${service ?? ''}`;
-  const query =
-    service !== undefined && isServiceName(name) ? `service ps ${name}` : `stack services ${rehearsal.name}`;
+  const listsTasks = service !== undefined && isServiceName(name) && !isAboutPorts(finding);
+  const query = listsTasks ? `service ps ${name}` : `stack services ${rehearsal.name}`;
   // After a refusal, Docker's error is the evidence.
   const evidence =
     host === undefined || rehearsal.refusal !== undefined ? [] : [typist.type(moment.at, host, `docker ${query}`)];
