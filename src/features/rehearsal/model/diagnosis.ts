@@ -93,8 +93,9 @@ const unreachedIn = (activity: Entry | undefined): string[] => [
 
 /** The line of a log that most likely says why a program exited. Nothing is recorded inside programs. */
 function reasonIn(log: string): string | undefined {
-  const lines = log.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('Swarmbox '));
-  return (lines.find((line) => /error|fatal|emerg|not found|no such|does not/i.test(line)) ?? lines.at(-1))?.trim();
+  const lines = log.split('\n').filter((line) => !/^\s*$|^Swarmbox |^\*\*\* FATAL CONFIG|\.sh: info: /.test(line));
+  const reason = lines.find((line) => /error|fatal|emerg|not found|not permitted|no such|does not/i.test(line));
+  return (reason ?? lines.at(-1))?.trim();
 }
 
 /** An imported task only repeats its original's error or exit code, so no failed pull or health check is recorded. */

@@ -101,7 +101,7 @@ describe('a report on two versions of a stack', () => {
 
   it('shows the values on request', async () => {
     const { rehearsal, output } = await reported({ ...input, showValues: true, skipFixes: true });
-    expect(textOf(rehearsal)).toMatch(/environment +PLAIN=zq9enva → PLAIN=zq9envb +restarts/);
+    expect(textOf(rehearsal)).toMatch(/environment +PLAIN=zq9enva → zq9envb +restarts/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
     expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
   });

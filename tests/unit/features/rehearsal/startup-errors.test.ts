@@ -29,6 +29,7 @@ it.for<Mistake>([
 it.for<Mistake>([
   ['POSTGRES_PASSWORD_FILE are set', postgres.replace('zq9', 'zq9, POSTGRES_PASSWORD_FILE: /zq9')],
   ['No such file or directory', postgres.replace('PASSWORD', 'PASSWORD_FILE')],
+  ['server is not permitted', `${postgres}, entrypoint: postgres`],
   ['could not access the server configuration file', `${postgres}, user: postgres, entrypoint: postgres -D /zq9`],
   ['could not create lock file …: Read-only file system', `${postgres}, read_only: true`],
   ['does not exist', `${postgres}, ${mount('/docker-entrypoint-initdb.d/a.sql')}`, 'INSERT INTO zq9 VALUES (1);'],
@@ -41,6 +42,8 @@ it.for<Mistake>([
     'CREATE TABLE zq9 (a int);',
   ],
   ["can't open config file …: No such file", redis('/zq9.conf')],
+  ['wrong number of arguments', redis('--requirepass zq9 zq9')],
+  ["couldn't be parsed into an integer", redis('--port zq9')],
   ['unexpected "}" in …:1', nginx, 'server { root zq9 }'],
   ['unexpected end of file, expecting "}"', nginx, 'server { root zq9;'],
   ['directive is not allowed here', nginx, 'proxy_pass http://zq9;'],

@@ -116,7 +116,7 @@ const explanations = linesOf(String.raw`
   execution of the PostgreSQL server is not permitted|could not access the server configuration file|in 18\+, these Docker images
   could not create (?:(?:unix socket )?lock file|any TCP/IP sockets)|docker-entrypoint-initdb\.d|syntax error|does not exist|already exists
   Unable to create temporary file|Can't start server|You have an error in your SQL syntax|No database selected|Unknown database|doesn't exist
-  FATAL CONFIG FILE ERROR|can't open config file|(?:Bad directive or )?wrong number of arguments|Failed listening on port
+  can't open config file|(?:Bad directive or )?wrong number of arguments|Failed listening on port
   argument (?:couldn't be parsed into an integer|must be between 0 and 65535 inclusive)
   host not found in upstream|unknown directive|directive (?:is duplicate|is not allowed here)|is not terminated by ";"|has no opening "\{"
   unexpected (?:end of file|"[;{}]")|expecting (?:";" or )?"\}"|it must be "on" or "off"|unknown(?= "\w+" variable)|(?<=" )variable$

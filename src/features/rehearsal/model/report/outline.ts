@@ -169,7 +169,8 @@ export class Outliner {
     // "2 added" would read as an increase.
     const isQuantity = /^\d[\w.]*$/.test(to ?? '');
     if (from === undefined) return this.#say(isQuantity ? difference.set : difference.added, { what: to ?? '' });
-    return to === undefined ? this.#say(difference.removed, { what: from }) : `${from} → ${to}`;
+    if (to === undefined) return this.#say(difference.removed, { what: from });
+    return `${from} → ${to.replace(/^[\w.-]+=(?=[^=])/, (key) => (from.startsWith(key) ? '' : key))}`;
   }
 
   #findings(title: string, groups: readonly Group[], isRated = false): FindingsSection {
