@@ -29,7 +29,7 @@ it('does so in many scenarios', { tags: 'full' }, async () => {
   expect(await failuresIn(Array.from({ length: 60 }, (_, n) => n + 1))).toEqual({});
 });
 
-it('refutes a wrong blame, and one of two sufficient causes', { tags: 'slow' }, async () => {
+it('refutes a wrong blame, and one of two sufficient causes', { tags: 'full' }, async () => {
   const { script, findings } = await play(43);
   const finding = findings.find(({ outcome }) => outcome === 'manager1 leaderless')!;
   const both = finding.explanation.blamed.find((set) => set.length === 2)!;

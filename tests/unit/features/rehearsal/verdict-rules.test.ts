@@ -69,22 +69,26 @@ describe.each([...files].map(([text, path], i) => ({ text, path, i })))('$path',
     );
   }
 
-  it('follows the rules of the verdict', { tags: i % 24 === 23 ? 'slow' : 'full', timeout: 300_000 }, async () => {
-    const same = await rehearsed(text, text);
-    expect(same.verdict.outcome).toBe(same.refusal === undefined ? 'passes' : 'fails');
-    if (same.refusal !== undefined) return;
-    expect(errorsIn(await rehearsed(text, `# A comment\n${text}`))).toEqual([]);
+  it(
+    'follows the rules of the verdict',
+    { tags: path.startsWith('content/voting-app/files/data/') ? 'slow' : 'full', timeout: 300_000 },
+    async () => {
+      const same = await rehearsed(text, text);
+      expect(same.verdict.outcome).toBe(same.refusal === undefined ? 'passes' : 'fails');
+      if (same.refusal !== undefined) return;
+      expect(errorsIn(await rehearsed(text, `# A comment\n${text}`))).toEqual([]);
 
-    const unsure = await rehearsed(text, withOrders(guessed[i % guessed.length]!));
-    expect(errorsIn(unsure)).toEqual([]);
-    expect(unsure.findings.map(({ guess }) => guess?.en).join()).toMatch(/\(--[a-z]+/);
+      const unsure = await rehearsed(text, withOrders(guessed[i % guessed.length]!));
+      expect(errorsIn(unsure)).toEqual([]);
+      expect(unsure.findings.map(({ guess }) => guess?.en).join()).toMatch(/\(--[a-z]+/);
 
-    const risky = { ...safe, ...hazards[i % hazards.length] };
-    const aboutOrders = expect.stringMatching(/(volume|data|writers|folder) orders$/);
-    const stated = { assumptions: { hosts: 3 } };
-    expect(errorsIn(await rehearsed(withOrders(safe), withOrders(risky)))).toContainEqual(aboutOrders);
-    expect(errorsIn(await rehearsed(undefined, withOrders(risky), stated))).toContainEqual(aboutOrders);
-    const later = { ...risky, image: 'postgres:16.4', volumes: [...risky.volumes, '/srv/dumps:/dumps'] };
-    expect(errorsIn(await rehearsed(withOrders(risky), withOrders(later), stated))).toEqual([]);
-  });
+      const risky = { ...safe, ...hazards[i % hazards.length] };
+      const aboutOrders = expect.stringMatching(/(volume|data|writers|folder) orders$/);
+      const stated = { assumptions: { hosts: 3 } };
+      expect(errorsIn(await rehearsed(withOrders(safe), withOrders(risky)))).toContainEqual(aboutOrders);
+      expect(errorsIn(await rehearsed(undefined, withOrders(risky), stated))).toContainEqual(aboutOrders);
+      const later = { ...risky, image: 'postgres:16.4', volumes: [...risky.volumes, '/srv/dumps:/dumps'] };
+      expect(errorsIn(await rehearsed(withOrders(risky), withOrders(later), stated))).toEqual([]);
+    },
+  );
 });
