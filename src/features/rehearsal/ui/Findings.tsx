@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Finding, Rehearsal } from '../model/index.ts';
-import { changedLines, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
+import { changedLines, forPage, groupsOf, splitHeadline, type ListedFinding } from './state/findings.ts';
 import { notesOf } from '../model/report/notes.ts';
 import { canWatch } from './state/replay.ts';
 import { pageAddress } from '../../../ui/layout/site-root.ts';
@@ -41,7 +41,7 @@ export function Caused({ rehearsal }: { rehearsal: Rehearsal }): JSX.Element {
       {errors + warnings === 0 && <p class="in mute">{w.caused.none}</p>}
       <ul class="notes mute">
         {notesOf(rehearsal).map((note) => (
-          <li key={note.en}>{note[locale]}</li>
+          <li key={note.en}>{forPage(note[locale])}</li>
         ))}
       </ul>
     </section>

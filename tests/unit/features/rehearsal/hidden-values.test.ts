@@ -191,6 +191,7 @@ describe.each([
   it('get a row each, and are shown in the patch too', async () => {
     const { rehearsal } = await moved(route);
     expect(rehearsal.changes[0]?.fields.flatMap(({ to }) => to ?? [])).toEqual(route);
+    expect(jsonOf(rehearsal)).toContain(`"to":"${route.join(', ')}"`);
     expect(findingIn(rehearsal, 'traefik-labels').fix?.patch).toContain('a.example');
   });
 

@@ -148,7 +148,10 @@ test('a service’s name is never typed as shell code', () => {
 });
 
 test('a finding’s text and patch are cut down for display', () => {
-  expect(splitHeadline('api:1.5 stops. Check it. Now.')).toEqual({ headline: 'api:1.5 stops', rest: 'Check it. Now.' });
+  expect(splitHeadline('api:1.5 stops. Check it (--hosts). Now.')).toEqual({
+    headline: 'api:1.5 stops',
+    rest: 'Check it. Now.',
+  });
   expect(changedLines('--- a/s.yml\n+++ b/s.yml\n@@ -1,2 +1,3 @@\n   a:\n-    b: 2\n+    b:\n+      - 1\n')).toEqual([
     { sign: '-', text: 'b: 2' },
     { sign: '+', text: 'b:' },

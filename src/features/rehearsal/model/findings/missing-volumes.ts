@@ -88,8 +88,8 @@ export const unnamedData: Rule = (context) =>
       {
         kind: 'unnamed-volume',
         ...(isDatabase ? { severity: 'error' } : { isGeneral: !(hasData && isKept), subject: path }),
-        // Dashboards are often provisioned from files, and old metrics may not matter.
-        ...(hasData && isKept && !/prometheus|grafana/.test(content.image) && { severity: 'error' }),
+        // Settings that we can't see often give these another store, or fill them from files.
+        ...(hasData && isKept && !/prometheus|grafana|registry|wordpress/.test(content.image) && { severity: 'error' }),
         guess,
         happensNow,
         weight: isDatabase || isKept ? 'serious' : 'note',

@@ -1,18 +1,8 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { ServiceState } from '../observations.ts';
 import type { Availability, Severity } from '../types.ts';
-import {
-  at,
-  changeOf,
-  contentFor,
-  hasChanged,
-  joined,
-  linesFor,
-  perService,
-  setting,
-  whenDeployed,
-} from './context.ts';
-import type { Context, Draft, Rule } from './context.ts';
+import { at, changeOf, contentFor, hasChanged, joined, linesFor, perService, setting } from './context.ts';
+import { whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutStart, isStandIn } from './guesses.ts';
 import { healthCheckFor } from './health-check.ts';

@@ -38,10 +38,13 @@ export const findingOfTrial = (groups: FindingGroups, service: string, trial: st
     .flat(2)
     .find(({ finding }) => finding.service === service && finding.moment?.trial.split(' ')[0] === trial);
 
+/** A text without the command's options for which the page has a field or tab. */
+export const forPage = (text: string): string => text.replace(/ ?\(--(env-file|swarm|name|hosts)\)/g, '');
+
 /** A finding's first sentence, which serves as its heading, and the rest. */
 export function splitHeadline(text: string): { headline: string; rest: string } {
   const end = /(?<=\.)\s/.exec(text)?.index ?? text.length;
-  return { headline: text.slice(0, end).replace(/\.$/, ''), rest: text.slice(end).trim() };
+  return { headline: text.slice(0, end).replace(/\.$/, ''), rest: forPage(text.slice(end)).trim() };
 }
 
 /** The added and removed lines of a unified diff, without their common indentation. */
