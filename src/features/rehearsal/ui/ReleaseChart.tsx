@@ -44,7 +44,7 @@ export function ReleaseChart(props: {
               </svg>
               <b>{ends(lane).first}</b>
               {lane.fewest === 0 && ends(lane).first > 0 && (
-                <b class="zero" style={{ left: percent(lane.steps.find(([, tasks]) => tasks === 0)?.[0] ?? 0) }}>
+                <b class="zero" style={{ left: `max(2em, ${percent(lane.steps.find(([, n]) => n === 0)?.[0] ?? 0)})` }}>
                   0
                 </b>
               )}

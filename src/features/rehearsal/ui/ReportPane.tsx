@@ -82,9 +82,10 @@ function Fixed(): JSX.Element | null {
 }
 
 /** The key figures of the deployment itself. */
-function summaryOf({ refusal, release, upAfter }: Rehearsal, w: RehearsalWords): string {
+function summaryOf({ refusal, release, upAfter, verdict }: Rehearsal, w: RehearsalWords): string {
   if (refusal !== undefined) return '';
   const { asked, lost, services } = failuresOf(release?.isNext === false ? release.services : []);
+  if (verdict.outcome === 'fails' && lost === 0) return upAfter === undefined ? w.summary.notUp : '';
   const requests = asked === 0 ? [] : [fill(lost > 0 ? w.summary.lost : w.summary.noneLost, { asked, lost, services })];
   return [...requests, upAfter === undefined ? w.summary.notUp : fill(w.summary.upAfter, { n: upAfter })].join(' ');
 }

@@ -144,3 +144,9 @@ test('variables are listed with their first line', () => {
     { name: 'OLD', line: undefined },
   ]);
 });
+
+test("doesn't compare a file of the same shape with the example's running version", () => {
+  const session = new RehearsalSession(() => () => undefined);
+  session.load({ stack: examples.update.stack.replace(/(image|test|interval|ports): .*/g, '$1: own') });
+  expect(session.draft.value.before).toBe('');
+});

@@ -113,5 +113,7 @@ export function hasLeftoverExample({ stack, before, target, swarm }: Draft): boo
   if (target === 'imported' && !isBlank(swarm)) return true;
   const lines = new Set(stack.split('\n'));
   const original = before.trim().split('\n');
-  return original.filter((line) => lines.has(line)).length < original.length / 2;
+  // Any two stack files have lines such as `deploy:` in common.
+  const share = stack.includes('registry.example/shop/') ? 0.5 : 0.8;
+  return original.filter((line) => lines.has(line)).length < share * original.length;
 }

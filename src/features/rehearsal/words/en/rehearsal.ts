@@ -159,7 +159,7 @@ export const rehearsal = {
   watch: {
     open: 'Watch it happen',
     back: 'Back to the report',
-    hint: 'The lab opens paused at this moment. Press play to see what happens next.',
+    hint: 'The lab opens paused at this moment. Press Resume to see what happens next.',
     shared:
       'You’re sharing a copy of this trial with placeholders for your variables, commands and file contents, so it may not show the same failure. It leaves out anything you’ve done in this lab. Nothing is uploaded.',
     requests: 'Failed requests so far: {lost} of {asked}',

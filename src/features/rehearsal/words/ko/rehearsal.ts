@@ -155,13 +155,13 @@ export const rehearsal: typeof en.rehearsal = {
   unknowns: { title: '직접 확인할 것', about: '리허설로는 알 수 없어요' },
   more: { title: '그 밖의 문제', about: '나머지 오류와 경고예요' },
   existing: { title: '기존 위험', about: '운영 중인 버전에도 있어요' },
-  general: { title: '일반 권장 사항', about: '거의 모든 스택 파일에 해당해요' },
+  general: { title: '일반적인 권장 사항', about: '거의 모든 스택 파일에 해당해요' },
   accepted: { title: '감수하기로 한 문제', about: '스택 파일에 이유가 적혀 있어요' },
   assumptions: { title: '가정', about: '리허설에서 추측한 것과 확인하지 않은 것' },
   watch: {
     open: '실습에서 보기',
     back: '보고서로 돌아가기',
-    hint: '실습은 문제가 생긴 순간에 멈춘 채로 열려요. 재생하면 그다음을 볼 수 있어요.',
+    hint: '실습은 문제가 생긴 순간에 멈춘 채로 열려요. 계속을 누르면 그다음을 볼 수 있어요.',
     shared:
       '변수 값, 명령, 파일 내용을 임시 값으로 바꾼 사본을 공유해요. 그래서 같은 문제가 재현되지 않을 수도 있어요. 이 실습에서 직접 한 작업은 들어가지 않고, 서버에는 아무것도 올리지 않아요.',
     requests: '지금까지 요청 {asked}개 중 {lost}개 실패',
