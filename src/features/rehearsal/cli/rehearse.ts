@@ -1,4 +1,4 @@
-import { isAbsolute, resolve } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../model/env-file.ts';
 import { failsOn, rehearse, type RehearsalInput } from '../model/index.ts';
 import { LimitError } from '../model/limits.ts';
@@ -121,6 +121,9 @@ const shown = selectionOf(rehearsal).shown.flat();
 // A run must not fail for a reason that its report leaves out.
 const all = values.all || (hasFailed && shown.length === 0);
 const hints: string[] = [];
+const sharesFolder = values.before.some((file) => dirname(resolve(file)) === dirname(resolve(first)));
+if (sharesFolder && stack.files.some(({ text }) => /[ {](env_)?file:/.test(text)))
+  hints.push('Both versions read the same config and env files. To compare those, put --before in its own checkout.');
 if (values.patch !== undefined) hints.push(...writePatch(values.patch, rehearsal, given));
 else if (all ? rehearsal.fix : shown.some(({ fix }) => fix))
   hints.push('Add --patch FILE to save the rehearsed fixes as a patch.');

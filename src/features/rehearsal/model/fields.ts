@@ -140,7 +140,7 @@ function only(value: unknown, other: unknown, path: string): string {
     // Entries may differ in settings that their short form leaves out, and that may be free-form.
     const alike = counterparts.find((one) => shown(one, path) === shown(each, path));
     const settings = alike === undefined ? [] : differences(each, alike, '').filter(([, own]) => !isEmpty(own));
-    const names = settings.map(([inner]) => written(inner.replace(/.*\./, '')));
+    const names = settings.map(([inner]) => written(inner.replace('File.Name', 'Target').replace(/.*\./, '')));
     return shown(each, path) + (names.length > 0 ? ` (${names.join(', ')})` : '');
   });
   return words.join(', ');

@@ -11,11 +11,13 @@ export function contentOfSpecs(state: StackState): StackContent {
       volumes[Source] = { name: Source, driver: driver?.Name || 'local', driver_opts: driver?.Options ?? {} };
     const service = {
       image: container?.Image?.replace(/@.*/, ''),
+      hostname: container?.Hostname,
       entrypoint: container?.Command,
       command: container?.Args,
       environment: Object.fromEntries(Env.map((entry) => entry.split(/=(.*)/s, 2) as [string, string])),
       healthcheck: container?.Healthcheck && { test: container.Healthcheck.Test },
       labels: container?.Labels,
+      secrets: container?.Secrets?.map(({ SecretName, File }) => ({ source: SecretName, target: File?.Name })),
       ports: ports.map((port) => ({ target: port.TargetPort, published: port.PublishedPort, mode: port.PublishMode })),
       volumes: Mounts.map(({ Type, Source, Target, ReadOnly }) => ({
         type: Type,

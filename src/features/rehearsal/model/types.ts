@@ -284,7 +284,7 @@ export interface Finding {
 
 /** Something that decides whether the real deployment works, but that no rehearsal can find out. */
 export interface Unknown {
-  readonly kind: 'image' | 'bind-source' | 'secret-content' | 'external' | 'constraint' | 'update-race';
+  readonly kind: 'image' | 'bind-source' | 'file' | 'secret-content' | 'external' | 'constraint' | 'update-race';
   /** The image, path, object, constraint or service in question. */
   readonly name: string;
   readonly service?: string;

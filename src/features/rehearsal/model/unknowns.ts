@@ -1,4 +1,5 @@
 import { say } from '../../../lessons/model/text.ts';
+import { leftOut } from '../../../twin/index.ts';
 import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';
 import { folder, repositoryOf, type Supplied } from './supply/index.ts';
@@ -20,6 +21,10 @@ const texts = {
   external: {
     ko: '스웜에 {name|이/가} 있는지 확인하세요. 리허설은 있다고 가정해요. external로 선언한 것이 없으면 Docker가 배포를 거부해요.',
     en: "Does the swarm already have {name}? The rehearsal assumes so. Docker refuses the deployment if something that's declared as external is missing.",
+  },
+  file: {
+    ko: '배포할 때 {name} 파일이 있는지 확인하세요. 리허설에는 없었어요. 없으면 Docker가 배포를 거부해요.',
+    en: "Will {name} exist when you deploy? The rehearsal didn't find it, and Docker refuses to deploy without it.",
   },
   constraint: {
     ko: '{name} 조건에 맞는 노드가 있는지 확인하세요. 리허설은 있다고 가정해요. 없으면 {service}의 태스크를 배치할 수 없어요.',
@@ -64,7 +69,7 @@ export function unknownsOf(
     const { image, volumes = [], deploy } = services[service] ?? {};
     if (image === undefined || notUp.some((each) => each.service === service)) return [];
     const added = (key: string): string | undefined => fields.find(({ field }) => field === key)?.to;
-    const isNewImage = change === 'made' || added('image') !== undefined;
+    const isNewImage = (change === 'made' || added('image') !== undefined) && !image.includes(leftOut);
     // An empty swarm knows which tags the well-known images have.
     const isUnverified = !isInvented || ownImages.includes(repositoryOf(image));
     const sources = volumes
@@ -83,6 +88,8 @@ export function unknownsOf(
   };
   const ofObject = ({ kind, name }: Supplied): Unknown[] => {
     if (kind === 'secret-content') return [unknown(kind, name, ['secrets', name])];
+    const isBound = Object.values(services).some(({ volumes }) => volumes?.some(({ source }) => source === name));
+    if (kind === 'file' && !isBound) return [unknown(kind, name.replace(`${folder}/`, './'), [])];
     if (kind !== 'network' && kind !== 'secret' && kind !== 'config') return [];
     const section = `${kind}s` as const;
     const declared: Readonly<Record<string, { readonly name?: string } | null>> = content[section] ?? {};

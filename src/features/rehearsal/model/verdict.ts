@@ -92,7 +92,7 @@ function sentenceOf({ refusal, notUp, unchecked = [] }: Facts, findings: readonl
   return (
     naming(texts.data, about('data', shown[0] ?? [])) ??
     counting(texts.warns, caused) ??
-    naming(texts.doubtful, [...notUp, ...unchecked]) ??
+    naming(texts.doubtful, [...notUp, ...unchecked, ...about('failure', general.flat())]) ??
     naming(texts.interrupts, about('interruption', general.flat())) ??
     counting(texts.known, [...existing, ...accepted]) ??
     (findings.some((each) => isUnsure(each) || kinds.get(each.kind)?.topic === 'data') ? texts.unsure : texts.passes)

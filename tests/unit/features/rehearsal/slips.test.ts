@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../../src/features/rehearsal/model/index.ts';
+import { textOf } from '../../../../src/features/rehearsal/model/report/text.ts';
 import { selectionOf } from '../../../../src/features/rehearsal/model/report/selection.ts';
+import { besideOf } from '../../../../src/features/rehearsal/model/supply/index.ts';
 import { stackOf } from './stacks.ts';
 
 const running = `services:
@@ -59,4 +61,50 @@ test.for<[string, string | RegExp, string, string[]]>([
     onlyChanges: true,
   });
   expect(selectionOf(rehearsal).shown.map(([{ severity, kind }]) => `${severity} ${kind}`)).toEqual(expected);
+});
+
+const desk = `services:
+  app:
+    image: acme/app:1
+    healthcheck: { test: [CMD, curl, localhost] }
+    environment: { KEY_FILE: /run/secrets/key }
+    secrets: [key]
+    configs: [site]
+    ports: ["80:80"]
+  db:
+    # swarmbox-accept replaced-volume: copied on Monday
+    image: mariadb:11.4
+    environment: { MARIADB_ROOT_PASSWORD_FILE: /run/secrets/password }
+    secrets: [password]
+    volumes: ["db:/var/lib/mysql"]
+  docs: { image: "mongo:6.0", volumes: ["docs:/data/db"], deploy: {} }
+  queue: { image: "rabbitmq:3.13", hostname: queue, volumes: ["queue:/var/lib/rabbitmq"] }
+volumes: { db: {}, docs: {}, queue: {}, spare: {} }
+secrets: { key: { external: true }, password: { external: true } }
+configs:
+  site:
+    file: a.conf
+    name: site_\${TAG}
+`;
+
+test.for<[string, string, string, RegExp]>([
+  ['[password]', '[key]', 'fails', /\(1\)\n.*error: MARIADB_ROOT_PASSWORD_FILE in db/],
+  ['[password]', '[{ source: key, target: password }]', 'warns', /^No errors/],
+  ['[key]', '[]', 'warns', /warning: KEY_FILE in app/],
+  ['curl, localhost', 'curl localhost', 'fails', /CMD-SHELL/],
+  ['a.conf', 'b.conf', 'warns', /if the variable(?![^]*_v2)/],
+  ['a.conf\n    name: site', 'c.conf\n    name: next', 'warns', /yourself: \.\/c\.conf/],
+  ['deploy: {}', 'deploy: { replicas: 3, placement: { max_replicas_per_node: 1 } }', 'fails', /divided-data/],
+  ['mongo:6.0', 'mongo:8.0', 'warns', /docs goes from version 6 to 8/],
+  ['hostname: queue, ', '', 'fails', /queue loses its data/],
+  ['"db:', '"spare:', 'warns', /invalid-accept/],
+  ['"80:80"', '“80:80”', 'fails', /curly/],
+  ['    image: acme', '\u00a0   image: acme', 'fails', /non-breaking/],
+  ['    configs', '<<<<<<< HEAD\n    configs', 'fails', /merge conflict/],
+])('replacing %j with %j %s', { tags: 'full' }, async ([from, to, outcome, says]) => {
+  const version = (text: string) => ({ ...stackOf(text), beside: besideOf({ 'a.conf': 'a', 'b.conf': 'b' }) });
+  const [before, stack] = [version(desk), version(desk.replace(from, to))];
+  const rehearsal = await rehearse({ name: 'desk', before, stack, variables: { TAG: '1' }, onlyChanges: true });
+  expect(textOf(rehearsal)).toMatch(says);
+  expect(rehearsal.verdict.outcome).toBe(outcome);
 });

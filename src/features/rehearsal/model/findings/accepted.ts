@@ -3,7 +3,7 @@ import { say, type Text } from '../../../../lessons/model/text.ts';
 import { nearest } from '../../../../text/nearest.ts';
 import { commentsIn, syntaxOf } from '../parse.ts';
 import type { Place, StackFile } from '../types.ts';
-import type { Draft } from './context.ts';
+import { joined, type Draft } from './context.ts';
 import { kinds } from './kinds.ts';
 
 /*
@@ -30,8 +30,12 @@ const problems = {
     en: 'This comment has no effect, because there is no kind of finding called {kind}. Did you mean {meant}?',
   },
   incomplete: {
-    ko: '종류와 이유가 모두 있어야 수용할 수 있어요. "# swarmbox-accept {kind}: 이유" 형식으로 쓰세요.',
+    ko: '종류와 이유가 모두 있어야 허용할 수 있어요. "# swarmbox-accept {kind}: 이유" 형식으로 쓰세요.',
     en: 'Accepting a finding takes its kind and a reason. Write "# swarmbox-accept {kind}: REASON".',
+  },
+  stale: {
+    ko: '이 변경은 예전 변경 때 쓴 주석 때문에 허용됐어요. 이번에도 의도한 것이라면 주석의 이유를 고치세요.',
+    en: 'It only passes because of a comment from an earlier change. Update its reason if this is intended too.',
   },
   misplaced: {
     ko: '이 주석은 어느 서비스에도 속하지 않아서 효과가 없어요. 서비스 안으로 옮기거나, 스택 전체에 적용하려면 들여쓰기를 없애세요.',
@@ -90,4 +94,17 @@ export function acceptancesIn(files: readonly StackFile[]): { accepted: Acceptan
 export function reasonFor(accepted: readonly Acceptance[], { kind, service }: Draft): string | undefined {
   const own = accepted.filter((each) => each.kind === kind);
   return (own.find((each) => each.service === service) ?? own.find((each) => each.service === undefined))?.reason;
+}
+
+/** Replacing a volume happens once, so a comment that the running version has too was about another time. */
+export function staleAcceptances(
+  accepted: readonly Acceptance[],
+  running: readonly StackFile[],
+  drafts: readonly Draft[],
+): Draft[] {
+  return drafts.flatMap((draft) => {
+    const reason = draft.kind === 'replaced-volume' && reasonFor(accepted, draft);
+    if (!reason || reason !== reasonFor(acceptancesIn(running).accepted, draft)) return [];
+    return { ...draft, kind: 'invalid-accept', severity: 'warning', what: joined(draft.what, problems.stale) };
+  });
 }

@@ -87,6 +87,9 @@ export function at({ lines }: Context, service: string, ...keys: readonly Key[])
   return { service, place: lines.lineOf(path(keys.find((key) => lines.has(path(key))) ?? '')) };
 }
 
+export const atVariable = (context: Context, service: string, key: string): ReturnType<typeof at> =>
+  at(context, service, ['environment', `${key}=`], ['environment', key], 'env_file');
+
 /** The end of the deployment, in the lab of the release. */
 export const whenDeployed = ({ facts }: Context): Pick<Draft, 'moment'> => ({
   moment: { trial: 'release', at: facts.deployedAt },

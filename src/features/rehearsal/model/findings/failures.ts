@@ -160,6 +160,11 @@ const outcomes = {
   'rolled back': { ko: '그래서 업데이트가 롤백돼요.', en: 'The update is rolled back.' },
 } satisfies Record<string, Text>;
 
+const useShell = {
+  ko: 'CMD는 명령줄 전체를 프로그램 이름으로 읽으니 CMD-SHELL을 쓰세요.',
+  en: "CMD takes the whole command line for a program's name, so use CMD-SHELL.",
+};
+
 /** Proposes stopping the old task before the new one starts. */
 export const stoppingFirst = (context: Context, service: string) =>
   setting(
@@ -209,7 +214,10 @@ function failure(context: Context, problem: Problem): Draft[] {
   // Swarm also pauses an update when the new task finishes its work quickly.
   if (isUp && hasFinished) return [];
   const wasRunning = (context.observed.before.get(service)?.ready ?? 0) > 0;
-  const guess = guessBehind(context, problem);
+  const [form, program = ''] = contentFor(context, service).healthcheck?.test ?? [];
+  const lacksShell = cause === 'unhealthy' && form === 'CMD' && program.includes(' ');
+  const guess = lacksShell ? undefined : guessBehind(context, problem);
+  const changed = ['command', 'entrypoint', 'configs', 'user'].filter((key) => hasChanged(context, service, [key]));
   const needsHost = cause !== 'unhealthy' && problem.unreached.length > 0;
   // A task that runs once may only have lost the race against a service that it needs.
   const isHarmless = (hasFinished && !wasRunning) || (runsOnce(context, service) && problem.unreached.length > 0);
@@ -222,8 +230,12 @@ function failure(context: Context, problem: Problem): Draft[] {
       isGeneral:
         guess !== undefined && cause !== 'pending' && (isStandIn(context, service) || !(wasRunning || needsHost)),
       weight: 'serious',
-      ...at(context, service, ...reason.keys),
-      what: joined(say(reason.what, { S: service, why: quote(context, why) }), update && outcomes[update]),
+      ...at(context, service, ...(reason === crashing ? changed : []), ...reason.keys),
+      what: joined(
+        say(reason.what, { S: service, why: quote(context, why) }),
+        update && outcomes[update],
+        lacksShell && useShell,
+      ),
       lesson: reason.lesson,
       ...whenDeployed(context),
     },

@@ -1,8 +1,10 @@
 import { say } from '../../../../lessons/model/text.ts';
 import { folder, repositoryOf } from '../supply/index.ts';
-import { at, perService, runningContent, written } from './context.ts';
+import { at, atVariable, perService, runningContent, whenDeployed, written } from './context.ts';
+import { isWithin } from './data-folders.ts';
+import { guessAt } from './guessed-variables.ts';
 
-/* Findings about settings that work, but probably not as their author expects. */
+/* Findings about settings that Docker applies, but that probably don't do what their author expects. */
 
 /** Images whose name may mean another version tomorrow. */
 export const movingTags = perService((context, service, { image = '' }) => {
@@ -74,5 +76,31 @@ export const quotedValues = perService((context, service, { environment = {} }) 
     ...at(context, service, ['environment', `${first}=`]),
     what: say(what, { S: service, names: names.join(', ') }),
     lesson: 'stacks#compose-keys',
+  };
+});
+
+/** A variable that names a file in /run/secrets that nothing is mounted at, as after renaming a secret. */
+export const unmountedSecrets = perService((context, service, content) => {
+  const { environment = {}, secrets = [], configs = [], volumes = [] } = content;
+  const mounts = [...secrets, ...configs, ...volumes].map(({ source = '', target = source }) =>
+    target.replace(/^(?!\/)/, '/run/secrets/'),
+  );
+  const isMissing = (path: string): boolean =>
+    path.startsWith('/run/secrets/') && !mounts.some((mount) => isWithin(path, mount));
+  const [key, path] =
+    Object.entries(environment).find(([name, value]) => /^\w+_FILE$/.test(name) && isMissing(value ?? '')) ?? [];
+  if (!key || !path || guessAt(context, service, `environment.${key}`, 'secrets')) return [];
+  const what = {
+    ko: '{S}의 {key|이/가} 이 서비스에 마운트되지 않은 시크릿을 가리켜요. secrets에 추가하거나 target으로 이름을 맞추세요.',
+    en: "{key} in {S} points at a secret that the service doesn't mount. Add it under secrets, or set target to that name.",
+  };
+  const hasCrashed = context.observed.problems.some((each) => each.service === service && each.log.includes(path));
+  return {
+    kind: 'unmounted-secret',
+    ...(hasCrashed && { severity: 'error', ...whenDeployed(context) }),
+    weight: 'serious',
+    ...atVariable(context, service, key),
+    what: say(what, { S: service, key }),
+    lesson: 'secrets',
   };
 });

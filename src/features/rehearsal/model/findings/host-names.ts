@@ -2,7 +2,7 @@ import { say } from '../../../../lessons/model/text.ts';
 import { editDistance, nearest } from '../../../../text/nearest.ts';
 import { isVariableName } from '../../../../twin/allow-list.ts';
 import type { ServiceContent } from '../stack-content.ts';
-import { at, runningContent, servicesIn, type Context, type Draft, type Rule } from './context.ts';
+import { atVariable, runningContent, servicesIn, type Context, type Draft, type Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { shareNetwork } from './services.ts';
 
@@ -89,7 +89,7 @@ export const unknownHosts: Rule = (context) => {
       const { text, meant } = (host && mistakeIn(context, service, key, host)) || {};
       if (!text || !meant) return [];
       const what = say(text, { S: service, key, meant, host: showValues ? { ko: `(${host})`, en: ` (${host})` } : '' });
-      const place = at(context, service, ['environment', `${key}=`], ['environment', key], 'env_file');
+      const place = atVariable(context, service, key);
       return [{ kind: 'unknown-host', subject: key, weight: 'serious', ...place, what, lesson: 'stack-data#networks' }];
     }),
   );

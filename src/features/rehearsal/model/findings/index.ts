@@ -1,11 +1,11 @@
 import type { Finding } from '../types.ts';
 import { isUnchanged, severityOf } from '../verdict.ts';
-import { acceptancesIn, reasonFor } from './accepted.ts';
+import { acceptancesIn, reasonFor, staleAcceptances } from './accepted.ts';
 import { broken } from './broken.ts';
 import { joined, type Context, type Draft, type Rule } from './context.ts';
-import { ignoredCredentials, readOnlyData } from './databases.ts';
+import { ignoredCredentials, readOnlyData, unreadableData } from './databases.ts';
 import { failures, futureDeadlocks } from './failures.ts';
-import { mountedFiles, movingTags, quotedValues } from './file.ts';
+import { mountedFiles, movingTags, quotedValues, unmountedSecrets } from './file.ts';
 import { guessAboutStack } from './guesses.ts';
 import { unknownHosts } from './host-names.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
@@ -26,14 +26,24 @@ import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
 const deploymentRules: readonly Rule[] = [
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
   ...[replacedVolumes, changedDataFolders, movedData, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
-  ...[unchangedNetworks, unchangedVolumes, ignoredCredentials, brokenRoutes, broken, leader, nodes, registry],
+  ...[
+    unchangedNetworks,
+    unchangedVolumes,
+    ignoredCredentials,
+    unreadableData,
+    brokenRoutes,
+    broken,
+    leader,
+    nodes,
+    registry,
+  ],
 ];
 
 /** Rules about one version of a stack. They also look at the running version, to tell what is new. */
 const versionRules: readonly Rule[] = [
   ...[furtherDocuments, failures, readOnlyData, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
   ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
-  ...[unsetVariables, mountedFiles, quotedValues, ignoredKeys, dockerWarnings, movingTags],
+  ...[unsetVariables, unmountedSecrets, mountedFiles, quotedValues, ignoredKeys, dockerWarnings, movingTags],
 ];
 
 /** A finding with the fix that has yet to be rehearsed. */
@@ -48,6 +58,8 @@ const supersedes: Readonly<Record<string, readonly string[]>> = {
   'update-leaves-data': ['pause-for-data', 'two-writers', 'left-data'],
   'replaced-volume': ['unnamed-volume', 'no-volume'],
   'shared-folder': ['divided-data', 'two-writers', 'shared-volume'],
+  'unmounted-secret': ['not-up'],
+  'not-up': ['database-version'],
   'shared-volume': ['left-data', 'divided-data'],
 };
 
@@ -70,7 +82,8 @@ export function findingsOf(context: Context): Assessed[] {
   const { running, facts } = context;
   const { accepted, invalid } = acceptancesIn(context.files);
   const old = running ? versionRules.flatMap((rule) => rule(running)) : [];
-  const drafts = [...invalid, ...[...deploymentRules, ...versionRules].flatMap((rule) => rule(context))];
+  const found = [...deploymentRules, ...versionRules].flatMap((rule) => rule(context));
+  const drafts = [...invalid, ...found, ...staleAcceptances(accepted, running?.files ?? [], found)];
   const findings = drafts.flatMap((draft): Assessed[] => {
     const { topic, isGeneral: isUsual = false } = kinds.get(draft.kind) ?? {};
     const { guess: own, happensNow = false, isGeneral = isUsual, ...finding } = withVersion(context, draft);

@@ -39,6 +39,7 @@ const table = {
   'no-image': failure('{S}의 이미지를 받을 수 없어요', "the image of {S} can't be pulled"),
   unhealthy: failing,
   'not-up': failing,
+  'unmounted-secret': failing,
   'update-hangs': failure('{S}의 업데이트가 끝나지 않아요', 'the update of {S} never finishes'),
 
   'exposed-port': { headline: text('{S}의 포트가 외부에 노출돼요', 'a local port of {S} is exposed to the network') },
@@ -77,6 +78,7 @@ const table = {
   'no-volume': losesData,
   'divided-data': data('{S}의 데이터가 노드마다 달라져요', 'the data of {S} is split between nodes'),
   'shared-volume': {},
+  'database-version': {},
 
   'broken-takes-down': rollback,
   'broken-stops': rollback,

@@ -143,13 +143,14 @@ export const movedData = perService((context, service, content) => {
 });
 
 /** Databases whose official images don't form a cluster by themselves. */
-const standalone = /^(docker\.io\/)?(library\/)?(postgres|mysql|mariadb)([:@]|$)/;
+const standalone = /^(docker\.io\/)?(library\/)?(postgres|mysql|mariadb|mongo)([:@]|$)/;
 
 /** Several tasks with a local volume. */
 export const dividedData = perService((context, service, content) => {
   const mount = localDataOf(context, content);
   const { mode, replicas = 1, placement } = content.deploy ?? {};
-  const isSplit = standalone.test(content.image ?? '') && isDatabase(content);
+  const mayReplicate = /replSet|--config|wsrep/.test(String(content.command));
+  const isSplit = standalone.test(content.image ?? '') && isDatabase(content) && !mayReplicate;
   // These replicas need several nodes, whichever they are.
   const isSpread = isSplit && replicas > 1 && placement?.max_replicas_per_node === 1 && !isPinned(content);
   if (!mount || isPerTask(context, mount) || (mode === 'global' ? !isSplit : replicas < 2)) return [];

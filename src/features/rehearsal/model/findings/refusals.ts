@@ -31,7 +31,8 @@ const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
   [/(cpus|version|user) must be a string|invalid map key/, 'Put the value in quotes.', '값을 따옴표로 감싸세요.'],
   [/json: unsupported type/, 'Put the key in quotes.', '키를 따옴표로 감싸세요.'],
   [/must be a integer/, 'Write a whole number without quotes.', '따옴표 없이 정수로 쓰세요.'],
-  [/'duration'|invalid memory/, 'Give it a unit, as in 30s or 512M.', '30s, 512M처럼 단위를 붙이세요.'],
+  [/'duration'/, 'Give it a unit, as in 30s.', '30s처럼 단위를 붙이세요.'],
+  [/invalid memory/, 'Give it a unit, as in 512M.', '512M처럼 단위를 붙이세요.'],
   [/: undefined \w+ "/, "Declare it at the file's top level too.", '파일의 최상위에도 선언하세요.'],
   [/cannot be used with services/, 'Write driver: overlay.', 'driver: overlay로 쓰세요.'],
   [/invalid RestartCondition/, 'Use any, on-failure or none.', 'any, on-failure, none 중 하나를 쓰세요.'],
@@ -42,6 +43,13 @@ const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
     '스웜은 이미지를 빌드하지 않으니 image를 적으세요. 다른 파일을 덮어쓰는 파일이라면 그 파일도 함께 넘기세요.',
   ],
   [/mode change is not/, 'Remove the service first, or rename it.', '서비스를 먼저 지우거나 이름을 바꾸세요.'],
+];
+
+/** The same for what editors and merges leave in the lines around an error. */
+const leftovers: typeof advice = [
+  [/^(<{7}|={7}|>{7})/m, 'Resolve the merge conflict.', '병합 충돌을 먼저 해결하세요.'],
+  [/^[ \w:-]*\u00a0/m, 'Replace the non-breaking spaces.', '줄 바꿈 없는 공백(NBSP)을 일반 공백으로 바꾸세요.'],
+  [/^[^#\n]*[-:[,] ?[“‘]/m, 'Replace the curly quotes.', '둥근 따옴표를 곧은 따옴표로 바꾸세요.'],
 ];
 
 /** Docker's error without the warnings before it. Only a few errors have several lines. */
@@ -109,6 +117,12 @@ function takenPort(context: Context, message: string): Refusal | undefined {
   };
 }
 
+const changingVariable = /\$\{?(?!\w*(STACK|PROJECT|NAME|ENV|PREFIX)\b)\w/;
+const versioned = {
+  ko: '이름에 든 변수의 값이 이번 배포에서 바뀐다면 문제없어요. 스웜을 가져오면(--swarm) 확실해져요.',
+  en: 'Ignore this if the variable in its name changes with this release. Import your swarm (--swarm) to be sure.',
+};
+
 /** A config or secret with new content under its old name. */
 function changedFile(context: Context, message: string): Refusal | undefined {
   const [, kind, name = ''] = /failed to update (config|secret) (\S+): .*only updates to Labels/.exec(message) ?? [];
@@ -118,6 +132,8 @@ function changedFile(context: Context, message: string): Refusal | undefined {
   const place = context.lines.lineOf([`${kind}s`, key]);
   const files = [context, context.running].map((version) => version?.content[`${kind}s`]?.[key]?.file);
   const [, base = name, version = '1'] = /^(.*)_v(\d+)$/.exec(name) ?? [];
+  const isVersioned =
+    changingVariable.test(context.lines.textOf([`${kind}s`, key, 'name']) ?? '') && context.swarm !== 'imported';
   const next = `${base}_v${Number(version) + 1}`;
   const summary = say(
     { ko: '{key}의 이름을 {next|으로/로} 바꿔요.', en: 'Give {key} the name {next}.' },
@@ -134,7 +150,7 @@ function changedFile(context: Context, message: string): Refusal | undefined {
       },
       { key },
     ),
-    ...adding({ [`${kind}s`]: { [key]: { name: next } } }, summary),
+    ...(isVersioned ? { guess: versioned } : adding({ [`${kind}s`]: { [key]: { name: next } } }, summary)),
     lesson: 'stack-data#new-config',
   };
 }
@@ -152,13 +168,18 @@ function otherRefusal(context: Context, message: string): Refusal {
   const suggestion = context.lines.has(['services', unnamed, 'build']) ? buildFor(context, unnamed) : created;
   const error = errorIn(message);
   const isTooOld = needsNewerVersion(context);
-  const [, en, ko = ''] = advice.find(([pattern]) => pattern.test(error)) ?? [];
+  const source = sourceOf(context, error);
+  const { file, line = 0 } = source.place ?? {};
+  const lines = context.files.find(({ name }) => name === file)?.text.split('\n') ?? [];
+  const nearby = lines.slice(Math.max(0, line - 2), line + 1).join('\n');
+  const [, en, ko = ''] =
+    leftovers.find(([pattern]) => pattern.test(nearby)) ?? advice.find(([pattern]) => pattern.test(error)) ?? [];
   const instead = isTooOld ? raisedVersion : en !== undefined && { en, ko };
   const cause = quote(context, error).replace(/\s*\n\s*/g, ' ');
   const what = { ko: 'Docker가 이 파일을 거부해요: {cause}', en: 'Docker refuses this file: {cause}' };
   return {
     kind: created ? 'missing-object' : 'refused',
-    ...sourceOf(context, error),
+    ...source,
     what: joined(say(what, { cause: cause.replace(/\.?$/, '.') }), instead),
     ...(suggestion ? { suggestion } : {}),
     ...(isTooOld ? { proposal: { summary: raisedVersion, edits: [raiseVersion] } } : {}),
