@@ -1,4 +1,4 @@
-import type { ServiceChange, TrialName } from '../model/index.ts';
+import type { Progress, ServiceChange, TrialName } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { changesText, type TextOptions } from '../model/report/text.ts';
 
@@ -32,7 +32,7 @@ export class ProgressDisplay {
   readonly #stdout: Stream;
   readonly #stderr: Stream;
   readonly #options: Options;
-  #hasPrintedChanges = false;
+  hasPrintedChanges = false;
 
   /** The callbacks for `rehearse`. */
   readonly callbacks = {
@@ -41,9 +41,9 @@ export class ProgressDisplay {
       if (!this.#stdout.isTTY || !this.#options.isText || refusal !== undefined) return;
       this.clear();
       this.#stdout.write(`${changesText({ name: this.#options.name, changes }, this.#options)}\n`);
-      this.#hasPrintedChanges = true;
+      this.hasPrintedChanges = true;
     },
-    onProgress: ({ trial, done, total }: { trial: TrialName; done: number; total: number }): void => {
+    onProgress: ({ trial, done, total }: Progress): void => {
       const line = `${activityOf(trial)} (${done} of ${total} trials done) …`;
       if (this.#stderr.isTTY) this.#replaceLine(line);
       else if (this.#options.isLong) this.#stderr.write(`${terminalText(line)}\n`);
@@ -55,10 +55,6 @@ export class ProgressDisplay {
     this.#stderr = stderr;
     this.#options = options;
     this.#replaceLine(`${activityOf('release')} …`);
-  }
-
-  get hasPrintedChanges(): boolean {
-    return this.#hasPrintedChanges;
   }
 
   /** Erases the progress line. */

@@ -6,13 +6,12 @@ import { answeringPorts, follow, portsOf } from './release.ts';
 import type { RehearsalSetup } from './setup.ts';
 import { contentOf, type StackContent } from './stack-content.ts';
 import { servicesOf, unsettledIn } from './stack-view.ts';
-import { limit, type Deployed, type StackLab } from './stack-lab.ts';
+import type { Deployed, StackLab } from './stack-lab.ts';
 import { folder } from './supply/index.ts';
 import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
 import type { Start } from './trials/trial.ts';
 import type { Facts, Release, ServiceChange } from './types.ts';
 import { splitFailures } from './unchecked.ts';
-import { visitEvery } from './visitors.ts';
 
 const seconds = (time: number): number => Math.round(time / second);
 
@@ -33,7 +32,7 @@ export async function nextRelease(
   const down = unsettledIn(stackLab.lab.view(), stackLab.name);
   const { result, availability } = await follow(stackLab, ports, async (ask) => {
     for (const name of names) await stackLab.run(`docker service update -d --force ${name}`);
-    return await stackLab.settle(limit, visitEvery, ask, down);
+    return await stackLab.settle(ask, down);
   });
   return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: availability };
 }
@@ -64,7 +63,7 @@ export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
   const { result, availability } = await follow(stackLab, answering, async (ask) => {
     const deployed = await stackLab.deploy(setup.input.stack, setup.input.prune);
     const after = lab.view();
-    const took = deployed.printed === '' ? undefined : await stackLab.settle(limit, visitEvery, ask);
+    const took = deployed.printed === '' ? undefined : await stackLab.settle(ask);
     return { deployed, after, took };
   });
   const { deployed, after, took } = result;
@@ -78,7 +77,7 @@ export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
   const facts = { name, changes: changesFor(setup), deployedAt: settled.clock.now, ...nothing };
   const refusal = exit === 0 ? undefined : stderr.trim().replaceAll(`${folder}/`, './');
   setup.input.onChanges?.(facts.changes, refusal && setup.quote(refusal));
-  const observed = { ...(await observeDeployment(stackLab, before, stderr, exit !== 0)), problemsBefore, silentBefore };
+  const observed = { ...(await observeDeployment(stackLab, before, deployed.output)), problemsBefore, silentBefore };
   const deployment = { stackLab, deployed, running, content, settled, observed, changesFor };
   if (refusal !== undefined) return { ...deployment, facts: { ...facts, refusal } };
   const failures = observed.problems.filter(({ isUp }) => !isUp);

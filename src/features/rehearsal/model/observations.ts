@@ -2,9 +2,9 @@ import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
 import { diagnose } from './diagnosis.ts';
-import { isUnnamed, readyContainers, servicesOf, tasksByService } from './stack-view.ts';
-import type { StackLab } from './stack-lab.ts';
-import { isBetweenCrashes, notUp } from './standing.ts';
+import { containersOf, hasTasks, isUnnamed, readyContainers, servicesOf, tasksByService } from './stack-view.ts';
+import type { Output, StackLab } from './stack-lab.ts';
+import { isBetweenCrashes } from './standing.ts';
 import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
 
@@ -54,20 +54,12 @@ export interface Observations {
   readonly volumes: ReadonlySet<string>;
 }
 
-const runningTasks = ({ containers }: View) =>
-  Object.values(containers).filter(({ state, taskId }) => state === 'running' && taskId !== undefined);
-
 function stateOf(view: View, stack: string): StackState {
   const ready = readyContainers(view);
-  const containers = new Map<string | undefined, ServiceState['containers']>();
-  for (const { taskId = '', host, mounts } of runningTasks(view)) {
-    const id = view.swarm?.tasks[taskId]?.serviceId;
-    containers.set(id, [...(containers.get(id) ?? []), { host, mounts }]);
-  }
   return new Map(
     [...servicesOf(view, stack)].map(([name, { id, spec, ports }]) => [
       name,
-      { spec, ports, ready: ready.get(id) ?? 0, containers: containers.get(id) ?? [] },
+      { spec, ports, ready: ready.get(id) ?? 0, containers: containersOf(view, id) },
     ]),
   );
 }
@@ -88,7 +80,6 @@ export const unnamedVolumesIn = (state: StackState): { service: string; path: st
 export async function problemsOn(stackLab: StackLab, since: Micros): Promise<Problem[]> {
   const view = stackLab.lab.view();
   const tasksOf = tasksByService(view);
-  const down = new Set(notUp(view));
   const problems: Problem[] = [];
   for (const [name, service] of servicesOf(view, stackLab.name)) {
     const state = (service.update?.startedAt ?? 0) > since ? (service.update?.state ?? '') : '';
@@ -100,7 +91,7 @@ export async function problemsOn(stackLab: StackLab, since: Micros): Promise<Pro
         : (state === 'updating' || state === 'rollback_started') && isWaiting()
           ? 'hangs'
           : undefined;
-    const isUp = !down.has(service) && !isBetweenCrashes(view, service);
+    const isUp = hasTasks(service, tasksOf(service.id)) && !isBetweenCrashes(view, service);
     if (isUp && update === undefined) continue;
     const diagnosis = await diagnose(stackLab, tasksOf(service.id));
     problems.push({ service: name, isUp, ...(update ? { update } : {}), ...diagnosis });
@@ -122,17 +113,12 @@ async function networksOn(stackLab: StackLab, before: View): Promise<NetworkStat
 }
 
 /** Looks at a lab whose deployment has settled. Call it before the next release replaces the tasks that show problems. */
-export async function observeDeployment(
-  stackLab: StackLab,
-  before: View,
-  stderr: string,
-  isRefused: boolean,
-): Promise<Observations> {
+export async function observeDeployment(stackLab: StackLab, before: View, output: Output): Promise<Observations> {
   return {
     before: stateOf(before, stackLab.name),
     deployed: stateOf(stackLab.lab.view(), stackLab.name),
-    problems: isRefused ? [] : await problemsOn(stackLab, before.clock.now),
-    stderr,
+    problems: output.exit !== 0 ? [] : await problemsOn(stackLab, before.clock.now),
+    stderr: output.stderr,
     networks: await networksOn(stackLab, before),
     roles: Object.values(before.swarm?.nodes ?? {}).flatMap((node) =>
       node.availability === 'active' ? node.role : [],
@@ -142,12 +128,8 @@ export async function observeDeployment(
   };
 }
 
-/** Adds the result of the next release, which began after `since`. */
-export async function observeNextRelease(
-  stackLab: StackLab,
-  observed: Observations,
-  since: Micros,
-): Promise<Observations> {
+/** The result of the next release, which began after `since`. */
+export async function observeNextRelease(stackLab: StackLab, since: Micros): Promise<Required<Observations>['next']> {
   const [state, at] = [stateOf(stackLab.lab.view(), stackLab.name), stackLab.lab.now];
-  return { ...observed, next: { state, at, problems: await problemsOn(stackLab, since) } };
+  return { state, at, problems: await problemsOn(stackLab, since) };
 }

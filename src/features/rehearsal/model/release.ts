@@ -2,9 +2,9 @@ import { second, type Micros } from '../../../emulator/sim/index.ts';
 import type { Lab } from '../../../lab/index.ts';
 import { whyGone } from './diagnosis.ts';
 import { servicesOf } from './stack-view.ts';
-import type { StackLab } from './stack-lab.ts';
+import { visitEvery, type StackLab } from './stack-lab.ts';
 import type { Availability } from './types.ts';
-import { visitEvery, Visitors } from './visitors.ts';
+import { Visitors } from './visitors.ts';
 import { Watch } from './watch.ts';
 
 /** Published ports of a stack's services that HTTP requests can reach. */

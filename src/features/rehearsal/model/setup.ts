@@ -1,11 +1,4 @@
-import {
-  runCommand,
-  type Lab,
-  type LabHeader,
-  type OwnImage,
-  type OwnRegistries,
-  type Script,
-} from '../../../lab/index.ts';
+import { runCommand, type Lab, type LabHeader, type OwnImage, type Script } from '../../../lab/index.ts';
 import { isStandIn } from '../../../lab/image-names.ts';
 import { startImportedSwarm } from '../../../twin/start.ts';
 import { isImageName } from './hiding/image-names.ts';
@@ -14,14 +7,14 @@ import { publicScript } from './hiding/script.ts';
 import { checkLimits, checkTasks } from './limits.ts';
 import { readFiles, withLineFeeds, type ReadFiles } from './lines.ts';
 import { dataOf } from './parse.ts';
-import { limit, rehearsalLab, StackLab, type Deployed } from './stack-lab.ts';
+import { rehearsalLab, StackLab, type Deployed } from './stack-lab.ts';
 import { filledIn, isOwn, repositoryOf, type Beside } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../../../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange } from './types.ts';
 import { fillVariables, type FilledVariables } from './variables.ts';
 
-export const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
+const usual: Assumptions = { hosts: 3, managers: 3, cpus: 8, memory: 16, startsIn: 2 };
 
 /** Names of images that the lab can describe. */
 const describable = /^[a-z\d][\w./-]*(:\d+\/[\w./-]+)?$/;
@@ -36,7 +29,6 @@ export class RehearsalSetup {
   readonly ownImages: readonly string[];
   readonly variables: FilledVariables;
   readonly #header: LabHeader;
-  readonly #own: OwnRegistries;
   /** The imported swarm. It keeps its values, so that they can be compared; reports and scripts hide them. */
   readonly twin: TwinLab | undefined;
 
@@ -60,11 +52,8 @@ export class RehearsalSetup {
     this.ownImages = ownImages(filled);
     const images = Object.fromEntries(this.ownImages.map((name): [string, OwnImage] => [name, { startsIn }]));
     const size = { hosts, managers, cpus, memory: memory * 1024 ** 3 };
-    this.#own = { images };
     this.twin = input.swarm === undefined ? undefined : twinOf(input.swarm, { keepValues: true });
-    this.#header = this.twin
-      ? { ...this.twin.header, own: this.#own }
-      : headerFor(filled.join('\n'), size, 'rehearsal', this.#own);
+    this.#header = { ...(this.twin?.header ?? headerFor(filled.join('\n'), size, 'rehearsal')), own: { images } };
     checkTasks(input, this.variables.values, this.#header);
   }
 
@@ -82,7 +71,8 @@ export class RehearsalSetup {
   /** A new lab with what runs before the deployment. */
   async open(): Promise<{ readonly stackLab: StackLab; readonly running?: Deployed }> {
     const { name, before, stack } = this.input;
-    const lab = this.twin ? await this.#copy() : await this.#invent();
+    const lab = rehearsalLab(this.#header);
+    await (this.twin ? startImportedSwarm(lab) : this.#invent(lab));
     const stackLab = new StackLab(lab, name, this.variables.values, this.twin && leftOut);
     if (!before) return { stackLab };
     // The running version is often a lone copy, and the files that it refers to are those of the new one.
@@ -91,7 +81,7 @@ export class RehearsalSetup {
       names: (path) => before.beside?.names(path) ?? stack.beside?.names(path),
     };
     const running = await stackLab.deploy({ ...before, beside });
-    await stackLab.settle(limit);
+    await stackLab.settle();
     return { stackLab, running };
   }
 
@@ -105,15 +95,7 @@ export class RehearsalSetup {
     return this.showValues ? stackLab.lab.script() : publicScript(stackLab, changes);
   }
 
-  /** The tasks of an imported swarm start with the lab. */
-  async #copy(): Promise<Lab> {
-    const lab = rehearsalLab(this.#header);
-    await startImportedSwarm(lab);
-    return lab;
-  }
-
-  async #invent(): Promise<Lab> {
-    const lab = rehearsalLab(this.#header);
+  async #invent(lab: Lab): Promise<void> {
     const hosts = [...lab.cluster.machines.keys()];
     const [first = ''] = hosts;
     // A lab's hosts have many images from the start, which real ones would have to pull.
@@ -123,20 +105,17 @@ export class RehearsalSetup {
     const missing = Math.min(this.assumptions.managers, hosts.length) - managers;
     if (missing > 0 && !hosts.some((name) => name.startsWith('swarm-worker')))
       await runCommand(lab, first, `docker node promote ${hosts.slice(managers, managers + missing).join(' ')}`);
-    return lab;
   }
 }
 
 /** The repositories of images in stack files that only their author knows. */
 function ownImages(texts: readonly string[]): string[] {
-  const images = texts.flatMap((text) => {
-    const { services } = (dataOf(text) ?? {}) as { services?: Record<string, { image?: unknown } | null> };
-    return Object.values(services ?? {}).flatMap((service) => {
-      const image = service?.image;
-      if (typeof image !== 'string' || !isImageName(image)) return [];
-      const name = repositoryOf(image);
-      return isOwn(image) || isStandIn(name) ? [name] : [];
-    });
+  const services = texts.flatMap((text) => Object.values(dataOf(text).services ?? {}));
+  const images = services.flatMap((service) => {
+    const image = service?.['image'];
+    if (typeof image !== 'string' || !isImageName(image)) return [];
+    const name = repositoryOf(image);
+    return isOwn(image) || isStandIn(name) ? [name] : [];
   });
   return [...new Set(images)].filter((name) => describable.test(name));
 }

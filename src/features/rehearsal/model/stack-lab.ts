@@ -24,7 +24,10 @@ export const steady: Micros = 10 * second;
 export const limit: Micros = 300 * second;
 
 /** How often the whole view is looked at while time passes. */
-export const lookEvery: Micros = second;
+const lookEvery: Micros = second;
+
+/** The time between two requests to each port. */
+export const visitEvery: Micros = second / 2;
 
 /** A lab for a rehearsal, which records its decisions and follows only containers from event to event. */
 export const rehearsalLab = (header: LabHeader): Lab =>
@@ -63,9 +66,10 @@ export interface Deployed {
 export class StackLab {
   readonly lab: Lab;
   readonly name: string;
+  /** The stacks that `deploy` has written, in order. */
+  readonly uploads: Upload[] = [];
   /** The shell commands that export the user's variables. */
   readonly #exports: string;
-  readonly #uploads: Upload[] = [];
   readonly #secret: string | undefined;
 
   /**
@@ -98,59 +102,41 @@ export class StackLab {
     return command.replace(`; ${this.#exports}`, '; ');
   }
 
-  /** The stacks that `deploy` has written, in order. */
-  get uploads(): readonly Upload[] {
-    return this.#uploads;
-  }
-
   /** Writes the files of a stack, and supplies what it expects. */
   async #bring(stack: Stack): Promise<Omit<Deployed, 'output'>> {
     const firstLine = this.lab.script().lines.length;
     const beside: Beside = stack.beside ?? besideOf({});
-    const print = async (texts: readonly string[]): Promise<Output> => {
-      for (const [i, content] of texts.entries())
-        this.lab.input({
-          type: 'file.write',
-          host: this.manager,
-          path: `${folder}/${stack.files[i]?.name ?? ''}`,
-          content,
-        });
+    const print = async (files: Stack['files']): Promise<Output> => {
+      for (const { name, text } of files)
+        this.lab.input({ type: 'file.write', host: this.manager, path: `${folder}/${name}`, content: text });
       await advanceTo(this.lab, this.lab.now);
       return await this.run(`docker stack config ${options(stack)}`);
     };
-    const texts = stack.files.map(({ text }) => text);
-    let { stdout, stderr, exit } = await print(texts);
+    let { stdout, stderr, exit } = await print(stack.files);
     // The client reads env files together with the stack files, and names the first that is missing.
-    const envFiles = new Map<string, boolean>();
+    const envFiles = new Set<string>();
+    const invented: Supplied[] = [];
     while (exit !== 0) {
       const file = await supplyNamedFile(this.lab, beside, stderr);
       if (!file || envFiles.has(file.path)) break;
-      envFiles.set(file.path, file.isInvented);
-      ({ stdout, stderr, exit } = await print(texts));
+      envFiles.add(file.path);
+      if (file.isInvented) invented.push({ kind: 'file', name: file.path });
+      ({ stdout, stderr, exit } = await print(stack.files));
     }
     if (exit !== 0) {
-      this.#uploads.push({ stack, firstLine, printed: '', supplied: [] });
+      this.uploads.push({ stack, firstLine, printed: '', supplied: [] });
       return { printed: '', supplied: [] };
     }
+    const isInvented = this.#secret === undefined;
     // The nodes of an imported swarm have their own plugins.
-    const plain = this.#secret === undefined ? texts.map(withoutPlugins) : [];
+    const plain = isInvented ? stack.files.map(({ name, text }) => ({ name, ...withoutPlugins(text) })) : [];
     const plugins = plain.flatMap((each) => each.plugins);
-    const { stdout: printed } = plugins.length > 0 ? await print(plain.map(({ text }) => text)) : { stdout };
+    const { stdout: printed } = plugins.length > 0 ? await print(plain) : { stdout };
     const known = await this.#bringSecrets(printed);
-    const supplied = await supply(
-      this.lab,
-      this.manager,
-      withoutSecrets(beside, printed, [...known.values()]),
-      printed,
-      {
-        swarm: this.#secret === undefined,
-      },
-    );
-    const invented = [...envFiles].flatMap(([name, isInvented]) =>
-      isInvented ? ({ kind: 'file', name } as const) : [],
-    );
+    const hashed = withoutSecrets(beside, printed, [...known.values()]);
+    const supplied = await supply(this.lab, this.manager, hashed, printed, isInvented);
     const stood = plugins.map((name) => ({ kind: 'plugin', name }) as const);
-    this.#uploads.push({ stack, firstLine, printed, supplied });
+    this.uploads.push({ stack, firstLine, printed, supplied });
     const unchanged = [...known.keys()].map((name) => ({ kind: 'secret-content', name }) as const);
     return { printed: stdout, supplied: [...supplied, ...invented, ...stood, ...unchanged] };
   }
@@ -182,25 +168,19 @@ export class StackLab {
     await advanceTo(this.lab, this.lab.now + time);
   }
 
-  /** Lets time pass, and calls `every` at the start and after each `pause`. */
-  async passWith(time: Micros, pause: Micros, every: () => void): Promise<void> {
-    for (const end = this.lab.now + time; this.lab.now < end; await this.pass(pause)) every();
+  /** Lets time pass until the next look at the view, and calls `ask` at each `visitEvery`. */
+  async step(ask?: () => void): Promise<void> {
+    for (const end = this.lab.now + lookEvery; this.lab.now < end; await this.pass(visitEvery)) ask?.();
   }
 
   /**
    * Lets time pass until all services of the stack have been up for a while.
    *
-   * @param limit virtual time without progress in an update after which it gives up
-   * @param every called each `pause`
+   * @param ask called at each `visitEvery`
    * @param ignored services that aren't waited for
    * @returns the time until they were up; undefined: not within the limit
    */
-  async settle(
-    limit: Micros,
-    pause: Micros = lookEvery,
-    every: () => void = () => undefined,
-    ignored: readonly string[] = [],
-  ): Promise<Micros | undefined> {
+  async settle(ask?: () => void, ignored: readonly string[] = []): Promise<Micros | undefined> {
     const begin = this.lab.now;
     let since: Micros | undefined;
     let progress = begin;
@@ -210,7 +190,7 @@ export class StackLab {
       const isUp = unsettledIn(view, this.name).every((service) => ignored.includes(service));
       since = isUp ? (since ?? this.lab.now) : undefined;
       if (since !== undefined && this.lab.now - since >= steady) return since - begin;
-      await this.passWith(lookEvery, pause, every);
+      await this.step(ask);
     }
     return undefined;
   }

@@ -15,14 +15,10 @@ export function servicesOf({ swarm }: View, stack: string) {
   );
 }
 
-/** What the running containers of a service mount, on one host or on all. */
-export const mountsOf = ({ containers, swarm }: View, serviceId: string, host?: string) =>
-  Object.values(containers).flatMap((container) =>
-    (host === undefined || container.host === host) &&
-    container.state === 'running' &&
-    swarm?.tasks[container.taskId ?? '']?.serviceId === serviceId
-      ? container.mounts
-      : [],
+/** The running containers of a service. */
+export const containersOf = ({ containers, swarm }: View, serviceId: string): ContainerView[] =>
+  Object.values(containers).filter(
+    ({ state, taskId = '' }) => state === 'running' && swarm?.tasks[taskId]?.serviceId === serviceId,
   );
 
 /** Whether Docker has made up the name of a volume, because the container asked for none. */

@@ -1,4 +1,4 @@
-import { headerOf, topologyOf, type LabHeader, type OwnRegistries } from '../../../lab/index.ts';
+import { headerOf, topologyOf, type LabHeader } from '../../../lab/index.ts';
 import { hostsFor } from './supply/index.ts';
 
 /** The size of an invented swarm. */
@@ -18,7 +18,7 @@ export interface SwarmSize {
  *
  * @param text the file, with its variables filled in
  */
-export function headerFor(text: string, size: SwarmSize, seed: string, own?: OwnRegistries): LabHeader {
+export function headerFor(text: string, size: SwarmSize, seed: string): LabHeader {
   const uncommented = text.replace(/(^|\s)#.*$/gm, '');
   const { names, nodes } = hostsFor(uncommented);
   const asksForWorkers = /node\.role\s*(==\s*worker|!=\s*manager)/.test(uncommented);
@@ -31,6 +31,5 @@ export function headerFor(text: string, size: SwarmSize, seed: string, own?: Own
   });
   const { cpus, memory } = size;
   const hosts = topology.hosts.map((host, i) => ({ ...host, cpus, memory, name: names[i] ?? host.name }));
-  const header = headerOf({ hosts, swarm: hosts.map(({ name }) => name) }, seed);
-  return own ? { ...header, own } : header;
+  return headerOf({ hosts, swarm: hosts.map(({ name }) => name) }, seed);
 }

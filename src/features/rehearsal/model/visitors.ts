@@ -2,11 +2,10 @@ import type { Micros } from '../../../emulator/sim/index.ts';
 import { second } from '../../../emulator/sim/index.ts';
 import { openPorts, type FromLab, type Lab } from '../../../lab/index.ts';
 import { whyLost } from './diagnosis.ts';
+import { visitEvery } from './stack-lab.ts';
 import type { PortAvailability } from './types.ts';
 import { isRefusal } from './unchecked.ts';
 
-/** The time between two requests to each port. */
-export const visitEvery: Micros = second / 2;
 /** Visitors leave after so long without an answer. */
 const patience: Micros = 5 * second;
 /** How many of the ports at which nothing is happening are visited in each round. They take turns. */

@@ -15,41 +15,49 @@ const serviceNameOf = ({ name }: ContainerView): string => name.split('.', 1)[0]
 
 /** A service's ready containers, and what has happened to their number so far. */
 interface Tally {
-  readonly before: number;
+  readonly id: string;
   ready: number;
-  fewest: number;
-  worst: Micros;
-  /** Since when there is none. */
-  since: Micros | undefined;
-  without: Micros;
   /** When one of its containers last started, stopped or changed its health. */
   changedAt: Micros;
   /** When each task stopped being ready. */
   readonly ends: Map<string, Micros>;
-  readonly counts: [seconds: number, ready: number][];
+  /** The number at the start, and after each change. */
+  readonly steps: { readonly at: Micros; readonly ready: number }[];
+}
+
+function readinessOf({ ready, ends, steps }: Tally, now: Micros): Readiness {
+  const first = steps[0]!;
+  const lowest = steps.reduce((a, b) => (b.ready < a.ready ? b : a));
+  const gaps = steps.map((step, i) => (step.ready === 0 ? (steps[i + 1]?.at ?? now) - step.at : 0));
+  return {
+    before: first.ready,
+    fewest: lowest.ready,
+    worst: lowest.at,
+    gone: [...ends].flatMap(([taskId, at]) => (at <= lowest.at ? taskId : [])),
+    counts: steps.slice(1).map((step) => [(step.at - first.at) / second, step.ready]),
+    without: gaps.reduce((a, b) => a + b) / second,
+    isDown: ready === 0,
+    isComplete: ready >= first.ready,
+  };
 }
 
 /** Follows at every event how many containers of each service work. An event costs only as much as it changes. */
 export class Watch {
   readonly #lab: Lab;
-  readonly #begin: Micros;
   readonly #containers: Map<string, ContainerView>;
   /** By the service's name, with which the names of its containers begin. */
-  readonly #tallies = new Map<string, Tally & { readonly id: string }>();
+  readonly #tallies = new Map<string, Tally>();
   readonly #unsubscribe: () => void;
 
   constructor(lab: Lab) {
     this.#lab = lab;
-    this.#begin = lab.now;
     lab.publish();
     const view = lab.view();
     const counts = readyContainers(view);
     this.#containers = new Map(Object.entries(view.containers));
     for (const { id, name } of Object.values(view.swarm?.services ?? {})) {
       const ready = counts.get(id) ?? 0;
-      const since = ready === 0 ? lab.now : undefined;
-      const start = { before: ready, ready, fewest: ready, worst: lab.now, since, without: 0 };
-      this.#tallies.set(name, { id, ...start, changedAt: -Infinity, ends: new Map(), counts: [] });
+      this.#tallies.set(name, { id, ready, changedAt: -Infinity, ends: new Map(), steps: [{ at: lab.now, ready }] });
     }
     this.#unsubscribe = lab.output.subscribe((message) => {
       if (message.type === 'patch') this.#receive(message.patches);
@@ -78,14 +86,7 @@ export class Watch {
     const { now } = this.#lab;
     for (const tally of changed) {
       tally.changedAt = now;
-      if (tally.ready !== (tally.counts.at(-1)?.[1] ?? tally.before))
-        tally.counts.push([(now - this.#begin) / second, tally.ready]);
-      if (tally.ready < tally.fewest) Object.assign(tally, { fewest: tally.ready, worst: now });
-      if (tally.ready === 0) tally.since ??= now;
-      else if (tally.since !== undefined) {
-        tally.without += now - tally.since;
-        tally.since = undefined;
-      }
+      if (tally.ready !== tally.steps.at(-1)?.ready) tally.steps.push({ at: now, ready: tally.ready });
     }
   }
 
@@ -98,20 +99,6 @@ export class Watch {
   end(): ReadonlyMap<string, Readiness> {
     this.#lab.publish();
     this.#unsubscribe();
-    return new Map(
-      [...this.#tallies.values()].map(({ id, before, ready, fewest, worst, since, without, ends, counts }) => [
-        id,
-        {
-          before,
-          fewest,
-          worst,
-          gone: [...ends].flatMap(([taskId, at]) => (at <= worst ? taskId : [])),
-          counts,
-          without: (without + (since === undefined ? 0 : this.#lab.now - since)) / second,
-          isDown: since !== undefined,
-          isComplete: ready >= before,
-        },
-      ]),
-    );
+    return new Map([...this.#tallies.values()].map((tally) => [tally.id, readinessOf(tally, this.#lab.now)]));
   }
 }

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { EncodingError } from '../../../lab/text-file.ts';
+import { variablesIn } from '../model/env-file.ts';
 import { assumedName, emptyDraft, missingInput, normalized, usedVariables } from './state/draft.ts';
 import { examples, type ExampleName } from './state/examples.ts';
 import type { InputTab, RehearsalSession } from './state/session.ts';
@@ -13,7 +14,7 @@ import { lazy } from '../../../ui/controls/lazy.tsx';
 import { useRehearsal } from './context.ts';
 import { MenuButton } from './MenuButton.tsx';
 import { SwarmTab } from './SwarmTab.tsx';
-import { addVariables, VariablesTab } from './VariablesTab.tsx';
+import { VariablesTab } from './VariablesTab.tsx';
 
 const StackEditor = lazy(() => import('./StackEditor.tsx'));
 
@@ -24,7 +25,8 @@ const largestFile = 1_000_000;
 
 /** Puts an opened file into the tab that's in front. */
 function take(session: RehearsalSession, tab: InputTab, text: string, fileName: string): void {
-  if (tab === 'variables') return addVariables(session, text);
+  if (tab === 'variables')
+    return session.load({ variables: { ...session.draft.value.variables, ...variablesIn(text) } });
   if (tab === 'swarm') return session.load({ swarm: text, target: 'imported' });
   if (tab === 'before') return session.load({ before: normalized(text) });
   session.load({ stack: normalized(text), fileName });
@@ -55,18 +57,14 @@ export function InputPane({ isKept }: { isKept: boolean }): JSX.Element {
     session.load({ ...emptyDraft, ...(example && examples[example]) });
   };
   const variables = usedVariables(draft).length;
-  const notes = { stack: draft.fileName, variables: variables > 0 ? String(variables) : '' };
+  const notes = { stack: draft.fileName, before: '', swarm: '', variables: variables > 0 ? String(variables) : '' };
   return (
     <section class="input-pane" aria-label={w.panes.input}>
       <Settings />
       <div class="tabs">
         <Tabs
           label={w.tabs.label}
-          tabs={tabs.map((id) => ({
-            id,
-            label: w.tabs[id],
-            note: id === 'stack' || id === 'variables' ? notes[id] : '',
-          }))}
+          tabs={tabs.map((id) => ({ id, label: w.tabs[id], note: notes[id] }))}
           selected={tab}
           panel="input-tab"
           onSelect={(id) => (session.tab.value = id as InputTab)}

@@ -2,17 +2,11 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { variablesIn } from '../model/env-file.ts';
 import { usedVariables, type UsedVariable } from './state/draft.ts';
-import type { RehearsalSession } from './state/session.ts';
 import { fill, lookUp } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { RichText } from '../../../ui/controls/RichText.tsx';
 import { useRehearsal } from './context.ts';
 import { LineLink } from './parts.tsx';
-
-/** Adds the values from an env file. */
-export function addVariables(session: RehearsalSession, text: string): void {
-  session.load({ variables: { ...session.draft.value.variables, ...variablesIn(text) } });
-}
 
 /** The values of the variables that the files use. */
 export function VariablesTab(): JSX.Element {

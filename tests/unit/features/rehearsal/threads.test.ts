@@ -65,8 +65,7 @@ describe('the trials of a rehearsal', () => {
     const trials = trialsOf(deployment.start!, [{ name: 'swarm-manager', leader: true, runs: 1 }]).filter(({ name }) =>
       /^(exits|node)/.test(name),
     );
-    const ignore = (): void => undefined;
-    const runner = new TrialRunner(trials, ignore, ignore);
+    const runner = new TrialRunner(trials, () => undefined);
     // Claiming 30 tasks is enough to get threads.
     runner.share({ cores: 2, start }, 30);
     expect(await runner.finish()).toEqual(await Promise.all(trials.map(runTrial)));

@@ -5,7 +5,7 @@ import { merging } from '../fixes/edit.ts';
 import type { NetworkState } from '../observations.ts';
 import type { NetworkContent } from '../stack-content.ts';
 import { buildFor, imageFor } from './build.ts';
-import { at, contentFor, linesFor, perService, quote, servicesIn } from './context.ts';
+import { at, contentFor, linesFor, perService, quote } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { ignoredAddress } from './ports.ts';
 
@@ -61,32 +61,26 @@ function tmpfsMounts(context: Context, service: string): Pick<Draft, 'suggestion
   return { suggestion, proposal: { summary: say(summary, { S: service }), edits } };
 }
 
-export const ignoredKeys: Rule = (context) => {
-  const { lines } = context;
-  return servicesIn(context).flatMap(([service, { networks = {} }]) => {
-    const addresses = Object.keys(networks).flatMap((network) =>
-      ['ipv4_address', 'ipv6_address'].map((key) => ['networks', network, key]),
-    );
-    const has = (path: readonly string[]): boolean => lines.has(['services', service, ...path]);
-    return [...keys.map((key) => [key]).filter(has), ...addresses.filter(has).slice(0, 1)].map((path): Draft => {
-      const key = path.length > 1 ? 'ipv4_address' : (path[0] ?? '');
-      return {
-        kind: 'ignored-key',
-        subject: key,
-        isGeneral: harmless.has(key),
-        weight: 'note',
-        ...at(context, service, path),
-        what: say(explanations[key] ?? other, { S: service, key, image: imageFor(context, service) }),
-        ...(key === 'build'
-          ? { suggestion: buildFor(context, service) }
-          : key === 'tmpfs'
-            ? tmpfsMounts(context, service)
-            : {}),
-        lesson: 'stacks#compose-keys',
-      };
-    });
+export const ignoredKeys = perService((context, service, { networks = {} }) => {
+  const addresses = Object.keys(networks).flatMap((network) =>
+    ['ipv4_address', 'ipv6_address'].map((key) => ['networks', network, key]),
+  );
+  const has = (path: readonly string[]): boolean => context.lines.has(['services', service, ...path]);
+  return [...keys.map((key) => [key]).filter(has), ...addresses.filter(has).slice(0, 1)].map((path): Draft => {
+    const key = path.length > 1 ? 'ipv4_address' : (path[0] ?? '');
+    return {
+      kind: 'ignored-key',
+      subject: key,
+      isGeneral: harmless.has(key),
+      weight: 'note',
+      ...at(context, service, path),
+      what: say(explanations[key] ?? other, { S: service, key, image: imageFor(context, service) }),
+      ...(key === 'build' && { suggestion: buildFor(context, service) }),
+      ...(key === 'tmpfs' && tmpfsMounts(context, service)),
+      lesson: 'stacks#compose-keys',
+    };
   });
-};
+});
 
 export const furtherDocuments: Rule = ({ lines }) =>
   lines.ignoredDocuments.map((place) => ({

@@ -1,6 +1,6 @@
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { listOf, type Proposal } from '../fixes/edit.ts';
-import { at, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { at, perService, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
 import { guessForPort } from './guesses.ts';
 
@@ -38,82 +38,72 @@ function unpublishing(service: string, entry: string, port: string): Proposal {
 }
 
 /** Ports that the file binds to one address, which Swarm publishes on all addresses of all nodes. */
-export const exposedPorts: Rule = (context) => {
+export const exposedPorts = perService((context, service, { ports = [] }) => {
   const warnings = context.observed.stderr.split('\n').flatMap((line) => {
     const [, address, published = '', target = ''] = ignoredAddress.exec(line) ?? [];
     return address === undefined || /^\[?::\]?$/.test(address) ? [] : [{ address, published, target }];
   });
-  if (warnings.length === 0) return [];
-  return servicesIn(context).flatMap(([service, { ports = [] }]) =>
-    entriesWithAddress(context, service).flatMap((entry): Draft[] => {
-      const own = warnings.filter((warning) =>
-        ports.some(
-          ({ published = '', target }) => `${published}:${target}` === `${warning.published}:${warning.target}`,
-        ),
-      );
-      const literal = own.filter(({ address }) => entry.includes(address));
-      const candidates = literal.length > 0 || !entry.startsWith('$') ? literal : own;
-      const warning =
-        candidates.find(({ published, target }) => entry.includes(`:${published}:${target}`)) ?? candidates[0];
-      if (!warning) return [];
-      const { address, published, target } = warning;
-      const port = published || target;
-      const wasOpen = context.observed.before
-        .get(service)
-        ?.ports.some(({ TargetPort }) => String(TargetPort) === target);
-      return [
-        {
-          kind: 'exposed-port',
-          severity: localAddress.test(address) ? 'error' : 'warning',
-          subject: port,
-          guess: aboutVariable(literal.length > 0 ? undefined : variableUsedIn(context, entry.split(':')[0])),
-          weight: 'serious',
-          ...at(context, service, ['ports', entry], 'ports'),
-          what: say(
-            {
-              ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
-              en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node. Stop publishing it, or block it with a firewall.',
-            },
-            { S: service, address, port },
-          ),
-          // Programs on the host may depend on a port that is open already.
-          ...(!wasOpen && { proposal: unpublishing(service, entry, port) }),
-          lesson: 'ingress#any-door',
-          ...whenDeployed(context),
-        },
-      ];
-    }),
+  const own = warnings.filter((warning) =>
+    ports.some(({ published = '', target }) => `${published}:${target}` === `${warning.published}:${warning.target}`),
   );
-};
-
-/** Ports that the running version publishes and the new one doesn't. */
-export const removedPorts: Rule = (context) => {
-  const { before, deployed } = context.observed;
-  const publishedBy = (state: typeof before, service: string): string[] =>
-    (state.get(service)?.spec.EndpointSpec?.Ports ?? []).flatMap(({ PublishedPort, Protocol = 'tcp' }) =>
-      PublishedPort ? [Protocol === 'tcp' ? String(PublishedPort) : `${PublishedPort}/${Protocol}`] : [],
-    );
-  const open = new Set([...deployed.keys()].flatMap((service) => publishedBy(deployed, service)));
-  return servicesIn(context).flatMap(([service]): Draft[] => {
-    const ports = publishedBy(before, service).filter((port) => !open.has(port));
-    if (ports.length === 0) return [];
-    const what = {
-      ko: '{S|이/가} {ports}번 포트를 더는 공개하지 않아요. 이 포트로 접속하던 클라이언트는 연결할 수 없게 돼요.',
-      en: '{S} no longer publishes {noun} {ports}, so clients that still connect there will fail.',
-    };
+  if (own.length === 0) return [];
+  return entriesWithAddress(context, service).flatMap((entry): Draft[] => {
+    const literal = own.filter(({ address }) => entry.includes(address));
+    const candidates = literal.length > 0 || !entry.startsWith('$') ? literal : own;
+    const warning =
+      candidates.find(({ published, target }) => entry.includes(`:${published}:${target}`)) ?? candidates[0];
+    if (!warning) return [];
+    const { address, published, target } = warning;
+    const port = published || target;
+    const wasOpen = context.observed.before.get(service)?.ports.some(({ TargetPort }) => String(TargetPort) === target);
     return [
       {
-        kind: 'removed-port',
-        severity: 'warning',
-        weight: 'note',
-        ...at(context, service, 'ports'),
-        what: say(what, { S: service, ports: ports.join(', '), noun: ports.length > 1 ? 'ports' : 'port' }),
-        lesson: 'ingress#publish',
+        kind: 'exposed-port',
+        severity: localAddress.test(address) ? 'error' : 'warning',
+        subject: port,
+        guess: aboutVariable(literal.length > 0 ? undefined : variableUsedIn(context, entry.split(':')[0])),
+        weight: 'serious',
+        ...at(context, service, ['ports', entry], 'ports'),
+        what: say(
+          {
+            ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
+            en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node. Stop publishing it, or block it with a firewall.',
+          },
+          { S: service, address, port },
+        ),
+        // Programs on the host may depend on a port that is open already.
+        ...(!wasOpen && { proposal: unpublishing(service, entry, port) }),
+        lesson: 'ingress#any-door',
         ...whenDeployed(context),
       },
     ];
   });
-};
+});
+
+/** Ports that the running version publishes and the new one doesn't. */
+export const removedPorts = perService((context, service) => {
+  const { before, deployed } = context.observed;
+  const publishedBy = (state: typeof before, name: string): string[] =>
+    (state.get(name)?.spec.EndpointSpec?.Ports ?? []).flatMap(({ PublishedPort, Protocol = 'tcp' }) =>
+      PublishedPort ? [Protocol === 'tcp' ? String(PublishedPort) : `${PublishedPort}/${Protocol}`] : [],
+    );
+  const open = new Set([...deployed.keys()].flatMap((name) => publishedBy(deployed, name)));
+  const ports = publishedBy(before, service).filter((port) => !open.has(port));
+  if (ports.length === 0) return [];
+  const what = {
+    ko: '{S|이/가} {ports}번 포트를 더는 공개하지 않아요. 이 포트로 접속하던 클라이언트는 연결할 수 없게 돼요.',
+    en: '{S} no longer publishes {noun} {ports}, so clients that still connect there will fail.',
+  };
+  return {
+    kind: 'removed-port',
+    severity: 'warning',
+    weight: 'note',
+    ...at(context, service, 'ports'),
+    what: say(what, { S: service, ports: ports.join(', '), noun: ports.length > 1 ? 'ports' : 'port' }),
+    lesson: 'ingress#publish',
+    ...whenDeployed(context),
+  };
+});
 
 const silence: Text = {
   ko: '{S|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',

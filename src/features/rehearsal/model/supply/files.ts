@@ -1,8 +1,7 @@
 import { advanceTo, runCommand, type Lab } from '../../../../lab/index.ts';
+import { shellWord as quoted } from '../../../../text/shell-word.ts';
 
 /* Writes files on all hosts of a lab, as inputs of its script. */
-
-export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 export const filesOf = (lab: Lab, host: string) => lab.cluster.machines.get(host)?.host.root.files;
 

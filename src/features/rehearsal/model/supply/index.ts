@@ -1,5 +1,6 @@
+export { shellWord as quoted } from '../../../../text/shell-word.ts';
 export { besideOf, type Beside } from './beside.ts';
-export { quoted, write } from './files.ts';
+export { write } from './files.ts';
 export { hostsFor } from './nodes.ts';
 export { anyPassword, filledIn, givenBy, isOwn, repositoryOf, variablesOf } from './own.ts';
 export { withoutPlugins } from './plugins.ts';

@@ -1,5 +1,7 @@
+import type { Plain } from '../../../../lab/guards.ts';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
 import { dataOf } from '../parse.ts';
+import type { ServiceContent } from '../stack-content.ts';
 
 /* Finds the nodes that satisfy the constraints of a stack file: their names, roles and labels. */
 
@@ -23,16 +25,6 @@ interface SuppliedLabel {
   readonly node: string;
 }
 
-/** A service with the fields that determine its nodes. */
-export interface ServicePlacement {
-  readonly volumes?: readonly { readonly type: string }[];
-  readonly deploy?: {
-    readonly mode?: string;
-    readonly replicas?: number | string;
-    readonly placement?: { readonly constraints?: readonly string[]; readonly max_replicas_per_node?: number | string };
-  };
-}
-
 /** Swarm ignores the case of all parts before a label's own name: `node.Labels.Zone`. */
 const constraintsIn = (text: string): Constraint[] =>
   [...text.matchAll(/((?:node|engine)\.(?:labels\.)?)([\w.-]*\w)\s*(==|!=)\s*([^\s"'\],]+)/gi)].map(
@@ -46,14 +38,14 @@ const constraintsIn = (text: string): Constraint[] =>
 const isLabel = ({ key }: Constraint): boolean => /^(node|engine)\.labels\./.test(key);
 
 /** Whether a service has one task with a volume, whose data are on one node. */
-const keepsData = ({ deploy: { mode, replicas = 1 } = {}, volumes = [] }: ServicePlacement): boolean =>
-  mode !== 'global' && Number(replicas) === 1 && volumes.some(({ type }) => type === 'volume');
+const keepsData = ({ deploy: { mode, replicas = 1 } = {}, volumes = [] }: ServiceContent): boolean =>
+  mode !== 'global' && replicas === 1 && volumes.some(({ type }) => type === 'volume');
 
 /** The number of nodes that a service needs if its replicas must not share one. */
 function spread(text: string): number[] {
-  return Object.values(dataOf(text).services ?? {}).map((service: ServicePlacement | null) => {
-    const { replicas = 1, placement } = service?.deploy ?? {};
-    return Math.ceil(Number(replicas) / Number(placement?.max_replicas_per_node ?? Infinity)) || 0;
+  return Object.values(dataOf(text).services ?? {}).map((service) => {
+    const { replicas = 1, placement } = (service?.['deploy'] ?? {}) as { replicas?: unknown; placement?: Plain };
+    return Math.ceil(Number(replicas) / Number(placement?.['max_replicas_per_node'] ?? Infinity)) || 0;
   });
 }
 
@@ -113,8 +105,8 @@ function arrange(
 export async function supplyLabels(
   lab: Lab,
   manager: string,
-  services: readonly ServicePlacement[],
-): Promise<readonly SuppliedLabel[]> {
+  services: readonly ServiceContent[],
+): Promise<SuppliedLabel[]> {
   const asked = services.map(({ deploy }) => constraintsIn((deploy?.placement?.constraints ?? []).join('\n')));
   if (!asked.flat().some(isLabel)) return [];
   const { stdout } = await runCommand(lab, manager, "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'");

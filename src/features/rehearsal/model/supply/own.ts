@@ -122,10 +122,7 @@ export function givenBy(text: string, beside: readonly Beside[]): Record<string,
       .sort((a, b) => b.length - a.length)
       .map((name) => folder.file(name)?.content ?? ''),
   );
-  const all = { ...variablesIn(commented.join('\n')), ...Object.assign({}, ...files.map(variablesIn)) } as Record<
-    string,
-    string
-  >;
+  const all = Object.fromEntries([commented.join('\n'), ...files].flatMap((each) => Object.entries(variablesIn(each))));
   const used = new Set([...text.matchAll(/(?:\$\{?|^\s*-\s+["']?)(\w+)/gm)].map(([, name]) => name));
   // Values may refer to other variables: `NETWORK=${STACK_NAME}_backend`.
   const whole = Object.entries(all).map(

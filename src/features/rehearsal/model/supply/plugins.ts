@@ -48,7 +48,5 @@ export function withoutPlugins(text: string): { readonly text: string; readonly 
       for (const key of ['driver_opts', 'options']) map.delete(key);
     },
   });
-  return plugins.size === 0
-    ? { text, plugins: [] }
-    : { text: document.toString({ lineWidth: 0 }), plugins: [...plugins] };
+  return { text: plugins.size === 0 ? text : document.toString({ lineWidth: 0 }), plugins: [...plugins] };
 }

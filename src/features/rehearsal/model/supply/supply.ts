@@ -1,9 +1,10 @@
 import { runCommand, type Lab } from '../../../../lab/index.ts';
+import { shellWord as quoted } from '../../../../text/shell-word.ts';
 import { isImageName } from '../hiding/image-names.ts';
 import { dataOf } from '../parse.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Beside } from './beside.ts';
-import { filesOf, makeFolder, quoted, write } from './files.ts';
+import { filesOf, makeFolder, write } from './files.ts';
 import { supplyLabels } from './nodes.ts';
 import { isOwn, repositoryOf } from './own.ts';
 
@@ -108,29 +109,25 @@ export interface Supplied {
   readonly node?: string;
 }
 
-export interface SupplyOptions {
-  /** Whether the swarm is invented too. Otherwise it has its own networks, secrets, configs and labels. */
-  readonly swarm?: boolean;
-}
-
 /**
  * Supplies all external objects of a stack file. The content of a missing file comes from the image, that of a missing
  * secret is a single word. Images that were built by hand are replaced by stand-ins, on every host unless the lab's
  * header describes them.
  *
  * @param printed the output of `docker stack config`
+ * @param isInvented whether the swarm is invented too. Otherwise it has its own networks, secrets, configs and labels
  */
 export async function supply(
   lab: Lab,
   manager: string,
   beside: Beside,
   printed: string,
-  { swarm = true }: SupplyOptions = {},
+  isInvented = true,
 ): Promise<readonly Supplied[]> {
   const stack = dataOf(printed) as StackContent;
   const services = Object.values(stack.services ?? {});
   const supplied: Supplied[] = [];
-  if (swarm) {
+  if (isInvented) {
     supplied.push(...(await supplyObjects(lab, manager, stack)));
     supplied.push(...(await supplyLabels(lab, manager, services)));
   }
@@ -170,6 +167,10 @@ async function supplyObjects(lab: Lab, manager: string, stack: StackContent): Pr
   return supplied;
 }
 
+/** The paths on the host that a service mounts, each with its path in the container. */
+const bindsOf = ({ volumes = [] }: ServiceContent) =>
+  volumes.flatMap(({ type, source, target }) => (type === 'bind' && source?.startsWith('/') ? { source, target } : []));
+
 /** Writes the files and folders that services mount and that secrets and configs come from; returns the invented ones. */
 async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: StackContent): Promise<string[]> {
   const { secrets = {}, configs = {} } = stack;
@@ -177,26 +178,18 @@ async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Sta
   const invented = new Set<string>();
   const isMissing = async (path: string): Promise<boolean> =>
     !(await take(lab, beside, path)) && filesOf(lab, manager)?.exists(path) !== true;
-  for (const { image = '', volumes = [], configs: used = [] } of services) {
-    const wanted = [
-      ...volumes.flatMap(({ type, source, target }) =>
-        type === 'bind' && source?.startsWith('/') ? [[source, target] as const] : [],
-      ),
-      ...used.flatMap(({ source, target }) => {
-        const file = configs[source]?.file;
-        return file === undefined ? [] : [[file, target ?? `/${source}`] as const];
-      }),
-    ];
-    for (const [path, target] of wanted) {
-      if (!(await isMissing(path))) continue;
+  for (const service of services) {
+    const { image = '', configs: used = [] } = service;
+    const files = used.map(({ source, target }) => ({ source: configs[source]?.file, target: target ?? `/${source}` }));
+    for (const { source: path, target } of [...bindsOf(service), ...files]) {
+      if (path === undefined || !(await isMissing(path))) continue;
       invented.add(path);
       if (await fromImage(lab, manager, image, target, path)) continue;
-      if (/\.\w+$/.test(path) || used.some(({ source }) => configs[source]?.file === path))
-        await write(lab, path, unknown);
+      if (/\.\w+$/.test(path) || files.some(({ source }) => source === path)) await write(lab, path, unknown);
       else await makeFolder(lab, path);
     }
   }
-  for (const { volumes = [] } of services) await supplyCertificates(lab, manager, volumes);
+  for (const service of services) await supplyCertificates(lab, manager, service);
   for (const things of [secrets, configs])
     for (const { file } of Object.values(things).map((thing) => thing ?? {}))
       if (file !== undefined && (await isMissing(file))) {
@@ -204,22 +197,14 @@ async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: Sta
         await write(lab, file, 'secret');
       }
   // Create folders that may exist on one host only, such as a program's data, on each host.
-  for (const { volumes = [] } of services)
-    for (const { type, source } of volumes)
-      if (type === 'bind' && source?.startsWith('/')) await makeFolder(lab, source);
+  for (const { source } of services.flatMap(bindsOf)) await makeFolder(lab, source);
   return [...invented];
 }
 
 /** Writes the certificates and keys that mounted configuration refers to, because repositories do not contain them. */
-async function supplyCertificates(
-  lab: Lab,
-  manager: string,
-  volumes: NonNullable<ServiceContent['volumes']>,
-): Promise<void> {
+async function supplyCertificates(lab: Lab, manager: string, service: ServiceContent): Promise<void> {
   const files = filesOf(lab, manager);
-  const mounts = volumes.flatMap(({ type, source = '', target }) =>
-    type === 'bind' && files?.exists(source) ? [{ source, target }] : [],
-  );
+  const mounts = bindsOf(service).filter(({ source }) => files?.exists(source));
   const read = (path: string): string => {
     const kind = files?.stat(path).kind;
     if (kind === 'directory') return (files?.list(path) ?? []).map((name) => read(`${path}/${name}`)).join('\n');

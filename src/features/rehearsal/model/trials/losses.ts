@@ -2,10 +2,9 @@ import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { View } from '../../../../lab/index.ts';
 import { unmetBy } from '../diagnosis.ts';
 import { follow } from '../release.ts';
-import { isUnnamed, mountsOf, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
-import { limit, lookEvery, steady, type StackLab } from '../stack-lab.ts';
+import { containersOf, isUnnamed, readyContainers, servicesOf, tasksByService } from '../stack-view.ts';
+import { limit, steady, type StackLab } from '../stack-lab.ts';
 import type { Loss } from '../types.ts';
-import { visitEvery } from '../visitors.ts';
 
 /** How long a swarm that doesn't calm down is watched after a loss. It notices a dead node after 15 s or so. */
 const watched: Micros = 90 * second;
@@ -34,9 +33,11 @@ export function nodesOf(view: View, stack: string): StackNode[] {
 
 /** The local volumes that a service's containers use on a host. */
 const volumesOn = (view: View, serviceId: string, host?: string): string[] =>
-  mountsOf(view, serviceId, host).flatMap(({ Type, Name = '', Driver }) =>
-    Type === 'volume' && Driver === 'local' && !isUnnamed(Name) ? [Name] : [],
-  );
+  containersOf(view, serviceId)
+    .flatMap((each) => (host === undefined || each.host === host ? each.mounts : []))
+    .flatMap(({ Type, Name = '', Driver }) =>
+      Type === 'volume' && Driver === 'local' && !isUnnamed(Name) ? Name : [],
+    );
 
 /** Tasks that wait for a place, with the scheduler's reason. */
 function waitingIn(stackLab: StackLab): Loss['waiting'] {
@@ -112,7 +113,7 @@ export async function lose(
     while (lab.now - troubled < steady / 2) {
       // A large image, or a health check with a long interval, takes longer.
       if (lab.now - cut >= watched && (lab.now - cut >= limit || !isComingBack(lab.view(), name, cut))) break;
-      await stackLab.passWith(lookEvery, visitEvery, ask);
+      await stackLab.step(ask);
       if (!hasRecovered(lab.view(), name, node, ready, isFailing)) troubled = lab.now;
     }
     return lab.now;

@@ -29,19 +29,14 @@ export async function runTrials(
   const trials = trialsOf(start, nodesOf(settled, input.name)).filter(
     ({ name }) => only?.trials.includes(name) ?? true,
   );
-  let done = facts.release ? 1 : 0;
-  const announce = (trial: TrialName): void => input.onProgress?.({ trial, done, total: trials.length + 1 });
-  const runner = new TrialRunner(
-    trials,
-    ({ name }) => announce(name),
-    () => void done++,
-  );
+  const announce = (trial: TrialName, done = 0): void =>
+    input.onProgress?.({ trial, done: done + (facts.release ? 1 : 0), total: trials.length + 1 });
+  const runner = new TrialRunner(trials, announce);
   if (threads) runner.share(threads, Object.keys(settled.swarm?.tasks ?? {}).length);
   if (!facts.release && only?.services.length !== 0) {
     announce('release');
     facts = { ...facts, release: await nextRelease(stackLab, start.ports, only?.services) };
-    observed = await observeNextRelease(stackLab, observed, facts.deployedAt);
-    done++;
+    observed = { ...observed, next: await observeNextRelease(stackLab, facts.deployedAt) };
   }
   const results = await runner.finish();
   const [broken, losses] = [results.flatMap((each) => each.broken), results.flatMap((each) => each.losses)];

@@ -20,15 +20,13 @@ export class TrialRunner {
   readonly #trials: readonly Trial[];
   readonly #waiting: Trial[];
   readonly #results = new Map<Trial, TrialResult>();
-  readonly #onStart: (trial: Trial) => void;
-  readonly #onEnd: (trial: Trial) => void;
+  readonly #onStart: (name: Trial['name'], done: number) => void;
   #threads: Promise<void>[] = [];
 
-  constructor(trials: readonly Trial[], onStart: (trial: Trial) => void, onEnd: (trial: Trial) => void) {
+  constructor(trials: readonly Trial[], onStart: (name: Trial['name'], done: number) => void) {
     this.#trials = trials;
     this.#waiting = [...trials];
     this.#onStart = onStart;
-    this.#onEnd = onEnd;
   }
 
   /** Begins in the background, if a swarm with this many tasks is worth threads. */
@@ -58,14 +56,13 @@ export class TrialRunner {
 
   async #work(run: TrialThread['run']): Promise<void> {
     for (let trial = this.#waiting.shift(); trial; trial = this.#waiting.shift()) {
-      this.#onStart(trial);
+      this.#onStart(trial.name, this.#results.size);
       try {
         this.#results.set(trial, await run(trial));
       } catch (error) {
         this.#waiting.push(trial);
         throw error;
       }
-      this.#onEnd(trial);
     }
   }
 }
