@@ -68,12 +68,15 @@ test(
     const added = new HostTerminal(page, 'swarm-worker3');
     await page.getByRole('button', { name: w.addHost }).click();
     await added.expectPrompt();
+    const join = page.getByRole('button', { name: /docker swarm join/ });
+    await expect(join).toBeVisible();
     await page.getByRole('button', { name: `${en.undo}: added swarm-worker3` }).click();
+    await expect(join).toBeHidden();
     await expect(page.getByRole('tab', { name: added.host })).toBeHidden();
     await expect(manager.screen).toBeVisible();
     await page.getByRole('button', { name: w.addHost }).click();
     await added.expectPrompt();
-    await page.getByRole('button', { name: /docker swarm join/ }).click();
+    await join.click();
     await expect.poll(() => added.text()).toContain('joined a swarm as a worker');
 
     await page.getByRole('button', { name: w.addImage }).click();
