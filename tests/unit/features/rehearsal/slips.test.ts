@@ -108,3 +108,19 @@ test.for<[string, string, string, RegExp]>([
   expect(textOf(rehearsal)).toMatch(says);
   expect(rehearsal.verdict.outcome).toBe(outcome);
 });
+
+const spread = { replicas: 3, placement: { max_replicas_per_node: 1 } };
+const mongo = { image: 'mongo:6.0', volumes: ['data:/data/db'] };
+const rabbit = { image: 'docker.io/library/rabbitmq:3.13', hostname: 'a', volumes: ['data:/var/lib/rabbitmq'] };
+
+test.for<[string, object, object, string[]]>([
+  ['replicas whose config may join them', { ...mongo, configs: ['db'] }, { deploy: spread }, []],
+  ['replicas with an unrelated variable', mongo, { deploy: { ...spread, labels: ['a=${TEAM}'] } }, ['divided-data']],
+  ['a new host name for a fully qualified image', rabbit, { hostname: 'b' }, ['replaced-volume']],
+])('the errors for %s', { tags: 'full' }, async ([, service, change, expected]) => {
+  const version = (db: object) =>
+    stackOf(JSON.stringify({ services: { db }, volumes: { data: {} }, configs: { db: { external: true } } }));
+  const [before, stack] = [version(service), version({ ...service, ...change })];
+  const { findings } = await rehearse({ name: 'shop', before, stack, onlyChanges: true });
+  expect(findings.flatMap(({ severity, kind }) => (severity === 'error' ? kind : []))).toEqual(expected);
+});

@@ -55,7 +55,7 @@ export const unreadableData = perService((context, service, content) => {
   if (!isDatabaseServer(content) || !dataMounts(content)[0] || repositoryOf(old) !== repositoryOf(image)) return [];
   const common = { weight: 'serious', ...at(context, service, 'image'), lesson: 'volumes#mount' } as const;
   if (
-    image.startsWith('rabbitmq') &&
+    /^(docker\.io\/)?(library\/)?rabbitmq/.test(image) &&
     hostname &&
     hasChanged(context, service, ['hostname']) &&
     !environment['RABBITMQ_NODENAME']

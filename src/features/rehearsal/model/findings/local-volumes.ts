@@ -149,7 +149,11 @@ const standalone = /^(docker\.io\/)?(library\/)?(postgres|mysql|mariadb|mongo)([
 export const dividedData = perService((context, service, content) => {
   const mount = localDataOf(context, content);
   const { mode, replicas = 1, placement } = content.deploy ?? {};
-  const mayReplicate = /replSet|--config|wsrep/.test(String(content.command));
+  // Only MongoDB and MariaDB can form a cluster through their settings alone.
+  const hasSettings = content.configs ?? content.volumes?.some(({ target }) => /^\/etc\/(mysql|mongo)/.test(target));
+  const mayReplicate =
+    /mongo|mariadb/.test(content.image ?? '') &&
+    (hasSettings || /replSet|--config|wsrep/.test(String(content.command)));
   const isSplit = standalone.test(content.image ?? '') && isDatabase(content) && !mayReplicate;
   // These replicas need several nodes, whichever they are.
   const isSpread = isSplit && replicas > 1 && placement?.max_replicas_per_node === 1 && !isPinned(content);
@@ -163,7 +167,7 @@ export const dividedData = perService((context, service, content) => {
   return {
     kind: 'divided-data',
     ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
-    guess: isSpread ? guessAt(context, service, 'deploy') : guessAboutNodes(context, service),
+    guess: isSpread ? guessAt(context, service, 'deploy.replicas') : guessAboutNodes(context, service),
     ...at(context, service, 'deploy.replicas', 'deploy.mode'),
     what: say(texts.divided, { S: service, volume: mount.source }),
     lesson: 'volumes#moved',
