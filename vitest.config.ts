@@ -7,7 +7,7 @@ const nativeImports = process.argv.includes('--coverage')
   : [/\/src\/(emulator|lab|lessons|features\/on-call\/model)\//];
 
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
-const unloaded = 'tests/unit/lab/not-loaded.test.ts';
+const unloaded = 'tests/unit/lab/downloads.test.ts';
 
 export default defineConfig({
   test: {

@@ -3,6 +3,7 @@ import { hostsAfter } from '../lab/added-hosts.ts';
 import { isOfOtherVersion } from '../lab/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/valid.ts';
+import type { DownloadDelay } from '../lab/port.ts';
 import type { Chain, Claim, Experiment, Question } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
@@ -71,8 +72,8 @@ export class LabController {
   readonly clock = signal<{ now: Micros; rate: number } | undefined>(undefined);
   /** The replay may have led to another state, because another version of the emulator recorded the script. */
   readonly hasDiverged = signal(false);
-  /** Code that a command needs could not be fetched. */
-  readonly isCodeMissing = signal(false);
+  /** Why the lab is standing still, while it waits for code that a command needs. */
+  readonly download = signal<DownloadDelay | undefined>(undefined);
 
   readonly #options: LabOptions;
   readonly #transport: Transport;
@@ -388,7 +389,7 @@ export class LabController {
     this.#preparing = undefined;
     this.time.setFastForwarding(false);
     this.#run = new LabRun(this.header, origin, (toLab) => this.#transport.post(toLab), recording);
-    this.clock.value = undefined;
+    this.clock.value = this.download.value = undefined;
     this.hasDiverged.value = recording !== undefined && isOfOtherVersion(recording.header);
     this.#retry = () => this.#transport.start(message());
     this.#retry();
@@ -424,7 +425,8 @@ export class LabController {
   }
 
   #receive(message: FromLab): void {
-    if (message.type === 'failed') return this.#receiveFailure(message);
+    if (message.type === 'failed')
+      return this.#fail(message.missing ? { kind: 'not-loaded' } : { kind: 'crash', message: message.message });
     const run = this.#run;
     if (message.type === 'script.line') this.#hosts.value = hostsAfter(this.#hosts.peek(), [message.line]);
     run?.receive(message);
@@ -434,18 +436,13 @@ export class LabController {
     if (message.type === 'script.line' && !run.recording) this.#saveSoon();
     if (message.type === 'clock') {
       const { now, rate } = message;
+      this.download.value = message.download;
       const before = this.clock.peek();
       if (before?.now !== now || before.rate !== rate) this.clock.value = { now, rate };
       this.#arrive({ type: 'tick', now, hasPlayedAll: run.lines.length >= (run.recording?.lines.length ?? 0) });
     }
     if (run === this.#run) this.#advancePreparation(message);
     this.#deliver();
-  }
-
-  #receiveFailure({ message, missing }: Extract<FromLab, { type: 'failed' }>): void {
-    if (!missing) this.#fail({ kind: 'crash', message });
-    else if (this.#transport.messageCount > 0) this.isCodeMissing.value = true;
-    else this.#fail({ kind: 'not-loaded' });
   }
 
   #fail(failure: Failure): void {
@@ -531,10 +528,11 @@ export class LabController {
   #ping() {
     this.#transport.post({ type: 'clock.get' });
     const { is } = this.phase;
+    const isOnItsWay = is === 'replaying' || (is === 'preparing' && !this.#preparing?.preparation.isProbing);
     return {
       messageCount: this.#transport.messageCount,
       now: this.#run?.now ?? 0,
-      isBusy: is === 'replaying' || (is === 'preparing' && !this.#preparing?.preparation.isProbing),
+      isBusy: isOnItsWay && !this.download.peek(),
       isExcused: this.time.isHidden || is === 'failed' || is === 'opening',
     };
   }

@@ -1,24 +1,22 @@
 import { hour, second, type Micros } from '../emulator/sim/index.ts';
+import { awaitDownload } from './download.ts';
 import type { Execution, ExecuteOptions } from './exec.ts';
 import type { Lab } from './lab.ts';
-import type { Probe, ProbeMoment, ProbeResult } from './port.ts';
+import type { DownloadDelay, Probe, ProbeMoment, ProbeResult } from './port.ts';
 
 /* Advances a lab in step with real time. The emulator itself never reads real time or awaits a promise. */
 
 /**
- * Awaits the imports that hold a lab, passes each module or error to the lab, and lets time continue. Returns the
- * errors.
+ * Awaits the imports that hold a lab, so that its time can continue.
+ * @throws the error of a failed import. The lab then stays held, and another call tries again.
  */
-export async function settleHolds(lab: Lab): Promise<unknown[]> {
-  const holds = [...lab.holds];
-  const outcomes = await Promise.allSettled(holds.map(async (hold) => hold.start()));
-  lab.release(holds);
-  holds.forEach((hold, i) => {
-    const outcome = outcomes[i];
-    if (outcome?.status === 'fulfilled') hold.resolve(outcome.value);
-    else hold.reject(outcome?.reason);
-  });
-  return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as unknown] : []));
+export async function settleHolds(lab: Lab): Promise<void> {
+  await Promise.all(
+    lab.holds.map(async (hold) => {
+      hold.resolve(await hold.start());
+      lab.release([hold]);
+    }),
+  );
 }
 
 /** Lets time pass up to `until` as fast as the machine can, and awaits imports on the way. For tests and tools. */
@@ -116,8 +114,7 @@ export async function inSlices<Result>(
       began = performance.now();
       const next = work.next();
       if (next.done) return next.value;
-      // Without a part of the emulator, the second lab would not be a copy of the first.
-      if ((await settleHolds(next.value)).length > 0) break;
+      await settleHolds(next.value);
       await new Promise((resume) => setTimeout(resume));
     }
   } catch {
@@ -132,10 +129,11 @@ export async function inSlices<Result>(
  * times with their own.
  */
 export class Pace {
+  /** Makes a lab that runs faster than real time ignore its rate, and run as fast as it can. */
+  isRushing = false;
   readonly #lab: Lab;
   readonly #afterSlice: () => void;
   readonly #onError: (error: unknown) => void;
-  readonly #onMissing: (error: unknown) => void;
   readonly #keepsUp: boolean;
   #disposed = false;
   #rate = 1;
@@ -146,6 +144,7 @@ export class Pace {
   /** On the way to a goal: the real time of the last report, or of the start, and the pause until the next one. */
   #report = { at: 0, pause: firstReport };
   #working = false;
+  #download: DownloadDelay | undefined;
   /** Time stands still until the next input or rate. */
   #stopped = false;
   /** Time has passed `idleLimit` without an input, and waits for the next one. */
@@ -156,21 +155,13 @@ export class Pace {
   /**
    * @param afterSlice called after each slice of work, to send the collected messages; less often on the way to a goal
    * @param onError called when the emulator itself fails; time stands still from then on
-   * @param onMissing called when code that is loaded on demand cannot be fetched; the lab continues
    * @param since the real time (as of `Date.now()`) that corresponds to the lab's present time: from then on, the lab's
    * clock catches up after delays
    */
-  constructor(
-    lab: Lab,
-    afterSlice: () => void,
-    onError: (error: unknown) => void,
-    onMissing: (error: unknown) => void = () => undefined,
-    since?: number,
-  ) {
+  constructor(lab: Lab, afterSlice: () => void, onError: (error: unknown) => void, since?: number) {
     this.#lab = lab;
     this.#afterSlice = afterSlice;
     this.#onError = onError;
-    this.#onMissing = onMissing;
     this.#keepsUp = since !== undefined;
     this.#anchor = { virtual: lab.now, real: since ?? this.#real() };
     this.#lastInput = lab.now;
@@ -188,6 +179,11 @@ export class Pace {
    */
   get now(): Micros {
     return this.#lab.now === this.#goal ? this.#goal - 1 : this.#lab.now;
+  }
+
+  /** Why time stands still, if the lab has been waiting for code for long enough to notice. */
+  get download(): DownloadDelay | undefined {
+    return this.#download;
   }
 
   /** Whether the lab is on its way to the goal of `runTo`. */
@@ -265,7 +261,7 @@ export class Pace {
   #schedule(delay: number): void {
     if (this.#timer !== undefined && delay > 0) return;
     // Replace a pending timer: a second one would start a loop of its own.
-    clearTimeout(this.#timer);
+    this.#cancelTimer();
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#slice().catch((error: unknown) => {
@@ -275,31 +271,52 @@ export class Pace {
     }, delay);
   }
 
+  #cancelTimer(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
   async #slice(): Promise<void> {
     if (this.#working || this.#disposed || this.#stopped) return;
     this.#working = true;
-    const began = performance.now();
+    // Browsers delay a chain of timers by 4 ms each. That passes during the work if the next timer is set first.
+    this.#schedule(0);
+    const [timer, began] = [this.#timer, performance.now()];
     const target = this.#goal ?? this.#target(this.#real());
     const came = this.#lab.advance(target, () => this.#stopped || performance.now() - began > sliceLimit);
-    if (came === 'held') {
-      for (const error of await settleHolds(this.#lab)) this.#onMissing(error);
-      this.#fallBehind();
-    }
+    if (came === 'held') await this.#waitForCode();
+    if (came === 'reached' && this.#timer === timer) this.#cancelTimer();
     if (came === 'reached' && this.#goal !== undefined) {
       this.#goal = undefined;
       this.#lastInput = this.#lab.now;
       this.#tie();
     } else if (came === 'reached') this.#idle = this.#lab.now >= this.#end();
     this.#working = false;
-    if (this.#goal === undefined || began - this.#report.at > this.#report.pause) {
+    const isOnItsWay = this.#goal !== undefined || (this.isRushing && came !== 'reached');
+    if (!isOnItsWay || began - this.#report.at > this.#report.pause) {
       this.#report = { at: began, pause: Math.min(2 * this.#report.pause, slowestReport) };
       this.#afterSlice();
     }
     if (came === 'stopped' && this.#goal === undefined) this.#fallBehind();
-    if (came !== 'reached' || this.rate > 0) this.#schedule(came === 'reached' ? this.#untilNext() : 0);
+    if (came === 'reached' && this.rate > 0) this.#schedule(this.#untilNext());
+    else if (came !== 'reached' && this.#timer === undefined) this.#schedule(0);
+  }
+
+  async #waitForCode(): Promise<void> {
+    const report = (delay: DownloadDelay | undefined): void => {
+      this.#download = delay;
+      this.#afterSlice();
+    };
+    await awaitDownload(
+      () => settleHolds(this.#lab),
+      report,
+      () => !this.#disposed,
+    );
+    this.#fallBehind();
   }
 
   #target(real: number): Micros {
+    if (this.isRushing && this.#end() < Infinity) return Math.max(this.#end(), this.#lab.now);
     // `advanceTo` may have moved the lab's time ahead of the wall clock: continue from there instead of waiting for the
     // wall clock.
     if (this.#anchor.virtual + (real - this.#anchor.real) * 1000 * this.#rate < this.#lab.now) this.#tie();

@@ -218,7 +218,7 @@ export type ToLab =
   /**
    * Virtual microseconds per real microsecond, 0 to pause. `stopAfterExec`: when a command of an `exec` is done, time
    * stops until the next input or rate, so that no lab time passes while the answer is on its way. Marks, files and
-   * traffic don't restart it.
+   * traffic don't restart it. Above rate 1, such a command runs as fast as possible.
    */
   | { type: 'rate'; rate: number; stopAfterExec?: boolean }
   /** Runs one event while paused. */
@@ -239,6 +239,9 @@ export type ToLab =
   | { type: 'experiment'; id: number; claim: Claim }
   /** Requests the script so far, answered by `script`. */
   | { type: 'script.get' };
+
+/** Why a lab is waiting for its code: the download takes a while, or has failed and is being repeated. */
+export type DownloadDelay = 'slow' | 'failing';
 
 /** Messages from the lab. */
 export type FromLab =
@@ -288,9 +291,12 @@ export type FromLab =
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }
   | { type: 'script'; script: Script }
-  /** The virtual time and its rate, and the number of events so far. Sent at most once a frame. */
-  | { type: 'clock'; now: Micros; rate: number; events: number }
-  /** `missing`: code of the emulator could not be fetched. Otherwise it stopped with an error. */
+  /**
+   * The virtual time and its rate, and the number of events so far. Sent at most once a frame. With `download`, time stands
+   * still and inputs wait, whatever the rate.
+   */
+  | { type: 'clock'; now: Micros; rate: number; events: number; download?: DownloadDelay }
+  /** `missing`: the worker could not be fetched. Otherwise the emulator stopped with an error. */
   | { type: 'failed'; message: string; missing?: true; run?: number };
 
 /** The user's end of the connection to a lab. */

@@ -31,9 +31,9 @@ export class Run {
 
   /**
    * @param onWorked called after each slice of work
-   * @param onError called with errors of the emulator, after which time stands still, and of missing code (`true`)
+   * @param onError called with errors of the emulator, after which time stands still
    */
-  constructor(lab: Lab, onWorked: (run: Run) => void, onError: (run: Run, error: unknown, missing?: true) => void) {
+  constructor(lab: Lab, onWorked: (run: Run) => void, onError: (run: Run, error: unknown) => void) {
     this.lab = lab;
     this.#view = lab.view();
     lab.output.subscribe((message) => this.#add(message));
@@ -41,7 +41,6 @@ export class Run {
       lab,
       () => onWorked(this),
       (error) => onError(this, error),
-      (error) => onError(this, error, true),
     );
   }
 
@@ -70,6 +69,7 @@ export class Run {
     if (!this.isWhole) this.#told = [];
     this.#sent = this.#told.length;
     for (const message of told) send(message);
-    send({ type: 'clock', now: this.pace.now, rate: this.pace.rate, events: this.lab.cluster.clock.steps });
+    const { now, rate, download } = this.pace;
+    send({ type: 'clock', now, rate, events: this.lab.cluster.clock.steps, ...(download && { download }) });
   }
 }

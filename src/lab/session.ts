@@ -45,6 +45,8 @@ export class LabSession {
   #anticipated: Run | undefined;
   /** Whether time stops when a command of an `exec` is done. */
   #stopsAfterExec = false;
+  /** The ID of the latest `exec`, until its command is done. */
+  #runningExec: string | undefined;
   /** The number that the latest `create` or `replay` has given its lab. */
   #id: { run?: number } = {};
 
@@ -91,13 +93,16 @@ export class LabSession {
         this.#run?.pace.runTo(message.until);
         return;
       case 'input':
+        if (message.input.type === 'exec') this.#runningExec = message.input.id;
         this.#run?.lab.input(message.input);
+        this.#updateRush();
         if (!this.#stopsAfterExec || !timeless.has(message.input.type)) this.#run?.pace.wake();
         this.#flush();
         if (this.#run) this.checkpoints?.follow(this.#run);
         return;
       case 'rate':
         this.#stopsAfterExec = message.stopAfterExec ?? false;
+        this.#updateRush();
         this.#run?.pace.setRate(message.rate);
         this.#flush();
         return;
@@ -178,16 +183,23 @@ export class LabSession {
         if (worked === this.#run) this.#flush();
         this.checkpoints?.worked(worked);
       },
-      (failed, error, missing) => {
-        if (failed === this.#run)
-          this.#send({ type: 'failed', message: describe(error), ...(missing && { missing }), ...this.#id });
-        else if (!missing) this.checkpoints?.drop(failed);
+      (failed, error) => {
+        if (failed === this.#run) this.#send({ type: 'failed', message: describe(error), ...this.#id });
+        else this.checkpoints?.drop(failed);
       },
     );
-    run.lab.output.subscribe(({ type }) => {
-      if (type === 'exec.done' && this.#stopsAfterExec && run === this.#run) run.pace.stop();
+    run.lab.output.subscribe((message) => {
+      if (message.type !== 'exec.done' || run !== this.#run) return;
+      if (message.id === this.#runningExec) this.#runningExec = undefined;
+      this.#updateRush();
+      if (this.#stopsAfterExec) run.pace.stop();
     });
     return run;
+  }
+
+  /** A lab that will stop after its command can't get ahead of its page, so it needn't keep to a rate. */
+  #updateRush(): void {
+    if (this.#run) this.#run.pace.isRushing = this.#stopsAfterExec && this.#runningExec !== undefined;
   }
 
   /** Makes a lab the one that the user sees. */
@@ -197,6 +209,8 @@ export class LabSession {
     if (before && this.checkpoints) this.checkpoints.keep(before);
     else before?.pace.dispose();
     this.#stopsAfterExec = false;
+    this.#runningExec = undefined;
+    this.#updateRush();
     run.pace.setRate(rate);
     this.#send({ type: 'ready', ...this.#id });
     run.send(this.#send, true);

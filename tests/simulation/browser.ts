@@ -9,8 +9,10 @@ import { Journal } from '../../src/client/storage/journal.ts';
 import type { LabWrite } from '../../src/client/storage/lab-write.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from '../../src/client/storage/saved-lab.ts';
+import type { Part } from '../../src/emulator/sim/index.ts';
 import type { LabHeader } from '../../src/lab/index.ts';
 import { Lab } from '../../src/lab/lab.ts';
+import type { DownloadDelay } from '../../src/lab/port.ts';
 import { numbersIn } from './lesson.ts';
 import { ModelLab } from './model-lab.ts';
 import type { Random } from './random.ts';
@@ -35,6 +37,8 @@ export class Browser {
   storage: StorageState = 'working';
   /** How many of the next workers cannot be fetched. */
   failingLoads = 0;
+  /** Until this time, the code that a running worker downloads arrives late, or not at all. */
+  outage: { readonly kind: DownloadDelay; readonly until: number } = { kind: 'slow', until: 0 };
   /** Whether a page has told the learner that storage fails. */
   wasFailureReported = false;
   /** Whether a page is handing its writes to the journal right now. */
@@ -103,8 +107,16 @@ export class Browser {
     return channel;
   }
 
-  createLab(header: LabHeader): Lab {
-    return this.#hasRealHosts ? new Lab(header, { images: [] }) : new ModelLab(header);
+  /** Downloads a part of the emulator. */
+  async download(): Promise<void> {
+    const { kind, until } = this.outage;
+    if (Date.now() >= until) return;
+    if (kind === 'failing') throw new TypeError('Failed to fetch');
+    await sleep(until - Date.now());
+  }
+
+  createLab(header: LabHeader, codeOf: (program: string) => Part<unknown>): Lab {
+    return this.#hasRealHosts ? new Lab(header, { images: [] }) : new ModelLab(header, codeOf);
   }
 
   async #commit<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {

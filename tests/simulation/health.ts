@@ -22,6 +22,7 @@ export class Health {
   #announced: LabRun | undefined;
   /** The worker that the page has last reported as silent. */
   #reportedSilent: SimulatedWorker | undefined;
+  #wasDownloading = false;
   #lastPhase: Phase['is'] = 'opening';
 
   /** @param onBreak called when the page reports that its worker has failed or is silent */
@@ -44,11 +45,14 @@ export class Health {
     );
     watch(
       () => lab.watchdog.isStuck.value,
-      (isStuck) => isStuck && browser.reach('replay stuck'),
+      (isStuck) => {
+        browser.check(!isStuck || !lab.download.value, 'a lab that waits for its code is reported as stuck');
+        if (isStuck) browser.reach('replay stuck');
+      },
     );
     watch(
-      () => lab.isCodeMissing.value,
-      (isMissing) => isMissing && this.#checkMissingPart(),
+      () => lab.download.value,
+      (delay) => delay && browser.reach(`${delay} download while ${lab.phase.is === 'live' ? 'live' : 'not live'}`),
     );
     watch(
       () => this.isBroken,
@@ -70,7 +74,12 @@ export class Health {
   /** A page has not come to rest while its worker is broken: it must notice that. */
   get unfinished(): string[] {
     const { isSilent, hasFailed } = this.worker ?? {};
-    return [...(isSilent ? ['a silent worker'] : []), ...(hasFailed ? ['a failed worker'] : [])];
+    const isDownloading = this.#lab.download.value !== undefined || Date.now() < this.#browser.outage.until;
+    return [
+      ...(isSilent ? ['a silent worker'] : []),
+      ...(hasFailed ? ['a failed worker'] : []),
+      ...(isDownloading ? ['a download'] : []),
+    ];
   }
 
   startWorker(onPost: (message: ToLab) => void): SimulatedWorker {
@@ -95,13 +104,17 @@ export class Health {
   #follow(run: LabRun): void {
     this.#announced = run;
     this.hasRunFailed = false;
+    if (this.#wasDownloading) this.#browser.reach('new run during a download');
+    this.#wasDownloading = false;
     const recorded = run.recording?.lines;
     run.on('line', (line) => {
       const index = run.lines.length - 1;
       const isOwn = line.seq === index && (!run.recording || line.at === recorded?.[index]?.at);
       this.#browser.check(isOwn, `line ${index} of a run is ${JSON.stringify(line)}, which belongs to another run`);
     });
-    run.on('message', () => {
+    run.on('message', (message) => {
+      if (message.type === 'clock') this.#wasDownloading = message.download !== undefined;
+      if (this.#wasDownloading && !run.isInSync) this.#browser.reach('input during a download');
       if (this.recovery && this.#lab.isReady) this.#browser.reach(this.recovery);
       if (this.#reportedSilent === this.worker) this.#browser.reach('silence ends');
     });
@@ -136,10 +149,5 @@ export class Health {
     const hasJustWoken = Date.now() - worker.awakeSince <= this.#browser.delays.message;
     this.#browser.check(worker.isSilent || hasJustWoken, 'a worker that answers is reported as silent');
     this.#browser.reach('silence reported');
-  }
-
-  #checkMissingPart(): void {
-    this.#browser.check(this.worker!.hasMissedPart, 'a part is reported as missing that this run did not need');
-    this.#browser.reach('missing part');
   }
 }

@@ -10,7 +10,7 @@ import { situations } from './situations.ts';
  * model hosts; `HOSTS=real` gives all of them the emulator's own, which is several times slower.
  */
 
-const defaultOrders = 100;
+const defaultOrders = 160;
 const { SEED, ORDERS = defaultOrders, HOSTS } = process.env;
 const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 const seeds = SEED === undefined ? firstSeeds(Number(ORDERS)) : [Number(SEED)];

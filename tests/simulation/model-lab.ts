@@ -1,3 +1,4 @@
+import { load, run, type Part } from '../../src/emulator/sim/index.ts';
 import { hostOf, terminalOf } from '../../src/lab/tabs.ts';
 import type { Input, LabHeader, View } from '../../src/lab/index.ts';
 import { Lab } from '../../src/lab/lab.ts';
@@ -16,10 +17,13 @@ export class ModelLab extends Lab {
   readonly #emptyView = super.view();
   /** The unfinished line of each open terminal. */
   readonly #typed = new Map<string, string>();
+  readonly #codeOf: (program: string) => Part<unknown>;
   #commandCount = 0;
 
-  constructor(header: LabHeader) {
+  /** @param codeOf gives the part that a program loads before it runs */
+  constructor(header: LabHeader, codeOf: (program: string) => Part<unknown>) {
     super({ ...header, topology: { hosts: [] } }, { images: [], publishes: false });
+    this.#codeOf = codeOf;
     const hostViewOf = (name: string) => ({ name, powered: true, volumes: [] }) as Partial<HostView> as HostView;
     this.#hosts = Object.fromEntries(header.topology.hosts.map(({ name }) => [name, hostViewOf(name)]));
     this.output.subscribe((message) => {
@@ -67,10 +71,15 @@ export class ModelLab extends Lab {
   #run(host: string, command: string, onExit: (status: number) => void): void {
     const seconds = Number(/^sleep (\d+)/.exec(command)?.[1] ?? 0);
     const volume = /^docker volume create (\w+)/.exec(command)?.[1];
-    this.cluster.clock.after(commandTime + seconds * 1_000_000, () => {
+    const { clock } = this.cluster;
+    const finish = (): void => {
       const { powered, volumes } = this.#hosts[host]!;
       if (powered && volume !== undefined) this.#change(host, { volumes: [...volumes, volume] });
       onExit(powered ? 0 : 255);
+    };
+    run(clock, load(this.#codeOf(command.split(' ')[0]!)), ({ ok }) => {
+      if (ok) clock.after(commandTime + seconds * 1_000_000, finish);
+      else onExit(70);
     });
   }
 

@@ -85,6 +85,7 @@ export class Simulation {
       ['break', 3, (tab) => this.#break(tab)],
       ['fatal command', 1, (tab) => this.#type(tab, random.pick(hosts), random.pick(fatalCommands), '\r')],
       ['offline', 1, () => (this.#browser.failingLoads = 1 + random.below(2))],
+      ['outage', 3, () => this.#startOutage()],
       ['undo', 2, (tab) => tab.undo()],
       ['reset', 1, (tab) => navigate(tab, () => tab.reset())],
       ['drag', 4, (tab) => this.#drag(tab)],
@@ -134,6 +135,12 @@ export class Simulation {
     if (meanwhile.includes('query')) tab.track('ask', tab.health.ask());
     if (random.percent(fault === 'busy' ? 90 : 30)) await this.#rest();
     return `${fault} ${when}, then ${meanwhile}`;
+  }
+
+  #startOutage(): string {
+    const [kind, duration] = [this.#random.pick(['slow', 'failing'] as const), this.#random.pick([1000, 3000, 8000])];
+    this.#browser.outage = { kind, until: Date.now() + duration };
+    return `${kind} for ${duration} ms`;
   }
 
   /** Takes one of the ways out that the page's error message offers. */

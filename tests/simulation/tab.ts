@@ -10,6 +10,7 @@ import type { EarlierLab } from '../../src/client/storage/saved-lab.ts';
 import { Terminals } from '../../src/client/terminals.ts';
 import { Timeline } from '../../src/client/timeline.ts';
 import type { Input, LabPort, ToLab } from '../../src/lab/index.ts';
+import { replayedVolumes, volumesIn } from './replay.ts';
 import type { Browser } from './browser.ts';
 import { Health } from './health.ts';
 import { header, hosts, isGoalMet, lesson, numberOf, numbersIn } from './lesson.ts';
@@ -182,6 +183,7 @@ export class Tab {
       browser.check(runner.progress.isSolved(labStep), `the goal of ${labStep} is met, but the step is not solved`);
     for (const [host, { text }] of this.#screens)
       browser.check(text === run.outputOf(`tab:${host}`), `the screen of ${host} differs from its terminal`);
+    browser.check(replayedVolumes(browser, run) === volumesIn(run.view!), 'a replay differs from what the page shows');
   }
 
   #suspend(): void {

@@ -1,25 +1,28 @@
+import type { Part } from '../../src/emulator/sim/index.ts';
 import type { FromLab, LabHeader, LabPort, ToLab } from '../../src/lab/index.ts';
 import type { Lab } from '../../src/lab/lab.ts';
 import type { Run } from '../../src/lab/run.ts';
 import { LabSession } from '../../src/lab/session.ts';
-import { sleep, type Browser } from './browser.ts';
+import type { Browser } from './browser.ts';
 
 /** Commands that break the emulator shortly after they are typed, and again in every replay. */
 export const fatalCommands = ['#crash', '#hang'] as const;
 
 /**
  * Ways in which a worker breaks once. `crash`: the emulator throws, which stops its lab; `bad message`: handling the next
- * message throws; `uncaught`: an error that belongs to no lab; `missing part`: a lazy import fails; `stalled part`: it does so
- * after a long time; `busy`: the worker is silent for a while; `hang`: for good.
+ * message throws; `uncaught`: an error that belongs to no lab; `failing download` and `slow download`:
+ * the lab needs code during an outage; `stuck`: a replay stops advancing; `busy`: the worker is silent for a while; `hang`: for good.
  */
 export const workerFaults = [
   'crash',
   'crash',
   'bad message',
   'uncaught',
-  'missing part',
-  'missing part',
-  'stalled part',
+  'failing download',
+  'failing download',
+  'slow download',
+  'stuck',
+  'stuck',
   'busy',
   'busy',
   'hang',
@@ -36,8 +39,6 @@ export class SimulatedWorker implements LabPort {
   requestedRun: number | undefined;
   /** Whether a failure of that run, or of the whole worker, has reached the page. */
   hasFailed = false;
-  /** Whether the page has been told that a part is missing in the run that it wanted at the time. */
-  hasMissedPart = false;
   /** The time at which its last silence ended. */
   awakeSince = 0;
   isClosed = false;
@@ -54,6 +55,8 @@ export class SimulatedWorker implements LabPort {
   readonly #held = { output: [] as FromLab[], input: [] as ToLab[] };
   #state: 'awake' | 'busy' | 'hung' = 'awake';
   #isNextMessageBad = false;
+  /** The code of each program that has run in this worker. */
+  readonly #parts = new Map<string, Part<unknown>>();
 
   constructor(browser: Browser, onPost: (message: ToLab) => void) {
     this.#browser = browser;
@@ -99,16 +102,24 @@ export class SimulatedWorker implements LabPort {
     if (fault === 'uncaught') this.#toPage({ type: 'failed', message: 'uncaught' });
     else if (fault === 'bad message') this.#isNextMessageBad = true;
     else if (fault === 'crash') clock?.soon(crash);
-    else if (fault === 'missing part' || fault === 'stalled part') {
-      const delay = fault === 'stalled part' ? 9000 : 0;
-      clock?.hold({ start: () => sleep(delay).then(crash), resolve: () => undefined, reject: () => undefined });
+    else if (fault === 'failing download' || fault === 'slow download') {
+      this.#browser.outage = { kind: fault === 'slow download' ? 'slow' : 'failing', until: Date.now() + 9000 };
+      clock?.hold({ start: () => this.#browser.download(), resolve: () => undefined });
+    } else if (fault === 'stuck') {
+      if (!this.#run?.pace.isUnderway) return;
+      // The hold ends the present slice, and no other follows.
+      this.#run.pace.dispose();
+      clock?.hold({ start: crash, resolve: () => undefined });
     } else if (clock) this.#silence(fault === 'hang' ? Infinity : random.pick([3000, 8000, 8000]));
     // Makes even a paused lab run what is due.
     if (!this.isSilent) this.#run?.pace.wake();
   }
 
   #createLab(header: LabHeader): Lab {
-    const lab = this.#browser.createLab(header);
+    const lab = this.#browser.createLab(header, (program) => {
+      if (!this.#parts.has(program)) this.#parts.set(program, () => this.#browser.download());
+      return this.#parts.get(program)!;
+    });
     lab.output.subscribe((message) => {
       if (message.type !== 'script.line' || message.line.input.type !== 'terminal.input') return;
       const { data } = message.line.input;
@@ -131,8 +142,7 @@ export class SimulatedWorker implements LabPort {
   #deliver(message: FromLab): void {
     if (message.type === 'failed') {
       const isOld = message.run !== undefined && message.run !== this.requestedRun;
-      if (isOld) this.#browser.reach(message.missing ? 'missing part in an old run' : 'crash of an old run');
-      else if (message.missing && message.run !== undefined) this.hasMissedPart = true;
+      if (isOld) this.#browser.reach('crash of an old run');
       else this.hasFailed = true;
       if (this.hasFailed && this.requestedRun === undefined) this.#browser.reach('failure while opening');
     }

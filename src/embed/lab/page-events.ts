@@ -10,7 +10,7 @@ import { Scorecard } from './scorecard.ts';
 
 /** Sends the lab's events to the embedding page. */
 export function tellPage(
-  page: Pick<LabPage, 'lab' | 't'>,
+  page: Pick<LabPage, 'lab' | 'isPartMissing' | 't'>,
   runner: LessonRunner,
   tell: (event: LabEvent) => void,
   isSolutionShown = (step: string): boolean => runner.progress.hintLevel(step) >= hintLevels,
@@ -49,11 +49,16 @@ export function tellPage(
   });
 }
 
-function errorOf({ lab: { phase, isCodeMissing }, t }: Pick<LabPage, 'lab' | 't'>): string | undefined {
+function errorOf({
+  lab: { phase, download },
+  isPartMissing,
+  t,
+}: Pick<LabPage, 'lab' | 'isPartMissing' | 't'>): string | undefined {
   const failure = phase.is === 'failed' ? phase.failure : undefined;
   if (failure?.kind === 'crash') return failure.message;
   if (failure?.kind === 'endless-setup') return t.endlessSetup;
-  return (failure ?? isCodeMissing.value) ? 'a part of the lab could not be loaded' : undefined;
+  const isMissing = failure !== undefined || download.value === 'failing' || isPartMissing.value;
+  return isMissing ? 'a part of the lab could not be loaded' : undefined;
 }
 
 /** Calls back once in each run, when a terminal waits for input. In a new lab, it first types the exercise's commands. */

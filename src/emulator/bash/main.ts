@@ -1,5 +1,5 @@
 import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
-import { load, NotLoaded, type Co, type Part } from '../sim/index.ts';
+import { load, type Co, type Part } from '../sim/index.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
 import { oneLine } from './editor/history.ts';
 import { Exit, Leave, notEmulated, Return, ShellError } from './flow.ts';
@@ -155,13 +155,8 @@ class Prompt {
   }
 
   *#complete(text: string, cursor: number): ReturnType<typeof Language.complete> {
-    try {
-      const { complete } = yield* this.#load();
-      return yield* complete(this.#sh, text, cursor);
-    } catch (error) {
-      if (!(error instanceof NotLoaded)) throw error;
-      return { start: cursor, candidates: [] };
-    }
+    const { complete } = yield* this.#load();
+    return yield* complete(this.#sh, text, cursor);
   }
 
   /** Runs commands until `exit` or the end of input; returns the shell's status. */
@@ -185,11 +180,9 @@ class Prompt {
       try {
         text = yield* this.#readCommand();
       } catch (error) {
-        if (error instanceof NotLoaded) yield* this.#notLoaded(error);
-        else if (error instanceof Interrupted) {
-          yield* write(this.#io, 2, '\n');
-          sh.status = 130;
-        } else throw error;
+        if (!(error instanceof Interrupted)) throw error;
+        yield* write(this.#io, 2, '\n');
+        sh.status = 130;
         continue;
       }
       if (text === undefined) {
@@ -215,12 +208,6 @@ class Prompt {
   *#interpret(text: string, label: string): Co<number> {
     const { runText } = yield* this.#load();
     return yield* runText(this.#sh, text, this.#io, label);
-  }
-
-  /** Reports missing code as any other program would, but keeps the shell running. */
-  *#notLoaded(error: NotLoaded): Co<void> {
-    yield* complain(this.#sh, this.#io, error.message);
-    this.#sh.status = 70;
   }
 
   *#runCommand(text: string): Co<void> {
@@ -316,8 +303,7 @@ class Prompt {
       } else if (error instanceof Interrupted && error.signal === 'SIGINT') {
         yield* write(io, 2, '\n');
         sh.status = 130;
-      } else if (error instanceof NotLoaded) yield* this.#notLoaded(error);
-      else if (!(error instanceof Leave || error instanceof Return)) throw error;
+      } else if (!(error instanceof Leave || error instanceof Return)) throw error;
     }
     [sh.loops, sh.tested] = [0, 0];
     sh.deferred = [];

@@ -1,5 +1,5 @@
 import { PortTaken } from '../net/index.ts';
-import { ChannelBroken, Endless, NotLoaded } from '../sim/index.ts';
+import { ChannelBroken, Endless } from '../sim/index.ts';
 import { Errno } from './errno.ts';
 import { Interrupted } from './signals.ts';
 
@@ -17,6 +17,6 @@ export const isOutOfMemory = (error: unknown): boolean => error instanceof Range
 export function crashReport(error: unknown): [message: string, status: number] {
   if (error instanceof Errno && error.code === 'ENOSPC') return [`write error: ${error.message}`, 1];
   if (error instanceof PortTaken) return [`listen tcp :${error.port}: bind: ${error.message}`, 1];
-  if (error instanceof Endless || error instanceof NotLoaded) return [error.message, 70];
+  if (error instanceof Endless) return [error.message, 70];
   return [`internal error: ${String(error)}`, 70];
 }

@@ -16,11 +16,10 @@ interface Timer {
   run: (() => void) | undefined;
 }
 
-/** A real import that the clock's driver must await before virtual time may go on (see `load`). */
+/** A real import that virtual time waits for (see `load`). It stays open until an attempt has succeeded. */
 export interface Hold {
   start: () => PromiseLike<unknown>;
   resolve: (value: unknown) => void;
-  reject: (error: unknown) => void;
 }
 
 /**
@@ -131,12 +130,12 @@ export class Clock {
     this.#holds.push(hold);
   }
 
-  /** The open holds: the driver awaits each `start()`, settles each, then calls `release`. */
+  /** The open holds: the driver awaits each `start()`, resolves the hold, then calls `release`. */
   get holds(): readonly Hold[] {
     return this.#holds;
   }
 
-  /** Ends the given holds, or all; call it after settling them. Holds that were opened in the meantime stay open. */
+  /** Ends the given holds, or all; call it after resolving them. Holds that were opened in the meantime stay open. */
   release(settled: readonly Hold[] = this.#holds): void {
     this.#holds = this.#holds.filter((hold) => !settled.includes(hold));
   }
@@ -249,14 +248,6 @@ export class WaitQueue {
 /** A part of the emulator that is loaded when it is first used: `() => import('./part.ts')`. */
 export type Part<Module> = () => PromiseLike<Module>;
 
-/** Thrown when the code of a part could not be fetched. The message is for the learner. */
-export class NotLoaded extends Error {
-  constructor(cause: unknown) {
-    // Some browsers never repeat a failed import, so that only a reload helps.
-    super("Swarmbox couldn't load this command. Check your connection and try again, or reload the page.", { cause });
-  }
-}
-
 /** Loaded modules, by their part. */
 const fetched = new WeakMap<Part<unknown>, { readonly module: unknown }>();
 
@@ -266,20 +257,14 @@ export function provide<Module>(part: Part<Module>, module: Module): void {
 }
 
 /**
- * Loads a part. Virtual time stops until the driver has awaited the real import. If that fails, this throws `NotLoaded`,
- * and the next caller tries again. Whether the part was already loaded has no effect on the time and order of later
- * events, so a script gives the same results in every process.
+ * Loads a part. Virtual time stops until the driver has the module, however long that takes, so a program never sees a
+ * download fail. Whether the part was already loaded has no effect on the time and order of later events either. A script
+ * therefore gives the same results in every process and on every network.
  */
 export function* load<Module>(part: Part<Module>): Co<Module> {
   return yield* wait<Module>((resume, clock) => {
-    let error: NotLoaded | undefined;
-    if (!fetched.has(part))
-      clock.hold({
-        start: part,
-        resolve: (module) => fetched.set(part, { module }),
-        reject: (thrown) => (error = new NotLoaded(thrown)),
-      });
-    clock.soon(() => (error ? resume.error(error) : resume.value(fetched.get(part)?.module as Module)));
+    if (!fetched.has(part)) clock.hold({ start: part, resolve: (module) => fetched.set(part, { module }) });
+    clock.soon(() => resume.value(fetched.get(part)?.module as Module));
     return undefined;
   });
 }

@@ -44,7 +44,6 @@ export async function serveLab(inside: LabInternals, options: ServeOptions, repo
         failure = error;
         throw error;
       },
-      () => undefined,
       // If the lab began with this machine's date, its clock also makes up for the time that creating it took.
       behind > 0 && behind < 3_600_000 ? lab().now / 1000 : Date.now(),
     );

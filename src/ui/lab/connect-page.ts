@@ -24,9 +24,9 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
     (event as CustomEvent<{ waitUntil: (saved: Promise<void>) => void }>).detail.waitUntil(lab.save());
   addEventListener('swarmbox:save', onSave, until);
   // Vite fires this for each part of the page that cannot be fetched.
-  addEventListener('vite:preloadError', () => (lab.isCodeMissing.value = true), until);
+  addEventListener('vite:preloadError', () => (page.isPartMissing.value = true), until);
   for (const type of ['online', 'swarmbox:part-loaded'])
-    addEventListener(type, () => (lab.isCodeMissing.value = false), until);
+    addEventListener(type, () => (page.isPartMissing.value = false), until);
   effect(() => {
     if (editor.unsaved.value.size > 0) addEventListener('beforeunload', askBeforeLeaving, until);
     else removeEventListener('beforeunload', askBeforeLeaving);

@@ -93,6 +93,8 @@ export class LabPage {
   readonly shareSection = signal<ComponentType<{ locale: Locale; t: Messages }> | undefined>(undefined);
   /** A further control in the editor's bar, which a feature can set. The open file's text includes unsaved edits. */
   readonly fileAction = signal<ComponentType<{ path: string; text: string }> | undefined>(undefined);
+  /** A script or style sheet of the page itself could not be fetched. The emulator's code is in `lab.download`. */
+  readonly isPartMissing = signal(false);
   readonly capabilities: Required<LabCapabilities>;
   readonly #setup: readonly Input[];
   #isOpen = false;

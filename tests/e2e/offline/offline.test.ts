@@ -1,7 +1,6 @@
 import { globSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { NotLoaded } from '../../../src/emulator/sim/index.ts';
 import type { SaveDetail } from '../../../src/ui/offline/reload.ts';
 import { offlineWords } from '../../../src/ui/words/sections.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
@@ -195,7 +194,7 @@ test(
 );
 
 test(
-  'without service workers, missing code is reported plainly and loads when the network is back',
+  'without service workers, a missing editor is reported plainly and loads when the network is back',
   { tag: '@full' },
   async ({ page, server }) => {
     // As on plain http.
@@ -211,9 +210,6 @@ test(
     await expect(page.locator('.editor')).toBeVisible();
 
     server.switchOff();
-    const line = 'awk "BEGIN { print 6 * 7 }"';
-    const squeezed = (text: string): string => text.replace(/\s/g, '');
-    expect(squeezed(await manager.output(line))).toBe(squeezed(`awk: ${new NotLoaded(undefined).message}`));
     server.drops = (path) => /\.css$|CodeEditor/.test(path);
     await manager.run('vi stack.yml');
     await expect(page.locator('.editor').getByText(en.failed)).toBeVisible();
@@ -223,6 +219,5 @@ test(
     // The editor's own style sheet sets this.
     await expect(page.locator('.monaco-editor .overflow-guard')).toHaveCSS('position', 'relative');
     await expect(page.getByText(en.failed)).toHaveCount(0);
-    expect(await manager.output(line)).toBe('42');
   },
 );

@@ -101,7 +101,6 @@ it('keeps up with the machine’s clock where programs outside compare times', a
     lab,
     () => undefined,
     (error) => expect(error).toBeUndefined(),
-    () => undefined,
     lab.now / 1000,
   );
   const behind = (): number => Date.now() - lab.now / 1000;

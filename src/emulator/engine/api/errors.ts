@@ -1,7 +1,6 @@
 import { ApiError } from '../../api/index.ts';
 import { Errno } from '../../host/index.ts';
 import { NetError } from '../../net/index.ts';
-import { NotLoaded } from '../../sim/index.ts';
 import { SwarmError, type Code } from '../../swarm/control.ts';
 
 /** gRPC code → HTTP status (models moby errdefs). */
@@ -21,7 +20,6 @@ const statusOf: Partial<Record<Code, number>> = {
 export function toApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   if (error instanceof SwarmError) return new ApiError(statusOf[error.code] ?? 500, error.text);
-  if (error instanceof Errno || error instanceof NetError || error instanceof NotLoaded)
-    return new ApiError(500, error.message);
+  if (error instanceof Errno || error instanceof NetError) return new ApiError(500, error.message);
   throw error;
 }

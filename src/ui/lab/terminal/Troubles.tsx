@@ -24,6 +24,12 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const trouble = troubleWithRunning(page, t) ?? troubleWithSaving(page, t);
   // A problem that was solved is reported again when it returns.
   if (!trouble && closed !== undefined) setClosed(undefined);
+  if (page.lab.download.value === 'slow')
+    return (
+      <div class="stopped" role="status">
+        {t.downloadSlow}
+      </div>
+    );
   if (!trouble || trouble.text === closed) return null;
   const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.undoTarget() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
@@ -48,7 +54,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   );
 }
 
-function troubleWithRunning({ lab }: LabPage, t: Messages): Trouble | undefined {
+function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Trouble | undefined {
   const { phase, watchdog } = lab;
   const reload = { action: t.retry, act: () => void reloadPage(lab) };
   const restart = { action: t.restart, act: () => lab.restart(), offersUndo: true };
@@ -57,7 +63,9 @@ function troubleWithRunning({ lab }: LabPage, t: Messages): Trouble | undefined 
     if (failure.kind === 'not-loaded') return { text: t.emulatorMissing, ...reload };
     return { text: failure.kind === 'crash' ? fill(t.stopped, failure) : t.endlessSetup, ...restart };
   }
-  if (lab.isCodeMissing.value) return { text: t.partMissing, ...reload };
+  if (lab.download.value === 'failing')
+    return { text: t.downloadFailing, ...reload, action: t.reloadPage, offersUndo: true };
+  if (isPartMissing.value) return { text: t.partMissing, ...reload };
   if (watchdog.isStuck.value) return { text: t.stuck, ...restart };
   if (!watchdog.isSilent.value) return undefined;
   const wait = (): void => {

@@ -33,13 +33,7 @@ export async function advance(clock: Clock, until: number, done: () => boolean =
     const reached = clock.advance(until, done);
     if (reached === 'reached') return;
     if (reached === 'held') {
-      for (const hold of clock.holds) {
-        try {
-          hold.resolve(await hold.start());
-        } catch (error) {
-          hold.reject(error);
-        }
-      }
+      for (const hold of clock.holds) hold.resolve(await hold.start());
       clock.release();
     }
   }

@@ -121,7 +121,7 @@ export class FakeEngine {
     for (;;) {
       const reached = this.clock.advance(until, done);
       if (reached === 'held') {
-        for (const hold of this.clock.holds) await Promise.resolve(hold.start()).then(hold.resolve, hold.reject);
+        for (const hold of this.clock.holds) hold.resolve(await hold.start());
         this.clock.release();
       } else {
         if (reached === 'stopped') this.clock.advance(this.clock.now + 10_000);

@@ -169,7 +169,7 @@ export class Bench {
   async settle(span: Micros, done: () => boolean): Promise<void> {
     const until = this.clock.now + span;
     while (this.clock.advance(until, done) === 'held') {
-      for (const hold of this.clock.holds) await Promise.resolve(hold.start()).then(hold.resolve, hold.reject);
+      for (const hold of this.clock.holds) hold.resolve(await hold.start());
       this.clock.release();
     }
   }

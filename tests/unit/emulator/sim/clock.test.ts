@@ -154,12 +154,11 @@ describe('advancing', () => {
 });
 
 describe('a hold', () => {
-  const hold = { start: () => ({}) as PromiseLike<unknown>, resolve: () => undefined, reject: () => undefined };
+  const hold = { start: () => ({}) as PromiseLike<unknown>, resolve: () => undefined };
 
   it('stays open when an earlier one is released', () => {
     const clock = new Clock(0);
-    const hold = (): void =>
-      clock.hold({ start: () => Promise.resolve(), resolve: () => undefined, reject: () => undefined });
+    const hold = (): void => clock.hold({ start: () => Promise.resolve(), resolve: () => undefined });
     hold();
     const settled = [...clock.holds];
     hold();

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   Clock,
   load,
-  NotLoaded,
   run,
   sleep,
   wait,
@@ -287,15 +286,5 @@ describe('load', () => {
     clock.release();
     expect(clock.advance(5)).toBe('reached');
     expect(ends).toEqual([{ ok: true, value: 'module' }]);
-  });
-
-  it('throws when the import fails', () => {
-    const error = new Error('Failed to fetch');
-    const { clock, ends } = start(() => load(() => Promise.resolve('module')));
-    clock.advance(5);
-    for (const hold of opened(clock)) hold.reject(error);
-    clock.release();
-    clock.advance(5);
-    expect(ends).toEqual([{ ok: false, error: new NotLoaded(error) }]);
   });
 });

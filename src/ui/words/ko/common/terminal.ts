@@ -18,6 +18,10 @@ export const terminal: typeof en.terminal = {
   backBefore: '{what} 이전으로 되감기',
   restart: '처음부터 다시 시작',
   emulatorMissing: '에뮬레이터를 불러오지 못했어요. 인터넷 연결이 끊겼거나 사이트가 업데이트됐어요.',
+  downloadSlow: '에뮬레이터의 나머지 부분을 내려받고 있어요. 다 받을 때까지 실습이 잠시 멈춰요.',
+  downloadFailing:
+    '에뮬레이터의 일부를 내려받지 못해 실습이 멈췄어요. 인터넷이 다시 연결되면 이어서 실행돼요. 연결에 문제가 없다면 사이트가 업데이트됐을 수 있으니 새로고침하세요.',
+  reloadPage: '새로고침',
   partMissing: '페이지의 일부를 불러오지 못했어요. 인터넷 연결이 끊겼거나 사이트가 업데이트됐어요.',
   retry: '다시 시도',
   openElsewhere: '이 실습이 다른 탭에 열려 있어요. 여기서 하는 작업은 ⋯ 메뉴의 “이전 실습”에 따로 저장돼요.',
