@@ -5,7 +5,7 @@ import { defineConfig, passthroughImageService } from 'astro/config';
 import { emulated } from './scripts/emulated.ts';
 import { licenses } from './scripts/licenses.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
-import { workerChunks } from './scripts/worker-chunks.ts';
+import { isLoadedLater, workerChunks } from './scripts/worker-chunks.ts';
 import { coursePlugin } from './src/course/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
@@ -49,8 +49,9 @@ export default defineConfig({
     ],
     worker: {
       format: 'es',
-      plugins: () => [inlineRuntime(), retryImports()],
-      rolldownOptions: { output: { codeSplitting: workerChunks() } },
+      plugins: () => [inlineRuntime(), retryImports(isLoadedLater)],
+      // Many lazily loaded parts share a file with their importers, on purpose.
+      rolldownOptions: { checks: { ineffectiveDynamicImport: false }, output: { codeSplitting: workerChunks() } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
     build: {

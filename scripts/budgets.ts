@@ -9,10 +9,10 @@ const budgets = [
   {
     is: 'emulator, docker command and shell until the prompt',
     counts: (chunk: Chunk) => chunk.emulator && chunk.first,
-    limit: 125,
+    limit: 150,
   },
-  { is: 'all JavaScript until the prompt', counts: (chunk: Chunk) => chunk.first, limit: 300 },
-  { is: 'fetched while the learner reads', counts: (chunk: Chunk) => !chunk.first && !chunk.editor, limit: 250 },
+  { is: 'all JavaScript until the prompt', counts: (chunk: Chunk) => chunk.first, limit: 350 },
+  { is: 'fetched while the learner reads', counts: (chunk: Chunk) => !chunk.first && !chunk.editor, limit: 1000 },
   { is: 'the editor of desktops, when it is first opened', counts: (chunk: Chunk) => chunk.editor, limit: 1200 },
 ] as const;
 

@@ -22,13 +22,23 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'layout/site-root.ts',
     'lesson/go-to-step.ts',
     'controls/clipboard.ts',
+    'offline/attribute.ts',
+    'offline/protocol.ts',
+    'offline/reload.ts',
     'challenge/challenge-result.ts',
     '../client/storage/progress-store.ts',
   ],
   /** All that the prompt needs. */
   first: ['lab/boot.ts', '../lessons/formats/data.ts'],
   /** The components around the terminal. */
-  components: ['lab/UpperPanes.tsx', 'lab/terminal/Terminals.tsx'],
+  components: [
+    'lab/LabPanes.tsx',
+    'lab/PhoneBar.tsx',
+    'lab/terminal/Tip.tsx',
+    'lab/time/TimeBar.tsx',
+    'lab/why/site-slot.ts',
+  ],
+  sharing: ['../sharing/index.ts'],
 };
 
 export function pageChunks(): Rolldown.CodeSplittingOptions {

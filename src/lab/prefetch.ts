@@ -1,19 +1,18 @@
-import { parts as engine } from '../emulator/engine/parts.ts';
-import type { Part } from '../emulator/sim/index.ts';
-import { parts as swarm } from '../emulator/swarm/control/parts.ts';
+/** One module from each of the worker's files that commands need: see scripts/worker-chunks.ts. */
+const files = [
+  () => import('../emulator/bash/language.ts'),
+  () => import('../emulator/programs/text/cat.ts'),
+  () => import('../emulator/images/nginx-server.ts'),
+];
 
-/**
- * Fetches the code for a lesson's first commands while the learner reads the prompt. Nothing waits for this code, and a
- * failed download is repeated when it is needed. Code that few lessons need is fetched on demand.
- */
-export function prefetch(): void {
-  const parts: Part<unknown>[] = [
-    () => import('../emulator/bash/language.ts'),
-    () => import('../emulator/docker/index.ts'),
-    () => import('../emulator/engine/swarm/services.ts'),
-    () => import('../emulator/engine/swarm/tasks.ts'),
-    ...Object.values(engine),
-    ...Object.values(swarm),
-  ];
-  for (const part of parts) part().then(undefined, () => undefined);
+/* Nothing waits for these downloads. If one fails, the first command that needs it tries again. */
+
+/** Fetches the rest of the emulator in parallel, for a lab that is about to need it. */
+export function fetchAllAtOnce(): void {
+  for (const file of files) file().catch(() => undefined);
+}
+
+/** Fetches the rest of the emulator while the learner reads. On a slow connection, `docker` is then ready first. */
+export async function fetchInTurn(): Promise<void> {
+  for (const file of files) await file().catch(() => undefined);
 }

@@ -1,7 +1,6 @@
 import { catalogue, hub } from '../emulator/images/index.ts';
 import { LabSession } from './session.ts';
 import type { FromLab } from './port.ts';
-import { prefetch } from './prefetch.ts';
 
 /* The lab of a page, in the Web Worker whose entry is worker.ts. */
 
@@ -10,8 +9,11 @@ const drawing = 250;
 
 type Post = (messages: readonly FromLab[]) => void;
 
-/** Creates the worker's session. The rest of its code is loaded after the first prompt, and after the first key. */
-export function startSession(post: Post): LabSession {
+/**
+ * Creates the worker's session.
+ * @param prefetch called once the first prompt has been drawn
+ */
+export function startSession(post: Post, prefetch: () => unknown): LabSession {
   const send = inBatches(post);
   let [hasPrompted, isUsed] = [false, false];
   const session = new LabSession({ images: catalogue(), hub }, (message) => {

@@ -1,10 +1,19 @@
 import type { FromLab, LabHeader, ToLab } from './port.ts';
+import { fetchAllAtOnce, fetchInTurn } from './prefetch.ts';
 
 /*
  * The entry of a page's Web Worker. Parts that are loaded later import the emulator's modules again, and WebKit
- * evaluates a worker's entry file a second time when a module imports it. So this file only keeps the messages that
- * arrive before the lab's code is loaded.
+ * evaluates a worker's entry file a second time when a module imports it. So nothing imports this file or prefetch.ts.
+ * It only requests the lab's code, and keeps the messages that arrive before that.
  */
+
+/** What a page can tell the worker through its name, as JSON, long before its scripts are ready to send messages. */
+interface WorkerName {
+  /** The header of the lab that the page will probably ask for. */
+  readonly header?: LabHeader;
+  /** Whether that lab runs commands before its first prompt. */
+  readonly needsAllCode?: boolean;
+}
 
 const scope = self as unknown as {
   readonly name: string;
@@ -12,16 +21,22 @@ const scope = self as unknown as {
   onmessage: (event: { data: ToLab }) => void;
 };
 
+const { header, needsAllCode } = (scope.name.startsWith('{') ? JSON.parse(scope.name) : {}) as WorkerName;
+
 const early: ToLab[] = [];
-scope.onmessage = ({ data }) => early.push(data);
+let receive = (message: ToLab): void => void early.push(message);
+scope.onmessage = ({ data }) => {
+  if (data.type === 'replay' || (data.type === 'input' && data.input.type === 'exec')) fetchAllAtOnce();
+  receive(data);
+};
 
 import('./worker-lab.ts').then(
   ({ startSession }) => {
-    const session = startSession((messages) => scope.postMessage(messages));
-    // A page can pass the header of its lab as the worker's name, long before its scripts are ready to ask for the lab.
-    if (scope.name.startsWith('{')) session.anticipate(JSON.parse(scope.name) as LabHeader);
-    for (const message of early) session.receive(message);
-    scope.onmessage = ({ data }) => session.receive(data);
+    const session = startSession((messages) => scope.postMessage(messages), fetchInTurn);
+    if (header) session.anticipate(header);
+    receive = (message) => session.receive(message);
+    early.forEach(receive);
   },
   (error: unknown) => scope.postMessage([{ type: 'failed', message: String(error), missing: true }]),
 );
+if (needsAllCode) fetchAllAtOnce();

@@ -4,8 +4,11 @@ import { setAttributes } from './html.ts';
 import type { ScriptGraph } from './toolkit.ts';
 
 /**
- * Has a page with a lab ask for all that its prompt needs at once: the head names the lab's worker, which a script there
- * starts (Head.astro), all that the page's first script imports, and the lesson. Other scripts come after the prompt (AfterPrompt.astro).
+ * Has a page with a lab ask for all that its prompt needs at once. The head names the lab's worker (see EarlyWorker.astro),
+ * all that the page's first script imports, the lesson, and the components that load with the page. Other scripts come
+ * after the prompt (AfterPrompt.astro).
+ *
+ * A `<template data-preloads="NAME">` gets the links for a lazily loaded component, for the page to use if it will show that.
  *
  * @param isData whether a lesson arrives as data, and not as a script of its own
  */
@@ -25,10 +28,21 @@ export function addPreloads(
   const needed = withImports(scripts, first.getAttribute('src')!.slice(1));
   const { lesson: id = '' } = JSON.parse(lab.rawText) as PageConfig;
   const lesson = isData(id) ? scripts.lessonBuilder : scripts.lessons[id];
-  const [, ...imported] = lesson === undefined ? needed : withImports(scripts, lesson, needed);
-  const links = imported.map((path) => `<link rel="modulepreload" href="/${path}">`);
-  page.querySelector('head')!.insertAdjacentHTML('beforeend', links.join(''));
+  if (lesson !== undefined) withImports(scripts, lesson, needed);
+  for (const island of page.querySelectorAll('astro-island[client="load"]'))
+    for (const name of ['renderer-url', 'component-url'])
+      withImports(scripts, island.getAttribute(name)!.slice(1), needed);
+  page.querySelector('head')!.insertAdjacentHTML('beforeend', linksTo([...needed].slice(1)));
+  for (const template of page.querySelectorAll('template[data-preloads]')) {
+    const start = `_astro/${template.getAttribute('data-preloads')}.`;
+    const script = Object.keys(scripts.imports).find((path) => path.startsWith(start));
+    if (script === undefined) throw new Error(`No script starts with ${start}`);
+    template.set_content(linksTo([...withImports(scripts, script)].filter((path) => !needed.has(path))));
+  }
 }
+
+const linksTo = (paths: readonly string[]): string =>
+  paths.map((path) => `<link rel="modulepreload" href="/${path}">`).join('');
 
 /** A script and all that its imports lead to, in the order in which they are named. */
 function withImports(scripts: ScriptGraph, script: string, found = new Set<string>()): Set<string> {

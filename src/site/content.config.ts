@@ -23,7 +23,7 @@ const pages = defineCollection({
     /** Whether the page fills the window. It then brings its own heading, and has no footer. */
     fullWindow: z.boolean().optional(),
     /** The lab of the page: `home`, `own` for one that the visitor chooses, or `playground`, in a lesson's layout. */
-    lab: z.enum(['home', 'own', 'playground']).optional(),
+    lab: z.enum(['home', 'own', 'playground', 'linked']).optional(),
   }),
 });
 

@@ -11,8 +11,8 @@ import { versionOf, type BuiltFiles } from './scripts.ts';
  */
 export function frameFiles(files: BuiltFiles, site: string): FrameFiles {
   const [worker = ''] = globSync('_astro/worker-*.js', { cwd: site });
-  // The files that the worker loads until the first commands have run: see scripts/worker-chunks.ts.
-  const parts = globSync('_astro/{worker,emulator,commands}-*.js', { cwd: site });
+  // The files that the worker loads unasked: see scripts/worker-chunks.ts.
+  const parts = globSync('_astro/{worker,emulator,commands,programs,images}-*.js', { cwd: site });
   const size = (contents: readonly (string | Uint8Array)[]): number =>
     Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1000);
   const both = [files.get('lab.js')!, files.get('lab.css')!];

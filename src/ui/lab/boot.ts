@@ -12,6 +12,7 @@ import { startStepBars } from '../lesson/step-bars.ts';
 import { startStepPanes } from '../lesson/step-panes.ts';
 import { keepAboveKeyboard } from './keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
+import { startsWithSetUp } from './starts-with-set-up.ts';
 import { showScreen } from './terminal/screens.ts';
 
 /** A lesson, with its own store if it must not be saved in the browser. */
@@ -75,9 +76,7 @@ const endStart = (): void => document.documentElement.classList.remove('starting
 
 /** Ends the start as soon as the prompt has been painted, or it is clear that the prompt will take longer. */
 function endStartAtPrompt({ lab, lesson }: LabPage, frame: HTMLElement): void {
-  const [first] = lesson?.lesson.steps ?? [];
-  const isPrepared =
-    !first || first.id !== lesson?.shownStep || Boolean(lesson.lesson.prepared ?? lesson.lesson.setup ?? first.setup);
+  const isPrepared = !lesson || lesson.lesson.steps[0]?.id !== lesson.shownStep || startsWithSetUp(lesson.lesson);
   // A phone shows the text first.
   if (isPrepared || frame.querySelector('.glass')?.clientHeight === 0) return endStart();
   effect(() => {

@@ -10,6 +10,8 @@ export interface PageLab {
   starts: boolean;
   /** Whether the page has a lesson's full-window layout although it has no lesson. */
   fillsWindow?: boolean;
+  /** Whether the page shows a lab only if its address has a fragment. */
+  needsFragment?: boolean;
   /** What happens in a new lab before the learner can act. */
   setup?: readonly Input[];
 }
@@ -24,13 +26,14 @@ const shop: readonly Input[] = [
 ];
 
 /**
- * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. `own` and
- * `playground` are only proposals: the page's own script decides which lab to start.
+ * The lab of a page without a lesson: three hosts that form a swarm. `home` starts with the page. The others are only
+ * proposals: the page's own script decides which lab to start. `linked` is like `playground`, for a lab that the address names.
  */
-export function pageLab(name: 'home' | 'own' | 'playground' | undefined): PageLab | undefined {
+export function pageLab(name: 'home' | 'own' | 'playground' | 'linked' | undefined): PageLab | undefined {
   if (name === undefined) return undefined;
   const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
-  if (name === 'playground') return { ...lab, starts: false, fillsWindow: true };
+  if (name === 'playground' || name === 'linked')
+    return { ...lab, starts: false, fillsWindow: true, needsFragment: name === 'linked' };
   return name === 'home' ? { ...lab, starts: true, setup: shop } : { ...lab, starts: false };
 }
 

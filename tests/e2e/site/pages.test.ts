@@ -190,36 +190,37 @@ test('pages without a lab do not load its scripts', () => {
   expect(wrong).toEqual([]);
 });
 
-test(
-  'a page with a lab preloads exactly the scripts that its first one imports, and its lesson',
-  { tag: '@full' },
-  () => {
-    const known = new Map<string, string[]>();
-    let labs = 0;
-    for (const file of globSync('dist/**/*.html')) {
-      const page = parse(readFileSync(file, 'utf8'));
-      const preloaded = page.querySelectorAll('link[rel="modulepreload"]').map((link) => link.getAttribute('href')!);
-      const scripts = page
-        .querySelectorAll('head script[type="module"][src]')
-        .map((script) => script.getAttribute('src')!);
-      if (!page.querySelector('#lab-page[data-worker]')) {
-        expect(preloaded, file).toEqual([]);
-        continue;
-      }
-      labs++;
-      expect(scripts, file).toHaveLength(1);
-      const first = basename(scripts[0]!);
-      if (!known.has(first)) known.set(first, [...importsOf(first)].sort());
-      const names = preloaded.map((path) => basename(path));
-      const [lesson] = names.filter((name) => !known.get(first)!.includes(name));
-      const config = JSON.parse(page.querySelector('#lab-page')!.rawText) as object;
-      expect(lesson !== undefined, file).toBe('lesson' in config);
-      const needed = new Set([...known.get(first)!, ...(lesson === undefined ? [] : [lesson, ...importsOf(lesson)])]);
-      expect(names.sort(), file).toEqual([...needed].sort());
+test('a page with a lab preloads exactly what its first script, its lesson and its first components import', () => {
+  const known = new Map<string, string[]>();
+  let labs = 0;
+  for (const file of globSync('dist/**/*.html')) {
+    const page = parse(readFileSync(file, 'utf8'));
+    const preloaded = page.querySelectorAll('head link[rel="modulepreload"]').map((link) => link.getAttribute('href')!);
+    const scripts = page
+      .querySelectorAll('head script[type="module"][src]')
+      .map((script) => script.getAttribute('src')!);
+    if (!page.querySelector('#lab-page[data-worker]')) {
+      expect(preloaded, file).toEqual([]);
+      continue;
     }
-    expect(labs).toBeGreaterThan(0);
-  },
-);
+    labs++;
+    expect(scripts, file).toHaveLength(1);
+    const first = basename(scripts[0]!);
+    if (!known.has(first)) known.set(first, [...importsOf(first)].sort());
+    const names = preloaded.map((path) => basename(path));
+    const components = page
+      .querySelectorAll('astro-island[client="load"]')
+      .flatMap((island) => ['renderer-url', 'component-url'].map((name) => basename(island.getAttribute(name)!)));
+    for (const name of components) if (!known.has(name)) known.set(name, [name, ...importsOf(name)]);
+    const own = [first, ...components].flatMap((name) => known.get(name)!);
+    const [lesson] = names.filter((name) => !own.includes(name));
+    const config = JSON.parse(page.querySelector('#lab-page')!.rawText) as object;
+    expect(lesson !== undefined, file).toBe('lesson' in config);
+    const needed = new Set([...own, ...(lesson === undefined ? [] : [lesson, ...importsOf(lesson)])]);
+    expect(names.sort(), file).toEqual([...needed].sort());
+  }
+  expect(labs).toBeGreaterThan(0);
+});
 
 test('code in the words of a page is shown as code, never as backticks', () => {
   const hidden = /<(script|style|pre|code)\b[^>]*>[\s\S]*?<\/\1>|<astro-island[^>]*>|\sdata-(?:copy|items)="[^"]*"/g;

@@ -87,6 +87,8 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
 function Elapsed(): JSX.Element {
   const { lab, timeline } = useLab();
   const { phase } = lab;
-  const now = phase.is === 'replaying' ? phase.until : (lab.clock.value?.now ?? 0);
+  // Drawing the racing clock of a preparation would slow it down.
+  const clock = phase.is === 'preparing' ? lab.clock.peek() : lab.clock.value;
+  const now = phase.is === 'replaying' ? phase.until : (clock?.now ?? 0);
   return <>{elapsed(Math.max(0, now - timeline.origin))}</>;
 }

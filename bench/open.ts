@@ -1,0 +1,91 @@
+/*
+ * `node bench/open.ts`: how long the first visit of a page with a lab takes, from following a link until the lab is ready
+ * and its shell has printed the prompt, compared with the first lesson. The pages of a round take turns, so their ratios
+ * mean something on a machine that others use. Needs `npm run build`.
+ *
+ *   --latency 100     delays each response by this many milliseconds; may be repeated, and is 0 and 100 by default
+ *   --against FOLDER  also measures another build, such as the dist/ of an earlier release
+ *   --runs 9          takes medians of 9 rounds instead of 5. Each round has another incident.
+ */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { parseArgs } from 'node:util';
+import { chromium } from '@playwright/test';
+import { findBrowser } from '../scripts/browser.ts';
+import { timeToPrompt } from '../scripts/first-load.ts';
+import { siteFiles } from '../src/bin/site-files.ts';
+import { difficulties, formatIncidentId, generatorVersion } from '../src/features/on-call/model/id.ts';
+import { median } from './measure.ts';
+
+const { values } = parseArgs({
+  options: {
+    latency: { type: 'string', multiple: true, default: ['0', '100'] },
+    against: { type: 'string', multiple: true, default: [] },
+    runs: { type: 'string', default: '5' },
+  },
+});
+
+const incidentOf = (seed: number): string =>
+  formatIncidentId({ version: generatorVersion, difficulty: difficulties[seed % difficulties.length]!, seed });
+
+/** The address of each page in a round. The others are compared with the first. */
+const pages: Readonly<Record<string, (round: number) => string>> = {
+  'lesson 1': () => 'first-swarm/',
+  'an incident': (round) => `on-call/#incident=${incidentOf(round)}`,
+  'the playground': () => 'lab/',
+  'a late step': () => 'rolling-updates/#on-your-own',
+};
+
+/** Milliseconds that a browser needs for its own new window. Opening the window would slow the page down. */
+const windowOpens = 1000;
+
+const { executablePath, args } = await findBrowser();
+const browser = await chromium.launch({ executablePath, args: [...args] });
+
+/** Opens a page in a new browser profile. The site is served over HTTP/1.1, as by `npm start`. */
+async function firstVisit(folder: string, path: string, latency: number): Promise<{ time: number; scripts: number }> {
+  const files = siteFiles(folder);
+  const scripts = new Set<string>();
+  const server = createServer((request, response) => {
+    if (request.url!.endsWith('.js')) scripts.add(request.url!);
+    if (latency === 0) files(request, response);
+    else setTimeout(() => files(request, response), latency);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  try {
+    await page.waitForTimeout(windowOpens);
+    const time = await timeToPrompt(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/en/${path}`);
+    return { time, scripts: scripts.size };
+  } finally {
+    await page.close();
+    server.close();
+  }
+}
+
+async function compare(latency: number): Promise<void> {
+  const cases = ['dist', ...values.against].flatMap((folder) =>
+    Object.entries(pages).map(([name, pathOf]) => ({ folder, name, pathOf, times: [] as number[], scripts: 0 })),
+  );
+  for (let round = 1; round <= Number(values.runs); round++) {
+    // No page is always the first of a round.
+    const first = round % cases.length;
+    for (const each of [...cases.slice(first), ...cases.slice(0, first)]) {
+      const { time, scripts } = await firstVisit(each.folder, each.pathOf(round), latency);
+      each.times.push(time);
+      each.scripts = scripts;
+    }
+  }
+  console.log(`With ${latency} ms of latency:`);
+  for (const { folder, name, times, scripts } of cases) {
+    const ratio = median(times) / median(cases.find((other) => other.folder === folder)!.times);
+    console.log(`  ${folder}, ${name}: ${median(times).toFixed(0)} ms, ${ratio.toFixed(2)} times, ${scripts} scripts`);
+  }
+}
+
+try {
+  for (const latency of values.latency) await compare(Number(latency));
+} finally {
+  await browser.close();
+}
