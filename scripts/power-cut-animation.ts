@@ -7,7 +7,7 @@ import { serveDist } from './dist-server.ts';
 
 const output = 'docs/images/power-cut.webp';
 /** Milliseconds for which a frame is shown, and how much faster than that the lab runs. */
-const [frameTime, speed] = [160, 2.2];
+const [frameTime, speed] = [100, 2.2];
 /** Seconds of the lab's time before the power is cut, and after the swarm has recovered. */
 const [before, after] = [3, 3];
 
@@ -48,7 +48,7 @@ try {
   while (!(await recovered.isVisible())) await film();
   await filmFor(after);
   const { size } = await sharp(frames, { join: { animated: true } })
-    .webp({ quality: 50, effort: 6, minSize: true, loop: 0, delay: frames.map(() => frameTime) })
+    .webp({ quality: 50, effort: 4, minSize: true, loop: 0, delay: frames.map(() => frameTime) })
     .toFile(output);
   console.log(`${output}: ${frames.length} frames, ${Math.round(size / 1024)} KiB`);
 } finally {

@@ -32,9 +32,9 @@ const weigh = (folder: string): number =>
     .filter((entry) => entry.isFile())
     .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
 
-it('weighs less than 17 MB packed and 50 MB installed, and brings no other packages', () => {
-  expect(statSync(packageFile).size).toBeLessThan(17 * megabyte);
-  expect(weigh(installed)).toBeLessThan(50 * megabyte);
+it('weighs less than 21 MB packed and 60 MB installed, and brings no other packages', () => {
+  expect(statSync(packageFile).size).toBeLessThan(21 * megabyte);
+  expect(weigh(installed)).toBeLessThan(60 * megabyte);
   expect(readdirSync(join(user.folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['swarmbox']);
   console.log(
     `${(statSync(packageFile).size / megabyte).toFixed(1)} MB, installed ${(weigh(installed) / megabyte).toFixed(1)} MB`,
