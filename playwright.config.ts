@@ -19,6 +19,9 @@ export default defineConfig({
   reporter: [['list', { printSteps: false }]],
   use: {
     baseURL: `http://127.0.0.1:${port}`,
+    // Without these, a click on a missing element would wait until the whole test times out.
+    actionTimeout: 20_000,
+    navigationTimeout: 60_000,
     launchOptions: { executablePath, args: [...args] },
     // Otherwise every test would download the whole course. The tests of offline use allow service workers again.
     serviceWorkers: 'block',

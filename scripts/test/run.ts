@@ -1,55 +1,103 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { Passes } from './passes.ts';
 import { build, type Stage } from './stages.ts';
+
+export interface RunOptions {
+  /** Leaves out the stages that have already passed on the current tree. */
+  readonly resume?: boolean;
+  /** Starts no further stage after this many minutes. */
+  readonly minutes?: number;
+  readonly passes?: Passes;
+  readonly print?: (text: string) => void;
+}
+
+/** `unfinished`: nothing has failed, but time ran out. */
+export type RunResult = 'passed' | 'failed' | 'unfinished';
 
 /** Most stages use one core and some use two, so two at a time keep a small machine busy. */
 const concurrency = 2;
+/** How tests/missing.ts reports tests that it has left out. */
+const gap = 'Not tested here:';
 
 const secondsSince = (start: number): number => Math.round((performance.now() - start) / 1000);
 
-/** Runs a stage, and returns whether it passed. Unless `showsOutput` is set, only a failure's output is printed. */
-async function runStage({ name, command }: Stage, showsOutput: boolean): Promise<boolean> {
-  const start = performance.now();
-  console.log(`… ${name}: ${command}`);
-  const child = spawn(command, { shell: true, stdio: showsOutput ? 'inherit' : ['ignore', 'pipe', 'pipe'] });
+/** Runs a command. Its output is collected, unless `showsOutput` is set. */
+async function execute(command: string, showsOutput: boolean): Promise<{ hasPassed: boolean; output: string }> {
+  const child = spawn(command, { shell: true, stdio: [showsOutput ? 'inherit' : 'ignore', 'pipe', 'pipe'] });
   const chunks: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => chunks.push(chunk));
+  for (const name of ['stdout', 'stderr'] as const) {
+    child[name].on('data', (chunk: Buffer) => chunks.push(chunk));
+    if (showsOutput) child[name].pipe(process[name], { end: false });
+  }
   const [status] = (await once(child, 'close')) as [number | null];
-  const output = Buffer.concat(chunks).toString();
-  const totalsAndGaps = new Set(output.match(/^.*(Not tested here:|\b\d+ passed\b).*$/gm));
-  const shown = status === 0 ? [...totalsAndGaps].map((line) => `    ${line.trim()}\n`).join('') : output;
-  process.stdout.write(`${status === 0 ? '✓' : '✗'} ${name} (${secondsSince(start)} s)\n${shown}`);
-  return status === 0;
+  return { hasPassed: status === 0, output: Buffer.concat(chunks).toString() };
 }
 
-/** Runs all stages, even after one has failed, and returns whether all passed. The site is built first if needed. */
-export async function runStages(stages: readonly Stage[]): Promise<boolean> {
+/** The lines of a passed stage's output that are worth showing. */
+const totalsAndGaps = (output: string): string[] =>
+  [...new Set(output.split('\n').filter((line) => line.includes(gap) || /\b\d+ passed\b/.test(line)))].map(
+    (line) => `    ${line.trim()}`,
+  );
+
+/** Runs all stages, even after one has failed. The site is built first if needed. */
+export async function runStages(stages: readonly Stage[], options: RunOptions = {}): Promise<RunResult> {
+  const { resume = false, minutes = Infinity, passes = new Passes(), print = console.log } = options;
   const start = performance.now();
+  const tree = passes.currentTree();
+  /** The seconds of each stage that has passed. */
+  const passed = new Map<Stage, number>();
   const failed: string[] = [];
-  let passed = 0;
+  for (const stage of resume ? stages : []) {
+    const seconds = passes.secondsOf(stage, tree);
+    if (seconds !== undefined) passed.set(stage, seconds);
+  }
+  if (passed.size > 0) print(`${passed.size} of ${stages.length} stages have already passed on these files.`);
+  const due = stages.filter((stage) => !passed.has(stage));
+
   const run = async (stage: Stage): Promise<boolean> => {
-    const hasPassed = await runStage(stage, stages.length === 1);
-    if (hasPassed) passed++;
+    const [began, showsOutput] = [performance.now(), stages.length === 1];
+    print(`… ${stage.name}: ${stage.command}`);
+    const { hasPassed, output } = await execute(stage.command, showsOutput);
+    const seconds = secondsSince(began);
+    const details = showsOutput ? [] : hasPassed ? totalsAndGaps(output) : [output];
+    print([`${hasPassed ? '✓' : '✗'} ${stage.name} (${seconds} s)`, ...details].join('\n'));
+    if (hasPassed) passed.set(stage, seconds);
     else failed.push(stage.name);
+    passes.record(stage, tree, hasPassed && !output.includes(gap) ? seconds : 'failed');
     return hasPassed;
   };
 
-  const building = stages.some(({ needsBuild }) => needsBuild) ? run(build) : undefined;
+  const building = due.some(({ needsBuild }) => needsBuild) ? run(build) : undefined;
+  let hasBegun = false;
   const runFrom = async (queue: Iterable<Stage>): Promise<void> => {
-    for (const stage of queue)
+    for (const stage of queue) {
+      // However short the time, each run gets one stage further.
+      if (hasBegun && performance.now() - start >= minutes * 60_000) return;
+      hasBegun = true;
       if (!stage.needsBuild || (await building)) await run(stage);
       else failed.push(`${stage.name} (needs the build)`);
+    }
   };
-  const shared = stages.filter(({ runsAlone }) => !runsAlone).values();
+  const shared = due.filter(({ runsAlone }) => !runsAlone).values();
   await Promise.all(
     Array.from({ length: concurrency }, async (_, lane) => {
       if (lane === 0) await building;
       await runFrom(shared);
     }),
   );
-  await runFrom(stages.filter(({ runsAlone }) => runsAlone));
+  await runFrom(due.filter(({ runsAlone }) => runsAlone));
 
-  console.log(`\n${passed} passed, ${failed.length} failed in ${secondsSince(start)} s`);
-  for (const name of failed) console.log(`  ${name}`);
-  return failed.length === 0;
+  if (resume)
+    print(['', ...stages.map((stage) => `${stage.name.padEnd(22)}${describe(passed.get(stage))}`)].join('\n'));
+  const isComplete = stages.every((stage) => passed.has(stage));
+  print(`\n${passed.size} passed, ${failed.length} failed in ${secondsSince(start)} s`);
+  for (const name of failed) print(`  ${name}`);
+  if (failed.length > 0) return 'failed';
+  if (!isComplete) print('Time is up. Run the same command again to continue.');
+  else if (resume && tree !== passes.currentTree()) print('Files changed during the run, so the next one starts over.');
+  return isComplete ? 'passed' : 'unfinished';
 }
+
+const describe = (seconds: number | undefined): string =>
+  seconds === undefined ? 'not passed' : `passed in ${seconds} s`;
