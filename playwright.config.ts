@@ -9,9 +9,9 @@ const port = (process.env['SWARMBOX_TEST_PORT'] ??= String(await freePort()));
 /* `npm test` runs the tests tagged @smoke, `.ci/run` all but those tagged @full, and `npm run test:full` the rest. */
 export default defineConfig({
   testDir: 'tests/e2e',
-  // Timeouts only end tests that hang. A busy machine must not reach them.
+  // A busy machine must not reach these. A test that waits for the lab's clock passes `labTime` of fixtures.ts instead.
   timeout: 300_000,
-  expect: { timeout: 60_000 },
+  expect: { timeout: 20_000 },
   retries: 0,
   workers: 3,
   fullyParallel: true,

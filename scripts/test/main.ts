@@ -14,7 +14,7 @@ const allStages = [build, ...Object.values(tiers).flat()];
 
 function stagesNamed(name: string): readonly Stage[] {
   if (Object.hasOwn(tiers, name)) return tiers[name as Tier];
-  const named = allStages.filter((stage) => stage.name === name);
+  const named = allStages.filter((stage) => [stage.name, stage.name.replace(/-\d+$/, '')].includes(name));
   return named.length > 0 ? named : stagesOf(name);
 }
 

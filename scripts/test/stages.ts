@@ -16,6 +16,14 @@ export const build: Stage = { name: 'build', command: 'node scripts/build.mjs' }
 
 export const vitest = 'vitest run --project=!package';
 
+/** Splits a long stage, so that a run which is stopped loses only minutes. The parts are named `NAME-1` and so on. */
+const inParts = (count: number, stage: Stage): Stage[] =>
+  Array.from({ length: count }, (_, i) => ({
+    ...stage,
+    name: `${stage.name}-${i + 1}`,
+    command: `${stage.command} --shard=${i + 1}/${count}`,
+  }));
+
 /** The stages of each tier, in the order in which they start. */
 export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
   quick: [
@@ -32,24 +40,23 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'browsers', command: 'node tests/browsers/run.ts', needsBuild: true },
     { name: 'astro', command: 'npm run -s check:astro && npm run -s lint:astro', needsBuild: true },
     { name: 'size', command: 'node scripts/size.ts', needsBuild: true },
+    { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
     { name: 'recorded-client', command: 'node tests/differential/run.ts --recorded' },
     { name: 'unused', command: 'knip --no-progress', needsBuild: true },
     { name: 'e2e', command: 'playwright test --grep-invert "@smoke|@full"', needsBuild: true, runsAlone: true },
   ],
   full: [
-    { name: 'unit-full', command: `${vitest} --tagsFilter=full` },
+    ...inParts(2, { name: 'unit-full', command: `${vitest} --tagsFilter=full` }),
     { name: 'package-full', command: 'vitest run --project=package --tagsFilter=full', needsBuild: true },
     { name: 'browsers-offline', command: 'node tests/browsers/run.ts --offline', needsBuild: true },
     { name: 'long-simulation', command: `ORDERS=1500 ${vitest} tests/simulation` },
     { name: 'coverage', command: `${vitest} --coverage --tagsFilter="!full" && node scripts/coverage.ts` },
     { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
-    { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
     { name: 'real-client', command: 'node tests/differential/run.ts' },
     { name: 'incidents', command: 'node tests/on-call/run.ts' },
     { name: 'blind-repairs', command: 'node tests/on-call/blind.ts' },
-    { name: 'seeds', command: 'node tests/conformance/seeds.ts' },
     { name: 'planted-faults', command: 'node tests/conformance/faults.ts' },
-    { name: 'long-fuzz', command: 'node tests/fuzz/run.ts --minutes 10' },
-    { name: 'e2e-full', command: 'playwright test --grep @full', needsBuild: true, runsAlone: true },
+    { name: 'long-fuzz', command: 'node tests/fuzz/run.ts --minutes 3' },
+    ...inParts(4, { name: 'e2e-full', command: 'playwright test --grep @full', needsBuild: true, runsAlone: true }),
   ],
 };

@@ -1,4 +1,4 @@
-// @module-tag full
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { course } from '../../src/course/built-in.ts';
 import { grade } from '../../src/features/classroom/server/marks/grade.ts';

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
 import { expect, type Frame, type Locator, type Page } from '@playwright/test';
+import { labTime } from './fixtures.ts';
 
 /** Another site, with an origin of its own and one page. */
 export interface HostSite {
@@ -45,7 +46,7 @@ export class EmbeddedLab {
   }
 
   async expectRow(pattern: RegExp): Promise<void> {
-    await expect.poll(async () => (await this.rows()).some((row) => pattern.test(row))).toBe(true);
+    await expect.poll(async () => (await this.rows()).some((row) => pattern.test(row)), labTime).toBe(true);
   }
 
   /** Runs the lab at 10× until something appears. */
@@ -53,7 +54,7 @@ export class EmbeddedLab {
     await this.frame.locator('[popovertarget="time-menu"]').first().click();
     await this.frame.getByRole('radio', { name: '10×', exact: true }).click();
     await this.page.keyboard.press('Escape');
-    await expect(appears).toBeAttached();
+    await expect(appears).toBeAttached(labTime);
   }
 
   /** Clicks into the terminal and types a line. */

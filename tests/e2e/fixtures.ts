@@ -3,6 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 
+/** The timeout for something that takes time in the lab, such as a command or a node going down. */
+export const labTime = { timeout: 60_000 } as const;
+
 /** Collects the uncaught errors of all pages and frames of a context. */
 function collectErrors(context: BrowserContext, errors: string[]): void {
   context.on('weberror', (event) => errors.push(`${event.page()?.url()}: ${event.error().stack}`));

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { labTime } from './fixtures.ts';
 
 /** The bar below a lesson's text. */
 export const dockOf = (page: Page): Locator => page.locator('.dock');
@@ -16,7 +17,7 @@ export async function chooseInDock(page: Page, name: string): Promise<void> {
 export async function readToEnd(page: Page): Promise<void> {
   // Scrolling then ends at once, so the button can't change between reading and pressing it.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await expect(forwardButton(page)).toBeVisible();
+  await expect(forwardButton(page)).toBeVisible(labTime);
   await expect.poll(() => forwardButton(page).evaluate(pressWithinStep), { intervals: [100] }).toBe('leaves the step');
 }
 

@@ -1,11 +1,11 @@
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { labTime, test } from './fixtures.ts';
 
 export const languages = ['ko', 'en'] as const;
 export type Language = (typeof languages)[number];
 
 /** Milliseconds between two reads of a screen: tests often wait for it. */
-const often = { intervals: [50] };
+const often = { intervals: [50], ...labTime };
 
 /** A host's terminal on a page. It is used as learners use it: by its tab, its screen and the keyboard. */
 export class HostTerminal {

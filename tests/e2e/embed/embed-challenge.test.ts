@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
+import { labTime } from '../fixtures.ts';
 import { unzipSync } from 'fflate';
 import { writeFiles } from '../../../src/publish/write-site.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
@@ -61,7 +62,7 @@ test(
     await worker.getByRole('button', { name: commonWords.ko.moreActions.replace('{host}', 'swarm-worker1') }).click();
     await expect(worker.getByRole('combobox', { name: /swarm-worker2/ })).toHaveValue('unknown');
     await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).click();
-    await expect(frame.locator('.report')).toContainText(challengeWords.ko.noCommands);
+    await expect(frame.locator('.report')).toContainText(challengeWords.ko.noCommands, labTime);
   },
 );
 

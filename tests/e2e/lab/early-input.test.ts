@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { homeWords, searchWords } from '../../../src/ui/words/sections.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
@@ -21,7 +21,7 @@ test(
     await release();
     const manager = new HostTerminal(page, 'swarm-manager');
     const ran = async (): Promise<string> => {
-      await expect.poll(() => manager.text()).toContain('converged');
+      await expect.poll(() => manager.text(), labTime).toContain('converged');
       await manager.expectPrompt();
       return manager.output('history | grep -c "create --name [m]yweb"');
     };

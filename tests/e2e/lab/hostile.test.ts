@@ -33,6 +33,7 @@ test('an endless loop does not freeze the page, and Ctrl-C ends it', async () =>
 test('endless output does not freeze the page, and Ctrl-C ends it', { tag: '@full' }, async ({ page }) => {
   const terminal = await openLesson(page);
   await terminal.enter();
+  await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
   await terminal.start('yes');
   await expect.poll(() => terminal.rows()).toContain('y');
   await expectUsablePage(terminal);

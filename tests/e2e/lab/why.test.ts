@@ -3,7 +3,7 @@ import { incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { common as en, why as w } from '../../../src/ui/words/en/index.ts';
 import { violations } from '../../axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 
 const full = { tag: '@full' };
@@ -49,7 +49,7 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await terminal.enter();
   expect(loaded.filter((url) => /WhyAnswer|explainer/.test(url))).toEqual([]);
   await terminal.start(`${unplaceable} # <b>**x**</b>`);
-  await expect(page.locator('.command-why')).toContainText(en.why.waiting);
+  await expect(page.locator('.command-why')).toContainText(en.why.waiting, labTime);
   await terminal.press('Control+c');
   await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
   await why(page, 'the command docker service create').click();
@@ -102,7 +102,7 @@ test.describe('on a phone', () => {
 });
 
 test('the lab goes on if the explainer cannot be loaded', full, async ({ page }) => {
-  await page.context().route(/explainer-/, (route) => route.abort());
+  await page.context().route(/\/why-[^/]*\.js/, (route) => route.abort());
   const terminal = await openLesson(page);
   await terminal.enter();
   await why(page, 'node swarm-worker1').click();

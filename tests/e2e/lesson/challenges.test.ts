@@ -3,7 +3,7 @@ import { violations } from '../../axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { challengeWords } from '../../../src/ui/words/sections.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
 import { chooseSpeed } from '../lab-menus.ts';
@@ -70,7 +70,7 @@ test.describe('on a phone', () => {
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
       await expect(link).toHaveValue('good');
-      await expect(page.locator('.sticky-step')).toContainText(t.goalMet);
+      await expect(page.locator('.sticky-step')).toContainText(t.goalMet, labTime);
       await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
       await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);
       const width = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -3,7 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { asCommand } from '../../../src/lessons/model/actions.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { chooseSpeed } from '../lab-menus.ts';
@@ -66,7 +66,7 @@ for (const [lesson, language] of walks)
           const right = typeof answer === 'string' ? options[answer]![language] : await hostOf('@mysql');
           await step.getByText(right, { exact: true }).click();
         }
-        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/);
+        await expect(step.getByRole('region', { name: t.goal })).toHaveClass(/\bmet\b/, labTime);
         await goOn(page);
       }
       await expect(page.getByRole('complementary', { name: cheatSheetWords[language].learnt })).toBeVisible();

@@ -4,7 +4,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords, homeWords } from '../../../src/ui/words/sections.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { readLesson } from '../../content.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { chooseInDock, dockOf, forwardButton, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 
@@ -23,7 +23,7 @@ for (const lesson of Object.keys(allLessons))
     const steps = await page.locator('[data-step]').evaluateAll((all) => all.map((each) => each.dataset['step']!));
     for (const [i, id] of steps.entries()) {
       // A step counts as begun when the lab has reached it.
-      await expect.poll(async () => (await storedSteps(page, lesson))[id]).toBe('begun');
+      await expect.poll(async () => (await storedSteps(page, lesson))[id], labTime).toBe('begun');
       const step = page.locator(`[data-step="${id}"]`);
       await expect(step.getByRole('region', { name: en.goal })).not.toHaveClass(/\bmet\b/);
       await expect(step.locator('.answer, .because:not(:empty)')).toHaveCount(0);
