@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 13
-minutes: 15
+minutes: 16
 highlights: [--publish, curl]
 
 steps:

@@ -115,6 +115,14 @@ busy-port:
       exit: 7
     - run: docker service update -q --publish-rm 8080 hostname && docker service ls
       stdout: 8080->80
+    # The experiment with the firewall.
+    - run: >-
+        ask() { curl -s -m 3 -o /dev/null -w '%{http_code} ' 192.168.99.$1:8080; };
+        ssh swarm-worker1 'ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw --force enable' >/dev/null;
+        ask 102;
+        ssh swarm-worker1 iptables -I DOCKER-USER -i eth0 -p tcp -m conntrack --ctorigdstport 8080 --ctdir ORIGINAL -j DROP;
+        ask 102; ask 101; ask 103
+      stdout: 200 000 200 200
 
 host-mode:
   alternatives:

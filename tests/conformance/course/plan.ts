@@ -83,7 +83,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   secrets: {},
   configs: { mesh: true },
   volumes: {},
-  ingress: { mesh: true },
+  ingress: { mesh: true, textPending: ['busy-port'] },
   'overlay-networks': { mesh: true },
   'service-discovery': { mesh: true },
   nodes: {},

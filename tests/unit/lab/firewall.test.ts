@@ -65,6 +65,26 @@ To                         Action      From
   });
 });
 
+describe('a published port behind ufw', () => {
+  const status = (): Promise<string> => on('node2', 'curl -s -m 3 -o /dev/null -w "%{http_code}" node1:8080');
+  const stack = 'services: { web: { image: nginx, ports: ["127.0.0.1:8080:80"] } }';
+
+  it.each([
+    'docker service create -q -p 8080:80 nginx',
+    'docker service create -q --publish published=8080,target=80,mode=host nginx',
+    `echo '${stack}' | docker stack deploy --detach=false -c - app`,
+  ])('is open until DOCKER-USER restricts it: %s', async (command) => {
+    await typed(`docker swarm init; ${command}; ufw deny 8080; ufw --force enable`);
+    expect(await status()).toBe('200');
+    const allowOnly = (source: string): string =>
+      `iptables -I DOCKER-USER -i eth0 ! -s ${source} -p tcp -m conntrack --ctorigdstport 8080 --ctdir ORIGINAL -j DROP`;
+    await typed(allowOnly('192.168.99.0/24'));
+    expect(await status()).toBe('200');
+    await typed(allowOnly('203.0.113.0/24'));
+    expect(await status()).toBe('000');
+  });
+});
+
 describe('iptables', () => {
   it('numbers rules, and deletes them by their number', async () => {
     await typed('for port in 81 82 83; do iptables -A INPUT -p tcp --dport $port -j DROP; done');
