@@ -4,13 +4,14 @@ import {
   commandsOf,
   dockerArguments,
   joinsSwarm,
+  leavesSwarm,
   loginTarget,
   needsManager,
   showsFailure,
   type Page,
 } from './commands.ts';
 import { isContainerPrompt, isManagerName, isWorkerName, nameInPrompt, withDomain } from './host-names.ts';
-import { groupInProse, hasSeveralHosts, hostInProse, hostsListedIn } from './prose.ts';
+import { groupInProse, hasSeveralHosts, hostInProse, hostsListedIn, namesRole, namesTaskHost } from './prose.ts';
 import { containersLike, foreignIds } from './sample-objects.ts';
 
 /** Where the keys of a terminal arrive. */
@@ -28,6 +29,8 @@ export interface Target {
   readonly host: string;
   /** Whether it's for the shell that an earlier command has opened in a container. */
   readonly isInContainer: boolean;
+  /** The host on which the page has left the reader, if the command wouldn't work there. */
+  readonly movedFrom?: string;
 }
 
 export interface Situation {
@@ -150,8 +153,18 @@ export function targetsOf(command: BlockCommand, block: Block, situation: Situat
       : (hostInProse(command.comment, names) ?? hostInProse(block.lead, names));
   const current = inProse ?? entered?.host ?? names[0]!;
   const changed = showsFailure(command) ? [] : hostsToChange(command, block, view);
-  const better = changed.length > 0 ? changed : betterHosts(command, block, situation, current);
-  return better.length > 0 ? better.map(on) : [on(current)];
+  if (changed.length > 0) return changed.map(on);
+  const better = betterHosts(command, block, situation, current);
+  // A page that says nothing about hosts can only mean another one for joining or leaving.
+  const isImplied = !inProse && !entered && (joinsSwarm(command.text) || leavesSwarm(command.text));
+  const stated = named ?? (better.length > 0 && !isImplied ? current : undefined);
+  const words = named || inProse ? '' : command.comment || block.lead;
+  const isAskedFor = (host: string): boolean =>
+    namesRole(words, view.hosts[host]!.swarm.manager ? 'manager' : 'worker') ||
+    (!needsManager(command.text) && namesTaskHost(words));
+  return (better.length > 0 ? better : [current]).map((host) =>
+    stated === undefined || stated === host || isAskedFor(host) ? on(host) : { ...on(host), movedFrom: stated },
+  );
 }
 
 /** Where a file is saved: on the host that is named, or else where the next command would run. */

@@ -20,6 +20,8 @@ export const createsSwarm = (text: string): boolean =>
   /\bdocker +swarm +init\b(?!.*--force-new-cluster)/.test(joined(text));
 export const joinsSwarm = (text: string): boolean => /\bdocker +swarm +join(?![\w-])/.test(joined(text));
 
+export const leavesSwarm = (text: string): boolean => /\bdocker +swarm +leave\b/.test(joined(text));
+
 export const isList = (text: string): boolean => /^\w+ (?:ls|list)\b/.test(dockerArguments(text));
 
 export const restartsHost = (text: string): boolean => /(?<![^\s;&'"])(?:reboot|shutdown -r)(?![\w-])/.test(text);
@@ -44,10 +46,17 @@ const endless = [
   /\bdocker (?:container )?exec .*(?:-\w*i|--interactive)\b/,
   /\bdocker[ -]compose\b.* up\b(?!.* (?:-d|--detach)\b)/,
   /^while (?:true|:|sleep)/,
+  /^(?:sudo +)?(?:openssl s_(?:client|server)\b(?!.*<)|tcpdump\b(?!.* -\w*c)|nc -\w*l)/,
 ];
 
 /** Whether a command is meant to run until the reader stops it. */
 export const runsUntilStopped = (text: string): boolean => endless.some((pattern) => pattern.test(joined(text)));
+
+/** Whether such a command has got going. One that connects to a server may be waiting for that instead. */
+export const hasStarted = (text: string, output: string): boolean =>
+  !/\bopenssl s_client\b/.test(text) ||
+  /\bCONNECTED\b|^depth=\d|CONNECTION ESTABLISHED/m.test(output) ||
+  text.includes('|');
 
 export const opensEditor = (text: string): boolean => /^(?:sudo +)?(?:vim?|nano)(?: |$)/.test(text);
 

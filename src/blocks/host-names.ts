@@ -50,18 +50,20 @@ export function managersOn(page: Page): (name: string) => boolean {
 /**
  * The host that a command connects to, creates or changes. Only names like `node2` and `swarm-manager` count, because
  * any other word may be a mistake that a test should find. After `ssh`, so does any name that ends in a number.
+ * @param hasInventory whether the page lists its hosts
  */
-function nameInCommand({ text }: BlockCommand): string | undefined {
+function nameInCommand({ text }: BlockCommand, hasInventory: boolean): string | undefined {
   const [, machine] = /docker-machine (?:env|ip|ssh) (\w[\w.-]*)(?![\w.$-])/.exec(text) ?? [];
   if (machine !== undefined) return machine;
   const [, created] = /^docker-machine create .* (\S+)$/.exec(text) ?? [];
   const [, requested] = /^(?:curl|ping) (?:-\S+ (?:\d+ )?)*(?:http:\/\/)?([\w-]+)(?:[:/]|$)/.exec(text) ?? [];
   const [, rest = ''] = /^node (?:update|promote|demote|inspect|ps|rm) (.*)/.exec(dockerArguments(text)) ?? [];
-  // A node that only such a command names, with a number beyond the usual three hosts, is more likely to be wrong.
+  // If the page lists its hosts, a further one beyond the usual three is more likely to be a mistake.
+  const likely = hasInventory ? /(?:\D0?[12]|(?:node|vm)\D?0?3|[a-z])$/ : /(?:\D0?[1-8]|[a-z])$/;
   const node = rest
     .replace(/--role \w+|<.*>|\[.*\]| #.*/g, '')
     .split(' ')
-    .find((word) => isHostLike(word) && /(?:\D0?[12]|(?:node|vm)\D?0?3|[a-z])$/.test(word));
+    .find((word) => isHostLike(word) && likely.test(word));
   const login = loginTarget(text);
   const [, stem] = /^([a-z][\w-]*?)[-_]?\d+$/i.exec(login ?? '') ?? [];
   if (stem !== undefined && nearest(stem, ['manager', 'worker']) === undefined) return login;
@@ -99,7 +101,9 @@ export function mentionedHosts(page: Page, pageText: string): [string | undefine
   ]);
   const mentioned = [
     ...commands.map(({ prompt }) => promptHost(prompt)),
-    ...commands.map(nameInCommand).filter((name) => !isMisspelled(name ?? '', [...inventory])),
+    ...commands
+      .map((each) => nameInCommand(each, inventory.size > 1))
+      .filter((name) => !isMisspelled(name ?? '', [...inventory])),
     ...inventory,
     ...page.flatMap((block) => block?.lead.match(nameInProse) ?? []),
   ];

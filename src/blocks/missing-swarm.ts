@@ -6,6 +6,8 @@ import {
   filesOf,
   isList,
   joinsSwarm,
+  leavesSwarm,
+  loginTarget,
   needsManager,
   showsFailure,
   type Page,
@@ -22,7 +24,20 @@ export interface MissingSwarm {
   readonly joins: readonly { readonly host: string; readonly role: 'manager' | 'worker' }[];
 }
 
-const leavesSwarm = ({ text }: BlockCommand): boolean => /swarm leave/.test(text);
+/** What has become of the swarm so far. */
+export interface SwarmPast {
+  readonly hadSwarm: boolean;
+  /** The hosts that have been told to leave it. */
+  readonly left: ReadonlySet<string>;
+}
+
+/** The hosts that a command takes out of the swarm. In a loop over `ssh`, that could be any. */
+export function leavingHosts(text: string, on: string, { hosts }: ClusterView): string[] {
+  if (!leavesSwarm(text)) return [];
+  if (!/\bssh\b/.test(text)) return [on];
+  const target = Object.values(hosts).find(({ name, address }) => [name, address].includes(loginTarget(text) ?? ''));
+  return target ? [target.name] : Object.keys(hosts);
+}
 
 /** The words that could be nodes which a command, or its sample, expects to exist. */
 function nodesFor(command: BlockCommand): string[] {
@@ -46,22 +61,19 @@ function placesOnWorkers({ text }: BlockCommand, page: Page): boolean {
 function founders(others: readonly BlockHost[], rest: readonly BlockCommand[]): readonly BlockHost[] {
   const firstJoin = rest.findIndex(({ text }) => joinsSwarm(text));
   const before = rest.slice(0, firstJoin);
-  if (firstJoin < 0 || before.some(leavesSwarm)) return others;
+  if (firstJoin < 0 || before.some(({ text }) => leavesSwarm(text))) return others;
   const wanted = before.flatMap(nodesFor);
   const usesSwarm = before.some(({ text }) => needsManager(text) && !isList(text) && !text.includes('join-token'));
   const spare = others.findLast(({ name }) => !wanted.includes(name));
   return others.filter((host) => (usesSwarm ? host !== spare : wanted.includes(host.name)));
 }
 
-/**
- * What it takes to give a command the swarm that it expects; undefined if it needs nothing.
- * @param hadSwarm whether there has been a swarm before
- */
+/** What it takes to give a command the swarm that it expects; undefined if it needs nothing. */
 export function missingSwarm(
   command: BlockCommand,
   page: Page,
   view: ClusterView,
-  hadSwarm: boolean,
+  { hadSwarm, left }: SwarmPast,
 ): MissingSwarm | undefined {
   const { text } = command;
   const leaves = dockerArguments(text) === 'swarm leave' && (!hadSwarm || view.swarm !== undefined);
@@ -84,8 +96,8 @@ export function missingSwarm(
     const needsWorkers =
       placesOnWorkers(command, page) || (leaves && earlier.some((each) => each.text.includes('join-token')));
     const wantsAll = needsWorkers && outside.length === hosts.length - 1 && !rest.some((each) => joinsSwarm(each.text));
-    const joins = joinsOf(outside.filter(({ name }) => wantsAll || wanted.includes(name)));
-    return joins.length > 0 && !earlier.some(leavesSwarm) ? { manager, isNew: false, joins } : undefined;
+    const joins = joinsOf(outside.filter(({ name }) => !left.has(name) && (wantsAll || wanted.includes(name))));
+    return joins.length > 0 ? { manager, isNew: false, joins } : undefined;
   }
   // A list shows that there is no swarm yet, or none any more.
   const next = rest.find((each) => createsSwarm(each.text) || (needsManager(each.text) && !isList(each.text)));

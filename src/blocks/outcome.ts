@@ -1,9 +1,9 @@
 import type { Block, BlockCommand } from './page.ts';
 import type { RequestView } from '../lab/index.ts';
 import { programs } from './programs.ts';
-import { announcesFailure, isOptional } from './prose.ts';
+import { announcesFailure, isAlternative, isOptional } from './prose.ts';
 import { nearest } from '../text/nearest.ts';
-import { dockerArguments, runsUntilStopped, showsFailure } from './commands.ts';
+import { dockerArguments, joined, runsUntilStopped, showsFailure } from './commands.ts';
 
 /** What became of a command. */
 export type Outcome =
@@ -51,9 +51,12 @@ export const hasMissedDownload = (typed: string, requests: readonly RequestView[
       typed.includes(`//${to}`) && (outcome === 'no such host' || (status === 404 && hops.includes('internet'))),
   );
 
+/** A shell's message about a program that it can't find. Other programs say "not found" about files and images. */
+const missingProgram = /([^\s:]+): command not found$|(?:sh|\d): ([^\s:]+): not found$/m;
+
 /** Whether a command has failed because it needs something that isn't emulated. */
 export function isBeyondEmulator(typed: string, output: string): boolean {
-  const [, missing] = /([^\s:]+): (?:command )?not found$/m.exec(output) ?? [];
+  const missing = missingProgram.exec(output)?.filter(Boolean)[1];
   // A short name is too close to too many others to be called a typo.
   if (missing !== undefined) return missing.length < 4 || programs.includes(missing) || !nearest(missing, programs);
   return (
@@ -70,7 +73,11 @@ export const dockerError =
 /** The output of a command that couldn't work in any cluster. */
 export const malformed =
   /unknown (?:command|flag|shorthand flag)|is not a docker command|command not found|syntax error|flag needs an argument|requires (?:at least|at most|exactly|\d)|accepts no arg|^Usage: +docker/m;
-const existsAlready = /already part of a swarm|already exists|AlreadyExists|conflicts with an existing object/;
+const existsAlready =
+  /already part of a swarm|already exists|AlreadyExists|conflicts with an existing object|is already in use by container/;
+const portInUse = /port '\d+' is already in use by service '(.*?)'|port is already allocated/;
+/** Docker Hub has no accounts here. Nobody may push to its official images, though. */
+const refusedByHub = /push refers to repository \[docker\.io\/(?!library\/)[^]*^denied: /m;
 
 /** How a command ended. Without an outcome, its exit status and output decide. */
 export interface Ending {
@@ -82,9 +89,29 @@ export interface Ending {
   readonly warning?: string | undefined;
 }
 
-/** A pipeline or a loop has the status of its last command, and `watch` goes on whatever happens. `||` ignores an error on purpose. */
-const hidesError = (text: string, output: string): boolean =>
-  /\||^(?:watch|for) /.test(text) && !text.includes('||') && dockerError.test(output);
+/** Docker's other complaints, and ours about whatever isn't emulated. */
+const otherError =
+  /^(?:docker: (?:Error |'.*' (?:requires|accepts) )|invalid argument "|Cannot connect to the Docker daemon|failed to (?:create|update) |open \S+: no such file|no configuration file provided|\S+: .* not emulated by Swarmbox\.?$)/;
+/** `cat: x: No such file or directory`, `bash: x: command not found` or `curl: (7) …`. It captures the program or file. */
+const programError =
+  /^(?:\w*sh: (?:line \d+: )?)?([^\s:]+): (?:\(\d+\) |.*(?:command not found|No such file or directory|Permission denied|Connection refused)$)/;
+
+/**
+ * Whether a part of a command has failed without affecting its status. A pipeline, list or loop has the status of its last
+ * command, `$(…)` loses its own, and `watch` goes on whatever happens. `||` and conditions expect failures.
+ */
+function hidesError(text: string, output: string): boolean {
+  const script = joined(text);
+  if (!/[|;&`\n]|[$<]\(|^(?:sudo +)?watch /.test(script)) return false;
+  if (/\|\||(?:^|[;\n] *)(?:if|until|while(?! (?:true|:|sleep|read)\b)) /.test(script)) return false;
+  const words = script.split(/[\s|;&`()<>'"]+/);
+  return output.split('\n').some((line) => {
+    // A log may have errors about other programs, and `echo` may print anything.
+    const [, subject] = programError.exec(line) ?? [];
+    const isError = dockerError.test(line) || otherError.test(line) || (subject && words.includes(subject));
+    return isError && !script.includes(line);
+  });
+}
 
 /** The outcome by the exit status alone. */
 function plainOutcome({ outcome, exit }: Ending, text: string): Outcome {
@@ -97,6 +124,16 @@ function plainOutcome({ outcome, exit }: Ending, text: string): Outcome {
 interface Intent {
   readonly fails: boolean;
   readonly isOptional: boolean;
+  /** Whether it's another way to do what the command before it did. */
+  readonly isAlternative?: boolean;
+}
+
+/** Whether a command has failed only because what it creates is there. Docker checks a service's ports before its name. */
+function isDoneAlready(text: string, output: string, intent: Intent): boolean {
+  const [conflict, holder] = portInUse.exec(output) ?? [];
+  if (conflict === undefined) return intent.isOptional && existsAlready.test(output);
+  const [, name] = /--name[= ]+["']?([\w.-]+)/.exec(text) ?? [];
+  return intent.isAlternative === true || (intent.isOptional && holder !== undefined && holder === name);
 }
 
 /** @param isDone whether what the command does is known to have been done before */
@@ -107,6 +144,7 @@ export const outcomeOf = (ending: Ending, command: BlockCommand, block: Block, i
       showsFailure(command) ||
       (announcesFailure(block) && !malformed.test(ending.output)),
     isOptional: isDone || isOptional(block, command),
+    isAlternative: isAlternative(block, command),
   });
 
 export function judgeCommand(ending: Ending, text: string, intent: Intent): Outcome {
@@ -117,5 +155,6 @@ export function judgeCommand(ending: Ending, text: string, intent: Intent): Outc
   if (isBeyondEmulator(text, output)) return 'not emulated';
   // Clean-ups silence the errors about whatever doesn't exist.
   if (intent.fails || /(?<!\S)(?:rm|leave)\b.* [2&]> ?\/dev\/null/.test(text)) return 'failed as expected';
-  return existsAlready.test(output) && intent.isOptional ? 'not needed' : outcome;
+  if (refusedByHub.test(output)) return 'not emulated';
+  return isDoneAlready(text, output, intent) ? 'not needed' : outcome;
 }

@@ -50,8 +50,8 @@ export const readOptions = (text: string): BlockOptions =>
     ]),
   );
 
-const shellLanguage = /^(?:(?:ba|z|power)?sh(?:ell)?(?:-?session|script)?|console|term(?:inal|\d)|cmd)$/;
-const noLanguage = /^(?:|te?xt|plain(?:text)?|none|output|default|fallback|no-?highlight)$/;
+export const shellLanguage = /^(?:(?:ba|z|power)?sh(?:ell)?(?:-?session|script)?|console|term(?:inal|\d)|cmd)$/;
+export const noLanguage = /^(?:|te?xt|plain(?:text)?|none|output|default|fallback|no-?highlight)$/;
 const fileName =
   /(?<![\w./~:-])[\w./~-]*(?:\.(?:ya?ml|json|co?nf|cfg|env|html|tmpl|xml|py|js|go|php|sql|txt|toml|ini|sh)|Dockerfile)(?![\w-]|\.\w)/g;
 const stackFile = /^(?:version: *["']?\d|services:)/m;
@@ -60,21 +60,28 @@ const stackListing = /^(?:#(?! (?:cat|vim?|nano) ).*\n|\n)*(?:version|services):
 /** A line that stands for lines that were left out. */
 export const omission = /^\W*(?:\.\.\.|…)/m;
 
-const namesIn = (text: string): string[] => text.match(fileName) ?? [];
+export const namesIn = (text: string): string[] => text.match(fileName) ?? [];
 const editedBy = ({ text }: Command): string | undefined => /^(?:sudo )?(?:vim?|nano) +(\S+)$/.exec(text)?.[1];
-const fileOf = (path: string, text: string): BlockFile => ({ path, content: `${text.trimEnd()}\n` });
+const fileOf = (path: string, text: string): BlockFile => ({ path, content: `${dedented(text).trimEnd()}\n` });
+
+/** A text without the indentation that all of its lines share. Web editors indent with non-breaking spaces. */
+function dedented(text: string): string {
+  const lines = text.split('\n').map((line) => line.replace(/^\s+/, (indent) => indent.replaceAll('\u00a0', ' ')));
+  const margin = Math.min(...lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0));
+  return lines.map((line) => line.slice(margin)).join('\n');
+}
+
+const asksToSave = (lead: string): boolean =>
+  /\b(?:save|paste|put|create|write|contents?)\b|저장|작성|생성|만[들듭]/i.test(lead) && !/output|출력|결과/.test(lead);
 
 /** Whether a name that the prose mentions can be that of a block. */
 function fits(name: string, { text, language, lead }: BlockSource): boolean {
-  if (name.endsWith('Dockerfile')) return /^FROM /m.test(text);
-  // Without its services, a Compose file is a fragment.
-  if (/\.ya?ml$/.test(name))
-    return stackFile.test(text) || (/^ya?ml$/.test(language) && /^\S/.test(text) && !/compose|stack/.test(name));
+  if (name.endsWith('Dockerfile')) return /^\s*FROM /m.test(text);
   // Otherwise the block may be the output of a command that reads the file.
-  return (
-    /\b(?:save|paste|put|create|write|contents?)\b|저장|작성|생성|만[들듭]/i.test(lead) &&
-    !/output|출력|결과/.test(lead)
-  );
+  if (!/\.ya?ml$/.test(name)) return asksToSave(lead);
+  // Without its services, a Compose file is a fragment. So is indented YAML that belongs under some key.
+  const isWhole = /^\S/.test(text) || (asksToSave(lead) && !/\b(?:add|under|below|section)\b|추가|아래에/i.test(lead));
+  return stackFile.test(dedented(text)) || (/^ya?ml$/.test(language) && isWhole && !/compose|stack/.test(name));
 }
 
 /** The name that a block gives itself, or that the text around it does. */
@@ -82,7 +89,7 @@ function nameOf(source: BlockSource, later: readonly BlockSource[]): string | un
   const { text, title, lead } = source;
   const [, comment = ''] = /^\s*(?:#|\/\/) *(?:\w+: )?(\S+) *\n/.exec(text) ?? [];
   const deployed = (): string[] =>
-    stackFile.test(text) ? namesIn(later.find((each) => /stack +deploy /.test(each.text))?.text ?? '') : [];
+    stackFile.test(dedented(text)) ? namesIn(later.find((each) => /stack +deploy /.test(each.text))?.text ?? '') : [];
   return (
     namesIn(`${title} ${comment}`)[0] ??
     namesIn(lead).findLast((name) => fits(name, source)) ??
@@ -106,16 +113,36 @@ const beginsWithDocker = /^(?:#.*\n|\s)*(?:\S*\$ |\S+(?: \S+\])?# )?(?:sudo )?do
 
 function commandsIn(source: BlockSource): Command[] {
   const { text, language, lead } = source;
-  const isListing = stackListing.test(text) || (text.startsWith('#!') && nameOf(source, []) !== undefined);
+  const isListing = stackListing.test(dedented(text)) || (/^\s*#!/.test(text) && nameOf(source, []) !== undefined);
   const isShell = shellLanguage.test(language);
   const isMislabeled = /^(?:jsx|docker)$/.test(language) && beginsWithDocker.test(text);
   if (isListing || !(isShell || noLanguage.test(language) || isMislabeled)) return [];
   return readCommands(text, isShell && !/(?:output|출력|결과)\W*$/i.test(lead));
 }
 
+/** Why a code block gets no button. */
+export type NoButton =
+  | 'skipped'
+  /** It's the output of the command before it. */
+  | 'sample'
+  /** It only opens an editor for the file in the next block. */
+  | 'editor'
+  /** It leaves lines out. */
+  | 'shortened'
+  /** It's to be added to an earlier file. */
+  | 'addition'
+  /** It has neither commands nor a file name that fits. */
+  | 'unknown';
+
+const blockIn = (read: Block | NoButton | undefined): Block | undefined =>
+  typeof read === 'object' ? read : undefined;
+
 /** What each code block of a page is for; undefined for those that get no button. */
-export function readBlocks(sources: readonly BlockSource[]): (Block | undefined)[] {
-  const blocks: (Block | undefined)[] = [];
+export const readBlocks = (sources: readonly BlockSource[]): (Block | undefined)[] =>
+  classifyBlocks(sources).map(blockIn);
+
+export function classifyBlocks(sources: readonly BlockSource[]): (Block | NoButton)[] {
+  const blocks: (Block | NoButton)[] = [];
   /** The commands and the names of files so far. */
   let earlier = '';
   for (const [i, given] of sources.entries()) {
@@ -128,31 +155,37 @@ export function readBlocks(sources: readonly BlockSource[]): (Block | undefined)
       earlier += `${command.text}\n`;
     }
     if (options.skip !== undefined || commands.length > 0) {
-      blocks.push(options.skip === undefined ? { commands, lead, options } : undefined);
+      blocks.push(options.skip === undefined ? { commands, lead, options } : 'skipped');
       continue;
     }
 
     // The block may belong to the last command before it, as the file that it edits or as its output.
-    const before = blocks.at(-1);
+    const before = blockIn(blocks.at(-1));
     const last = before?.commands.at(-1);
     const replaceLast = (...instead: BlockCommand[]): void => {
       const rest = [...before!.commands.slice(0, -1), ...instead];
-      blocks[i - 1] = rest.length > 0 ? { ...before!, commands: rest } : undefined;
+      blocks[i - 1] = rest.length > 0 ? { ...before!, commands: rest } : 'editor';
     };
     const edited = last && !last.file && editedBy(last);
-    const name = !omission.test(text) && (edited || nameOf(source, sources.slice(i + 1)));
+    const isShortened = omission.test(text);
+    const name = !isShortened && (edited || nameOf(source, sources.slice(i + 1)));
     // Saving something to add would replace the longer file that it belongs in.
     const isAddition =
       /\badd\b|추가/i.test(lead) &&
-      blocks.some((each) => each?.file && each.file.path === name && each.file.content.length > text.length + 1);
+      blocks
+        .flatMap((each) => blockIn(each)?.file ?? [])
+        .some(({ path, content }) => path === name && content.length > fileOf(path, text).content.length);
     const path = options.file || (!isAddition && name);
     const isOutput =
       [shellLanguage, noLanguage].some((each) => each.test(language)) && (!lead || announcesOutput.test(lead));
-    if (path && edited) replaceLast();
-    else if (!path && isOutput && last?.sample.length === 0)
+    if (path) {
+      if (edited) replaceLast();
+      earlier += `${path}\n`;
+      blocks.push({ commands, lead, options, file: fileOf(path, text) });
+    } else if (isOutput && last?.sample.length === 0) {
       replaceLast({ ...last, sample: text.split('\n'), sampleLine: 0, isSampleInNextBlock: true });
-    if (path) earlier += `${path}\n`;
-    blocks.push(path ? { commands, lead, options, file: fileOf(path, text) } : undefined);
+      blocks.push('sample');
+    } else blocks.push(isShortened ? 'shortened' : isAddition ? 'addition' : 'unknown');
   }
   return blocks;
 }

@@ -23,6 +23,22 @@ export function hostInProse(text: string, hosts: readonly string[]): string | un
   return named.length === 1 ? named[0] : undefined;
 }
 
+/** Whether a text says to work on a host with some role, without naming it: "back on the manager", "워커에서". */
+export const namesRole = (text: string, role: 'manager' | 'worker'): boolean =>
+  new RegExp(
+    `\\b(?:on|from|into|to) (?:\\w+ ){0,3}(?:ROLE)s?(?![\\w-])|(?:ROLE)(?: ?(?:노드|서버))?(?:에서|[에로] ?(?:접속|돌아))`.replaceAll(
+      'ROLE',
+      role === 'manager' ? 'manager|master|leader|매니저|마스터' : 'worker|워커',
+    ),
+    'i',
+  ).test(text);
+
+/** Whether a text sends the reader to wherever a task is: "on the node that runs it". */
+export const namesTaskHost = (text: string): boolean =>
+  /\b(?:node|host|machine|server) (?:that|where|which|on which|running)\b|(?:실행|떠 ?있|배치)[^.]{0,8} (?:노드|호스트|서버)/i.test(
+    text,
+  );
+
 /** Whether a text speaks of several hosts at all. */
 export const hasSeveralHosts = (text: string): boolean =>
   /\b(?:each|every|both|all|remaining|workers|nodes|servers|machines)\b|각각|각 |모든|모두|나머지|들에/i.test(text);
@@ -35,12 +51,15 @@ export function groupInProse(text: string): 'workers' | 'all' | undefined {
   return /node|host|machine|server|노드|호스트|서버/i.test(words) && !/manager|매니저/i.test(words) ? 'all' : undefined;
 }
 
-/** Whether the page says that only some readers need a command: its sentence or comment begins with "If" or "Or", or their Korean counterparts. */
-export const isOptional = ({ lead }: Block, { comment }: BlockCommand): boolean =>
-  [lead, comment].some((text) =>
-    /(?:^\W*?|[.!?] )(?:(?:if|unless|in case|or|alternatively)\b|또는|혹은)|않았다면|없다면|않은 경우|없는 경우/i.test(
-      text,
-    ),
+/** Whether the page offers a command in place of the one before it: its sentence or comment begins with "Or". */
+export const isAlternative = ({ lead }: Block, { comment }: BlockCommand): boolean =>
+  [lead, comment].some((text) => /(?:^\W*?|[.!?] )(?:(?:or|alternatively)\b|또는|혹은)/i.test(text));
+
+/** Whether the page says that only some readers need a command: it's an alternative, or its sentence begins with "If". */
+export const isOptional = (block: Block, command: BlockCommand): boolean =>
+  isAlternative(block, command) ||
+  [block.lead, command.comment].some((text) =>
+    /(?:^\W*?|[.!?] )(?:if|unless|in case)\b|않았다면|없다면|않은 경우|없는 경우/i.test(text),
   );
 
 /** Whether the page shows a block as something not to do, even in a lab. Nothing runs it unless the reader does. */

@@ -1,6 +1,7 @@
 import type { ContainerView } from '../lab/index.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { commandsOf, type Page } from './commands.ts';
+import { commandsOf, dockerArguments, type Page } from './commands.ts';
+import type { BlockCommand } from './page.ts';
 
 /* Finds the lab's counterpart of something that a command names by an ID from its author's cluster. */
 
@@ -54,4 +55,21 @@ export function unnamedService(name: string, page: Page, { swarm }: ClusterView)
   return isGiven(name) || services.some((each) => each.name === name)
     ? undefined
     : services.findLast((each) => !isGiven(each.name))?.name;
+}
+
+/** A service whose container a sample of `docker ps` shows, and the hosts that run it instead of this one. */
+export function serviceElsewhere(
+  { text, sample }: BlockCommand,
+  host: string,
+  { containers }: ClusterView,
+): { service: string; hosts: string[] } | undefined {
+  if (!/^(?:ps|container (?:ls|ps|list))\b/.test(dockerArguments(text))) return undefined;
+  const running = Object.values(containers).filter(({ state, taskId }) => state === 'running' && taskId);
+  const services = sample.flatMap((row) => /(?<!\S)([\w-]+)\.\w+\.[\da-z]{25}\b/.exec(row)?.[1] ?? []);
+  return services
+    .map((service) => {
+      const hosts = running.filter(({ name }) => name.startsWith(`${service}.`)).map((each) => each.host);
+      return { service, hosts: [...new Set(hosts)].sort() };
+    })
+    .find(({ hosts }) => hosts.length > 0 && !hosts.includes(host));
 }

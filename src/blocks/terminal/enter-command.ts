@@ -1,5 +1,5 @@
 import type { Micros } from '../../emulator/sim/index.ts';
-import { runsUntilStopped } from '../commands.ts';
+import { hasStarted, runsUntilStopped } from '../commands.ts';
 import type { Ending } from '../outcome.ts';
 import type { Typist } from './typist.ts';
 import { second, until, wait, type RunnerLab, type Waiting } from './waiting.ts';
@@ -67,5 +67,5 @@ export const unattended = (
       yield* wait(lab, watchingTime, hasAnswered);
     }
     if (asks) return { outcome: 'asks', output };
-    return isEndless ? { outcome: 'passed', output } : { output };
+    return isEndless && hasStarted(text, output) ? { outcome: 'passed', output } : { output };
   };

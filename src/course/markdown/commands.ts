@@ -72,7 +72,7 @@ export class MarkdownCommands {
   /** The commands that the page leaves to its prose, such as joining the second worker. */
   #missingSwarm(command: BlockCommand, line: number): DocumentNode[] {
     const cluster = this.#cluster;
-    const missing = missingSwarm(command, this.#page, cluster.view, cluster.hadSwarm);
+    const missing = missingSwarm(command, this.#page, cluster.view, cluster);
     if (!missing || (missing.isNew && cluster.hadSwarm)) return [];
     const { name, address } = missing.manager;
     const commands = [

@@ -1,7 +1,8 @@
 import type { Place } from '../../blocks/choose-host.ts';
 import type { BlockHost, ClusterView } from '../../blocks/cluster-view.ts';
-import { createsSwarm, dockerArguments, joined, joinsSwarm, loginTarget } from '../../blocks/commands.ts';
+import { createsSwarm, dockerArguments, joinsSwarm, leavesSwarm, loginTarget } from '../../blocks/commands.ts';
 import { isManagerName } from '../../blocks/host-names.ts';
+import { leavingHosts } from '../../blocks/missing-swarm.ts';
 import type { Topology } from '../../lab/index.ts';
 
 /** The placeholders that a lesson's page replaces with its lab's tokens. */
@@ -12,6 +13,7 @@ export class ExpectedCluster {
   /** Where `ssh` or `docker exec` has led; undefined in a host's own terminal. */
   place: Place | undefined;
   hadSwarm = false;
+  readonly left = new Set<string>();
   /** Has an entry once a service has been created without a name. Only the reader will see what Docker calls it. */
   readonly #services: Record<string, { name: string }> = {};
   readonly #hosts: Record<string, BlockHost> = {};
@@ -57,7 +59,8 @@ export class ExpectedCluster {
       this.#services['unnamed'] = { name: '<SERVICE>' };
     if (createsSwarm(command)) this.#setRole(host, 'manager');
     else if (joinsSwarm(command)) this.#setRole(host, command.includes(tokens.managerToken) ? 'manager' : 'worker');
-    else if (/\bdocker +swarm +leave\b/.test(joined(command))) this.#setRole(host, undefined);
+    else if (leavesSwarm(command)) this.#setRole(host, undefined);
+    for (const name of leavingHosts(command, on, this.view)) this.left.add(name);
     for (const node of change ? nodes.split(' ') : []) this.#setRole(node, change === 'promote' ? 'manager' : 'worker');
   }
 

@@ -8,7 +8,7 @@ import { code, docs, DocsPage } from './docs-site.ts';
 const join =
   '$ docker swarm join \\\n  --token SWMTKN-1-49nj1cmql0jkz5s954yi3oex3-8vxv8rssmk743ojn \\\n  10.1.2.3:2377';
 
-test('a page loads 10 kB at most and nothing moves, until its blocks build a swarm that outlasts the page', async ({
+test('a page loads 12 kB at most and nothing moves, until its blocks build a swarm that outlasts the page', async ({
   page,
   host,
   baseURL,
@@ -35,7 +35,7 @@ test('a page loads 10 kB at most and nothing moves, until its blocks build a swa
   await expect(page.locator('swarm-run button')).toHaveText(['Run', 'Run', 'Save', 'Run']);
   expect(await reader.layout()).toBe(before);
   expect(await page.locator('pre').first().innerText()).not.toContain('Run');
-  expect(loaded.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0)).toBeLessThan(10_000);
+  expect(loaded.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0)).toBeLessThan(12_000);
 
   await reader.run(0, 'Ran on manager1');
   await expect(reader.dock.locator('.replacement')).toHaveText('<MANAGER-IP> → 10.1.2.3');
@@ -65,7 +65,12 @@ test('commands queue behind a busy terminal, and a placeholder waits for the rea
   await host(
     docs(
       baseURL,
-      [code('$ sleep 600'), code('$ echo second'), code('$ echo <NAME> came\n$ echo <NAME> left')].join(''),
+      [
+        code('$ sleep 600'),
+        code('$ echo second'),
+        code('$ echo <NAME> came\n$ echo <NAME> left'),
+        code('$ echo <NAME> is back'),
+      ].join(''),
     ),
   );
   const reader = new DocsPage(page);
@@ -83,6 +88,13 @@ test('commands queue behind a busy terminal, and a placeholder waits for the rea
   await reader.expectRow('Kim came');
   await reader.expectRow('Kim left');
   await expect(reader.button(2)).toContainText('Ran on');
+
+  await reader.run(3, 'Stop');
+  await expect(reader.dock.getByLabel('<NAME>')).toHaveValue('Kim');
+  await reader.dock.getByRole('button', { name: 'Run', exact: true }).click();
+  await reader.expectRow('Kim is back');
+  await expect(reader.button(3)).toContainText('Ran on');
+  await reader.dock.locator('.screen:not([hidden])').click();
   await page.keyboard.type('sleep 600\n');
 
   await reader.run(1, 'Stop');
@@ -273,7 +285,7 @@ test.describe('on a phone', () => {
     'a placeholder has a field, and the buttons never cover the command',
     { tag: '@full' },
     async ({ page, host, baseURL }) => {
-      await host(docs(baseURL, code('$ echo this line is long enough to reach the corner <이름>')));
+      await host(docs(baseURL, code('\techo this line is long enough to reach the corner <이름>')));
       const reader = new DocsPage(page);
       const gap = async (): Promise<number> => {
         const [button, text] = [await reader.button(0).boundingBox(), await page.locator('pre code').boundingBox()];

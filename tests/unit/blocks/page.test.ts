@@ -27,11 +27,28 @@ describe('a file', () => {
     expect(pathOf({}, { text: 'docker stack deploy --compose-file=shop.yml shop' })).toBe('shop.yml');
   });
 
+  it.each(['  ', '    ', '\t', '\u00a0\u00a0'])('loses the indentation %j that all of its lines have', (margin) => {
+    const indented = (text: string): string => text.replace(/^(?=.)/gm, margin);
+    const settings = 'global:\n\n  scrape_interval: 5s';
+    for (const [text, path, source] of [
+      [stack, 'site.yml', { language: 'yaml', lead: 'Create a file called site.yml:' }],
+      [stack, 'compose.yaml', { language: 'bash', lead: 'compose.yaml 파일을 만들어요.' }],
+      [settings, 'prometheus.yml', { language: 'yaml', lead: 'Save this as prometheus.yml:' }],
+      ['FROM nginx', 'Dockerfile', { lead: 'The Dockerfile:' }],
+      ['if a:\n    b()', 'app.py', { language: 'python', title: 'app.py' }],
+      ['#!/bin/sh\ndocker ps', 'list.sh', { language: 'sh', lead: 'Save this as list.sh:' }],
+    ] as const)
+      expect(read({ ...source, text: indented(text) })[0]?.file).toEqual({ path, content: `${text}\n` });
+    expect(pathOf({ text: indented(stack) }, { text: 'docker stack deploy -c shop.yml shop' })).toBe('shop.yml');
+  });
+
   it('is not a fragment, or a block that nothing names', () => {
     const lead = 'Add this to stack.yml:';
     expect(pathOf({})).toBeUndefined();
     expect(pathOf({ language: 'yaml', lead, text: '    deploy:\n      replicas: 3' })).toBeUndefined();
     expect(pathOf({ language: 'yaml', lead, text: 'deploy:\n  replicas: 3' })).toBeUndefined();
+    const under = 'In site.yml, put this under the service:';
+    expect(pathOf({ language: 'yaml', lead: under, text: '    deploy:\n      replicas: 3' })).toBeUndefined();
     expect(pathOf({ title: 'stack.yml', text: `${stack}\n    ...` })).toBeUndefined();
     expect(pathOf({ language: 'json', lead, text: '{}' })).toBeUndefined();
   });

@@ -21,6 +21,7 @@ const namesIn = (text: string): string[] =>
 /** Whether a command may have failed only because an earlier one wasn't carried out. */
 export function mayDependOn({ typed, output }: Result, skipped: Result): boolean {
   if (/does not have a previous spec/.test(output)) return /\bservice +update\b|\bstack +deploy\b/.test(skipped.typed);
+  if (/^login\b/.test(dockerArguments(skipped.typed))) return /denied|unauthorized|no basic auth/i.test(output);
   const onlyUses = /^\w+ (?:rm|remove|ls|ps|inspect|logs|update|scale)\b|\bexec\b/.test(dockerArguments(skipped.typed));
   if (onlyUses || (needsManager(typed) && dockerArguments(skipped.typed).startsWith('run '))) return false;
   const makesFiles = /\b(?:curl|wget)\b|(?<!\S)>/.test(skipped.typed) || opensEditor(skipped.typed);
@@ -36,15 +37,14 @@ export function mayDependOn({ typed, output }: Result, skipped: Result): boolean
   return namesIn(skipped.typed).some((name) => missing.some((word) => word === name || word.startsWith(`${name}_`)));
 }
 
-/** The relative paths that a command hasn't found. */
-function missedFiles({ typed, output }: Result): string[] {
+/** The relative path that a command hasn't found, or all those that Compose looks for. */
+export function missedFiles({ output }: Result): string[] {
   const complaint = output.split('\n').find((line) => missingFile.test(line));
   if (complaint === undefined) return [];
-  const usual = /\bdocker\b.* (?:build|compose) |docker-compose /.test(typed)
-    ? ['Dockerfile', 'compose.yaml', 'docker-compose.yml']
-    : [];
+  if (complaint.includes('no configuration file'))
+    return ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
   const [, path = ''] = /([^\s'"‘]+?)['"’]?(?:: no such file| not found)/i.exec(complaint) ?? [];
-  return [path.replace(/^\/root\//, ''), ...usual].filter((each) => /^[^/]/.test(each));
+  return [path.replace(/^\/root\//, '')].filter((each) => /^[^/]/.test(each));
 }
 
 /** A missed file that the page shows with VitePress's `<<<` or MkDocs's `--8<--`. */

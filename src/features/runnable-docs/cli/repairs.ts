@@ -16,10 +16,13 @@ export function pastingProblem(command: BlockCommand, source: BlockSource): stri
 }
 
 /** Sentences about what had to be changed or added for a command to work. */
-export function repairsFor({ replacements = [], joinedHosts = [] }: Result): string[] {
+export function repairsFor({ host, movedFrom, replacements = [], joinedHosts = [] }: Result): string[] {
   // An address from another network is only an example.
   const addresses = replacements.filter(({ from, to }) => isSameNetwork(from, to));
   return [
+    ...(movedFrom === undefined
+      ? []
+      : [`The page runs this on ${movedFrom}, where it wouldn't work, so the test ran it on ${host}.`]),
     ...addresses.map(({ from, to }) => `${from} doesn't match the page's hosts, so the test used ${to}.`),
     ...(joinedHosts.length > 0
       ? [`No command has joined ${joinedHosts.join(', ')} to the swarm, so the test did.`]

@@ -1,5 +1,6 @@
 import { annotationText, markdownBlock, markdownText, terminalText } from '../../../text/escape.ts';
 import { joined } from '../../../blocks/commands.ts';
+import type { IgnoredBlock } from './ignored-blocks.ts';
 import { isFailure, type Entry, type Status } from './test-pages.ts';
 
 /* The report of `swarmbox test`, in each of its formats. */
@@ -9,15 +10,16 @@ const statuses: readonly Status[] = ['passed', 'failed', 'hung', 'outdated', 'up
 const countOf = (entries: readonly Entry[], wanted: Status): number =>
   entries.filter(({ status }) => status === wanted).length;
 
-function summaryOf(entries: readonly Entry[]): string {
+function summaryOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
   if (entries.length === 0) return 'No commands were found.';
   const counts = statuses
     .filter((status) => countOf(entries, status) > 0)
     .map((each) => `${countOf(entries, each)} ${each}`);
   const warnings = entries.filter(({ warning }) => warning).length;
   if (warnings > 0) counts.push(warnings === 1 ? '1 warning' : `${warnings} warnings`);
-  const ignored = entries.filter(({ sampleCompared }) => sampleCompared === false).length;
-  if (ignored > 0) counts.push(`${ignored} ${ignored === 1 ? 'sample' : 'samples'} not compared`);
+  const samples = entries.filter(({ sampleCompared }) => sampleCompared === false).length;
+  if (samples > 0) counts.push(`${samples} ${samples === 1 ? 'sample' : 'samples'} not compared`);
+  if (ignored.length > 0) counts.push(`${ignored.length} ${ignored.length === 1 ? 'block' : 'blocks'} ignored`);
   return `${entries.some(isFailure) ? 'Failed' : 'OK'}: ${counts.join(', ')}.`;
 }
 
@@ -40,36 +42,44 @@ function excerptOf({ status, output = '' }: Entry): string[] {
 const explanationOf = ({ host, reason, warning }: Entry): string =>
   [reason, warning, host && `(${host})`].filter(Boolean).join(' ');
 
-export function textOf(entries: readonly Entry[]): string {
+export function textOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[] = []): string {
+  const blocks = ignored.flatMap(({ file, line, text, reason }) => [
+    `${file}:${line}: ignored: ${text}`,
+    `  ${reason}`,
+    '',
+  ]);
   const details = notable(entries).flatMap((entry) => [
     `${entry.file}:${entry.line}: ${labelOf(entry)}: ${shortCommand(entry)}`,
     `  ${explanationOf(entry)}`,
     ...excerptOf(entry).map((line) => `  | ${line.replaceAll('\t', ' ')}`),
     '',
   ]);
-  return [...details, summaryOf(entries)].map((line) => `${terminalText(line)}\n`).join('');
+  return [...blocks, ...details, summaryOf(entries, ignored)].map((line) => `${terminalText(line)}\n`).join('');
 }
 
-export function markdownOf(entries: readonly Entry[]): string {
+export function markdownOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
   const details = notable(entries).flatMap((entry) => [
     `### ${labelOf(entry).replace(/^./, (first) => first.toUpperCase())}: ${markdownText(`${entry.file}:${entry.line}`)}`,
     markdownText(explanationOf(entry)),
     markdownBlock([`$ ${shortCommand(entry)}`, ...excerptOf(entry)].join('\n'), 'console'),
   ]);
-  return `${[`## ${summaryOf(entries)}`, ...details].join('\n\n')}\n`;
+  const blocks = ignored.map(({ file, line, reason }) => `- ${markdownText(`${file}:${line}: ${reason}`)}`);
+  if (blocks.length > 0) details.push('### Ignored blocks', blocks.join('\n'));
+  return `${[`## ${summaryOf(entries, ignored)}`, ...details].join('\n\n')}\n`;
 }
 
 /** Workflow commands that make GitHub Actions show the entries on the lines of a pull request. */
-export function annotationsOf(entries: readonly Entry[]): string {
-  const annotations = notable(entries).map((entry) => {
-    const message = annotationText([explanationOf(entry), ...excerptOf(entry).slice(-1)].join(' '), 'message');
-    const place = `file=${annotationText(entry.file, 'property')},line=${entry.line}`;
-    return `::${isFailure(entry) ? 'error' : entry.warning ? 'warning' : 'notice'} ${place},title=${labelOf(entry)}::${message}\n`;
+export function annotationsOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
+  const annotation = (level: string, { file, line }: Entry | IgnoredBlock, title: string, message: string): string =>
+    `::${level} file=${annotationText(file, 'property')},line=${line},title=${title}::${annotationText(message, 'message')}\n`;
+  const ofEntries = notable(entries).map((entry) => {
+    const level = isFailure(entry) ? 'error' : entry.warning ? 'warning' : 'notice';
+    return annotation(level, entry, labelOf(entry), [explanationOf(entry), ...excerptOf(entry).slice(-1)].join(' '));
   });
-  return annotations.join('');
+  return [...ofEntries, ...ignored.map((block) => annotation('notice', block, 'ignored', block.reason))].join('');
 }
 
-export function jsonOf(entries: readonly Entry[]): string {
+export function jsonOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
   const counts = Object.fromEntries(statuses.map((status) => [status, countOf(entries, status)]));
-  return `${JSON.stringify({ passed: !entries.some(isFailure), counts, commands: entries })}\n`;
+  return `${JSON.stringify({ passed: !entries.some(isFailure), counts, commands: entries, ignored })}\n`;
 }

@@ -8,7 +8,7 @@ import { isDiscouraged } from '../../../blocks/prose.ts';
 import type { Result } from '../model/runner.ts';
 import { fenceProblem, optionProblem } from './block-problems.ts';
 import type { HostFile } from './host-files.ts';
-import { fileOnDisk, includedFile, mayDependOn, unsetVariable } from './depends.ts';
+import { fileOnDisk, includedFile, mayDependOn, missedFiles, unsetVariable } from './depends.ts';
 import type { MarkdownBlock } from '../../../blocks/markdown/find-blocks.ts';
 import type { PageFile } from './page-file.ts';
 import { pastingProblem, repairsFor } from './repairs.ts';
@@ -150,10 +150,16 @@ class Entries {
     return cause && `It seems to need ${cause.place}, which wasn't tested.`;
   }
 
-  #describe({ outcome, exit }: Result): string | undefined {
+  #describe(result: Result): string | undefined {
+    const { outcome, exit, elsewhere } = result;
+    if (outcome === 'passed' && elsewhere)
+      return `Its sample shows ${elsewhere.service}, which runs on ${elsewhere.hosts.join(', ')} here.`;
     if (outcome === 'hung') return `It was still running after ${this.#options.timeout / 1e6} seconds.`;
     if (outcome !== 'failed') return undefined;
-    return exit ? `It exited with status ${exit}.` : 'Docker reported an error, although the exit status hides it.';
+    const [missed] = missedFiles(result);
+    if (missed !== undefined)
+      return `${missed} is missing. Create it on the page, or name the folder that has it with --files.`;
+    return exit ? `It exited with status ${exit}.` : 'A part of it failed, although the exit status hides that.';
   }
 
   #checkSample(file: PageFile, source: MarkdownBlock, result: Result): Partial<Entry> | undefined {

@@ -4,6 +4,7 @@ import { terminalText } from '../../../text/escape.ts';
 import { AttributeError } from '../../../blocks/cluster.ts';
 import { second } from '../../../blocks/terminal/waiting.ts';
 import { readHostFiles } from './host-files.ts';
+import { ignoredBlocks } from './ignored-blocks.ts';
 import { PageFile } from './page-file.ts';
 import { annotationsOf, jsonOf, markdownOf, textOf } from './report.ts';
 import { isFailure, testPages } from './test-pages.ts';
@@ -73,10 +74,11 @@ const entries = await testPages(files, {
 );
 for (const file of files) withFile(file.path, () => file.save());
 
+const ignored = files.flatMap(ignoredBlocks);
 printReport(format, {
-  text: () => textOf(entries),
-  markdown: () => markdownOf(entries),
-  github: () => textOf(entries) + annotationsOf(entries),
-  json: () => jsonOf(entries),
+  text: () => textOf(entries, ignored),
+  markdown: () => markdownOf(entries, ignored),
+  github: () => textOf(entries, ignored) + annotationsOf(entries, ignored),
+  json: () => jsonOf(entries, ignored),
 });
 if (entries.some(isFailure)) process.exitCode = 1;

@@ -2,14 +2,27 @@ import type { Replacement } from '../../../blocks/fill.ts';
 
 const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
-/** The placeholders that the reader fills in for one block. */
+/** The placeholders that the reader fills in. */
 export class Blanks {
   /** The line that waits for them. */
   #line = '';
   #names: readonly string[] = [];
   /** The placeholder at the cursor, until the reader presses a key. */
   #atCursor = '';
+  /** Those of the current block, whose other commands get them too. */
   readonly #values = new Map<string, string>();
+  /** Another block may need a different value, so these are only offered. */
+  readonly #lastValues = new Map<string, string>();
+
+  beginBlock(): void {
+    for (const [name, value] of this.#values) this.#lastValues.set(name, value);
+    this.#values.clear();
+  }
+
+  /** What the reader has filled in for a placeholder in an earlier block; empty if nothing. */
+  lastValue(name: string): string {
+    return this.#lastValues.get(name) ?? '';
+  }
 
   /** Begins to wait for the placeholders of a line. Returns the offset of the first, where the cursor belongs. */
   propose(line: string, names: readonly string[]): number {

@@ -5,6 +5,7 @@ import { hostForFile, targetsOf, type Situation, type Target } from '../../../bl
 import {
   createsSwarm,
   joined,
+  leavesSwarm,
   opensEditor,
   restartsHost,
   runsUntilStopped,
@@ -12,14 +13,14 @@ import {
 } from '../../../blocks/commands.ts';
 import { enterCommand, isAsking, unattended, type EnterLine } from '../../../blocks/terminal/enter-command.ts';
 import { fill, type Replacement } from '../../../blocks/fill.ts';
-import { missingSwarm } from '../../../blocks/missing-swarm.ts';
+import { leavingHosts, missingSwarm } from '../../../blocks/missing-swarm.ts';
 import { Blanks } from './blanks.ts';
 import { History } from './history.ts';
 import { formingScript } from './form-swarm.ts';
 import { isContainerPrompt } from '../../../blocks/host-names.ts';
 import { hasMissedDownload, outcomeOf, type Ending, type Outcome } from '../../../blocks/outcome.ts';
 import { placeholdersIn } from '../../../blocks/placeholders.ts';
-import { foreignIds } from '../../../blocks/sample-objects.ts';
+import { foreignIds, serviceElsewhere } from '../../../blocks/sample-objects.ts';
 import { serviceProblems } from '../../../blocks/service-problems.ts';
 import { isAtRest } from './settling.ts';
 import { Typists } from './typists.ts';
@@ -46,6 +47,10 @@ export interface Result extends Ending {
   readonly replacements?: readonly Replacement[];
   /** The hosts that had to join the page's swarm first. */
   readonly joinedHosts?: readonly string[];
+  /** The host on which the page runs it, if it only works on another. */
+  readonly movedFrom?: string | undefined;
+  /** A service that the page's sample shows on this host, and the hosts that have it in this lab. */
+  readonly elsewhere?: ReturnType<typeof serviceElsewhere>;
 }
 
 /** What keeps the current job from going on, if the reader should know about it. */
@@ -53,7 +58,7 @@ export type Obstacle =
   | { readonly is: 'busy terminal'; readonly tab: string }
   | { readonly is: 'question' }
   | { readonly is: 'reboot' }
-  | { readonly is: 'placeholders'; readonly names: readonly string[] };
+  | { readonly is: 'placeholders'; readonly names: readonly string[]; readonly lastValues: readonly string[] };
 
 export interface RunnerEvents<J> {
   /** A terminal is about to be used. */
@@ -93,12 +98,14 @@ export class BlockRunner<J extends Job = Job> {
   readonly #options: RunnerOptions;
   readonly #history = new History();
   #hadSwarm = false;
+  /** The commands with which hosts have left the swarm. */
+  readonly #leaves: { readonly text: string; readonly host: string }[] = [];
   #isForming = false;
   #work: Waiting<Result[]> | undefined;
   /** The typist of the current job, and whether a command of that job is in its terminal. */
   #typist: Typist | undefined;
   #isTyping = false;
-  #blanks = new Blanks();
+  readonly #blanks = new Blanks();
   /** Whether the reader has just pressed Run, and so has abandoned whatever they had begun to type. */
   #isFresh = false;
   /** When the last command ended, and whether the swarm was at rest before it. */
@@ -123,6 +130,7 @@ export class BlockRunner<J extends Job = Job> {
     if (hasFormed) this.#isForming = false;
     this.#history.isOurSwarm ||= hasFormed && message.stdout.includes('Swarm initialized');
     this.#hadSwarm ||= hasFormed || (message.type === 'command' && createsSwarm(message.text));
+    if (message.type === 'command' && leavesSwarm(message.text)) this.#leaves.push(message);
   }
 
   /** Goes on as far as possible. Call it whenever the lab has sent messages, or its clock has moved. */
@@ -183,7 +191,7 @@ export class BlockRunner<J extends Job = Job> {
     if (isUnattended && this.#last) yield* wait(this.#lab, readingTime);
     if (block.file) return [yield* this.#save(block.file, hostForFile(block, this.#situation(page), host), undefined)];
     const results: Result[] = [];
-    this.#blanks = new Blanks();
+    this.#blanks.beginBlock();
     for (const command of block.commands) {
       if (this.#last) {
         yield* until(() => this.#lab.now() >= this.#last!.at + reactionTime);
@@ -194,7 +202,7 @@ export class BlockRunner<J extends Job = Job> {
         const result = command.file
           ? yield* this.#save(command.file, target.host, command)
           : yield* this.#run(command, target, job);
-        results.push({ ...result, joinedHosts });
+        results.push({ ...result, joinedHosts, movedFrom: target.movedFrom });
         this.#history.add(command, result);
         if (result.outcome === 'stopped') return results;
       }
@@ -204,7 +212,9 @@ export class BlockRunner<J extends Job = Job> {
 
   /** Returns the hosts that it has added to a swarm which the page has created. */
   *#formSwarm(command: BlockCommand, page: Page): Waiting<string[]> {
-    const needed = this.#options.formsSwarm && missingSwarm(command, page, this.#lab.view(), this.#hadSwarm);
+    const view = this.#lab.view();
+    const left = new Set(this.#leaves.flatMap(({ text, host }) => leavingHosts(text, host, view)));
+    const needed = this.#options.formsSwarm && missingSwarm(command, page, view, { hadSwarm: this.#hadSwarm, left });
     if (!needed) return [];
     this.#isForming = true;
     this.#lab.send({
@@ -288,7 +298,8 @@ export class BlockRunner<J extends Job = Job> {
       : outcomeOf(ending, command, job.block, this.#history.hasDone(command, job.page));
     const warning =
       this.#options.isTest && outcome === 'passed' ? yield* serviceProblems(text, before, this.#lab) : undefined;
-    return { command, host, typed: text, ...ending, outcome, replacements, warning };
+    const elsewhere = serviceElsewhere(command, host, this.#lab.view());
+    return { command, host, typed: text, ...ending, outcome, replacements, warning, elsewhere };
   }
 
   /** A line with a placeholder is only typed, and the reader sends it. */
@@ -303,7 +314,7 @@ export class BlockRunner<J extends Job = Job> {
     else {
       const { commands } = typist.shell;
       typist.propose(line, this.#blanks.propose(line, names));
-      this.obstacle = { is: 'placeholders', names };
+      this.obstacle = { is: 'placeholders', names, lastValues: names.map((name) => this.#blanks.lastValue(name)) };
       yield* until(() => typist.hasAnswered || typist.shell.commands > commands);
       this.obstacle = undefined;
       this.#blanks.learn(typist.shell.command);

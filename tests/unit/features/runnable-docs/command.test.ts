@@ -49,6 +49,39 @@ it('asks for the files beside a page, and copies them to the first host', () => 
   expect(swarmboxTest('script.md', '--files', '.', '--exclude', './setup.sh').status).toBe(1);
 });
 
+it('lists the blocks that it has ignored, with the reason, in every format', () => {
+  const stack = 'services:\n  web:\n    image: nginx';
+  const page = [
+    `Run this:\n\n${fenced('hostname')}${fenced('manager1', '')}`,
+    `Edit it:\n\n${fenced('vi a.yml')}${fenced(stack, 'yaml')}<!-- swarmbox skip -->\n${fenced('reboot')}`,
+    `Add this to a.yml:\n\n${fenced('services: {}', 'yaml')}`,
+    `Change compose.yml:\n\n${fenced('ports: [80]', 'yaml')}`,
+    `In short:\n\n${fenced(`${stack}\n    ...`, 'yaml')}`,
+    `Or:\n\n${fenced('docker ps', 'fish')}Next:\n\n${fenced('Get-Service', 'sh')}`,
+  ];
+  writeFileSync(join(folder, 'ignored.md'), page.join(''));
+  const { ignored, counts } = JSON.parse(swarmboxTest('ignored.md', '--json').stdout) as Record<string, unknown>;
+  expect(counts).toMatchObject({ passed: 2, skipped: 1 });
+  expect(ignored).toEqual(
+    [
+      ['services: {}', 'It adds to a.yml'],
+      ['ports: [80]', 'swarmbox file=compose.yml'],
+      ['services:', 'It leaves lines out'],
+      ['docker ps', 'A block of "fish"'],
+      ['Get-Service', 'No command was found'],
+    ].map(([text, reason]) => ({
+      file: 'ignored.md',
+      line: expect.any(Number),
+      text,
+      reason: expect.stringContaining(reason!),
+    })),
+  );
+  const { status, stdout } = swarmboxTest('ignored.md', '--strict', '--format', 'github');
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^ignored\.md:31: ignored: services: \{\}\n +It adds to[^]*5 blocks ignored\.\n::notice /);
+  expect(readFileSync(join(folder, 'summary.md'), 'utf8')).toContain('### Ignored blocks');
+});
+
 it('fails with --strict unless everything was tested', () => {
   expect(swarmboxTest('one.md', '--strict')).toMatchObject({
     status: 1,

@@ -91,9 +91,11 @@ export class RunBar {
     const range = new Range();
     for (let node; (node = walker.nextNode());) {
       range.selectNode(node);
-      const [line] = range.getClientRects();
-      if (line && line.top + 2 > bottom) break;
-      if (line && line.right + this.pre.scrollLeft > left) return true;
+      // A tab has a rectangle of its own, so a line may have several.
+      for (const piece of range.getClientRects()) {
+        if (piece.top + 2 > bottom) return false;
+        if (piece.right + this.pre.scrollLeft > left) return true;
+      }
     }
     return false;
   }

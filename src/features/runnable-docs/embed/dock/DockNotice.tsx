@@ -42,7 +42,14 @@ function Offer({ blocks, w, enter, leave, count }: Props & { count: number }): J
 }
 
 /** A field for each placeholder, because a phone has no keys for editing the terminal's line. */
-function Placeholders({ blocks, w, enter, leave, names }: Props & { names: readonly string[] }): JSX.Element {
+function Placeholders({
+  blocks,
+  w,
+  enter,
+  leave,
+  names,
+  lastValues,
+}: Props & Record<'names' | 'lastValues', readonly string[]>): JSX.Element {
   useEffect(() => void (matchMedia('(pointer: fine)').matches && enter()), [enter, names]);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -53,12 +60,14 @@ function Placeholders({ blocks, w, enter, leave, names }: Props & { names: reado
   return (
     <form onSubmit={submit}>
       <Notice text={w.placeholders}>
-        {names.map((name) => (
+        {names.map((name, i) => (
           <input
             key={name}
             class="mono"
             aria-label={name}
             placeholder={name}
+            defaultValue={lastValues[i]}
+            onFocus={(event) => event.currentTarget.select()}
             required
             autocapitalize="off"
             autocomplete="off"
@@ -86,7 +95,7 @@ function Question({ w, enter }: Props): JSX.Element {
 const shortened = (text: string): string => (text.length > 32 ? `${text.slice(0, 14)}…${text.slice(-5)}` : text);
 
 function sentencesOf(
-  { hasFormedSwarm, hasReplacedContainer, saved, outcome, mayNeedEarlierPage }: Report,
+  { hasFormedSwarm, hasReplacedContainer, saved, outcome, elsewhere, mayNeedEarlierPage }: Report,
   w: Words,
 ): string[] {
   const endings: Partial<Record<Outcome, string>> = {
@@ -101,6 +110,7 @@ function sentencesOf(
     hasReplacedContainer && w.replacedContainer,
     saved && fill(w.saved, saved),
     outcome && endings[outcome],
+    elsewhere && fill(w.elsewhere, { service: elsewhere.service, hosts: `\`${elsewhere.hosts.join('`, `')}\`` }),
     mayNeedEarlierPage && w.earlierPage,
   ].filter((each) => typeof each === 'string');
 }
@@ -110,7 +120,8 @@ export function DockNotice(props: Props): JSX.Element | null {
   const { blocks, w } = props;
   const [offer, obstacle, report] = [blocks.offer.value, blocks.obstacle.value, blocks.report.value];
   if (offer) return <Offer key={offer.block} {...props} count={offer.above.length} />;
-  if (obstacle?.is === 'placeholders') return <Placeholders {...props} names={obstacle.names} />;
+  if (obstacle?.is === 'placeholders')
+    return <Placeholders {...props} names={obstacle.names} lastValues={obstacle.lastValues} />;
   if (obstacle?.is === 'question') return <Question {...props} />;
   if (obstacle?.is === 'reboot') return <Notice text={w.rebooting} />;
   if (obstacle)

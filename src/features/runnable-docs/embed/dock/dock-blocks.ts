@@ -27,6 +27,7 @@ export interface Report {
   readonly hasReplacedContainer?: boolean;
   readonly saved?: { readonly path: string; readonly host: string };
   readonly outcome?: Outcome | undefined;
+  readonly elsewhere?: Result['elsewhere'];
   /** Something was missing, which an earlier page may create. */
   readonly mayNeedEarlierPage?: boolean;
 }
@@ -240,6 +241,7 @@ function reportOf(results: readonly Result[]): Report {
   const file = results.findLast(({ command, outcome }) => outcome === 'passed' && (!command || command.file));
   return {
     outcome: results.at(-1)?.outcome,
+    elsewhere: results.findLast(({ elsewhere }) => elsewhere)?.elsewhere,
     hasReplacedContainer: results.some(({ command }) => command?.written),
     ...(file && { saved: { path: file.typed, host: file.host } }),
   };

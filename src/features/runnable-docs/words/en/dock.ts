@@ -21,6 +21,7 @@ export const dock = {
   replacedContainer: "This page's nodes are containers. Here they're hosts, so the command ran directly on one.",
   hostOff: "This block's host is switched off. Switch it on in the map of the cluster, and try again.",
   saved: 'Saved as `{path}` on `{host}`.',
+  elsewhere: 'Swarm has placed `{service}` on {hosts} in this cluster. Run the command there to see its container.',
   notNeeded: "That's done already, so you can go on.",
   expected: 'This command is meant to fail here.',
   notInContainer: 'This command is for a shell inside a container. Open one first, with `docker exec -it`.',

@@ -23,6 +23,8 @@ export const dock: typeof en.dock = {
   replacedContainer: '본문에서는 컨테이너를 노드로 쓰지만, 여기서는 같은 이름의 호스트에서 바로 실행했어요.',
   hostOff: '이 블록을 실행할 호스트가 꺼져 있어요. 클러스터 화면에서 전원을 켜고 다시 실행하세요.',
   saved: '`{host}`의 `{path}`에 저장했어요.',
+  elsewhere:
+    '이 클러스터에서는 `{service}`의 태스크가 {hosts}에 배치됐어요. 컨테이너를 보려면 그 호스트에서 실행하세요.',
   notNeeded: '이미 되어 있으니 다음으로 넘어가세요.',
   expected: '여기서는 실패하는 게 맞는 명령이에요.',
   notInContainer: '컨테이너 안의 셸에서 실행하는 명령이에요. 먼저 `docker exec -it`로 컨테이너에 들어가세요.',

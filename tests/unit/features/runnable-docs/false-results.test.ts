@@ -1,0 +1,150 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest';
+import { entriesOf, fenced, statusesOf } from './pages.ts';
+
+const init = 'docker swarm init';
+const join = 'docker swarm join --token <TOKEN> <MANAGER-IP>:2377';
+
+describe('a failure that the exit status hides', () => {
+  it('fails the command', async () => {
+    const lines = [
+      'eval $(docker nosuch)',
+      'echo `docker service inspect wbe`',
+      'export ID=$(dokcer ps -q)',
+      'docker service rm wbe; echo done',
+      "ssh worker1 'docker rm wbe; true'",
+      'docker service create --replicas two nginx | tail -9',
+      'cat notes.txt | wc -l',
+      'curl -sS localhost:81 | head',
+      'cd nowhere; ls',
+    ];
+    const entries = await entriesOf(fenced(lines.join('\n')));
+    expect(entries.filter(({ status }) => status === 'failed').map(({ command }) => command)).toEqual(lines);
+  });
+
+  it("isn't tested if that part isn't emulated", async () => {
+    expect(await statusesOf(fenced('docker scout cves nginx | head\nkubectl get pods | head'))).toEqual([
+      'not tested',
+      'not tested',
+    ]);
+  });
+
+  it('is not an error that the page expects or only prints', async () => {
+    const lines = [
+      'if docker network inspect net; then echo yes; fi',
+      'docker network inspect net || docker network create net',
+      "echo 'Error response from daemon: oops' | tee a.log",
+      "printf '%s: x: No such file or directory\\n' app > b.log",
+      'cat b.log | tail',
+      'docker ps | grep -c web; true',
+    ];
+    expect(await statusesOf(fenced(lines.join('\n')))).toEqual(lines.map(() => 'passed'));
+  });
+});
+
+it.each([
+  ['docker compose up -d', 'compose.yaml'],
+  ['docker-compose -f app.yml up -d', 'app.yml'],
+  ['docker stack deploy -c app.yml app', 'app.yml'],
+  ['docker build -t app .', 'Dockerfile'],
+])('%s fails for lack of %s, and says so', async (command, file) => {
+  expect(await entriesOf(fenced(command))).toMatchObject([
+    { status: 'failed', reason: expect.stringContaining(`${file} is missing`) },
+  ]);
+});
+
+describe('moving a command', () => {
+  const create = 'docker service create -d --name web --constraint node.hostname==worker2 nginx';
+  const lastOf = async (...parts: string[]) => (await entriesOf(...parts)).at(-1)!;
+
+  it.each([
+    [fenced('ssh worker1') + fenced(create), 'worker1', 'manager1'],
+    [`Open a terminal and ssh into the machine worker1:\n\n${fenced(create)}`, 'worker1', 'manager1'],
+    [fenced(create) + fenced('docker exec $(docker ps -qf name=web) ls'), 'manager1', 'worker2'],
+    [fenced(`${init}\nssh worker1\n${join}\n${join}`), 'worker1', 'worker2'],
+  ])('gets a warning: %j', async (page, from, to) => {
+    expect(await lastOf(page)).toMatchObject({ host: to, warning: expect.stringMatching(`on ${from}, .* on ${to}`) });
+  });
+
+  it.each([
+    `${fenced('ssh worker1')}Back on the manager:\n\n${fenced(create)}`,
+    `${fenced('ssh worker1')}다시 매니저 노드에서 실행합니다.\n\n${fenced(create)}`,
+    fenced(`ssh worker1\nexit\n${create}`),
+    fenced(`${init}\n${join}`),
+    `${fenced(create)}On the node that runs it:\n\n${fenced('docker exec $(docker ps -qf name=web) ls')}`,
+  ])('gets none if the page says or implies it: %j', async (page) => {
+    expect(await lastOf(page)).toMatchObject({ status: 'passed', warning: undefined });
+  });
+});
+
+it.each([
+  ['Or, in the long form:', 'web', 'passed'],
+  ['또는 긴 형식으로 써요.', 'site', 'passed'],
+  ["If you haven't yet:", 'web', 'passed'],
+  ['If you need a second site:', 'site', 'failed'],
+  ['Now:', 'web', 'failed'],
+])('after "%s", a service %s on a port that web has is %s', async (lead, name, status) => {
+  const long = `docker service create -d --name ${name} --publish published=80,target=80 nginx`;
+  const page = `${fenced('docker service create -d --name web -p 80:80 nginx')}${lead}\n\n${fenced(long)}`;
+  expect(await statusesOf(page)).toEqual(['passed', status]);
+});
+
+it("doesn't test a push to Docker Hub, but still finds one that can't work anywhere", async () => {
+  const tag = 'docker pull nginx && docker tag nginx someone/site && docker tag nginx site';
+  expect(await statusesOf(fenced(`${tag}\ndocker push site\ndocker login\ndocker push someone/site`))).toEqual([
+    'passed',
+    'failed',
+    'not tested',
+    'not tested',
+  ]);
+});
+
+describe('a node that only a command names', () => {
+  it("is added, unless the page's list of hosts lacks it", async () => {
+    const label = fenced('docker node update --label-add disk=ssd worker3');
+    expect(await statusesOf(label)).toEqual(['passed']);
+    expect(await statusesOf('| manager1 | 10.2.0.1 |\n| worker1 | 10.2.0.2 |\n\n', label)).toEqual(['failed']);
+  });
+
+  it('is joined after another has left, which stays out', async () => {
+    const setUp = `${init}\nworker1$ ${join}\nworker1$ docker swarm leave`.replace(/^/, '$ ');
+    const drain = (node: string): string => fenced(`docker node update --availability drain ${node}`);
+    const entries = await entriesOf(
+      fenced(setUp),
+      fenced('docker node rm worker1'),
+      drain('worker2'),
+      drain('worker1'),
+    );
+    expect(entries.slice(-2)).toMatchObject([
+      { status: 'passed', warning: expect.stringContaining('No command has joined worker2') },
+      { status: 'failed' },
+    ]);
+  });
+});
+
+it('stops openssl s_client after its handshake, but not if it never connects', async () => {
+  const setUp = [
+    'openssl req -x509 -newkey rsa:2048 -nodes -keyout site.key -out site.crt -subj /CN=localhost',
+    "echo 'server { listen 443 ssl; ssl_certificate /c/site.crt; ssl_certificate_key /c/site.key; }' > site.conf",
+    'docker run -d -p 443:443 -v /root:/c -v /root/site.conf:/etc/nginx/conf.d/default.conf nginx',
+    'ssh worker1 iptables -A INPUT -p tcp --dport 443 -j DROP',
+  ];
+  const clients = ['localhost', 'worker1'].map((host) => fenced(`openssl s_client -connect ${host}:443`));
+  expect((await statusesOf(fenced(setUp.join('\n')), ...clients)).slice(-2)).toEqual(['passed', 'hung']);
+});
+
+it("says where a task is if the page's sample shows it on another host", async () => {
+  const create = fenced('docker service create --name web --constraint node.hostname==worker1 nginx');
+  const sample = 'CONTAINER ID   NAMES\ne609dde94e47   web.1.8p1vev3fq5zm0mi8g0as41w35';
+  const lists = ['worker2', 'worker1'].map((host) => fenced(`[${host}]$ docker ps\n${sample}`));
+  expect((await entriesOf(create, ...lists)).slice(1).map(({ reason }) => reason)).toEqual([
+    'Its sample shows web, which runs on worker1 here.',
+    undefined,
+  ]);
+});
+
+it('runs a hidden block that cleans up between independent examples', async () => {
+  const example = fenced('docker service create -d --name web -p 80:80 nginx');
+  const cleanUp = `<div hidden>\n\n${fenced('docker service rm web')}</div>\n\n`;
+  expect(await statusesOf(example, cleanUp, example)).toEqual(['passed', 'passed', 'passed']);
+});
