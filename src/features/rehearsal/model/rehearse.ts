@@ -9,7 +9,7 @@ import type { Threads } from './trials/runner.ts';
 import type { Finding, NotUp, Rehearsal, RehearsalInput } from './types.ts';
 import { unknownsOf } from './unknowns.ts';
 import { verdictOf } from './verdict.ts';
-import { assumptionsOf, caveatsOf, untriedOf } from './words.ts';
+import { assumptionsOf, caveatsOf, guessedSize, guessesOf, untriedOf } from './words.ts';
 
 /** Adds the text of its line to each finding. */
 function withExcerpts({ input, showValues }: RehearsalSetup, findings: readonly Finding[]): Finding[] {
@@ -43,6 +43,9 @@ export async function runRehearsal(
     const { findings, fix } = withFixes(setup, findingsOf(contextOf(setup, tried)), fixes);
     const changes = tried.changesFor(setup);
     const unknowns = unknownsOf(setup, facts, content, deployed.supplied);
+    const guesses = guessesOf(setup, tried, unknowns);
+    // For a first deployment on an empty swarm, the guesses say all of this more briefly.
+    const listsUnknowns = unknowns.length > 0 && (!setup.isInvented || input.before !== undefined);
     const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: setup.quote(why) });
     return {
       ...facts,
@@ -51,10 +54,11 @@ export async function runRehearsal(
       notUp: facts.notUp.map(quoted),
       ...(facts.unchecked ? { unchecked: facts.unchecked.map(quoted) } : {}),
       valuesHidden: !showValues,
-      verdict: verdictOf(facts, findings),
+      verdict: verdictOf(facts, findings, guesses.length > 0),
+      guesses: [...guessedSize(setup, tried), ...guesses],
       findings: withExcerpts(setup, findings),
       ...(fix ? { fix } : {}),
-      ...(unknowns.length > 0 ? { unknowns } : {}),
+      ...(listsUnknowns ? { unknowns } : {}),
       caveats: caveatsOf(setup, tried),
       assumptions: assumptionsOf(setup, tried),
       untried: untriedOf(setup, tried),

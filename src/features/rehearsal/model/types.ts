@@ -321,6 +321,8 @@ export interface Rehearsal extends Facts {
   /** Whether free-form values are hidden, in the scripts too. */
   readonly valuesHidden?: boolean;
   readonly verdict: Verdict;
+  /** What the rehearsal made up to reach the verdict. Every report shows these beside it. */
+  readonly guesses?: readonly Text[];
   /** Errors first, then warnings, then risks. */
   readonly findings: readonly Finding[];
   /** The fixes of all findings together. */

@@ -51,13 +51,12 @@ function isRace({ updateState, ran }: ServiceChange, { deploy }: ServiceContent)
 
 /** What a deployment newly relies on, and that only the real registry, nodes or swarm could confirm. */
 export function unknownsOf(
-  { input, isInvented, ownImages, lines }: RehearsalSetup,
+  { isInvented, ownImages, lines }: RehearsalSetup,
   { changes, notUp, refusal }: Facts,
   content: StackContent,
   supplied: readonly Supplied[],
 ): Unknown[] {
-  // For a first deployment on an empty swarm, the assumptions say all of this more briefly.
-  if (refusal !== undefined || (isInvented && !input.before)) return [];
+  if (refusal !== undefined) return [];
   const { services = {} } = content;
   const unknown = (kind: Unknown['kind'], name: string, path: readonly string[], service?: string): Unknown => {
     const place = lines.lineOf(path);

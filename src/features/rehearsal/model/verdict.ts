@@ -11,7 +11,7 @@ import type { Facts, Finding, Severity, Verdict } from './types.ts';
  * 2. A guess never causes a failure. The finding says what would settle it.
  * 3. The change that introduces a risk of losing or corrupting data fails, not the change after it. On a first deployment,
  *    everything is new.
- * 4. "OK" never stands beside a finding that says otherwise.
+ * 4. "OK" never stands beside a finding that says otherwise, or rests on something that the rehearsal supplied.
  */
 
 /** Rule 1: no finding is new then. The same text can still change a service, through an env file. */
@@ -55,6 +55,10 @@ const texts = {
     ko: '배포하기 전에 확인하세요. {names}의 데이터가 위험할 수 있어요.',
     en: 'Check before you deploy: the data of {names} may be at risk.',
   },
+  localImage: {
+    ko: '배포하기 전에 확인하세요. {names}의 이미지가 빌드한 머신에만 있어요.',
+    en: 'Check before you deploy: the image of {names} exists only where it was built.',
+  },
   warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n|warning/warnings} before you deploy.' },
   doubtful: {
     ko: '오류는 없지만 확인하지 못한 서비스가 있어요: {names}.',
@@ -64,16 +68,38 @@ const texts = {
     ko: '오류는 없지만 업데이트할 때 {names} 서비스가 잠시 끊겨요.',
     en: 'No errors found, but updating briefly interrupts {names}.',
   },
+  takesDown: {
+    ko: '오류는 없지만 업데이트할 때 {down} 서비스가 잠시 완전히 멈추고, {names} 서비스는 요청 일부가 실패해요.',
+    en: 'No errors found, but updating briefly takes {down} down, and some requests to {names} fail.',
+  },
   known: {
     ko: '새로 생기는 문제는 없지만 기존 위험이 {n}개 남아 있어요.',
     en: 'No new problems, but {n|known risk remains/known risks remain}.',
+  },
+  guessed: {
+    ko: '리허설의 추측이 맞다면 오류는 없어요.',
+    en: "No errors found, provided that the rehearsal's guesses are right.",
   },
   unsure: { ko: '오류는 찾지 못했어요.', en: 'No errors found.' },
   passes: { ko: '배포해도 좋아요.', en: 'OK to deploy.' },
 } satisfies Record<string, Text>;
 
+/** Names every service that an update interrupts, the worst first. A pause that nobody notices is not worth it by itself. */
+function interruptionOf({ release }: Facts, findings: readonly Finding[]): Text | undefined {
+  const all = findings.filter(({ kind }) => kinds.get(kind)?.topic === 'interruption');
+  const fared = ({ service }: Finding) => release?.services.find((each) => each.service === service);
+  const isNoticed = (each: Finding) => each.severity === 'warning' || fared(each)?.ports.some(({ lost }) => lost > 0);
+  if (!all.some(isNoticed)) return undefined;
+  const down = all.filter((each) => fared(each)?.fewest === 0);
+  const others = all.filter((each) => !down.includes(each));
+  return down.length > 0 && others.length > 0
+    ? say(texts.takesDown, { down: servicesIn(down), names: servicesIn(others) })
+    : say(texts.interrupts, { names: servicesIn(all) });
+}
+
 /** Rule 4: the sentence is about the worst that the report contains. */
-function sentenceOf({ refusal, notUp, unchecked = [] }: Facts, findings: readonly Finding[]): Text {
+function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: boolean): Text {
+  const { refusal, notUp, unchecked = [] } = facts;
   const { shown, more, existing, general, accepted } = selectionOf({ findings });
   const caused = [...shown, ...more];
   const [[worst] = [], ...others] = caused.filter(([{ severity }]) => severity === 'error');
@@ -91,17 +117,25 @@ function sentenceOf({ refusal, notUp, unchecked = [] }: Facts, findings: readonl
   const isUnsure = ({ severity, kind, guess }: Finding) => severity !== 'risk' || guess || kind === 'unset-variable';
   return (
     naming(texts.data, about('data', shown[0] ?? [])) ??
+    naming(
+      texts.localImage,
+      caused.flat().filter(({ kind }) => kind === 'local-image'),
+    ) ??
     counting(texts.warns, caused) ??
     naming(texts.doubtful, [...notUp, ...unchecked, ...about('failure', general.flat())]) ??
-    naming(texts.interrupts, about('interruption', general.flat())) ??
+    interruptionOf(facts, general.flat()) ??
     counting(texts.known, [...existing, ...accepted]) ??
+    (hasGuessed ? texts.guessed : undefined) ??
     (findings.some((each) => isUnsure(each) || kinds.get(each.kind)?.topic === 'data') ? texts.unsure : texts.passes)
   );
 }
 
-/** @param findings the most severe first */
-export function verdictOf(facts: Facts, findings: readonly Finding[]): Verdict {
+/**
+ * @param findings the most severe first
+ * @param hasGuessed whether the rehearsal has supplied something that the deployment needs
+ */
+export function verdictOf(facts: Facts, findings: readonly Finding[], hasGuessed = false): Verdict {
   const has = (level: 'error' | 'warning'): boolean => findings.some((finding) => failsOn(finding, level));
   const outcome = has('error') ? 'fails' : has('warning') || facts.refusal !== undefined ? 'warns' : 'passes';
-  return { outcome, text: sentenceOf(facts, findings) };
+  return { outcome, text: sentenceOf(facts, findings, hasGuessed) };
 }

@@ -6,6 +6,7 @@ import type { ServiceContent } from './stack-content.ts';
 import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
 import { nodesOf } from './trials/losses.ts';
 import { mostLosses as most } from './trials/plan.ts';
+import type { Unknown } from './types.ts';
 
 /* What a rehearsal assumes, and what it doesn't try. */
 
@@ -99,6 +100,21 @@ const texts = {
   },
 } satisfies Record<string, Text>;
 
+/** Each is an item in a list of guesses, so it doesn't say again that it is one. */
+const guesses = {
+  size: {
+    ko: '노드 {hosts}대(매니저 {managers}대)',
+    en: 'The swarm has {hosts|node/nodes} ({managers|manager/managers}).',
+  },
+  image: { ko: '모든 노드가 받을 수 있는 이미지: {names}', en: 'Every node can get the image{s} {names}.' },
+  'bind-source': { ko: '모든 노드에 있는 경로: {names}', en: 'Every node has the path{s} {names}.' },
+  external: { ko: '스웜에 미리 만들어 둔 것: {names}', en: 'The swarm already has {names}.' },
+  constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
+  file: { ko: '배포할 때 있는 파일: {names}', en: "You'll deploy with the missing file{s} {names}." },
+  plugin: { ko: '모든 노드에 설치된 플러그인: {names}', en: 'Every node can use the {names}.' },
+  variable: { ko: '배포할 때 값이 있는 변수: {names}', en: "You'll set the variable{s} {names} when you deploy." },
+} satisfies Record<string, Text>;
+
 /** Guessed values that mean nothing, so that showing them would only confuse. */
 const placeholders = new Set([leftOut, anyPassword]);
 
@@ -134,6 +150,33 @@ export function caveatsOf(setup: RehearsalSetup, { running, facts, content }: De
     return isRouted && fields.some(({ field }) => field === 'deploy.labels') ? service : [];
   });
   return about(texts.routes, rerouted);
+}
+
+/** The size of the swarm, unless the user has stated it or Docker refused the files without looking at it. */
+export function guessedSize(setup: RehearsalSetup, { facts }: Deployment): Text[] {
+  const isStated = setup.size.hosts === setup.input.assumptions?.hosts;
+  return setup.isInvented && !isStated && facts.refusal === undefined ? [say(guesses.size, setup.size)] : [];
+}
+
+/** What the deployment newly needs, and only had because the rehearsal supplied it. */
+export function guessesOf(
+  setup: RehearsalSetup,
+  { facts, deployed }: Deployment,
+  unknowns: readonly Unknown[],
+): Text[] {
+  if (facts.refusal !== undefined) return [];
+  const named = (wanted: string, all: readonly (Unknown | Supplied)[]): string[] =>
+    all.flatMap(({ kind, name }) => (kind === wanted ? name : []));
+  return [
+    ...(['image', 'bind-source', 'external', 'constraint', 'file'] as const).flatMap((kind) =>
+      about(guesses[kind], named(kind, unknowns)),
+    ),
+    ...about(guesses.plugin, named('plugin', deployed.supplied)),
+    ...about(
+      guesses.variable,
+      setup.variables.assumed.flatMap(({ name, isNamed }) => (isNamed ? name : [])),
+    ),
+  ];
 }
 
 export function assumptionsOf(setup: RehearsalSetup, deployment: Deployment): Text[] {

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Rehearsal } from '../model/index.ts';
+import { reportWords } from '../model/report/words.ts';
 import { chartOf, failuresOf } from './state/chart.ts';
 import { missingInput } from './state/draft.ts';
 import { groupsOf } from './state/findings.ts';
@@ -132,6 +133,22 @@ function Header({ attempt, report }: { attempt: Attempt | undefined; report: Rep
         </button>
       )}
       {report && <ExportButton report={report} />}
+      {report && <Guesses rehearsal={report.rehearsal} />}
+    </div>
+  );
+}
+
+function Guesses({ rehearsal: { guesses = [] } }: { rehearsal: Rehearsal }): JSX.Element | null {
+  const { locale } = useRehearsal();
+  if (guesses.length === 0) return null;
+  return (
+    <div class="guesses">
+      <h3>{reportWords[locale].guesses}</h3>
+      <ul>
+        {guesses.map((guess) => (
+          <li key={guess.en}>{guess[locale]}</li>
+        ))}
+      </ul>
     </div>
   );
 }

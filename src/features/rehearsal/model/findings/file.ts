@@ -1,8 +1,10 @@
 import { say } from '../../../../lessons/model/text.ts';
-import { folder, repositoryOf } from '../supply/index.ts';
+import { isImageName } from '../hiding/image-names.ts';
+import { folder, isOwn, repositoryOf } from '../supply/index.ts';
 import { at, atVariable, perService, runningContent, whenDeployed, written } from './context.ts';
 import { isWithin } from './data-folders.ts';
 import { guessAt } from './guessed-variables.ts';
+import { isPinned } from './services.ts';
 
 /* Findings about settings that Docker applies, but that probably don't do what their author expects. */
 
@@ -25,6 +27,27 @@ export const movingTags = perService((context, service, { image = '' }) => {
     ...at(context, service, 'image'),
     what: say(what, { S: service }),
     lesson: 'rolling-updates#update',
+  };
+});
+
+/** Images that no node can pull. The rehearsal gives each node a stand-in, so that it can check everything else. */
+export const localImages = perService((context, service, content) => {
+  const { image = '' } = content;
+  const name = repositoryOf(image);
+  if (!isImageName(image) || !isOwn(image) || name.includes('/') || guessAt(context, service, 'image')) return [];
+  // The one node that can run it may well be the one that built it.
+  if (isPinned(content) || context.observed.roles.length === 1) return [];
+  const what = {
+    ko: '{S}의 이미지({image})는 이름에 레지스트리나 계정이 없어서 빌드한 머신에만 있어요. 다른 노드는 이미지를 받지 못해 태스크를 거부해요. 레지스트리에 푸시하고 그 이름을 적으세요.',
+    en: "The image of {S}, {image}, names no registry or account, so it exists only where it was built. Other nodes can't pull it, and reject its tasks. Push it to a registry, and use that name.",
+  };
+  return {
+    kind: 'local-image',
+    subject: image.replace(/@.*/, '').replace(/:latest$/, ''),
+    weight: 'serious',
+    ...at(context, service, 'image'),
+    what: say(what, { S: service, image }),
+    lesson: 'delivery#push',
   };
 });
 

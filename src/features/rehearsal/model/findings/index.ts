@@ -5,7 +5,7 @@ import { broken } from './broken.ts';
 import { joined, type Context, type Draft, type Rule } from './context.ts';
 import { ignoredCredentials, readOnlyData, unreadableData } from './databases.ts';
 import { failures, futureDeadlocks } from './failures.ts';
-import { mountedFiles, movingTags, quotedValues, unmountedSecrets } from './file.ts';
+import { localImages, mountedFiles, movingTags, quotedValues, unmountedSecrets } from './file.ts';
 import { guessAboutStack } from './guesses.ts';
 import { unknownHosts } from './host-names.ts';
 import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, unchangedVolumes } from './ignored.ts';
@@ -43,7 +43,16 @@ const deploymentRules: readonly Rule[] = [
 const versionRules: readonly Rule[] = [
   ...[furtherDocuments, failures, readOnlyData, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
   ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
-  ...[unsetVariables, unmountedSecrets, mountedFiles, quotedValues, ignoredKeys, dockerWarnings, movingTags],
+  ...[
+    unsetVariables,
+    unmountedSecrets,
+    localImages,
+    mountedFiles,
+    quotedValues,
+    ignoredKeys,
+    dockerWarnings,
+    movingTags,
+  ],
 ];
 
 /** A finding with the fix that has yet to be rehearsed. */

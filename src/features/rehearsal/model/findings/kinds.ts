@@ -98,6 +98,7 @@ const table = {
   'docker-warning': general,
   'second-document': {},
   'quoted-value': {},
+  'local-image': { label: text('레지스트리에 없는 이미지', 'image without a registry') },
   'mounted-file': { ...general, advice: text('마운트할 파일을 모든 노드에 복사', 'copy mounted files to every node') },
   'latest-image': { ...general, advice: text('이미지 버전 고정', 'pin image versions') },
   'invalid-accept': {},

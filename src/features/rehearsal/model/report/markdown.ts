@@ -51,8 +51,10 @@ function tableBlocks({ title, columns, rows }: Table): string[] {
 export function markdownOf(rehearsal: Rehearsal, options: ReportOptions = {}): string {
   const outliner = new Outliner(options);
   const { words: w } = outliner;
+  const { language = 'en' } = options;
   const blocks = [
-    `## ${text(rehearsal.verdict.text[options.language ?? 'en'])}`,
+    `## ${text(rehearsal.verdict.text[language])}`,
+    ...section(w.guesses, list((rehearsal.guesses ?? []).map((guess) => text(guess[language])))),
     ...changeBlocks(outliner.changes(rehearsal), w),
     ...outliner.sections(rehearsal).flatMap((each) => {
       if ('items' in each) return section(each.title, list(each.items.map(text)));

@@ -12,7 +12,6 @@ const texts = {
     '에뮬레이션하지 않는 기능이나 변수의 실제 값이 필요해서 확인하지 못한 서비스: {list}.',
     "Not checked, for lack of an emulated feature or a variable's real value: {list}.",
   ),
-  unknowns: text('있다고 가정했으니 직접 확인하세요: {list}.', 'Assumed to exist, so check these yourself: {list}.'),
   advice: text('일반적인 권장 사항: {list}.', 'General advice: {list}.'),
 };
 
@@ -35,15 +34,14 @@ export function omissionsOf(rehearsal: Rehearsal): Text[] {
   return (['more', 'existing', 'accepted'] as const).flatMap((key) => listing(texts[key], kindsIn(selection[key])));
 }
 
-/** What was guessed or couldn't be checked, and the general advice, in a line each. */
+/** What couldn't be checked, and the general advice, in a line each. */
 export function notesOf(rehearsal: Rehearsal): Text[] {
-  const { caveats = [], unknowns = [], unchecked = [], refusal } = rehearsal;
+  const { caveats = [], unchecked = [], refusal } = rehearsal;
   const general = refusal === undefined ? selectionOf(rehearsal).general.flat() : [];
   const failures = grouped(
     general.filter(({ kind }) => kinds.get(kind)?.topic === 'failure'),
     ({ guess }) => guess?.en ?? '',
   );
-  const assumed = unknowns.filter(({ kind }) => kind !== 'update-race' && kind !== 'secret-content');
   return [
     ...caveats,
     ...general.flatMap(({ kind, what }) => (kind === 'unset-variable' ? what : [])),
@@ -51,10 +49,6 @@ export function notesOf(rehearsal: Rehearsal): Text[] {
     ...listing(
       texts.unchecked,
       unchecked.map(({ service }) => service),
-    ),
-    ...listing(
-      texts.unknowns,
-      assumed.map(({ name }) => name),
     ),
     ...listing(
       texts.advice,

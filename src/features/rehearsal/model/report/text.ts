@@ -84,5 +84,6 @@ export function textOf(rehearsal: Rehearsal, options: TextOptions = {}): string 
     ...(rehearsal.valuesHidden ? [`${w.valuesHidden} Use --show-values to see them.`] : []),
   ];
   const [verdict, changes] = [[rehearsal.verdict.text.en], changeLines(outliner.changes(rehearsal))];
-  return printed(options.afterChanges ? [...body, end, verdict] : [verdict, changes, ...body, end]);
+  const guesses = section(w.guesses, rehearsal.guesses?.map(({ en }) => `- ${en}`) ?? []);
+  return printed(options.afterChanges ? [...body, end, guesses, verdict] : [verdict, guesses, changes, ...body, end]);
 }

@@ -4,6 +4,7 @@ import type { Language } from '../../../../lessons/model/text.ts';
 
 const en = {
   severity: { error: 'error', warning: 'warning', risk: 'risk' },
+  guesses: 'The rehearsal guessed',
   changes: 'What changes in {name}',
   change: {
     made: 'created',
@@ -63,6 +64,7 @@ const en = {
 
 const ko: typeof en = {
   severity: { error: '오류', warning: '경고', risk: '위험' },
+  guesses: '리허설에서 추측한 것',
   changes: '{name} 스택에서 바뀌는 것',
   change: {
     made: '생성',
