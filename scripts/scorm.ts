@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { fail } from '../src/bin/options.ts';
+import { gradingNotice } from '../src/bin/scorm-contents.ts';
 import { loadCourse } from '../src/course/index.ts';
 import { makePackage, type Packed } from '../src/embed/scorm/package.ts';
 import { asLesson } from '../src/lessons/model/challenge.ts';
@@ -38,3 +39,4 @@ for (const locale of locales)
     writeFileSync(file, packed);
     console.log(`${file}: ${(packed.length / 1e6).toFixed(2)} MB`);
   }
+if (names.some((name) => packages.get(name)!.length > 1)) console.log(gradingNotice);

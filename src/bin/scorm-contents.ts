@@ -20,3 +20,8 @@ export function contentsOf(
   if (guides.length > 0) notices.push(`Guides are left out, because they can't be packaged: ${namesOf(guides)}`);
   return { activities: withChallenges ? embeddableIn(course) : lessons, notices };
 }
+
+/** For a package with several activities. Moodle's default grades it by the best one (mod/scorm/settings.php). */
+export const gradingNotice =
+  'In Moodle, set "Grading method" to "Learning objects" for a package with several activities. ' +
+  'With any other method, one finished activity earns the full grade.';

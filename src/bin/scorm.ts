@@ -5,6 +5,7 @@ import { isSingleLesson } from '../course/single-lesson.ts';
 import { makePackage, packedExercise, type Packed } from '../embed/scorm/package.ts';
 import { exerciseFiles, proveExercise } from './exercise-files.ts';
 import { fail, readOptions } from './options.ts';
+import { gradingNotice } from './scorm-contents.ts';
 import { readText } from './read-text.ts';
 import { siteFolder } from '../publish/toolkit.ts';
 
@@ -66,4 +67,5 @@ const packed = isCourse
 if (packed) {
   writeFileSync(out, packed.zip);
   process.stdout.write(`${out}: ${packed.titles.join(', ')}\n`);
+  if (packed.titles.length > 1) process.stderr.write(`${gradingNotice}\n`);
 } else process.exitCode = 1;

@@ -145,8 +145,9 @@ test(
     ] as const) {
       const [lab] = await EmbeddedLab.all(page);
       await lab!.start();
+      // A challenge has three hints, the last of which turns on "Why?".
       if (score === '50')
-        for (const name of [en.hint, en.nextHint, en.solution])
+        for (const name of [en.hint, en.nextHint, en.nextHint, en.solution])
           await lab!.frame.locator('.btn.hint', { hasText: name }).click();
       await lab!.type('docker service rollback -d web');
       await lab!.passTimeUntil(lab!.frame.locator('.report'));
