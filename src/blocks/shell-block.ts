@@ -19,7 +19,7 @@ export interface Command {
 const isComment = (line: string): boolean => /^\s*(?:#|\/\/ )/.test(line);
 /** Korean notes often put a description above a command without marking it. */
 const isDescription = (line: string): boolean =>
-  /[가-힣]/.test(line) && !beginsCommand(line) && !splitPrompt(line, true);
+  /[가-힣]/.test(line) && !beginsCommand(line.trim()) && !splitPrompt(line, true);
 const isFiller = (line: string): boolean => line.trim() === '' || isComment(line);
 
 /** A comment in the style of another language, after an arrow or in parentheses, with no quotation mark before it. */

@@ -68,6 +68,10 @@ it('runs shell blocks only, unless they are skipped', () => {
   expect(blocks.map((block) => block?.commands.length)).toEqual([1, undefined, undefined, 1]);
 });
 
+it('runs an indented command, also if it has Korean words', () => {
+  expect(read({ text: '\tdocker service ps <서비스>' })[0]?.commands[0]?.text).toBe('docker service ps <서비스>');
+});
+
 it('reads options as people write them', () => {
   expect(readOptions('skip')).toEqual({ skip: '' });
   expect(readOptions(' host = worker1, fails ')).toEqual({ host: 'worker1', fails: '' });
