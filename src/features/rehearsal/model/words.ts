@@ -110,7 +110,7 @@ const guesses = {
   'bind-source': { ko: '모든 노드에 있는 경로: {names}', en: 'Every node has the path{s} {names}.' },
   external: { ko: '스웜에 미리 만들어 둔 것: {names}', en: 'The swarm already has {names}.' },
   constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
-  file: { ko: '배포할 때 있는 파일: {names}', en: "You'll deploy with the missing file{s} {names}." },
+  file: { ko: '배포할 때 있는 파일: {names}', en: 'The file{s} {names} will exist when you deploy.' },
   plugin: { ko: '모든 노드에 설치된 플러그인: {names}', en: 'Every node can use the {names}.' },
   variable: { ko: '배포할 때 값이 있는 변수: {names}', en: "You'll set the variable{s} {names} when you deploy." },
 } satisfies Record<string, Text>;

@@ -93,7 +93,7 @@ test.for<[string, string, string, RegExp]>([
   ['[key]', '[]', 'warns', /warning: KEY_FILE in app/],
   ['curl, localhost', 'curl localhost', 'fails', /CMD-SHELL/],
   ['a.conf', 'b.conf', 'warns', /if the variable(?![^]*_v2)/],
-  ['a.conf\n    name: site', 'c.conf\n    name: next', 'warns', /yourself: \.\/c\.conf/],
+  ['a.conf\n    name: site', 'c.conf\n    name: next', 'warns', /guessed\n[^]*- The file \.\/c\.conf will exist/],
   ['deploy: {}', 'deploy: { replicas: 3, placement: { max_replicas_per_node: 1 } }', 'fails', /divided-data/],
   ['mongo:6.0', 'mongo:8.0', 'warns', /docs goes from version 6 to 8/],
   ['hostname: queue, ', '', 'fails', /queue loses its data/],
