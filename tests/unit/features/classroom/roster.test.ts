@@ -3,7 +3,13 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { RosterError } from '../../../../src/features/classroom/model/roster/error.ts';
 import { matchPeople } from '../../../../src/features/classroom/model/roster/match.ts';
-import { readRoster } from '../../../../src/features/classroom/model/roster/read.ts';
+import { readSheets, rosterIn } from '../../../../src/features/classroom/model/roster/read.ts';
+import { proposeLayouts } from '../../../../src/features/classroom/model/roster/layout.ts';
+
+function readRoster(bytes: Uint8Array) {
+  const sheets = readSheets(bytes);
+  return rosterIn(sheets, proposeLayouts(sheets));
+}
 
 const read = (source: string | Uint8Array) =>
   readRoster(typeof source === 'string' ? strToU8(source) : source).people.map(({ name, identity }) => ({
@@ -50,6 +56,22 @@ test.each([
       { name: 'Ben', studentId: '008' },
     ],
   ],
+  ...[
+    'Name,Work Email,Staff ID\nAnn,a@example.org,007',
+    '사원번호,성명,회사 이메일\n007,Ann,a@example.org',
+    'Employee Number,Employee Name,Work Email\n007,Ann,a@example.org',
+    'Timestamp,Email Address,What is your name?,Student number\n2027-03-02,a@example.org,Ann,007',
+    'Registration no.,Preferred name,Campus e-mail,Manager e-mail,Phone\n007,Ann,a@example.org,m@example.org,555-0100',
+  ].map((text): [string, string, object[]] => [
+    text.split('\n')[0]!,
+    text,
+    [{ name: 'Ann', studentId: '007', email: 'a@example.org' }],
+  ]),
+  ...['20 260 001', '"20,260,001.00"', '2.0260001E+07', '２０２６０００１'].map((id): [string, string, object[]] => [
+    `the ID ${id}`,
+    `Name,ID\nAnn,${id}`,
+    [{ name: 'Ann', studentId: '20260001' }],
+  ]),
   ['a workbook', workbook, [{ name: "Zoë O'Neil", studentId: '00123' }]],
 ])('reads %s', (_, source, people) => expect(read(source)).toEqual(people));
 
@@ -58,7 +80,6 @@ test.each([
   ['format', Buffer.from('d0cf11e0a1b11ae100000000', 'hex')],
   ['damaged', workbook.slice(0, -40)],
   ['noNames', ''],
-  ['ambiguous', 'Ann,Lee\nBen,Cho'],
   ['garbled {"row":2', 'Name\n???'],
   ['quote {"row":2', 'Name,ID\n"Ann,1\nBen,2'],
   ['extraCells {"row":2', 'Name,ID\nLee, Ann,1'],

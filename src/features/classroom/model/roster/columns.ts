@@ -1,26 +1,26 @@
-import { RosterError } from './error.ts';
+import type { Rows } from './sheet.ts';
 
-/* Finds out which column of a roster holds what. */
-
-export type Rows = readonly (readonly string[])[];
+/* Recognizes the headings of a roster's columns. */
 
 /** Headings in lower case, with letters only. If a roster has several of a kind, the first in this list counts. */
 const headings = {
-  name: 'fullname studentname 성명 학생명 학생이름 학생성명 수강생명 한글성명 한글이름 전체이름 name names 이름 displayname firstnamelastname firstnamesurname learnername participantname student students learner participant attendee 학생 수강생 학습자 참가자',
+  name: 'fullname studentname 성명 학생명 학생이름 학생성명 수강생명 한글성명 한글이름 전체이름 name names 이름 displayname firstnamelastname firstnamesurname learnername participantname employeename staffname 사원명 직원명 성함 student students learner participant attendee 학생 수강생 학습자 참가자',
   first: 'firstname givenname givennames forename first vorname prénom',
   last: 'lastname surname familyname last nachname nom 성',
   studentId:
-    'sisuserid sisid idnumber studentid studentnumber studentno 학번 학번사번 id번호 학생번호 사번 employeeid matrikelnummer sid id userid',
-  email: 'email emailaddress studentemail mail emailadresse 이메일 이메일주소 메일 메일주소 전자우편',
+    'sisuserid sisid idnumber studentid studentnumber studentno 학번 학번사번 id번호 학생번호 사번 사원번호 직원번호 employeeid employeenumber employeeno staffid staffnumber matrikelnummer sid id userid',
+  email:
+    'email emailaddress studentemail workemail companyemail schoolemail 회사이메일 학교이메일 mail emailadresse 이메일 이메일주소 메일 메일주소 전자우편',
   login: 'sisloginid username loginid login 아이디 사용자id 사용자이름',
   canvasId: 'canvasuserid canvasid',
-  section: 'section sections 분반 반 group groups 그룹 department team 부서 소속 학과',
+  section: 'section sections 분반 반 group groups 그룹 department team 부서 부서명 소속 학과',
 } as const;
 
 export type Field = keyof typeof headings;
+export const fields = Object.keys(headings) as Field[];
 export type Columns = Partial<Record<Field, number>>;
 
-const headingKey = (cell: string): string =>
+export const headingKey = (cell: string): string =>
   cell
     .normalize('NFKC')
     .toLowerCase()
@@ -28,8 +28,10 @@ const headingKey = (cell: string): string =>
 
 export const isEmail = (cell: string): boolean => /^[^\s@]+@[^\s@]+$/.test(cell);
 
-/** The columns that a row names; undefined unless one is for names. */
-export function columnsNamedBy(row: readonly string[]): Columns | undefined {
+export const hasNames = ({ name, first, last }: Columns): boolean => (name ?? first ?? last) !== undefined;
+
+/** The columns that a row names. */
+export function columnsNamedBy(row: readonly string[]): Columns {
   // Without its punctuation, a row that was split at the wrong character could pass for one heading.
   const keys = row.map((cell) => (/[,;|\t]/.test(cell.replace(/\(.*\)/, '')) ? '' : headingKey(cell)));
   const columns: Columns = {};
@@ -48,39 +50,18 @@ export function columnsNamedBy(row: readonly string[]): Columns | undefined {
   const { name, first, last, ...details } = columns;
   if (name !== undefined && /^(name|이름)$/.test(keys[name]!) && (first === undefined) !== (last === undefined))
     return { ...details, first: first ?? name, last: last ?? name };
-  return (name ?? first ?? last) === undefined ? undefined : columns;
+  return columns;
 }
 
-/** The row of headings. A title above it may look like one too, so the row that names the most columns counts. */
+/** The row of headings, if it has one for names. A title above it may look like one too, so the row that names the most columns counts. */
 export function headerIn(rows: Rows): { readonly at: number; readonly columns: Columns } | undefined {
   const found = rows.slice(0, 50).flatMap((row, at) => {
     const columns = columnsNamedBy(row);
-    if (!columns || row.some(isEmail)) return [];
+    if (!hasNames(columns) || row.some(isEmail)) return [];
     // In a list without headings, one row after another may have the role "Student".
     const { name } = columns;
     const isRole = name !== undefined && [rows[at - 1], rows[at + 1]].some((other) => other?.[name] === row[name]);
     return isRole ? [] : [{ at, columns }];
   });
   return found.sort((a, b) => Object.keys(b.columns).length - Object.keys(a.columns).length)[0];
-}
-
-/**
- * Tells the columns of a roster without headings by what most of their cells look like.
- * @throws RosterError unless that is clear
- */
-export function guessColumns(rows: Rows): Columns {
-  const width = rows.reduce((most, { length }) => Math.max(most, length), 0);
-  const kinds = Array.from({ length: width }, (_, i) => {
-    const cells = rows.flatMap((row) => row[i] || []);
-    const mostly = (test: (cell: string, at: number) => boolean): boolean =>
-      2 * cells.filter(test).length > cells.length;
-    if (mostly(isEmail)) return 'email';
-    if (mostly((cell) => /^[a-z]{0,4}[\d-]{3,}[a-z]?$/i.test(cell)))
-      return mostly((cell, at) => cell === String(at + 1)) ? undefined : 'studentId';
-    const isConstant = cells.length > 2 && new Set(cells).size === 1;
-    return mostly((cell) => /\p{L}/u.test(cell)) && !isConstant ? 'name' : undefined;
-  });
-  if (!kinds.includes('name')) throw new RosterError('noNames');
-  if (kinds.some((kind, i) => kind && kinds.indexOf(kind) !== i)) throw new RosterError('ambiguous');
-  return Object.fromEntries(kinds.flatMap((kind, i) => (kind ? [[kind, i]] : [])));
 }

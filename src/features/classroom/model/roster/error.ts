@@ -9,7 +9,6 @@ type RosterFault =
   | 'tooLarge'
   | 'tooMany'
   | 'noNames'
-  | 'ambiguous'
   | 'quote'
   | 'extraCells'
   | 'noName'
@@ -22,6 +21,8 @@ export class RosterError extends Error {
   readonly fault: RosterFault;
   /** What the message quotes. Rows are counted from 1, as in a spreadsheet. */
   readonly details: { readonly row?: number; readonly value?: string | number };
+  /** The name of the sheet that has the row. */
+  sheet = '';
 
   constructor(fault: RosterFault, details: RosterError['details'] = {}) {
     super(`The roster cannot be read: ${fault} ${JSON.stringify(details)}`);

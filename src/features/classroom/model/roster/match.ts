@@ -6,8 +6,8 @@ const identifiers = ['studentId', 'canvasId', 'email', 'login'] as const;
 
 type Rule = (listed: RosterPerson, known: RosterPerson) => boolean;
 
-/** A spreadsheet drops an ID's leading zeros when it saves the file again. */
-const loosely = (detail: string): string => detail.toLowerCase().replace(/^0+/, '');
+/** A spreadsheet drops an ID's leading zeros, or groups its digits, when it saves the file again. */
+const loosely = (detail: string): string => detail.toLowerCase().replaceAll(/^0+|[, ]/g, '');
 
 /** Whether the most reliable detail that both have says that they're different people. */
 function areDifferent(a: Identity, b: Identity): boolean {

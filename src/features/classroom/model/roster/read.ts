@@ -1,20 +1,19 @@
 import { cleanName } from '../../../../text/clean-name.ts';
 import { nameKey, personLimits, type RosterPerson } from '../people.ts';
 import { maxLearners } from '../protocol.ts';
-import { columnsNamedBy, guessColumns, headerIn, isEmail, type Columns, type Field, type Rows } from './columns.ts';
+import { headingKey, isEmail, type Columns, type Field } from './columns.ts';
 import { delimitedRows } from './delimited.ts';
 import { RosterError } from './error.ts';
+import { filled, firstRowOf, summary, type Layout } from './layout.ts';
+import type { Rows, Sheet } from './sheet.ts';
 import { workbookSheets } from './xlsx.ts';
 
 export interface Roster {
   readonly people: readonly RosterPerson[];
   /** The rows that have text but no further person, so that the teacher can check them. */
-  readonly skipped: readonly { readonly row: number; readonly text: string }[];
+  readonly skipped: readonly { readonly sheet: string; readonly row: number; readonly text: string }[];
 }
 
-/** The first cell of a row that sums up the others or comments on them. */
-const summary =
-  /^((grand |sub)?totals?|sum|count|(overall )?average|points possible|합 ?계|총 ?계|소 ?계|계|총 ?인?원|인원|평균|총)( students| people)?\s*(:.*|\(?\d.*)?$|^\d+ ?(명|students|people|rows)$|^(#\s|※|\* |sep=|(notes?|source):|(generated|exported|printed)\b)/i;
 /** The student that Canvas adds to a course for its Student View. */
 const testStudent = /^(student, test|test student|학생, 테스트|테스트 ?학생)$/i;
 
@@ -27,7 +26,13 @@ const cleanCell = (cell: string): string =>
     .normalize('NFC')
     .replace(/^="(.*)"$|^'([\d=+@-].*)$/, '$1$2');
 
-const filled = (cells: readonly string[]): string[] => cells.filter(Boolean);
+/** Undoes what a spreadsheet does to an ID that it takes for a number, provided that no digit was lost. */
+function plainId(cell: string): string {
+  const id = cell.normalize('NFKC').replace(/^([\d, ]+)[.,]00?$/, '$1');
+  const [, first, rest, exponent] = /^(\d)[.,](\d+)e\+(\d+)$/i.exec(id) ?? [];
+  if (rest?.length === Number(exponent)) return first! + rest;
+  return /^[1-9]\d{0,2}([, ]\d{3})+$/.test(id) ? id.replaceAll(/\D/g, '') : id;
+}
 
 function nameIn(cell: (field: Field) => string): string {
   const [first, last] = [cell('first'), cell('last')];
@@ -35,16 +40,16 @@ function nameIn(cell: (field: Field) => string): string {
 }
 
 /** Undefined for a row that isn't about a person. */
-function personIn(cells: readonly string[], columns: Columns, row: number): RosterPerson | undefined {
+function personIn(cells: readonly string[], columns: Columns, row: number, section: string): RosterPerson | undefined {
   const cell = (field: Field): string => cells[columns[field] ?? -1] ?? '';
   const detail = (field: Field): string => cell(field).replace(/^([-–—]+|#?n\/a|null|none|없음)$/i, '');
   const name = nameIn(cell);
   const details = {
-    studentId: detail('studentId').replace(/^(\d+)[.,]00?$/, '$1'),
+    studentId: plainId(detail('studentId')),
     email: detail('email').replace(/^mailto:|^.*<(.+)>$/i, '$1'),
     login: detail('login'),
     canvasId: detail('canvasId'),
-    section: detail('section').slice(0, personLimits.detail),
+    section: (detail('section') || section).slice(0, personLimits.detail),
   };
   const { studentId, email, login } = details;
   // "Sum" and "계" are also family names.
@@ -77,43 +82,61 @@ function isRepeated({ name, identity }: RosterPerson, earlier: readonly RosterPe
   return false;
 }
 
-/** Without headings, lone cells above a table with several columns are its title. */
-function firstRowOf(rows: Rows): number {
-  const widths = rows.map((cells) => filled(cells).length);
-  const isTable = widths.filter((width) => width > 1).length >= widths.filter((width) => width === 1).length;
-  return isTable ? widths.findIndex((width) => width > 1) : 0;
-}
-
-function rosterIn(rows: Rows): Roster {
-  const header = headerIn(rows);
-  const first = header ? header.at + 1 : firstRowOf(rows);
-  const columns =
-    header?.columns ?? guessColumns(rows.slice(first).filter((cells) => !summary.test(filled(cells)[0] ?? '')));
-  const people: RosterPerson[] = [];
-  const skipped: { row: number; text: string }[] = [];
+/** Adds a sheet's people to those of the sheets before it. */
+function addPeople(sheet: Sheet, layout: Layout, people: RosterPerson[], skipped: Roster['skipped'][number][]): void {
+  const { rows, hiddenRows, unmerged } = sheet;
+  const { header, columns, includesHiddenRows, isSection } = layout;
+  const first = header === undefined ? firstRowOf(rows) : header + 1;
+  const headings = header === undefined ? undefined : rows[header];
+  const keyOf = (cells: readonly string[]): string => filled(cells).map(headingKey).join();
+  const headingsKey = headings && keyOf(headings);
   for (const [i, cells] of rows.entries()) {
     const [row, text] = [i + 1, filled(cells)[0]];
     // A printed list repeats its headings on each page.
-    if (text === undefined || JSON.stringify(columnsNamedBy(cells)) === JSON.stringify(columns)) continue;
-    const person = i < first ? undefined : personIn(cells, columns, row);
-    if (person && header && cells.findLastIndex(Boolean) >= rows[header.at]!.length)
+    if (text === undefined || keyOf(cells) === headingsKey || (hiddenRows?.has(i) && !includesHiddenRows)) continue;
+    const merged = unmerged?.[i]?.[columns.section ?? -1];
+    const section = (merged === cells[columns.section ?? -1] ? '' : merged) || (isSection ? sheet.name : '');
+    const person = i < first ? undefined : personIn(cells, columns, row, section);
+    if (person && headings && cells.findLastIndex(Boolean) >= headings.length)
       throw new RosterError('extraCells', { row });
     if (person && !isRepeated(person, people, row)) people.push(person);
-    else skipped.push({ row, text: person?.name ?? text.slice(0, 40) });
+    else skipped.push({ sheet: sheet.name, row, text: person?.name ?? text.slice(0, 40) });
     if (people.length > maxLearners) throw new RosterError('tooMany');
   }
-  if (people.length === 0) throw new RosterError('noNames');
-  return { people, skipped };
 }
 
 /**
- * Reads the people in a workbook or a text file. Of several sheets, it takes the first that has headings.
+ * The people in the included sheets.
+ * @param layouts one for each sheet
  * @throws RosterError
  */
-export function readRoster(bytes: Uint8Array): Roster {
+export function rosterIn(sheets: readonly Sheet[], layouts: readonly Layout[]): Roster {
+  const roster = { people: [], skipped: [] };
+  for (const [i, sheet] of sheets.entries())
+    try {
+      if (layouts[i]!.isIncluded) addPeople(sheet, layouts[i]!, roster.people, roster.skipped);
+    } catch (error) {
+      if (error instanceof RosterError) error.sheet = sheet.name;
+      throw error;
+    }
+  if (roster.people.length === 0) throw new RosterError('noNames');
+  return roster;
+}
+
+/**
+ * Reads the sheets that have any text from a workbook or a text file.
+ * @throws RosterError
+ */
+export function readSheets(bytes: Uint8Array): Sheet[] {
   const isZip = [0x50, 0x4b, 3, 4].every((byte, i) => bytes[i] === byte);
-  const sheets = (isZip ? workbookSheets(bytes) : [delimitedRows(bytes)])
-    .map((rows) => rows.map((cells) => cells.map(cleanCell)))
-    .filter((rows) => rows.some((cells) => cells.some(Boolean)));
-  return rosterIn(sheets.find(headerIn) ?? sheets[0] ?? []);
+  const clean = (rows: Rows): Rows => rows.map((cells) => cells.map(cleanCell));
+  const sheets = (isZip ? workbookSheets(bytes) : [{ name: '', rows: delimitedRows(bytes) }])
+    .map((sheet: Sheet) => ({
+      ...sheet,
+      rows: clean(sheet.rows),
+      ...(sheet.unmerged && { unmerged: clean(sheet.unmerged) }),
+    }))
+    .filter(({ rows }) => rows.some((cells) => cells.some(Boolean)));
+  if (sheets.length === 0) throw new RosterError('noNames');
+  return sheets;
 }

@@ -1,13 +1,15 @@
-import { useRef, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { RosterOutcome } from '../../model/people.ts';
-import { maxRosterBytes, RosterError } from '../../model/roster/error.ts';
+import { RosterError } from '../../model/roster/error.ts';
 import type { Roster } from '../../model/roster/read.ts';
 import { rosterWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
+import { RosterDraft } from '../state/roster-draft.ts';
 import { problemText } from '../state/use-request.ts';
 import { detailsOf } from './describe.ts';
+import { SheetLayout } from './SheetLayout.tsx';
 
 const countNew = (outcomes: readonly RosterOutcome[]): number =>
   outcomes.filter(({ status }) => status === 'new').length;
@@ -24,48 +26,33 @@ export function RosterImport({
 }): JSX.Element {
   const w = rosterWords[locale];
   const [pasted, setPasted] = useState('');
-  const [preview, setPreview] = useState<Roster & { outcomes: RosterOutcome[] }>();
-  /** The positions of the people whom the teacher has unticked. */
-  const [leftOut, setLeftOut] = useState<readonly number[]>([]);
-  const ticked = <T,>(all: readonly T[]): T[] => all.filter((_, i) => !leftOut.includes(i));
-  const [problem, setProblem] = useState('');
+  const draft = useMemo(() => new RosterDraft((name, body) => board.request(name, body)), [board]);
+  const [preview, leftOut, failure] = [draft.preview.value, draft.leftOut.value, draft.failure.value];
+  const { sheets = [], layouts = [] } = draft.source.value ?? {};
   const [isBusy, setBusy] = useState(false);
   const details = useRef<HTMLDetailsElement>(null);
-  const attempt = (work: () => Promise<void>): void => {
-    if (isBusy) return;
-    setBusy(true);
-    setProblem('');
-    void work()
-      .catch((error: unknown) =>
-        setProblem(
-          error instanceof RosterError
-            ? fill(w.faults[error.fault], error.details)
-            : problemText(error, locale, w.refused),
-        ),
-      )
-      .then(() => setBusy(false));
-  };
-  const show = (source: Blob): void =>
-    attempt(async () => {
-      setPreview(undefined);
-      setLeftOut([]);
-      if (source.size > maxRosterBytes) throw new RosterError('tooLarge');
-      const { readRoster } = await import('../../model/roster/read.ts');
-      const roster = readRoster(new Uint8Array(await source.arrayBuffer()));
-      setPreview({ ...roster, outcomes: await board.request('roster', { people: roster.people, preview: true }) });
-    });
+  const inSheet = (name: string, text: string): string => (sheets.length > 1 && name ? `${name}: ${text}` : text);
+  const problem =
+    failure instanceof RosterError
+      ? inSheet(failure.sheet, fill(w.faults[failure.fault], failure.details))
+      : failure !== undefined && problemText(failure, locale, w.refused);
+  const unread = sheets.filter((_, i) => !layouts[i]!.isIncluded).map(({ name }) => name);
   const close = (result: string): void => {
-    setPreview(undefined);
+    draft.clear();
     setPasted('');
     details.current?.removeAttribute('open');
     onDone(result);
   };
-  const confirm = ({ people }: Roster): void =>
-    attempt(async () =>
-      close(
-        fill(w.imported, { n: countNew(await board.request('roster', { people: ticked(people), preview: false })) }),
-      ),
-    );
+  const confirm = async (roster: Roster): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    try {
+      close(fill(w.imported, { n: countNew(await draft.import(roster)) }));
+    } catch (error) {
+      draft.failure.value = error;
+    }
+    setBusy(false);
+  };
   return (
     <details ref={details} class="roster">
       <summary>{w.importRoster}</summary>
@@ -76,7 +63,7 @@ export function RosterImport({
           <input
             type="file"
             onChange={({ currentTarget: input }) => {
-              if (input.files?.[0]) show(input.files[0]);
+              if (input.files?.[0]) void draft.open(input.files[0]);
               // The teacher may correct the file and choose it again.
               input.value = '';
             }}
@@ -90,23 +77,37 @@ export function RosterImport({
             value={pasted}
             onInput={(event) => {
               setPasted(event.currentTarget.value);
-              setPreview(undefined);
+              draft.clear();
             }}
           />
         </label>
-        <button type="button" class="btn" aria-disabled={isBusy} onClick={() => show(new Blob([pasted]))}>
+        <button type="button" class="btn" onClick={() => void draft.open(new Blob([pasted]))}>
           {w.preview}
         </button>
         <p role="alert" class="warn">
-          {problem}
+          {draft.question ? w[draft.question] : problem}
         </p>
+        {sheets.map((sheet, i) => (
+          <SheetLayout
+            key={i}
+            {...{ locale, sheet }}
+            layout={layouts[i]!}
+            isOneOfMany={sheets.length > 1}
+            onChange={(layout) => void draft.setLayout(i, layout)}
+          />
+        ))}
         <p role="status">
-          {preview && fill(w.found, { n: preview.people.length, added: countNew(ticked(preview.outcomes)) })}
+          {preview && fill(w.found, { n: preview.people.length, added: countNew(draft.ticked(preview.outcomes)) })}
         </p>
         {preview && (
           <>
+            {unread.length > 0 && <p class="caution">{fill(w.unreadSheets, { names: unread.join(', ') })}</p>}
             {preview.skipped.length > 0 && (
-              <p>{fill(w.skipped, { rows: preview.skipped.map(({ row, text }) => `${row} (${text})`).join(', ') })}</p>
+              <p>
+                {fill(w.skipped, {
+                  rows: preview.skipped.map(({ sheet, row, text }) => inSheet(sheet, `${row} (${text})`)).join(', '),
+                })}
+              </p>
             )}
             <table class="people-table" aria-label={w.preview}>
               <thead>
@@ -127,7 +128,9 @@ export function RosterImport({
                           type="checkbox"
                           checked={!leftOut.includes(i)}
                           onChange={({ currentTarget }) =>
-                            setLeftOut(currentTarget.checked ? leftOut.filter((n) => n !== i) : [...leftOut, i])
+                            (draft.leftOut.value = currentTarget.checked
+                              ? leftOut.filter((n) => n !== i)
+                              : [...leftOut, i])
                           }
                         />
                         {[...new Set([preview.people[i]!.name, name])].join(' → ')}
@@ -140,7 +143,7 @@ export function RosterImport({
               </tbody>
             </table>
             <div class="row wrapping">
-              <button type="button" class="btn primary" aria-disabled={isBusy} onClick={() => confirm(preview)}>
+              <button type="button" class="btn primary" aria-disabled={isBusy} onClick={() => void confirm(preview)}>
                 {w.importNow}
               </button>
               <button type="button" class="btn" onClick={() => close(w.notImported)}>
