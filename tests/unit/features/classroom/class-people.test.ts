@@ -1,12 +1,18 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { RefusedByServer } from '../../../../src/features/classroom/model/server-connection.ts';
-import { joinAgain, joinByLink } from '../../../../src/features/classroom/ui/state/join.ts';
+import { asGuest, joinAgain, joinByLink } from '../../../../src/features/classroom/ui/state/join.ts';
 import {
   membership,
   storedMembership,
   updateMembership,
 } from '../../../../src/features/classroom/ui/state/membership.ts';
-import { people, personNamed, switchTo, type Person } from '../../../../src/features/classroom/ui/state/people.ts';
+import {
+  guestProfiles,
+  people,
+  personNamed,
+  switchTo,
+  type Person,
+} from '../../../../src/features/classroom/ui/state/people.ts';
 import { readPersonalLink } from '../../../../src/features/classroom/model/personal-link.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { classIn } from './people-class.ts';
@@ -86,6 +92,31 @@ test('the previous person’s tab can neither use nor change the next person’s
   updateMembership(ann, { ...ann, heard: 5 });
   updateMembership(ann, undefined);
   expect(storedMembership()?.name).toBe('Ben');
+});
+
+test("a guest's token is only in their tab, and their link later finds the work that they left", async () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', memoryStorage(stored));
+  vi.stubGlobal('sessionStorage', memoryStorage());
+  const { join, post } = await classIn(await openSqlite(':memory:'));
+  const { token } = await join('Ann');
+  // Ann opens her link, and only then asks not to be remembered.
+  const { person } = await joinByLink(post, token);
+  switchTo(person);
+  const before = storedMembership()!;
+  switchTo(asGuest(person));
+  updateMembership(before, { ...before, heard: 3 });
+  expect(storedMembership()).toMatchObject({ token, heard: 3, isGuest: true });
+  expect([...stored.values()].join()).not.toContain(token);
+
+  vi.stubGlobal('sessionStorage', memoryStorage());
+  expect([storedMembership(), people()]).toEqual([undefined, []]);
+  switchTo(learner('Ben'));
+  expect([...stored.values()].join()).not.toContain('Ann');
+  const again = (await joinByLink(post, token)).person;
+  expect(again).toMatchObject({ profile: person.profile, member: { isGuest: true } });
+  switchTo(asGuest(again, false));
+  expect([guestProfiles(), people().map(({ name }) => name)]).toEqual([[], ['Ann', 'Ben']]);
 });
 
 test.each([

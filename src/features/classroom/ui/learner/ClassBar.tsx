@@ -71,7 +71,13 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
       <div class="notes" role="status">
         {hasEnded.value && (
           <p>
-            {w.ended} {learner.member.profile && w.leaveWhenDone}
+            {learner.member.isGuest ? (
+              pw.guestClassEnded
+            ) : (
+              <>
+                {w.ended} {learner.member.profile && w.leaveWhenDone}
+              </>
+            )}
           </p>
         )}
         {isRemoved && <p class="note">{w.youWereRemoved}</p>}

@@ -1,13 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { codeFrom } from '../../model/class-code.ts';
+import { attendToGuests, lacksGuestToken, takeSignOutNotice } from '../state/guests.ts';
 import { JoinForm } from '../state/join-form.ts';
 import { membership } from '../state/membership.ts';
-import { people, type Person } from '../state/people.ts';
-import { sendOthersWork, unsentProfiles } from '../state/unsent-work.ts';
+import { guestProfiles, pagePerson, people, type Person } from '../state/people.ts';
+import { hasUnsentWork, sendOthersWork, unsentProfiles } from '../state/unsent-work.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { commonWords } from '../../../../ui/words/sections.ts';
 import { classWords, peopleWords } from '../../words/index.ts';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
+import { GuestChoice } from '../people/GuestChoice.tsx';
 import { MyClass } from '../people/MyClass.tsx';
 import { SignOut } from '../people/SignOut.tsx';
 
@@ -16,7 +19,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   const [w, pw] = [classWords[locale], peopleWords[locale]];
   const [form] = useState(() => new JoinForm(locale));
   const [member] = useState(membership);
-  const [signedOut, setSignedOut] = useState('');
+  const [signedOut, setSignedOut] = useState(() => (takeSignOutNotice() ? pw.guestSignedOut : ''));
   const status = useRef<HTMLParagraphElement>(null);
   const [unsent, setUnsent] = useState(unsentProfiles);
   useEffect(() => form.follow(), [form]);
@@ -56,7 +59,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         <>
           <MyClass
             {...{ locale, member }}
-            onContinue={() => void form.continueAs(current)}
+            onContinue={() => void form.continueAs(pagePerson() ?? current)}
             onLeave={() => form.leave(member.code)}
           />
           <h2>{pw.someoneElse}</h2>
@@ -65,6 +68,9 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
       <p role="status" tabIndex={-1} ref={status}>
         {signedOut}
       </p>
+      {guestProfiles().some(({ profile }) => profile !== member?.profile && hasUnsentWork(profile)) && (
+        <p class="warn">{pw.guestLeftUnsent}</p>
+      )}
       {inClass.length > 0 && (
         <div class="people">
           <p>{w.joinedBefore}</p>
@@ -107,6 +113,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
           />
           <small id="name-help">{w.nameHelp}</small>
         </label>
+        <GuestChoice w={pw} isGuest={form.isGuest.value} onChange={(isGuest) => (form.isGuest.value = isGuest)} />
         <p role="alert" class="warn">
           {form.problem.value}
         </p>
@@ -141,4 +148,11 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   );
 }
 
-export default inBrowser(Join);
+/** Nobody can join until it's clear whether the last guest is still here. */
+function JoinPage({ locale }: { locale: Locale }): JSX.Element {
+  const [isWaiting] = useState(lacksGuestToken);
+  useEffect(attendToGuests, []);
+  return isWaiting ? <p role="status">{commonWords[locale].loading}</p> : <Join locale={locale} />;
+}
+
+export default inBrowser(JoinPage);

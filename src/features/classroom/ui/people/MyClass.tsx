@@ -4,10 +4,12 @@ import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { connectToClass } from '../../model/server-connection.ts';
 import { classWords, peopleWords } from '../../words/index.ts';
-import { checkMembership, type Absence } from '../state/join.ts';
+import { asGuest, checkMembership, type Absence } from '../state/join.ts';
 import { storedMembership, updateMembership, type Membership } from '../state/membership.ts';
+import { pagePerson, switchTo } from '../state/people.ts';
 import { WorkCopy } from '../state/work-copy.ts';
 import { HomeworkList } from '../marks/Homework.tsx';
+import { GuestChoice } from './GuestChoice.tsx';
 import { OwnLink } from './OwnLink.tsx';
 import { WorkNotes } from './WorkNotes.tsx';
 
@@ -23,6 +25,11 @@ export function MyClass({ locale, member, onContinue, onLeave }: Props): JSX.Ele
   const [w, cw] = [peopleWords[locale], classWords[locale]];
   const [copy] = useState(() => new WorkCopy(member));
   const [absence, setAbsence] = useState<Absence>();
+  const [isGuest, setGuest] = useState(member.isGuest ?? false);
+  const chooseGuest = (isChosen: boolean): void => {
+    const person = pagePerson();
+    if (person && switchTo(asGuest(person, isChosen))) setGuest(isChosen);
+  };
   const [who, status] = [copy.who.value, copy.status.value];
   const isUnsent = status === 'unsent';
   // A lesson that is opened before its lab has arrived would have to be loaded again.
@@ -56,10 +63,15 @@ export function MyClass({ locale, member, onContinue, onLeave }: Props): JSX.Ele
         <button type="button" class="btn primary" onClick={() => void copy.exchange([]).then(onContinue)}>
           {fill(cw.continueAs, { name: who.name })}
         </button>
-        <button type="button" class="btn quiet" onClick={onLeave}>
+        <button
+          type="button"
+          class="btn quiet"
+          onClick={() => void (isGuest ? copy.exchange().then(onLeave) : onLeave())}
+        >
           {cw.leave}
         </button>
       </div>
+      {member.profile && <GuestChoice {...{ w, isGuest }} onChange={chooseGuest} />}
       {!isFinal && (
         <>
           {absence !== 'removed' && !isFetching && <HomeworkList locale={locale} token={member.token} />}

@@ -4,7 +4,7 @@ import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
 import { readPersonalLink } from '../../model/personal-link.ts';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
 import { classWords, peopleWords } from '../../words/index.ts';
-import { joinAgain, joinAsNew, joinByLink, type Arrival } from './join.ts';
+import { asGuest, joinAgain, joinAsNew, joinByLink, type Arrival } from './join.ts';
 import { storedMembership } from './membership.ts';
 import { switchTo, type Person } from './people.ts';
 
@@ -15,6 +15,8 @@ const setFragment = (fragment: string): void =>
 export class JoinForm {
   readonly code = signal('');
   readonly name = signal('');
+  /** Whoever joins with the form doesn't want to be remembered. */
+  readonly isGuest = signal(false);
   readonly problem = signal('');
   readonly isBusy = signal(false);
   readonly isNameTaken = signal(false);
@@ -56,7 +58,7 @@ export class JoinForm {
         mayBeTaken && (await this.#post<{ isTaken: boolean }>('name-taken', { code, name })).isTaken;
       return this.isNameTaken.value
         ? fill(peopleWords[this.#locale].nameTaken, { name: name.trim() })
-        : joinAsNew(this.#post, code, name, this.#locale);
+        : this.#asChosen(await joinAsNew(this.#post, code, name, this.#locale));
     });
   }
 
@@ -69,6 +71,10 @@ export class JoinForm {
       setFragment(`#${code}`);
       location.reload();
     } else this.problem.value = classWords[this.#locale].noStorage;
+  }
+
+  #asChosen(arrival: Arrival): Arrival {
+    return this.isGuest.value ? { ...arrival, person: asGuest(arrival.person) } : arrival;
   }
 
   #readAddress(): void {
@@ -87,11 +93,14 @@ export class JoinForm {
     const w = peopleWords[this.#locale].badLink;
     return this.#enter(async () => {
       if (isCutOff) return w.cutOff;
-      return joinByLink(this.#post, token).catch((error: unknown) => {
-        if (!(error instanceof RefusedByServer)) return w.lost;
-        if (error.reason !== 'no such learner') throw error;
-        return error.isRemoved ? w.removed : w.unknown;
-      });
+      return joinByLink(this.#post, token).then(
+        (arrival) => this.#asChosen(arrival),
+        (error: unknown) => {
+          if (!(error instanceof RefusedByServer)) return w.lost;
+          if (error.reason !== 'no such learner') throw error;
+          return error.isRemoved ? w.removed : w.unknown;
+        },
+      );
     });
   }
 

@@ -5,7 +5,7 @@ import type { JoinAnswer } from '../../model/protocol.ts';
 import { RefusedByServer, type ClassConnection } from '../../model/server-connection.ts';
 import { shiftPath } from '../../../on-call/model/shift/id.ts';
 import { membership, type Membership } from './membership.ts';
-import { newProfile, people, type Person } from './people.ts';
+import { guestProfiles, newProfile, people, type Person } from './people.ts';
 
 type Post = ClassConnection['post'];
 
@@ -26,7 +26,11 @@ function arrivalOf(joined: JoinAnswer, person: Omit<Person, 'name'>, isNew = fal
   const folder = own ?? taught;
   const exam = actions.findLast(({ deed: action }) => action.type === 'shift')?.deed;
   return {
-    person: { ...person, name, member: { code, id, token, name, heard: last, hand, isNew } },
+    person: {
+      ...person,
+      name,
+      member: { code, id, token, name, heard: last, hand, isNew, isGuest: person.member?.isGuest },
+    },
     path: exam?.type === 'shift' && exam.shift ? shiftPath(exam.shift) : `${folder ?? 'lab'}/`,
   };
 }
@@ -82,5 +86,12 @@ export async function peopleWhoAre(post: Post, { code, id }: JoinAnswer): Promis
 export async function joinByLink(post: Post, token: string): Promise<Arrival> {
   const joined = await post<JoinAnswer>('rejoin', { token });
   const [known] = await peopleWhoAre(post, joined);
-  return { ...arrivalOf(joined, known ?? { profile: newProfile() }), path: 'join/' };
+  // A guest may have left work here that never reached the server.
+  const left = guestProfiles().find(({ code, id }) => code === joined.code && id === joined.id);
+  const { person } = arrivalOf(joined, known ?? { profile: left?.profile ?? newProfile() });
+  return { person: left && !known ? asGuest(person) : person, path: 'join/' };
 }
+
+/** Work without a profile is mixed with the browser owner's, so it can't be forgotten. */
+export const asGuest = (person: Person, isGuest = true): Person =>
+  person.member && person.profile !== '' ? { ...person, member: { ...person.member, isGuest } } : person;

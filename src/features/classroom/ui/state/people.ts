@@ -1,7 +1,7 @@
 import { StorageError } from '../../../../client/storage/backend.ts';
 import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles, pageProfile, switchProfile } from '../../../../ui/storage/course-storage.ts';
-import { membershipKey, storedMembership, type Membership } from './membership.ts';
+import { storedMembership, storeMembership, type Membership } from './membership.ts';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* The people who have used this browser in a class. Each has a profile, which keeps their work apart. */
@@ -65,20 +65,46 @@ export function forget(person: Person): void {
     throw new StorageError('blocked');
 }
 
+/** All that the browser keeps about a guest: enough to delete their work, or to give it back if some is unsent. */
+export interface GuestProfile {
+  readonly profile: string;
+  readonly code: string;
+  readonly id: string;
+}
+
+const guestsKey = (): string => acrossProfiles('swarmbox:guests');
+
+export function guestProfiles(): readonly GuestProfile[] {
+  const all = localStore.readJson(guestsKey());
+  return Array.isArray(all) ? (all as GuestProfile[]) : [];
+}
+
+/** Notes whose profile this is, or that it's no longer a guest's. */
+export function setGuestProfile(profile: string, guest: Omit<GuestProfile, 'profile'> | undefined): boolean {
+  const all = guestProfiles().filter((other) => other.profile !== profile);
+  if (guest) all.push({ profile, code: guest.code, id: guest.id });
+  return localStore.writeJson(guestsKey(), all.length > 0 ? all : undefined);
+}
+
 /** The ID for a new profile. `crypto.randomUUID` is missing over plain http. */
 export const newProfile = (): string =>
   Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
 
 /**
- * Hands the browser to a person, or back to its owner. Whoever had it leaves their class, and keeps their work.
+ * Hands the browser to a person, or back to its owner. Whoever had it leaves their class, and keeps their work
+ * unless they were a guest.
  * @returns false if storage is blocked or full
  */
 export function switchTo(person: Person | undefined): boolean {
   const others = people().filter((other) => !person || !isSame(other, person));
   const member = person?.member && { ...person.member, profile: person.profile };
   return (
-    localStore.writeJson(peopleKey(), person ? [person, ...others] : others) &&
-    localStore.writeJson(membershipKey(), member) &&
+    (!person || setGuestProfile(person.profile, member?.isGuest ? member : undefined)) &&
+    localStore.writeJson(
+      peopleKey(),
+      (person ? [person, ...others] : others).filter((each) => !each.member?.isGuest),
+    ) &&
+    storeMembership(member) &&
     switchProfile(person?.profile ?? '')
   );
 }

@@ -20,10 +20,12 @@ export async function signOut(post: ClassConnection['post'], token: string): Pro
   for (const store of stores) if (!(await new WorkSync({ store, post, token }).exchange())) return false;
 
   for (const person of own) forget(person);
-  for (const store of stores) {
-    // The ledger goes before the labs, so that no other tab can report them as deleted to the server.
-    for (const key of store.values.keys()) store.values.delete(key);
-    await store.update(async (labs) => Promise.all((await labs.keys()).map(labs.delete)));
-  }
+  for (const store of stores) await eraseWork(store);
   return true;
+}
+
+export async function eraseWork(store: LabStore): Promise<void> {
+  // The ledger goes before the labs, so that no other tab can report them as deleted to the server.
+  for (const key of store.values.keys()) store.values.delete(key);
+  await store.update(async (labs) => Promise.all((await labs.keys()).map(labs.delete)));
 }

@@ -14,7 +14,7 @@ const retryEvery = 10_000;
 
 const keyOf = (profile: string): string => `${profilePrefix(profile)}swarmbox unsent`;
 
-const hasUnsentWork = (profile: string): boolean => localStore.readText(keyOf(profile)) !== undefined;
+export const hasUnsentWork = (profile: string): boolean => localStore.readText(keyOf(profile)) !== undefined;
 
 export const unsentProfiles = (): string[] =>
   people()

@@ -17,7 +17,7 @@ export const people = {
   storedTitle: "What's stored, and who can see it",
   stored: {
     what: "The class server stores your name, any details from your teacher's roster (such as your student ID and email address), everything you type in the labs, your progress and your marks. Don't type real passwords in a lab.",
-    who: 'Your teachers can watch your terminal live, and show your cluster and terminal to the class. Whoever runs the server can see your data too. All of it is deleted from the server when the class is deleted.',
+    who: 'Your teachers and their assistants can watch your terminal live, and teachers can show your cluster and terminal to the class. Whoever runs the server can see your data too. All of it is deleted from the server when the class is deleted.',
   },
   personalLink: 'Personal link',
   keepLink:
@@ -48,6 +48,17 @@ export const people = {
     "This browser's storage is full or blocked, so your work can't be synced. Free up some space, or allow this site to store data.",
   outdated: "You've continued this on another device.",
   loadNewer: 'Load the newer work',
+  forgetMe: "Don't remember me on this computer",
+  forgetMeOff:
+    'Choose this on a shared computer. Otherwise, the next person can continue as you and see your personal link.',
+  forgetMeOn:
+    "You're signed out when you leave the class or close its tabs. Your progress stays on the class server, and you'll need your personal link from “My class” to get back in.",
+  guestSignedOut:
+    'The last learner asked not to be remembered, so they have been signed out. If that was you, paste your personal link below.',
+  guestLeftUnsent:
+    "Someone who asked not to be remembered left work here that may not have reached the server. It's sent when they open their personal link in this browser.",
+  guestClassEnded:
+    'The class has ended. You asked not to be remembered, so your work will be removed from this browser.',
   signOut: 'Sign out and remove my work from this computer',
   signOutSure:
     "Your progress and current labs are saved on the class server first, but “Earlier labs” and drafts aren't. You'll need your personal link to get back in, so make sure you have it.",
